@@ -52,11 +52,23 @@ def test_undone_merge_stays_in_audit_log_and_mail(
 ) -> None:
     victim, browser, email = Member(embedded, BRANCH), Device(embedded), new_address()
     dummy = invent(registrar, "Bulvan", email)
+    ok(victim.use_code())
+    proposal = {"topic": "skola", "text": "Ett hemligt förslag."}
+    ok(victim.call("POST", "campaign", "/me/policy-inputs", proposal))
+    assert proposal["text"] in str(call(victim, "GET /me/export"))
 
     call(registrar, f"POST /members/{victim.member_id}/merge", {"into": dummy})
     ok(browser.request_code(email))
     ok(browser.verify_code(code_sent_to(embedded, email)))
-    ok(send(embedded, ok(browser.post("/access/me/token"))["token"], "membership GET /me/export"))
+    embedded.settle()
+    token = ok(browser.post("/access/me/token"))["token"]
+    reads = "membership GET /me/export", "membership GET /me/access-log"
+    seen = {
+        each: str(ok(send(embedded, token, each)))
+        for each in (*reads, "campaign GET /me/policy-inputs")
+    }
+    secrets = proposal["text"], "'grades'", f"'who': '{victim.member_id}'"
+    assert [(each, secret) for each in seen for secret in secrets if secret in seen[each]] == []
     call(registrar, f"POST /members/{victim.member_id}/merge/void", {})
 
     for member_id, address in ((victim.member_id, victim.email), (dummy, email)):

@@ -74,8 +74,7 @@ def test_officer_cannot_hide_who_acted(system: System, officer: Officers, way: s
         for alias in ("Någon Annan", "Ingen Alls"):
             ok(send(system, token, f"membership PATCH {own}", {"name": alias}))
     elif way == "take_out":
-        ok(send(system, token, f"membership POST {own}/take-out", {}))
-        chair.posts.clear()
+        assert send(system, token, f"membership POST {own}/take-out", {}).status_code == 403
     elif way == "erase":
         ok(send(system, token, f"membership POST {own}/leave", LEAVE))
         ok(system.call("POST", "membership", f"{own}/erase", {}))

@@ -94,6 +94,7 @@ NOT_EXPORTED = {
     "membership member_name_word.member_id": "a blind index of the name",
     "membership merge_details.into_id": "exported with the merged duplicate",
     "membership prospect_name_word.prospect_id": "a blind index of the name",
+    "membership report_recipient.member_id": "only the id; the audit has the naming",
     "membership unchecked_reading.who": "a job's queue of entries in the access log",
     "metrics counted_double.into_id": MERGES,
     "metrics counted_double.member_id": MERGES,

@@ -27,7 +27,6 @@ from infra.validation.schema import from_attributes
 from services.campaign.campaigns.topics import known_topics
 from services.campaign.events import CampaignFact
 from services.campaign.fields import FIRST_DAY, MAX_TOPIC_LENGTH, ImpersonalText
-from services.campaign.known_members import with_merged_ids
 
 STATUSES = ("received", "taken_up", "answered")
 ORIGINS = ("conversation", "meeting", "consultation", "member")
@@ -267,8 +266,8 @@ def list_inputs(session: Session, tree: Tree, query: PolicyInputsQuery) -> Page[
 
 
 def list_own_inputs(session: Session, member_id: UUID, query: Paging) -> Page[PolicyInput]:
-    is_own = PolicyInput.member_id.in_(with_merged_ids(session, [member_id]))
-    statement = select(PolicyInput).where(is_own)
+    """Leave out those of merged records, which may be somebody else's."""
+    statement = select(PolicyInput).filter_by(member_id=member_id)
     return page(session, statement, (PolicyInput.received_at, PolicyInput.id), query)
 
 

@@ -38,6 +38,7 @@ from services.membership.member_record.formats import Email, Phone, fold_name
 from services.membership.member_record.identities import (
     NameWord,
     ProspectNameWord,
+    blocks,
     caller_unit,
     lock_identities,
     mark_of_first_name,
@@ -374,8 +375,14 @@ def _count_recent_forms(session: Session, where: ColumnElement[bool]) -> int:
     return session.scalars(select(func.count()).where(where, is_recent)).one()
 
 
-def find_member(session: Session, tree: Tree, vault: Vault, details: Details) -> KnownMember | None:
-    """Return the closest match among the members with the address whom the caller can see."""
+def find_member(
+    session: Session, tree: Tree, vault: Vault, application: Application
+) -> KnownMember | None:
+    """Return the closest match among the members with the address whom the caller can see.
+
+    A namesake whom an unrelated unit entered could be invented, and only shares the address.
+    """
+    details = details_of(vault, application)
     query = select(Member).where(Member.email_mark == _email_mark(vault, details))
     top = caller_unit()
     members = [
@@ -386,7 +393,7 @@ def find_member(session: Session, tree: Tree, vault: Vault, details: Details) ->
     name = fold_name(details["name"])
     namesakes = [each for each in members if fold_name(_name(vault, each.personal)) == name]
     for member in namesakes:
-        if member.status == "member":
+        if member.status == "member" and blocks(tree, member, application.unit):
             return KnownMember(member_id=member.id, relation="member")
     for member in namesakes:
         if member.status == "left":
@@ -451,7 +458,7 @@ def letter_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) 
     if not (is_open or application.status == "declined"):
         raise NotFound("The application needs no mail any more.")
     details = details_of(vault, application)
-    known = find_member(session, tree, vault, details)
+    known = find_member(session, tree, vault, application)
     relation = known.relation if known else None
     recipient = Recipient(
         person_id=application.id,
@@ -497,5 +504,5 @@ def _applicant(session: Session, tree: Tree, vault: Vault, application: Applicat
         name=details["name"],
         email=details["email"],
         phone=details["phone"],
-        known=find_member(session, tree, vault, details),
+        known=find_member(session, tree, vault, application),
     )

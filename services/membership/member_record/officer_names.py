@@ -1,6 +1,6 @@
 """Keeps an officer's name for the logs, so that no rename, merge or erasure hides who acted."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from datetime import date, timedelta
 from uuid import UUID
 
@@ -35,6 +35,10 @@ def keep_officer_name(session: Session, vault: Vault, member: Member) -> None:
         name = vault.encrypt({"name": vault.decrypt(member.personal)["name"]})
         row = {"id": member.id, "name": name, "kept_until": clock.today() + RETENTION}
         upsert_all(session, OfficerName, [row], "kept_until")
+
+
+def erase_officer_names(session: Session, member_ids: Collection[UUID]) -> None:
+    session.execute(delete(OfficerName).where(OfficerName.id.in_(member_ids)))
 
 
 def delete_old_names(session: Session) -> None:

@@ -28,6 +28,14 @@ class HarassmentContacts(Base):
         return [self.first, self.second]
 
 
+class ReportRecipient(Base):
+    """A member who is or was named. A post that ended without reports would tell who has some."""
+
+    __tablename__ = "report_recipient"
+
+    member_id: Mapped[UUID] = mapped_column(primary_key=True)
+
+
 class HarassmentReport(Base):
     """A harassment report that only its two recipients can read.
 
@@ -76,13 +84,7 @@ class HarassmentReport(Base):
 
 
 def receives_reports(member_id: UUID | InstrumentedAttribute[UUID]) -> ColumnElement[bool]:
-    """Build the condition that a member is a unit's contact, or the recipient of a report."""
-    return or_(
-        *(
-            exists().where((model.first == member_id) | (model.second == member_id))
-            for model in (HarassmentContacts, HarassmentReport)
-        )
-    )
+    return exists().where(ReportRecipient.member_id == member_id)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -133,20 +135,12 @@ def is_recipient(session: Session, member_id: UUID) -> bool:
     return bool(session.scalar(select(receives_reports(member_id))))
 
 
-def release_recipients(session: Session, member_ids: Collection[UUID]) -> None:
-    for member_id in member_ids:
-        if not is_recipient(session, member_id):
-            outbox.append(session, RecipientChanged(member_id=member_id, is_recipient=False))
-
-
 def remove_recipient(session: Session, member_id: UUID) -> None:
     """Permanently remove a member as a harassment contact and as a report recipient."""
-    if not is_recipient(session, member_id):
-        return
+    if is_recipient(session, member_id):
+        session.execute(delete(ReportRecipient).filter_by(member_id=member_id))
+        outbox.append(session, RecipientChanged(member_id=member_id, is_recipient=False))
     is_contact = or_(HarassmentContacts.first == member_id, HarassmentContacts.second == member_id)
-    pairs = delete(HarassmentContacts).where(is_contact)
-    removed = session.execute(pairs.returning(HarassmentContacts.first, HarassmentContacts.second))
-    affected = {member_id}.union(*removed.all())
+    session.execute(delete(HarassmentContacts).where(is_contact))
     for column in (HarassmentReport.first, HarassmentReport.second):
         session.execute(update(HarassmentReport).where(column == member_id).values({column: None}))
-    release_recipients(session, sorted(affected))

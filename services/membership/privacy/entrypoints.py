@@ -72,6 +72,7 @@ from services.membership.privacy.history import HistoryResponse
 from services.membership.privacy.readers import AccessQuery, AccessResponse, describe_accesses
 from services.membership.privacy.take_out import CodeNameResponse, take_out
 from services.membership.register.duplicates import merged_ids_of
+from services.membership.register.merges import has_voidable_merge
 
 OWN_EXPORT = "Eget registerutdrag"
 """The purpose that members see in their access log."""
@@ -90,7 +91,8 @@ class PrivacyEntrypoints(EntrypointsBase):
         self, session: Session, tree: Tree, vault: Vault, query: AccessQuery
     ) -> Page[AccessResponse]:
         """List who read the details of the member who has signed in, newest first."""
-        ids = merged_ids_of(session, get_own_member(session).id)
+        own_id = get_own_member(session).id
+        ids = [own_id] if has_voidable_merge(session, own_id) else merged_ids_of(session, own_id)
         page = accesses_to_member(session, ids, query)
         return Page(describe_accesses(session, vault, tree, page.items), page.next)
 
@@ -120,15 +122,19 @@ class PrivacyEntrypoints(EntrypointsBase):
     def export_me(self, vault: Vault) -> Mapping[str, object]:
         """Export everything that all services store about the member who has signed in.
 
-        Only this export has their proposals and grades. It is logged.
+        Only this export has their proposals and grades, unless a merge can still be undone.
+        It is logged.
         """
         with self.database.read_only() as session:
             member_id = get_own_member(session).id
             ids = all_ids_of(session, member_id)
-        others = self._export_from_others(PersonRequest(ids=ids, is_own=True))
+            is_own = not has_voidable_merge(session, member_id)
+        others = self._export_from_others(PersonRequest(ids=ids, is_own=is_own))
         with self.database.transaction() as session:
             self._log_access(session, member_id, OWN_EXPORT, "export")
-            own = export_member(session, vault, member_id, is_own=True)
+            # A merge may have come while the other services answered.
+            is_own = is_own and not has_voidable_merge(session, member_id)
+            own = export_member(session, vault, member_id, is_own=is_own)
             return self._combine_exports(session, own, others)
 
     @route(

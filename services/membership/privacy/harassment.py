@@ -12,7 +12,7 @@ from sqlalchemy import exists, func, or_, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import upsert_all
+from infra.database import insert_ignore, upsert_all
 from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
 from infra.errors import TooManyRequests, invalid
@@ -29,7 +29,7 @@ from services.membership.posts.report_recipients import (
     HarassmentContacts,
     HarassmentReport,
     RecipientChanged,
-    release_recipients,
+    ReportRecipient,
 )
 
 CONTACT_KINDS = ("party", "district")
@@ -64,7 +64,7 @@ class OwnContacts:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnContactsResponse:
-    """`is_recipient` is true if the member receives reports themselves, or has some to read."""
+    """`is_recipient` is true if the member receives reports themselves, or did so earlier."""
 
     is_recipient: bool
     units: list[OwnContacts]
@@ -141,7 +141,7 @@ def name_contacts(
     upsert_all(session, HarassmentContacts, [row], "first", "second")
     for member_id in new:
         outbox.append(session, RecipientChanged(member_id=member_id, is_recipient=True))
-    release_recipients(session, former)
+    insert_ignore(session, ReportRecipient, [{"member_id": each} for each in members], "member_id")
     return HarassmentContacts(**row)
 
 

@@ -9,22 +9,23 @@ from dataclasses import dataclass
 from datetime import date
 from uuid import UUID, uuid4
 
-from sqlalchemy import update
+from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.errors import Conflict
+from infra import clock, context
+from infra.errors import Conflict, Forbidden
 from infra.events import outbox
+from infra.organisation.posts import CHAIR
 from infra.organisation.tree import ROOT, Tree
 from infra.validation.fields import UnitCode
-from services.membership.member_record.audit_log import record
+from services.membership.member_record.audit_log import AuditEntry, record
 from services.membership.member_record.events import MemberTransferred
-from services.membership.member_record.identities import index_names
+from services.membership.member_record.identities import caller_unit, index_names
 from services.membership.member_record.member import Member, MemberRequest, personal_part
-from services.membership.member_record.officer_names import keep_officer_name
-from services.membership.member_record.permissions import reaches_all
+from services.membership.member_record.officer_names import RETENTION, erase_officer_names
 from services.membership.member_record.vault import Vault
-from services.membership.posts.holders import check_may_change
+from services.membership.posts.holders import APPOINT_SCOPE, IS_HELD, check_may_change
+from services.membership.posts.models import Assignment
 from services.membership.privacy.erasure import erase_records
 from services.membership.register.duplicates import merged_ids_of
 from services.membership.register.memberships import end_assignments_and_mentorships
@@ -47,17 +48,37 @@ def take_out(session: Session, tree: Tree, vault: Vault, member: Member) -> Code
         raise Conflict("Only a current member can be taken out. Erase a former member instead.")
     member.check_no_code_name()
     check_may_change(session, member, moves_posts=True)
-    keep_officer_name(session, vault, member)
+    ids, top = merged_ids_of(session, member.id), caller_unit()
+    _check_oversees(session, tree, ids)
+    erase_officer_names(session, ids)
     end_assignments_and_mentorships(session, member.id, clock.today())
     branch = _count_in_branch(session, tree, member)
     # Neither the erased records nor the reach of their blind indexes may point to the branch.
-    records = update(Member).where(Member.id.in_(merged_ids_of(session, member.id)))
+    records = update(Member).where(Member.id.in_(ids))
     district = tree.path(branch)[-2]
     session.execute(records.where(Member.identified_by.is_not(None)).values(identified_by=district))
-    erase_records(session, member, reaches_all)
+    erase_records(session, member, lambda unit: top is None or tree.within(unit, top))
     session.execute(records.values(unit=ROOT))
     record(session, "member_taken_out", branch, [None])
     return _add_code_name(session, vault, branch, member.joined_on.year)
+
+
+def _check_oversees(session: Session, tree: Tree, ids: list[UUID]) -> None:
+    """The logs lose the name, so only the chair who oversees last year's posts may decide."""
+    about = context.current()
+    if about.unit is None:
+        return
+    held = select(Assignment.unit, Assignment.role).where(IS_HELD, Assignment.member_id.in_(ids))
+    recent = select(AuditEntry.unit, AuditEntry.post).where(
+        AuditEntry.member_id.in_(ids),
+        AuditEntry.post.is_not(None),
+        AuditEntry.at > clock.now() - RETENTION,
+    )
+    may_decide = APPOINT_SCOPE in about.scopes and about.caller not in set(map(str, ids))
+    for unit, post in (*session.execute(held), *session.execute(recent)):
+        is_peer = post == CHAIR and unit == about.unit != ROOT
+        if is_peer or not (may_decide and tree.within(unit, about.unit)):
+            raise Forbidden("The member was an officer in the last year. Ask the chair above them.")
 
 
 def _count_in_branch(session: Session, tree: Tree, member: Member) -> str:

@@ -62,7 +62,7 @@ def confirm_form(
         WRONG_GUESSES.inc()
         return None, application.attempts_left
     application.set_status("waiting")
-    known = find_member(session, tree, vault, details_of(vault, application))
+    known = find_member(session, tree, vault, application)
     must_wait = needs_approval(session) or has_too_many_joins(session, application.client_mark)
     if known.relation == "member" if known else not must_wait:
         # Somebody who was erased today can join from tomorrow on.
@@ -80,7 +80,7 @@ def approve(
     if application.status != "waiting":
         raise Conflict("The application was declined. Ask the person to apply again.")
     details = details_of(vault, application)
-    known = find_member(session, tree, vault, details)
+    known = find_member(session, tree, vault, application)
     if known is None or known.relation == "same_address":
         request = _member_request(session, vault, application, details)
         _admit(session, tree, vault, request, is_confirmed=by_officer)

@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from typing import Annotated, Any
 from uuid import UUID
 
-from sqlalchemy import Date, LargeBinary, Uuid, delete, or_, select, update
+from sqlalchemy import Date, LargeBinary, Uuid, delete, exists, or_, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
@@ -343,6 +343,11 @@ def store_details(session: Session, vault: Vault, member: Member, target: Member
         details=vault.encrypt(details),
     )
     session.add(row)
+
+
+def has_voidable_merge(session: Session, into_id: UUID) -> bool:
+    """Whether a record that was merged into this one may still prove to be somebody else's."""
+    return bool(session.scalar(select(exists().where(MergeDetails.into_id == into_id))))
 
 
 def delete_old_details(session: Session) -> None:

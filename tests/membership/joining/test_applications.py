@@ -32,6 +32,7 @@ from services.membership.member_record.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.posts.assignments import AssignmentRequest, start_assignment
 from services.membership.privacy.erasure import erase_member, erase_prospect
+from services.membership.privacy.take_out import take_out
 from services.membership.register import admissions
 from services.membership.register.joins import join
 from services.membership.register.memberships import LeaveRequest, end_membership
@@ -311,3 +312,22 @@ def test_list_has_confirmed_forms_and_their_relations(session: Session, vault: V
     known = [each.applicant.known for each in waiting.items if each.applicant]
     assert [each.relation if each else None for each in known] == [None, "same_address"]
     assert waiting.total == 2
+
+
+def test_invented_namesake_elsewhere_stops_no_joining(session: Session, vault: Vault) -> None:
+    with context.working_on(context.NOTHING.of("registrar", "1281")):
+        register(session, vault, unit="1281")
+    form = Form(session, vault)
+    assert (form.letter().code, form.confirm()) == (form.code, "waiting")
+    form.approve()
+    assert session.get_one(Member, form.row.id).unit == "1280"
+
+
+@pytest.mark.parametrize(("unit", "is_kept"), [("1280", False), ("1281", True)])
+def test_taking_out_an_invented_member_erases_no_prospect_elsewhere(
+    session: Session, vault: Vault, unit: str, is_kept: bool
+) -> None:
+    show_interest(session, vault, unit=unit)
+    with context.working_on(context.NOTHING.of("registrar", "1280")):
+        take_out(session, lock_tree(session), vault, register(session, vault, name="Bo Bulvan"))
+    assert bool(session.scalar(select(Prospect.personal))) == is_kept

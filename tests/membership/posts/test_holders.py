@@ -142,12 +142,14 @@ def test_leave_before_a_return_reopens_posts_only_for_chairs(do: Changes) -> Non
         do.void_leave(holder)
 
 
-def test_recipients_of_reports_hold_a_post_in_the_party(do: Changes) -> None:
+@pytest.mark.parametrize("has_report", [True, False])
+def test_recipients_of_reports_hold_a_post_in_the_party(do: Changes, has_report: bool) -> None:
     earlier, named = [do.join(), do.join()], [do.join(), do.join()]
     with do.database.transaction() as session:
         name_contacts(session, load_tree(session), "skane", earlier)
         report = HarassmentReportRequest(id=uuid4(), unit="skane", text="Det som hände.")
-        report_harassment(session, do.vault, report)
+        if has_report:
+            report_harassment(session, do.vault, report)
         name_contacts(session, load_tree(session), "skane", named)
     district, party = (officer(do.database, do.vault, "chair", unit) for unit in ("skane", "SE"))
 

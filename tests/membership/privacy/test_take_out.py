@@ -34,9 +34,7 @@ def code_name_for(do: Changes, member_id: UUID) -> UUID:
         ).id
 
 
-def test_holder_is_taken_out_only_by_whoever_could_appoint(
-    do: Changes, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_holder_is_taken_out_only_by_whoever_could_appoint(do: Changes) -> None:
     holder = officer(do.database, do.vault, "registrar", "1280")
     for who in (holder, uuid4()):
         with acting(who, "1280", "registrar"), pytest.raises(Forbidden):
@@ -47,6 +45,30 @@ def test_holder_is_taken_out_only_by_whoever_could_appoint(
     events = published_events(do.database)
     assert [name for name, _ in events[-2:]] == ["assignment_ended", "member_erased"]
     assert str(new_id) not in str(events)
+
+
+@pytest.mark.parametrize("is_merged", [False, True])
+def test_only_a_chair_above_takes_a_chairs_name_out(do: Changes, is_merged: bool) -> None:
+    chair = officer(do.database, do.vault, "chair", "1280")
+    do.edit(chair, name="Sara Dold")
+    do.leave(chair)
+    do.rejoin(chair)
+    record = do.join() if is_merged else chair
+    if is_merged:
+        do.merge(chair, record)
+    for unit, post in (("1280", "registrar"), ("1280", "chair"), ("skane", "registrar")):
+        with acting(uuid4(), unit, post), pytest.raises(Forbidden):
+            code_name_for(do, record)
+    with acting(uuid4(), "skane", "chair"):
+        code_name_for(do, record)
+
+    with do.database.read_only() as session:
+        assert session.scalars(select(OfficerName.id)).all() == []
+
+
+def test_renamed_officers_name_is_kept_a_year(do: Changes, monkeypatch: pytest.MonkeyPatch) -> None:
+    holder = officer(do.database, do.vault, "registrar", "1280")
+    do.edit(holder, name="Någon Annan")
     today = clock.today()
     for days, kept in ((365, [holder]), (366, [])):
         monkeypatch.setattr(clock, "today", lambda days=days: today + timedelta(days=days))

@@ -8,7 +8,7 @@ import pytest
 from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
-from infra.errors import Conflict
+from infra.errors import Conflict, Forbidden
 from services.membership.member_record.member import Member, MemberPatch
 from services.membership.member_record.queries import decrypt_member
 from services.membership.member_record.vault import Vault
@@ -167,3 +167,16 @@ def test_merging_into_former_member_ends_open_assignments(database: Database, va
     assert count_open(bo) == (0, 0)
     void(database, vault, anna)
     assert count_open(anna) == (1, 1)
+
+
+@pytest.mark.parametrize("foreign", ["1280", "1281"])
+def test_voiding_needs_reach_of_both(database: Database, vault: Vault, foreign: str) -> None:
+    anna, bo = (seed_member(database, vault, unit=unit) for unit in ("1280", "1281"))
+    merge(database, vault, anna, bo)
+
+    def must_reach(unit: str) -> None:
+        if unit == foreign:
+            raise Forbidden("Out of reach.")
+
+    with pytest.raises(Forbidden), database.transaction() as session:
+        void_merge(session, lock_tree(session), vault, anna, must_reach)

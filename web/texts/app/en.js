@@ -1372,7 +1372,8 @@ export default {
   "me.end_about": "That browser is signed out within a minute, and loses what is not saved.",
   "me.end_title": "Sign out the other browser?",
   "me.export": "Your data",
-  "me.export_about": "Everything that the party stores about you, as a file.",
+  "me.export_about":
+    "Everything that the party stores about you, as a file. Proposals, grades and sign-ins are left out for 30 days after a merge of duplicates.",
   "me.hand_back": "Hand back",
   "me.hand_back_about": "The task becomes open, so that somebody else can take it.",
   "me.hand_back_title": "Hand the task back?",
@@ -1967,6 +1968,7 @@ export default {
   "person.stale":
     "Somebody else has just changed this person, so nothing was saved. Close the form, see what applies now, and repeat your change.",
   "person.taken": "Another member already has these details. If it is the same person, merge them under Manage.",
+  "person.ask_above": "The person has held a post in the last year. Ask the chair above them.",
   "person.holds_post": "The person holds or held a post. Ask a chair who can appoint to that post.",
   "person.since": "since {day}",
   "person.appoint": "Appoint",
@@ -2033,7 +2035,7 @@ export default {
   "person.about.take_out": "Take the person out of Samtal, and count them under a code name",
   "person.take_out_title": "Take {name} out of Samtal?",
   "person.take_out_consequence":
-    "First write down the contact details and the fee, and keep them safe outside Samtal. The person's details are then erased, and their seats and posts are freed. They stay a member under a code name, but get no mail and cannot sign in. An officer's name stays in the logs for a year. This cannot be undone.",
+    "First write down the contact details and the fee, and keep them safe outside Samtal. The person's details are then erased, and their seats and posts are freed. They stay a member under a code name, but get no mail and cannot sign in. The logs show an officer's post, but no name. This cannot be undone.",
   "person.take_out_now": "Take out of Samtal",
   "person.taken_out": "The person now counts as {name}. Note the code name with their details.",
   "person.has_code_name":

@@ -1362,7 +1362,8 @@ export default {
   "me.end_about": "Den webbläsaren loggas ut inom en minut, och det som inte är sparat där går förlorat.",
   "me.end_title": "Logga ut den andra webbläsaren?",
   "me.export": "Registerutdrag",
-  "me.export_about": "Allt som partiet har sparat om dig, som en fil.",
+  "me.export_about":
+    "Allt som partiet har sparat om dig, som en fil. Förslag, betyg och inloggningar saknas i 30 dagar efter att dubbletter har slagits ihop.",
   "me.hand_back": "Lämna tillbaka",
   "me.hand_back_about": "Uppdraget blir ledigt, så att någon annan kan ta det.",
   "me.hand_back_title": "Lämna tillbaka uppdraget?",
@@ -1950,6 +1951,7 @@ export default {
   "person.stale":
     "Någon annan har just ändrat den här personen, så inget sparades. Stäng formuläret, se vad som gäller nu och gör om din ändring.",
   "person.taken": "En annan medlem har redan de här uppgifterna. Är det samma person? Slå då ihop dem under Hantera.",
+  "person.ask_above": "Personen har haft ett uppdrag det senaste året. Be ordföranden närmast över personen.",
   "person.holds_post":
     "Personen har eller hade ett uppdrag med behörighet. Be en ordförande som kan utse till det uppdraget.",
   "person.since": "sedan {day}",
@@ -2016,7 +2018,7 @@ export default {
   "person.about.take_out": "Ta ut personen ur Samtal, och räkna medlemskapet under ett kodnamn",
   "person.take_out_title": "Ta ut {name} ur Samtal?",
   "person.take_out_consequence":
-    "Anteckna först kontaktuppgifter och avgift, och förvara dem säkert utanför Samtal. Sedan raderas uppgifterna, och platser och uppdrag blir lediga. Personen är kvar som medlem under ett kodnamn, men får inga mejl och kan inte logga in. En funktionärs namn står kvar i loggarna i ett år. Det går inte att ångra.",
+    "Anteckna först kontaktuppgifter och avgift, och förvara dem säkert utanför Samtal. Sedan raderas uppgifterna, och platser och uppdrag blir lediga. Personen är kvar som medlem under ett kodnamn, men får inga mejl och kan inte logga in. Loggarna visar en funktionärs uppdrag, men inget namn. Det går inte att ångra.",
   "person.take_out_now": "Ta ut ur Samtal",
   "person.taken_out": "Personen räknas nu som {name}. Anteckna kodnamnet vid uppgifterna.",
   "person.has_code_name":

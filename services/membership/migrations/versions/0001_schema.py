@@ -318,6 +318,7 @@ def upgrade() -> None:
         sa.Column("first", sa.Uuid, nullable=False),
         sa.Column("second", sa.Uuid, nullable=False),
     )
+    op.create_table("report_recipient", sa.Column("member_id", sa.Uuid, primary_key=True))
     op.create_table(
         "harassment_report",
         sa.Column("id", sa.Uuid, primary_key=True),

@@ -13,6 +13,7 @@ import { formatPhone } from "../../../texts/formats.js";
 /** @type {Explain} */
 export function explain({ more, status, message }) {
   if (more.stale) return t("person.stale");
+  if (status === 403 && message.includes("chair above")) return t("person.ask_above");
   return status === 403 && message.includes("holds a post") ? t("person.holds_post") : undefined;
 }
 

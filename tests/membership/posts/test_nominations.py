@@ -155,6 +155,21 @@ def test_officer_demographics_are_unavailable_until_segments_are_counted(
     assert holders(database, "1280") == {"members": 6, "young": None, "union": None, "women": None}
 
 
+def test_unit_without_officers_counts_none(database: Database) -> None:
+    assert holders(database) == {"members": 0, "young": None, "union": None, "women": None}
+
+
+def test_share_of_young_officers_follows_birth_dates(database: Database, vault: Vault) -> None:
+    for number, age in enumerate((20, 25, 40, 50, 60)):
+        for unit in BRANCHES:
+            born = date(TODAY.year - age, 1, 1)
+            holder(database, vault, f"{unit} {number}", unit=unit, birth_date=born)
+
+    count_segments(database, vault)
+
+    assert holders(database)["young"] == 0.4
+
+
 def test_mass_appointments_cannot_reveal_union_status_of_one_officer(
     database: Database, vault: Vault
 ) -> None:

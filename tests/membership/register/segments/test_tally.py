@@ -125,6 +125,20 @@ def test_every_segment_is_counted_for_the_party(database: Database, vault: Vault
     }
 
 
+def test_recruits_are_counted_in_every_segment(database: Database, vault: Vault) -> None:
+    create_alike(database, vault, 2, **YOUNG, **THIS_YEAR)
+    create_alike(database, vault, 2, **OLD, **THIS_YEAR)
+    create_alike(database, vault, 3, union=ACTIVE, **THIS_YEAR)
+    create_alike(database, vault, 4, union=OFFICIAL, **THIS_YEAR)
+
+    count(database, vault)
+
+    counts = facts(database)
+    assert counts["SE", "young_recruited"] == 10
+    assert counts["SE", "union_active_recruited"] == 35
+    assert counts["SE", "union_official_recruited"] == 20
+
+
 def test_results_are_broken_down_by_district_not_by_branch(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:

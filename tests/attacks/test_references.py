@@ -76,13 +76,6 @@ SHARED = {
 """Routes whose responses change even without an attack, each with the reason."""
 
 
-SINGLE = {"training POST /completions/batch": "training POST /sessions/{session_id}/completions"}
-"""Maps a batch route to the matching single-item route.
-
-Only routes whose single-item path cannot be derived from the batch path are listed.
-"""
-
-
 @dataclass(frozen=True)
 class Request:
     """An HTTP request in an attack.
@@ -168,19 +161,19 @@ def attacks(attacker: Given, victim: Given, op: Operation) -> Iterator[Request]:
     for name, _ in references(attacker.api, op, op.query):
         query = {**good.query, name: str(REFERENCES[name](victim))}
         yield Request(good.path, good.body, query, f"query {name}")
-    for name, is_list in references(attacker.api, op, fields(attacker.api, op)):
+    for name, is_list in references(attacker.api, op, fields(op)):
         body, value = deepcopy(good.body), str(REFERENCES[name](victim))
         target = body["items"][0] if op.path.endswith("/batch") else body
         target[name] = [value] if is_list else value
         yield Request(good.path, body, good.query, f"body {name}")
 
 
-def fields(api: Api, op: Operation) -> dict[str, Any]:
+def fields(op: Operation) -> dict[str, Any]:
     """Return the field schemas of the request body, or of one item for a batch route."""
-    single = api.operation(SINGLE.get(str(op), str(op).removesuffix("/batch")))
-    properties: dict[str, Any] = single.resolved(single.body or {}).get("properties", {})
-    in_path = single.in_path if str(op) in SINGLE else ()
-    return properties | {name: {"format": "uuid"} for name in in_path}
+    body = op.resolved(op.body or {})
+    if op.path.endswith("/batch"):
+        body = op.resolved(body["properties"]["items"]["items"])
+    return dict(body.get("properties", {}))
 
 
 def references(api: Api, op: Operation, schemas: Any) -> Iterator[tuple[str, bool]]:

@@ -151,12 +151,12 @@ class MembershipFactory(Factory):
     @cached_property
     def reread_import(self) -> str:
         """An import for requests that read its file again."""
-        return self._uploader.upload(UNKNOWN_MEMBER, self.given.home)
+        return self._upload_apart()
 
     @cached_property
     def read_import(self) -> str:
         """An import for requests that preview it."""
-        return self._uploader.upload(UNKNOWN_MEMBER, self.given.home)
+        return self._upload_apart()
 
     @cached_property
     def previewed_import(self) -> str:
@@ -176,6 +176,12 @@ class MembershipFactory(Factory):
     @property
     def _uploader(self) -> Uploader:
         return Uploader(self.api.system.running["membership"], self.api.token(unit=self.given.home))
+
+    def _upload_apart(self) -> str:
+        """Upload to a new unit, since an erasure in `given.home` deletes that unit's files."""
+        unit = self.unit()
+        uploader = Uploader(self.api.system.running["membership"], self.api.token(unit=unit))
+        return uploader.upload(UNKNOWN_MEMBER, unit)
 
     def task(self) -> str:
         """Create an unassigned task and return its id."""

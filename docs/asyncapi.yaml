@@ -9774,7 +9774,7 @@ components:
     training.obligation_cancelled.v1:
       title: training.obligation_cancelled.v1
       description: A training obligation was cancelled. The member left the party, no longer holds an
-        elected post, or was merged into another member.
+        elected post, or was merged or erased.
       x-subject: obligation/{obligation_id}
       type: object
       properties:

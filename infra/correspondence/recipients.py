@@ -69,12 +69,14 @@ class AudienceCounts:
 class RecipientsRequest:
     """`person_ids` are members or prospects. Members see `purpose` in their access log.
 
-    With `despite_bounce`, an address that has bounced is returned too.
+    With `despite_bounce`, an address that has bounced is returned too. With `despite_leave`, so
+    is that of a member who has left.
     """
 
     person_ids: Ids
     purpose: str
     despite_bounce: bool = False
+    despite_leave: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)

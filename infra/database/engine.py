@@ -197,6 +197,7 @@ def _prepare_sqlite(connection: DBAPIConnection, _record: object) -> None:
     # With FULL, a commit survives a power failure. Bulk inserts would spill to temporary files.
     for pragma in ("busy_timeout=5000", "synchronous=FULL", "foreign_keys=ON", "temp_store=MEMORY"):
         cursor.execute(f"PRAGMA {pragma}")
+    cursor.execute("PRAGMA secure_delete=ON")  # Otherwise deleted rows stay in free pages.
     _enable_wal(cursor)
     cursor.execute(f"PRAGMA mmap_size={SQLITE_MMAP_BYTES}")
     cursor.close()

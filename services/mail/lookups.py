@@ -56,10 +56,18 @@ class Lookups:
         return self._call("membership", "count_audience", request, AudienceCounts, Invalid)
 
     def recipients(
-        self, person_ids: Sequence[UUID], purpose: str, *, despite_bounce: bool = False
+        self,
+        person_ids: Sequence[UUID],
+        purpose: str,
+        *,
+        despite_bounce: bool = False,
+        despite_leave: bool = False,
     ) -> RecipientsResponse:
         request = RecipientsRequest(
-            person_ids=[*person_ids], purpose=purpose, despite_bounce=despite_bounce
+            person_ids=[*person_ids],
+            purpose=purpose,
+            despite_bounce=despite_bounce,
+            despite_leave=despite_leave,
         )
         return self._call("membership", "get_recipients", request, RecipientsResponse)
 

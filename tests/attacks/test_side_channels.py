@@ -8,6 +8,7 @@ from uuid import uuid4
 
 import pytest
 
+from infra import clock
 from tests.access.client import Device, Member, ok
 from tests.attacks.officers import BRANCH, DISTRICT, EMBEDDED, OTHER_BRANCH, Officers, send
 from tests.conftest import System
@@ -141,3 +142,16 @@ def test_reset_recipient_reads_old_report_only_after_agreement(
     ok(other.use_passkey())
     ask(other, f"POST {REPORTS}/reopen", who)
     assert content()["text"] == REPORT["text"]
+
+
+def test_ended_membership_stops_no_notice_of_a_reset(
+    system: System, recipients: list[Member]
+) -> None:
+    seized, other = recipients
+    leave = {"left_on": str(clock.today()), "reason": "unpaid"}
+    ok(system.call("POST", "membership", f"/members/{other.member_id}/leave", leave))
+
+    ok(system.call("POST", "access", "/invitations", {"member_id": seized.member_id}))
+
+    system.settle_mail()
+    assert "tills du godkänner" in "".join(texts_sent_to(system, other.email))

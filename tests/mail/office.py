@@ -90,7 +90,7 @@ class FakeLookups:
         return AudiencePage(reachable=ids[:2], no_address=[], bounced_before=[], next=last)
 
     def recipients(
-        self, ids: Iterable[UUID], purpose: str, despite_bounce: bool
+        self, ids: Iterable[UUID], purpose: str, despite_bounce: bool, despite_leave: bool
     ) -> RecipientsResponse:
         if self.is_down:
             raise Unavailable

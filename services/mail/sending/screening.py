@@ -143,7 +143,13 @@ def _screen_applicants(reader: ContentReader, application_ids: Sequence[UUID]) -
 def _find_recipients(lookups: Lookups, message: Message, ids: list[UUID]) -> RecipientsResponse:
     if message.kind not in TO_FORMER_ADDRESSES.values():
         purpose = f"Sending mail: {message.kind}"
-        return lookups.recipients(ids, purpose, despite_bounce=KINDS[message.kind].is_security)
+        return lookups.recipients(
+            ids,
+            purpose,
+            despite_bounce=KINDS[message.kind].is_security,
+            # Otherwise a chair could end the membership for the time of the reset.
+            despite_leave=message.kind == "recipient_reset",
+        )
     try:
         former = [lookups.former_address(each).recipient for each in ids]
     except NotFound:

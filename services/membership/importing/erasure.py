@@ -49,7 +49,7 @@ def erase_from_imports(session: Session, member_id: UUID) -> None:
     """
     member = session.get_one(Member, member_id)
     tree, top = load_tree(session), caller_unit()
-    units = tree.path(member.unit)
+    units = list(tree.path(member.unit))
     is_found = ImportRow.member_id == member_id
     may_have = Import.unit.in_(units) | Import.id.in_(select(ImportRow.import_id).where(is_found))
     for upload in session.scalars(select(Import).where(may_have).with_for_update()).all():
@@ -63,6 +63,9 @@ def erase_from_imports(session: Session, member_id: UUID) -> None:
     # The name may be all that is right in a rejected row.
     if name_mark := _combine(session.scalars(select(NameWord.mark).filter_by(member_id=member_id))):
         matches.append(is_rejected & (ImportRow.name_mark == name_mark))
+    if top and (author := member.identified_by):
+        # The record could be invented, with the number of another unit's member.
+        units = [each for each in units if tree.within(each, top) or tree.within(each, author)]
     is_searched = ImportRow.import_id.in_(select(Import.id).where(Import.who_unit.in_(units)))
     # The rows stay, so that the figures still equal the lists.
     rows = update(ImportRow).where(is_found | (is_searched & or_(False, *matches)))

@@ -16,7 +16,7 @@ from services.membership.member_record.access_log import Acted, acting_as
 from services.membership.member_record.vault import Vault
 
 RETENTION = timedelta(days=7)
-RETENTION_AFTER_ERASURE = timedelta(days=1)
+SHORT_RETENTION = timedelta(days=1)
 
 MANY_ENDED_RATIO = 10
 """An import needs a confirmation if it ends at least one in this many of the unit's memberships."""
@@ -37,10 +37,12 @@ class Details(TypedDict):
 
     `layout` and `choices` are the uploader's requests, and `table` is the reader's result.
     `is_screened` says that the file was replaced by a copy without its protected rows.
+    `is_final` says that it was deleted because of the `problem`.
     """
 
     name: str
     is_screened: NotRequired[bool]
+    is_final: NotRequired[bool]
     layout: NotRequired[dict[str, Any]]
     table: NotRequired[dict[str, Any]]
     choices: NotRequired[dict[str, Any] | None]
@@ -129,7 +131,7 @@ class Import(Acted, Replayable):
         if self.applied_at is not None:
             raise Conflict("The import has begun to change the register. Upload the file again.")
         if not self.needs_file and status in ("reading", "previewing"):
-            raise Conflict(FILE_ERASED)
+            raise Conflict("The file was unreadable, or a member was erased. Upload a new file.")
         self.status, self.attempt, self.has_leftovers = status, self.attempt + 1, True
         self.rows_done, self.rows_listed, self.counts = 0, 0, {}
 
@@ -141,8 +143,11 @@ class Import(Acted, Replayable):
             if may_stop:
                 self.restart("failed")
             else:
-                self.expires_at = min(self.expires_at, clock.now() + RETENTION_AFTER_ERASURE)
+                self.expire_soon()
         self.is_file_erased = self.has_leftovers = True
+
+    def expire_soon(self) -> None:
+        self.expires_at = min(self.expires_at, clock.now() + SHORT_RETENTION)
 
     def count(self, changes: Mapping[str, int]) -> None:
         statuses = self.counts.keys() | changes.keys()

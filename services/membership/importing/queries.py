@@ -26,7 +26,8 @@ def describe_import(vault: Vault, caller: Caller, upload: Import) -> schemas.Imp
     details = upload.read_details(vault)
     counts = {status: upload.counts.get(status, 0) for status in get_args(schemas.RowStatus)}
     problem = details.get("problem")
-    if upload.is_file_erased and upload.status == "failed" and upload.applied_at is None:
+    is_erased = upload.is_file_erased and not details.get("is_final")
+    if is_erased and upload.status == "failed" and upload.applied_at is None:
         problem = {"kind": "erased", "detail": FILE_ERASED}
     return from_attributes(
         schemas.ImportResponse,

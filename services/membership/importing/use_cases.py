@@ -168,9 +168,21 @@ def cancel_import(session: Session, upload: Import) -> None:
     stop_import(session, upload, "cancelled")
 
 
-def fail_import(session: Session, vault: Vault, upload: Import, kind: str, detail: str) -> None:
+def fail_import(
+    session: Session,
+    vault: Vault,
+    upload: Import,
+    kind: str,
+    detail: str,
+    *,
+    can_retry: bool = False,
+) -> None:
+    """Keep the file only if another layout may help. An unread one can have protected rows."""
     stop_import(session, upload, "failed")
-    upload.update_details(vault, problem={"kind": kind, "detail": detail})
+    upload.is_file_erased |= not can_retry
+    if kind == "encoding":
+        upload.expire_soon()
+    upload.update_details(vault, problem={"kind": kind, "detail": detail}, is_final=not can_retry)
 
 
 def stop_import(session: Session, upload: Import, status: str) -> None:

@@ -252,7 +252,8 @@ class ErasedIndex(Base):
     The row prevents an old import from registering the person again. A registration is still
     allowed if its join date is `new_from` or later.
 
-    The columns `unit` and `identified_by` are used by `blocks`.
+    The columns `unit` and `identified_by` are used by `blocks`. Only a member who was taken out
+    has `joined_on`.
     """
 
     __tablename__ = "erased_index"
@@ -262,6 +263,14 @@ class ErasedIndex(Base):
     new_from: Mapped[date]
     unit: Mapped[str] = mapped_column(String(64))
     identified_by: Mapped[str | None] = mapped_column(String(64))
+    joined_on: Mapped[date | None]
+
+    def refuses(self, tree: Tree, unit: str, joined_on: date) -> bool:
+        top = caller_unit() or ROOT
+        if self.joined_on and self.identified_by and not tree.within(top, self.identified_by):
+            # The record could be invented, but a refusal in its branch alone would tell the branch.
+            return joined_on == self.joined_on and tree.within(self.unit, top)
+        return joined_on < self.new_from and blocks(tree, self, unit)
 
 
 class Erased(Conflict):
@@ -289,7 +298,7 @@ class ErasedPeople:
         A person who rejoins after the erased membership ended does not match.
         """
         return any(
-            joined_on < row.new_from and blocks(tree, row, member.unit)
+            row.refuses(tree, member.unit, joined_on)
             for mark in identifying_indexes(member).values()
             for row in self._rows.get(mark, ())
         )
@@ -311,6 +320,7 @@ def keep_erased_indexes(session: Session, member: Member, records: Sequence[Memb
                 new_from=new_from,
                 unit=record.unit,
                 identified_by=record.identified_by,
+                joined_on=record.joined_on if member.status == "member" else None,
             )
             for mark in marks
         )

@@ -10,6 +10,7 @@ from uuid import UUID
 from sqlalchemy import Select, delete, exists, func, or_, select, update
 from sqlalchemy.orm import Session
 
+from infra import context
 from infra.database.idempotent_create import ID_IN_USE, create_one, matches_request
 from infra.database.paging import Page, page
 from infra.database.queries import agrees, is_within, matches
@@ -265,6 +266,9 @@ def end_assignments(session: Session, assignments: Sequence[Assignment], on: dat
 def end_assignments_of_unit(session: Session, unit: str, on: date) -> None:
     query = select(Assignment).where(Assignment.unit == unit, Assignment.ended_on.is_(None))
     assignments = session.scalars(query.order_by(Assignment.id).with_for_update()).all()
+    person = context.current().person
+    if person and any(each.role not in TASK_ROLES for each in assignments):
+        person.require_confirmation()
     end_assignments(session, assignments, on)
 
 

@@ -54,9 +54,7 @@ class PostEntrypoints(EntrypointsBase, KeyRevocations):
         A member who shares their e-mail address gets no post. A person who appoints must
         have just confirmed who they are.
         """
-        self._check_role(body.role)
-        if body.role not in TASK_ROLES:
-            self.caller.require_confirmation()
+        self._check_appointer(body.role)
         return Created(*assignments.start_assignment(session, tree, body))
 
     @route(
@@ -69,7 +67,7 @@ class PostEntrypoints(EntrypointsBase, KeyRevocations):
         self, session: Session, assignment: Assignment, body: assignments.EndRequest
     ) -> Assignment:
         """End an assignment."""
-        self._check_role(assignment.role)
+        self._check_appointer(assignment.role)
         assignments.end_assignment(session, assignment, body.ended_on)
         return assignment
 
@@ -100,7 +98,7 @@ class PostEntrypoints(EntrypointsBase, KeyRevocations):
         self, session: Session, assignment: Assignment, body: assignments.VoidRequest
     ) -> Assignment:
         """Void an assignment that was a mistake, as if it had never started."""
-        self._check_role(assignment.role)
+        self._check_appointer(assignment.role)
         assignments.void_assignment(session, assignment)
         return assignment
 
@@ -276,6 +274,11 @@ class PostEntrypoints(EntrypointsBase, KeyRevocations):
             candidates=nominations.candidates_by_competence(session, tree, query.unit),
             holders=published_numbers.office_holders(session, tree, query.unit),
         )
+
+    def _check_appointer(self, role: str) -> None:
+        self._check_role(role)
+        if role not in TASK_ROLES:
+            self.caller.require_confirmation()
 
     def _check_role(self, role: str) -> None:
         """Require the scope `membership:appoint` unless the role is a volunteer task.

@@ -7,6 +7,7 @@ moves, and no service owes the new id a welcome or a course.
 import secrets
 from dataclasses import dataclass
 from datetime import date
+from typing import Any
 from uuid import UUID, uuid4
 
 from sqlalchemy import select, update
@@ -21,7 +22,7 @@ from infra.validation.fields import UnitCode
 from services.membership.member_record.audit_log import AuditEntry, record
 from services.membership.member_record.events import MemberTransferred
 from services.membership.member_record.identities import caller_unit, index_names
-from services.membership.member_record.member import Member, MemberRequest, personal_part
+from services.membership.member_record.member import Member, MemberRequest, Transfer, personal_part
 from services.membership.member_record.officer_names import RETENTION, erase_officer_names
 from services.membership.member_record.vault import Vault
 from services.membership.posts.holders import APPOINT_SCOPE, IS_HELD, check_may_change
@@ -53,12 +54,9 @@ def take_out(session: Session, tree: Tree, vault: Vault, member: Member) -> Code
     erase_officer_names(session, ids)
     end_assignments_and_mentorships(session, member.id, clock.today())
     branch = _count_in_branch(session, tree, member)
-    # Neither the erased records nor the reach of their blind indexes may point to the branch.
-    records = update(Member).where(Member.id.in_(ids))
-    district = tree.path(branch)[-2]
-    session.execute(records.where(Member.identified_by.is_not(None)).values(identified_by=district))
     erase_records(session, member, lambda unit: top is None or tree.within(unit, top))
-    session.execute(records.values(unit=ROOT))
+    # The erased records must not point to the branch.
+    session.execute(update(Member).where(Member.id.in_(ids)).values(unit=ROOT, identified_by=None))
     record(session, "member_taken_out", branch, [None])
     return _add_code_name(session, vault, branch, member.joined_on.year)
 
@@ -86,14 +84,17 @@ def _count_in_branch(session: Session, tree: Tree, member: Member) -> str:
     branches = (each for each in tree.path(member.unit) if tree.check_known(each).kind == "branch")
     branch = next(branches, member.unit)
     if branch != member.unit:
-        moved = MemberTransferred(
-            member_id=member.id,
-            from_unit=member.unit,
-            to_unit=branch,
-            on=clock.today(),
-            revision=member.revision,
-        )
-        outbox.append(session, moved)
+        move: dict[str, Any] = {
+            "member_id": member.id,
+            "from_unit": member.unit,
+            "to_unit": branch,
+            "on": clock.today(),
+        }
+        # A member has at most one transfer a day to each unit.
+        today = select(Transfer.id).filter_by(member_id=member.id, to_unit=branch, on=move["on"])
+        if session.scalar(today) is None:
+            session.add(Transfer(**move))
+        outbox.append(session, MemberTransferred(**move, revision=member.revision))
     return branch
 
 

@@ -34,6 +34,7 @@ from services.membership.member_record.member import (
     Revised,
     check_revision,
     combine,
+    confirm_member,
     erase_columns,
     mergeable_values,
     merged_values,
@@ -154,6 +155,9 @@ def merge_members(
     store_details(session, vault, member, target)
     record_merge(session, vault, member, target, "merge")
     _move_details(session, vault, member, target)
+    if member.confirmed_at is not None:
+        # From now on: with the earlier time, both records could answer an open consultation.
+        confirm_member(session, target)
     with publish_welcomes(session, member, target):
         for reassign in REASSIGN_FUNCTIONS:
             reassign(session, member_id, into_id)

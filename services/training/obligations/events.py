@@ -55,7 +55,7 @@ class ObligationOverdue(ObligationFact, subject="obligation/{obligation_id}"):
 class ObligationCancelled(ObligationFact, subject="obligation/{obligation_id}"):
     """A training obligation was cancelled.
 
-    The member left the party, no longer holds an elected post, or was merged into another member.
+    The member left the party, no longer holds an elected post, or was merged or erased.
     """
 
 

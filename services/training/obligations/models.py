@@ -12,6 +12,7 @@ from infra.database import Base
 from infra.validation.schema import from_attributes
 from services.training.known_members import (
     Transfer,
+    erased_members,
     leave_days,
     merged_ids,
     revisions_of,
@@ -39,6 +40,7 @@ class MemberState:
     """
 
     merged: bool
+    erased: bool
     revision: int
     leave_days: Sequence[date]
     transfers: Sequence[Transfer]
@@ -50,13 +52,14 @@ class MemberState:
 
 def member_states(session: Session, members: Collection[UUID]) -> dict[UUID, MemberState]:
     merged, left = merged_ids(session, members), leave_days(session, members)
-    revisions = revisions_of(session, members)
+    revisions, erased = revisions_of(session, members), erased_members(session, members)
     transfers, offices = transfers_of(session, members), elected_offices(session, members)
     offered, completed = offer_days(session, members), completion_days(session, members)
     mailed = offer_days(session, members, mailed=True)
     return {
         member_id: MemberState(
             merged=member_id in merged,
+            erased=member_id in erased,
             revision=revisions.get(member_id, 0),
             leave_days=left[member_id],
             transfers=transfers[member_id],
@@ -162,7 +165,8 @@ class Obligation(Base):
     def _status_for(self, member: MemberState) -> str:
         if self.offered_on is not None:
             return "met" if self.on_time else "met_late"
-        if self.has_ended(member):
+        # Nobody can make an offer to a member who was taken out. A missed deadline stays counted.
+        if self.has_ended(member) or (member.erased and self.status != "overdue"):
             return "cancelled"
         return self.status if self.status in OPEN_STATUSES else "open"
 

@@ -116,3 +116,15 @@ def test_sqlite_transaction_does_not_yield_until_time_slice_ends(
             clock.monotonic.return_value = now
             session.execute(text("SELECT 1"))
             assert clock.sleep.call_count == yields
+
+
+def test_deleted_row_leaves_the_sqlite_file(tmp_path: Path) -> None:
+    def use_upstream_default(connection: sqlite3.Connection, _record: object) -> None:
+        connection.execute("PRAGMA secure_delete=OFF")
+
+    with closing(Database(f"sqlite:///{tmp_path}/tests.db", "tests")) as database:
+        event.listen(database.engine, "connect", use_upstream_default, insert=True)
+        for statement in ("CREATE TABLE voter AS SELECT 'Sara Dold' AS name", "DELETE FROM voter"):
+            with database.transaction() as session:
+                session.execute(text(statement))
+    assert b"Sara Dold" not in (tmp_path / "tests.db").read_bytes()

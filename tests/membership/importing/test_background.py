@@ -7,6 +7,7 @@ from contextlib import contextmanager
 from dataclasses import replace
 from datetime import date, timedelta
 from functools import partial
+from io import BytesIO
 from itertools import zip_longest
 from unittest.mock import Mock
 from uuid import UUID, uuid4
@@ -14,6 +15,7 @@ from uuid import UUID, uuid4
 import orjson
 import pytest
 from sqlalchemy import func, select
+from xlsxwriter import Workbook
 
 from infra import clock, context
 from infra.database import Database
@@ -520,3 +522,49 @@ def test_erasure_in_a_branch_stops_no_import_above(database: Database, vault: Va
     assert [row.values.get("name") for row in upload.preview().rows] == [None, "Bo Berg"]
     assert upload.stored() == [0, 2]
     assert upload.apply().statuses == ["rejected", "created"]
+
+
+def test_erasing_an_invented_member_empties_no_row_above(database: Database, vault: Vault) -> None:
+    upload = Upload(database, vault, line("1", unit="1281")).preview()
+    with context.working_on(context.NOTHING.of("registrar", "1280")):
+        erase(database, create_member(database, vault, member_number="1").id)
+
+    assert upload.apply().statuses == ["created"]
+
+
+def test_unreadable_file_is_kept_only_for_another_encoding(
+    database: Database, vault: Vault
+) -> None:
+    damaged = Upload(database, vault, content=b"PK\x03\x04 cut short")
+    assert (damaged.stored(), damaged.state.problem.kind) == ([0, 0], "damaged")
+
+    upload = Upload(database, vault, content=b"Medlemsnr;Namn\n1;\xde\xf0\xfe")
+    assert (upload.stored(), upload.state.problem.kind) == ([1, 0], "encoding")
+    with upload.open() as (_, stored):
+        assert stored.expires_at <= clock.now() + timedelta(days=1)
+    assert upload.read(encoding="cp1252").state.status == "read"
+
+
+def test_screened_workbook_keeps_its_sheets_and_dates(database: Database, vault: Vault) -> None:
+    file = BytesIO()
+    with Workbook(file, {"default_date_format": "d/m/yy"}) as workbook:
+        for name in ("Malmö", "Lund"):
+            sheet = workbook.add_worksheet(name)
+            sheet.write_row(0, 0, ["Medlemsnr", "Namn", "Kommun", "Medlem sedan", "Sekretess"])
+            sheet.write_row(1, 0, [1, "Sara Dold", name, JOINED, True])
+            sheet.write_row(2, 0, [2, "Åsa Ek", name, JOINED, False])
+    upload = Upload(database, vault, content=file.getvalue())
+    assert upload.table.sheets == ["Malmö", "Lund"]
+
+    assert upload.read(sheet="Lund").preview().apply().statuses == ["rejected", "created"]
+
+    assert "Sara" not in str(upload.rows)
+    [(_, joined)] = published_events(database)
+    assert (joined["unit"], joined["joined_on"]) == ("1281", str(JOINED))
+
+
+@pytest.mark.parametrize("encoding", ["cp1252", "cp850", "utf-16"])
+def test_screened_file_keeps_its_letters(database: Database, vault: Vault, encoding: str) -> None:
+    content = f"{HEADER};Sekretess\n{line('1')};X\n{line('2', 'Åsa Öberg')};".encode(encoding)
+    upload = Upload(database, vault, content=content).preview()
+    assert upload.rows[1].values["name"] == "Åsa Öberg"

@@ -4,14 +4,21 @@ from datetime import timedelta
 from typing import Any
 from uuid import UUID, uuid4
 
-from infra import clock
+import pytest
+
+from infra import clock, context
 from infra.api.declaration import PATH_VARIABLE
+from infra.database import Database
+from infra.errors import Forbidden
 from infra.http.openapi import list_routes
 from infra.security.caller import Person
 from services.access.posts.scopes import scopes_of
+from services.membership.member_record.vault import Vault
+from services.membership.posts.assignments import end_assignments_of_unit
 from services.membership.service import MembershipService
 from tests.membership.client import PURPOSE, Client
 from tests.membership.factories.members import Row
+from tests.membership.factories.officers import officer
 
 DAY = "2025-01-01"
 
@@ -139,3 +146,23 @@ def test_member_who_shares_an_address_receives_no_reports(membership: Client) ->
     )
 
     assert (answer["status"], list(answer["errors"])) == (409, ["members"])
+
+
+def test_ending_a_post_needs_the_passkey_again(membership: Client) -> None:
+    (_, fresh), (_, stale) = (sign_in(membership, "chair", minutes_ago=each) for each in (0, 6))
+    post, _ = sign_in(membership, "registrar")
+    for action, body in (("end", {"ended_on": DAY}), ("void", {})):
+        request = ("POST", f"/assignments/{post['id']}/{action}", body)
+        assert body_with_status(membership, stale, *request)["needs"] == "confirmation"
+        assert body_with_status(membership, fresh, *request)["status"] == 200
+
+
+def test_closing_a_unit_with_posts_needs_the_passkey(database: Database, vault: Vault) -> None:
+    officer(database, vault, "registrar", "1280")
+    stale = Person(uuid4(), uuid4(), ("chair",), "SE", clock.now() - timedelta(minutes=6))
+    with (
+        context.working_on(context.NOTHING.of("chair", "SE", stale)),
+        database.transaction() as session,
+        pytest.raises(Forbidden, match="passkey"),
+    ):
+        end_assignments_of_unit(session, "1280", clock.today())

@@ -103,3 +103,18 @@ def test_nothing_brings_the_person_back(do: Changes) -> None:
         with pytest.raises(Conflict, match="code name"):
             attempt()
     assert do.apply_row(new_id, left_on="2025-01-01", reason="unpaid") == "exists"
+
+
+def test_invented_member_blocks_nobody_and_a_refusal_tells_no_branch(do: Changes) -> None:
+    day = date(2024, 2, 3)
+    with acting(uuid4(), "1280", "registrar"):
+        code_name_for(do, do.join(member_number="17", joined_on=day))
+        code_name_for(do, do.join(member_number="18", joined_on=day))
+        with pytest.raises(Erased):
+            do.join(member_number="17")
+
+    with acting(uuid4(), "skane", "registrar"):
+        for number, unit in (("17", "1280"), ("18", "1281")):
+            with pytest.raises(Erased):
+                do.join(member_number=number, unit=unit, joined_on=day)
+            do.join(member_number=number, unit=unit)

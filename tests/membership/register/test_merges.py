@@ -366,3 +366,14 @@ def test_search_indexes_of_duplicate_are_cleared_on_merge(session: Session, vaul
     stored = get_row(session, Member, mistake.id)
     assert {getattr(stored, name) for name in LIKELY_INDEXES} == {None}
     assert stored.name_email_mark is not None
+
+
+@pytest.mark.parametrize("is_confirmed", [True, False])
+def test_confirmation_follows_the_merge(session: Session, vault: Vault, is_confirmed: bool) -> None:
+    member, target = join_in(session, vault), join_in(session, vault)
+    member.confirmed_at, target.confirmed_at = clock.now() if is_confirmed else None, None
+    session.flush()
+
+    merge_members(session, vault, member.id, target.id, lambda _: None)
+
+    assert (target.confirmed_at is not None) == is_confirmed

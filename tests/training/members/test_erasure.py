@@ -10,6 +10,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from services.training.obligations.offers import OfferRequest, record_offer
+from services.training.obligations.overdue import mark_overdue
 from services.training.obligations.records import Offer
 from tests.support.typed_requests import request_of
 from tests.training.factories import (
@@ -79,3 +80,12 @@ def test_erasing_unknown_member_publishes_nothing(session: Session) -> None:
     deliver(session, [erased(uuid4())])
 
     assert published(session) == []
+
+
+def test_member_who_is_taken_out_misses_no_more_deadlines(session: Session) -> None:
+    deliver(session, [joined(JOINED)])
+    mark_overdue(session, date(2026, 4, 1), 10)
+
+    deliver(session, [erased()])
+
+    assert obligation_statuses(session) == {INTRODUCTION: "overdue", EDUCATION: "cancelled"}

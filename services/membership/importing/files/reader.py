@@ -61,7 +61,7 @@ def run_task(task: Task, content: bytes) -> Iterator[dict[str, Any]]:
     file, layout = MemoryFile("The file", content), Layout(**task["layout"])
     is_header = header_test(task["fields"], {})
     empty = NO_TABLE | {"sheet": layout.sheet}
-    copy = None
+    copy, sheets = None, []
     try:
         if task.get("is_screened"):
             sheets = read_copy(content, layout.encoding)
@@ -78,7 +78,8 @@ def run_task(task: Task, content: bytes) -> Iterator[dict[str, Any]]:
             yield {"table": empty | _describe(table, task["fields"]), "copy": copy}
             return
     except TableError as error:
-        problem = {"kind": error.kind, "detail": error.message}
+        can_retry = bool(sheets) or error.kind == "encoding"
+        problem = {"kind": error.kind, "detail": error.message, "can_retry": can_retry}
         yield {"table": empty, "problem": problem, "copy": copy}
         return
     del sheets

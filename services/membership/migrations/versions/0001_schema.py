@@ -268,6 +268,7 @@ def upgrade() -> None:
         sa.Column("new_from", sa.Date, nullable=False),
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("identified_by", sa.String(64)),
+        sa.Column("joined_on", sa.Date),
     )
     op.create_index("erased_index_by_mark", "erased_index", ["mark"])
     op.create_table(

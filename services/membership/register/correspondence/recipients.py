@@ -83,7 +83,7 @@ def get_recipients(
     session: Session, vault: Vault, request: RecipientsRequest, who: str
 ) -> RecipientsResponse:
     """Return the addresses, and log the access to each member whose address is returned."""
-    people = find_people(session, request.person_ids)
+    people = find_people(session, request.person_ids, despite_leave=request.despite_leave)
     recipients, unreachable = [], []
     for person_id in dict.fromkeys(request.person_ids):
         outcome = _reach(vault, person_id, people.get(person_id), request.despite_bounce)
@@ -97,7 +97,9 @@ def get_recipients(
     return RecipientsResponse(recipients=recipients, unreachable=unreachable)
 
 
-def find_people(session: Session, ids: Collection[UUID]) -> dict[UUID, Person]:
+def find_people(
+    session: Session, ids: Collection[UUID], *, despite_leave: bool
+) -> dict[UUID, Person]:
     """Return the current members and prospects. A prospect who joined maps to the member.
 
     Callers choose ids, so a prospect can have the id of a member. The id then means the member.
@@ -108,7 +110,7 @@ def find_people(session: Session, ids: Collection[UUID]) -> dict[UUID, Person]:
         Member.personal,
         Member.email_mark,
         has_bounced(Member.id, Member.email_mark),
-    ).where(Member.is_current())
+    ).where(Member.status.in_(("member", "left")) if despite_leave else Member.is_current())
     rows = session.execute(members.where(Member.id.in_(ids)))
     people = {row[0]: Person(True, *row) for row in rows}
     others = set(ids) - people.keys()

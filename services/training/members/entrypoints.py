@@ -12,7 +12,7 @@ from infra.rpc.internal import internal
 from infra.service import subscribe
 from infra.service.key_revocations import KeyRevocations, RevokedKeys
 from services.training.enrolments.calendars import ParticipantCalendar, delete_calendars
-from services.training.known_members import lock_members, mark_erased
+from services.training.known_members import mark_erased
 from services.training.members import changes
 from services.training.members.changes import (
     apply_leaves,
@@ -27,11 +27,7 @@ from services.training.members.seats import erase_participants
 from services.training.obligations.elected_posts import store_posts
 from services.training.obligations.offers import erase_offer_details
 from services.training.obligations.schemas import JoinedSourceData
-from services.training.obligations.use_cases import (
-    open_obligations,
-    recompute_leader_education,
-    recompute_members,
-)
+from services.training.obligations.use_cases import open_obligations, recompute_leader_education
 
 
 class MemberEntrypoints(KeyRevocations):
@@ -90,11 +86,9 @@ class MemberEntrypoints(KeyRevocations):
     @subscribe("membership.member_erased.v1")
     def erase_members(self, session: Session, events: list[Event[changes.ErasedData]]) -> None:
         """Erase the members' personal data, keeping only ids, dates and kinds of training."""
-        members = {event.data.member_id: event for event in events}
-        lock_members(session, members)
+        members = {event.data.member_id for event in events}
         mark_erased(session, members)
         erase_participants(session, members)
         erase_offer_details(session, members)
         delete_calendars(session, members)
         erase_restorations(session, members)
-        recompute_members(session, members)

@@ -165,8 +165,7 @@ class Obligation(Base):
     def _status_for(self, member: MemberState) -> str:
         if self.offered_on is not None:
             return "met" if self.on_time else "met_late"
-        # Nobody can make an offer to a member who was taken out. A missed deadline stays counted.
-        if self.has_ended(member) or (member.erased and self.status != "overdue"):
+        if self.has_ended(member) or (member.erased and self.status == "cancelled"):
             return "cancelled"
         return self.status if self.status in OPEN_STATUSES else "open"
 

@@ -3,12 +3,12 @@
 from datetime import date
 from typing import cast
 
-from sqlalchemy import Table, bindparam, select, update
+from sqlalchemy import Table, bindparam, case, exists, select, update
 from sqlalchemy.orm import Session
 
 from infra.events import outbox
-from services.training.obligations.events import ObligationOverdue
-from services.training.obligations.models import Obligation
+from services.training.known_members import KnownMember
+from services.training.obligations.models import EVENT_OF_STATUS, Obligation
 
 # Use the Core table, because the statement takes twice as long through the ORM.
 TABLE = cast("Table", Obligation.__table__)
@@ -20,7 +20,9 @@ EVENT_FIELDS = ("member_id", "unit", "kind", "opened_on", "due_on", "status", "v
 def mark_overdue(session: Session, today: date, limit: int) -> int:
     """Mark up to `limit` open obligations as overdue, and return the count.
 
-    An obligation is overdue if its deadline was before `today`.
+    An obligation is overdue if its deadline was before `today`. That of a member who was taken out
+    is cancelled instead, since nobody could make the offer. Cancelling it at the erasure would move
+    their branch's goal on that day.
     """
     selected = (
         select(TABLE.c.id)
@@ -30,15 +32,17 @@ def mark_overdue(session: Session, today: date, limit: int) -> int:
         .with_for_update(skip_locked=True)
         .cte("selected")
     )
+    is_erased = exists().where(KnownMember.member_id == TABLE.c.member_id, KnownMember.is_erased)
+    status = case((is_erased, "cancelled"), else_="overdue")
     change = (
         update(TABLE)
         .where(TABLE.c.id.in_(select(selected.c.id)))
-        .values(status="overdue", version=TABLE.c.version + 1)
+        .values(status=status, version=TABLE.c.version + 1)
         .returning(TABLE.c.id.label("obligation_id"), *(TABLE.c[name] for name in EVENT_FIELDS))
     )
     session.flush()
     rows = session.connection().execute(change).mappings().all()
-    outbox.append(session, *(ObligationOverdue(**row) for row in rows))
+    outbox.append(session, *(EVENT_OF_STATUS[row["status"]](**row) for row in rows))
     # Objects that the session has loaded still have the old values.
     session.expire_all()
     return len(rows)

@@ -83,9 +83,13 @@ def test_erasing_unknown_member_publishes_nothing(session: Session) -> None:
 
 
 def test_member_who_is_taken_out_misses_no_more_deadlines(session: Session) -> None:
-    deliver(session, [joined(JOINED)])
+    deliver(session, [joined(JOINED), erased(OTHER)])
     mark_overdue(session, date(2026, 4, 1), 10)
-
+    before = published(session)
     deliver(session, [erased()])
+    assert published(session) == before
 
+    mark_overdue(session, date(2026, 9, 1), 10)
+
+    assert published(session)[-1][0] == "obligation_cancelled"
     assert obligation_statuses(session) == {INTRODUCTION: "overdue", EDUCATION: "cancelled"}

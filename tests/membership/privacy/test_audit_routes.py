@@ -23,6 +23,7 @@ def test_member_reads_own_details_without_a_trace(membership: Client) -> None:
         "unit": "1280",
         "unit_name": membership.get("/units/1280")["name"],
         "joined_on": "2024-05-06",
+        "confirmed_at": member["confirmed_at"],
     }
     for _ in range(2):
         assert membership.get("/me/access-log", token=token)["items"] == []

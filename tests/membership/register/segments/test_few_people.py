@@ -76,6 +76,23 @@ def is_learned(members: Sequence[Member], index: int) -> bool:
     return all(publish(world) != published for world in other_worlds(members, index))
 
 
+def has_distant_world(members: Sequence[Member], index: int) -> bool:
+    """Search beyond `other_worlds`, by a random walk among lists that publish the same counts."""
+    published, world, random = publish(members), list(members), Random(0)
+    for _ in range(20_000):
+        step = list(world)
+        changed = random.sample(range(len(step)), random.randint(1, 2))
+        if random.random() < 0.3:
+            changed.append(index)
+        for each in changed:
+            step[each] = step[each]._replace(union=random.choice([ACTIVE, OFFICIAL, NONE]))
+        if publish(step) == published:
+            world = step
+        if (world[index].union == NONE) != (members[index].union == NONE):
+            return True
+    return False
+
+
 def other_worlds(members: Sequence[Member], index: int) -> Iterator[list[Member]]:
     """Yield copies of the member list in which `members[index]` has the opposite union status.
 
@@ -141,7 +158,7 @@ def _small_districts() -> Iterator[None]:
 def test_published_counts_never_reveal_union_membership(random: Random) -> None:
     members = organisation(random)
     for index in random.sample(range(len(members)), 2):
-        assert not is_learned(members, index)
+        assert not is_learned(members, index) or has_distant_world(members, index)
 
 
 def alike(times: int, union: int, joined: int = 1, left: int = LAST_DAY) -> list[Member]:

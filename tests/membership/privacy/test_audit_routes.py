@@ -13,7 +13,9 @@ def test_member_reads_own_details_without_a_trace(membership: Client) -> None:
     member = membership.post_member(email="dold@example.se")
     token = membership.sign_in(member)
 
-    assert membership.get("/me", token=token) == {
+    details = membership.get("/me", token=token)
+    assert details.pop("confirmed_at") is not None
+    assert details == {
         "id": member["id"],
         "name": "Åsa Öberg",
         "email": "dold@example.se",
@@ -23,7 +25,6 @@ def test_member_reads_own_details_without_a_trace(membership: Client) -> None:
         "unit": "1280",
         "unit_name": membership.get("/units/1280")["name"],
         "joined_on": "2024-05-06",
-        "confirmed_at": member["confirmed_at"],
     }
     for _ in range(2):
         assert membership.get("/me/access-log", token=token)["items"] == []

@@ -73,7 +73,7 @@ def first_row(page: Page, address: str) -> str:
 
 def newcomer_with_history(page: Page) -> str:
     page.goto("/members?list=new")
-    rows = page.get_by_role("row").filter(has_text=re.compile("Klar|Första"))
+    rows = page.get_by_role("row").filter(has_text=re.compile("Klar|Första|Utbildning"))
     return str(rows.locator("th a").first.get_attribute("href"))
 
 

@@ -51,7 +51,7 @@ class Removals(TypedDict):
     backed_up_at: str | None
     restored_at: str | None
     members: dict[str, tuple[str, str | None]]
-    indexes: list[tuple[str, str, str, str, str | None, str | None]]
+    indexes: list[tuple[str, str, str, str, str | None, bool]]
     prospects: list[str]
     valid_keys: list[str]
 
@@ -98,7 +98,7 @@ def _read(settings: Config) -> Removals:
                     str(each.new_from),
                     each.unit,
                     each.identified_by,
-                    str(each.joined_on) if each.joined_on else None,
+                    each.was_taken_out,
                 )
                 for each in session.scalars(select(ErasedIndex))
             ],
@@ -173,9 +173,9 @@ def _keep_out(session: Session, removals: Removals) -> None:
             new_from=date.fromisoformat(new_from),
             unit=unit,
             identified_by=identified_by,
-            joined_on=date.fromisoformat(joined_on) if joined_on else None,
+            was_taken_out=was_taken_out,
         )
-        for index_id, mark, new_from, unit, identified_by, joined_on in removals["indexes"]
+        for index_id, mark, new_from, unit, identified_by, was_taken_out in removals["indexes"]
     ]
     insert_ignore(session, ErasedIndex, indexes)
     for application in session.scalars(select(Application)).all():

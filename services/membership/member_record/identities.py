@@ -252,8 +252,7 @@ class ErasedIndex(Base):
     The row prevents an old import from registering the person again. A registration is still
     allowed if its join date is `new_from` or later.
 
-    The columns `unit` and `identified_by` are used by `blocks`. Only a member who was taken out
-    has `joined_on`.
+    The columns `unit` and `identified_by` are used by `blocks`.
     """
 
     __tablename__ = "erased_index"
@@ -263,14 +262,12 @@ class ErasedIndex(Base):
     new_from: Mapped[date]
     unit: Mapped[str] = mapped_column(String(64))
     identified_by: Mapped[str | None] = mapped_column(String(64))
-    joined_on: Mapped[date | None]
+    was_taken_out: Mapped[bool]
 
     def refuses(self, tree: Tree, unit: str, joined_on: date) -> bool:
-        top = caller_unit() or ROOT
-        if self.joined_on and self.identified_by and not tree.within(top, self.identified_by):
-            # The record could be invented, but a refusal in its branch alone would tell the branch.
-            return joined_on == self.joined_on and tree.within(self.unit, top)
-        return joined_on < self.new_from and blocks(tree, self, unit)
+        # Refusing a protected person only in their own branch would tell which branch that is.
+        in_any_unit = self.was_taken_out and tree.within(self.unit, caller_unit() or ROOT)
+        return joined_on < self.new_from and (in_any_unit or blocks(tree, self, unit))
 
 
 class Erased(Conflict):
@@ -320,7 +317,7 @@ def keep_erased_indexes(session: Session, member: Member, records: Sequence[Memb
                 new_from=new_from,
                 unit=record.unit,
                 identified_by=record.identified_by,
-                joined_on=record.joined_on if member.status == "member" else None,
+                was_taken_out=member.status == "member",
             )
             for mark in marks
         )

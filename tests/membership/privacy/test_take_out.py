@@ -105,16 +105,11 @@ def test_nothing_brings_the_person_back(do: Changes) -> None:
     assert do.apply_row(new_id, left_on="2025-01-01", reason="unpaid") == "exists"
 
 
-def test_invented_member_blocks_nobody_and_a_refusal_tells_no_branch(do: Changes) -> None:
-    day = date(2024, 2, 3)
+def test_district_is_refused_whatever_the_branch_and_joining_day(do: Changes) -> None:
     with acting(uuid4(), "1280", "registrar"):
-        code_name_for(do, do.join(member_number="17", joined_on=day))
-        code_name_for(do, do.join(member_number="18", joined_on=day))
-        with pytest.raises(Erased):
-            do.join(member_number="17")
+        code_name_for(do, do.join(member_number="17", joined_on=date(2024, 2, 3)))
 
     with acting(uuid4(), "skane", "registrar"):
-        for number, unit in (("17", "1280"), ("18", "1281")):
+        for unit in ("1280", "1281"):
             with pytest.raises(Erased):
-                do.join(member_number=number, unit=unit, joined_on=day)
-            do.join(member_number=number, unit=unit)
+                do.join(member_number="17", unit=unit, joined_on=date(2023, 1, 1))

@@ -268,7 +268,7 @@ def upgrade() -> None:
         sa.Column("new_from", sa.Date, nullable=False),
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("identified_by", sa.String(64)),
-        sa.Column("joined_on", sa.Date),
+        sa.Column("was_taken_out", sa.Boolean, nullable=False),
     )
     op.create_index("erased_index_by_mark", "erased_index", ["mark"])
     op.create_table(

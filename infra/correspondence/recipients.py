@@ -42,6 +42,7 @@ class AudienceRequest(Selection):
     units: list[UnitCode]
     member_ids: Ids | None = None
     draw_id: UUID | None = None
+    only_confirmed: bool = False
     confirmed_by: datetime | None = None
     after: UUID | None = None
 

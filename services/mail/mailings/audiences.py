@@ -4,7 +4,6 @@ from dataclasses import replace
 
 from sqlalchemy import select
 
-from infra import clock
 from infra.chunks import in_chunks
 from infra.correspondence.recipients import MAX_IDS, AudienceRequest
 from infra.database import Database
@@ -23,7 +22,7 @@ def audience_of(addressees: Addressees) -> AudienceRequest:
         competence=addressees.competence,
         member_ids=addressees.member_ids,
         # An officer can write to an unconfirmed member by name, but lists leave them out.
-        confirmed_by=None if addressees.member_ids else clock.now(),
+        only_confirmed=not addressees.member_ids,
     )
 
 

@@ -26,7 +26,8 @@ LISTS = {
 class Topic(NamedTuple):
     title: str
     units: list[str]
-    confirmed_by: datetime | None
+    only_confirmed: bool
+    confirmed_by: datetime | None = None
 
 
 def new_invitation(
@@ -41,7 +42,12 @@ def new_invitation(
         raise invalid(
             "about_id", f"It is unknown. Use an id from GET {LISTS[request.kind]}."
         ) from None
-    audience = replace(audience_of(request), units=topic.units, confirmed_by=topic.confirmed_by)
+    audience = replace(
+        audience_of(request),
+        units=topic.units,
+        only_confirmed=topic.only_confirmed,
+        confirmed_by=topic.confirmed_by,
+    )
     check_audience(lookups, audience)
     return new_message(
         audience,
@@ -65,7 +71,7 @@ def _check_occasion(
     if occasion.is_over or occasion.is_cancelled:
         raise Conflict(f"The {request.kind} is over or cancelled. Choose another one.")
     is_for_all = occasion.open or request.kind == "course"
-    return Topic(occasion.title, [request.unit], None if is_for_all else clock.now())
+    return Topic(occasion.title, [request.unit], only_confirmed=not is_for_all)
 
 
 def _check_consultation(
@@ -80,4 +86,4 @@ def _check_consultation(
         units = [request.unit]
     if not units:
         raise invalid("unit", "The consultation does not ask this unit. Use one that it asks.")
-    return Topic(question.title, units, question.opens_at)
+    return Topic(question.title, units, only_confirmed=True, confirmed_by=question.opens_at)

@@ -84,6 +84,7 @@ def test_many_clients_silently_fill_the_limit_of_an_address(embedded: System) ->
     member = Member(embedded)
     for _ in range(11):
         ok(Device(embedded).request_code(member.email))
+    eventually(lambda: len(texts_sent_to(embedded, member.email)) >= 10, "ten codes arrive")
     embedded.settle_mail()
     assert len(texts_sent_to(embedded, member.email)) == 10
 

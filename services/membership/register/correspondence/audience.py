@@ -57,6 +57,8 @@ def _conditions(
     ]
     if request.member_ids is not None:
         conditions.append(Member.id.in_(request.member_ids))
+    if request.only_confirmed:
+        conditions.append(Member.confirmed_at.is_not(None))
     if request.confirmed_by is not None:
         conditions.append(Member.confirmed_at <= request.confirmed_by)
     if request.draw_id is not None:

@@ -1,10 +1,12 @@
-"""Instants are in UTC; calendar days are days in Stockholm."""
+"""Instants are in UTC; calendar days are days in the programme's time zone."""
 
 from calendar import monthrange
 from datetime import UTC, date, datetime, time
 from zoneinfo import ZoneInfo
 
-STOCKHOLM = ZoneInfo("Europe/Stockholm")
+from infra.programme.current import PROGRAMME
+
+TIME_ZONE = ZoneInfo(PROGRAMME.country.time_zone)
 
 
 def now() -> datetime:
@@ -16,12 +18,12 @@ def today() -> date:
 
 
 def day_of(instant: datetime) -> date:
-    return instant.astimezone(STOCKHOLM).date()
+    return instant.astimezone(TIME_ZONE).date()
 
 
 def are_whole_days(start: datetime, end: datetime) -> bool:
-    """Whether both instants are midnight in Stockholm."""
-    return start.astimezone(STOCKHOLM).time() == end.astimezone(STOCKHOLM).time() == time()
+    """Whether both instants are midnight in the programme's time zone."""
+    return start.astimezone(TIME_ZONE).time() == end.astimezone(TIME_ZONE).time() == time()
 
 
 def add_months(day: date, months: int) -> date:

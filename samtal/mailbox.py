@@ -26,7 +26,7 @@ def command(address: str | None, limit: int) -> None:
             "elsewhere, run this there; with Compose: docker compose exec mail samtal mailbox"
         )
     for message in reversed(messages):
-        sent_at = message.sent_at.astimezone(clock.STOCKHOLM)
+        sent_at = message.sent_at.astimezone(clock.TIME_ZONE)
         heading = f"To: {message.to}\nDate: {sent_at:%Y-%m-%d %H:%M}\nSubject: {message.subject}"
         click.secho(heading, bold=True)
         click.echo(f"\n{message.text.strip()}\n")

@@ -83,10 +83,10 @@ def main() -> None:
         # Libraries warn while they are imported. The log takes these records once it is set up.
         logging.captureWarnings(True)
         logging.getLogger().addHandler(BufferingHandler(capacity=1000))
-    if sys.argv[1:2] == ["run"]:
-        # eventlet's monkey patch visits every object that exists, so it is quickest first.
-        import_module("infra.startup.runner")
     try:
+        if sys.argv[1:2] == ["run"]:
+            # eventlet's monkey patch visits every object that exists, so it is quickest first.
+            import_module("infra.startup.runner")
         cli(prog_name="samtal")
     except ConfigError as error:
         click.echo(f"samtal: {error}", err=True)

@@ -12,6 +12,7 @@ RUN python -m venv --without-pip /venv \
     && find /venv -type d -name tests -prune -exec rm -r {} +
 COPY pyproject.toml ./
 COPY infra ./infra
+COPY programmes ./programmes
 COPY services ./services
 COPY samtal ./samtal
 COPY web ./web

@@ -94,7 +94,7 @@ def local(instant: datetime) -> datetime:
 
     One local hour occurs twice when summer time ends. Timestamps in that hour stay in UTC.
     """
-    in_stockholm = instant.astimezone(clock.STOCKHOLM)
+    in_stockholm = instant.astimezone(clock.TIME_ZONE)
     first, second = (in_stockholm.replace(fold=fold).utcoffset() for fold in (0, 1))
     return in_stockholm if first == second else instant
 

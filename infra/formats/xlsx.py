@@ -41,7 +41,7 @@ def _write(sheet: Any, cell: tuple[int, int], value: Any, formats: Mapping[str, 
     elif isinstance(value, int | float):
         sheet.write_number(*cell, value)
     elif isinstance(value, datetime):
-        local = value.astimezone(clock.STOCKHOLM).replace(tzinfo=None)
+        local = value.astimezone(clock.TIME_ZONE).replace(tzinfo=None)
         sheet.write_datetime(*cell, local, formats["instant"])
     elif isinstance(value, date):
         sheet.write_datetime(*cell, value, formats["day"])

@@ -6,10 +6,12 @@ from dataclasses import dataclass
 from datetime import date
 
 from infra.errors import invalid
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import LEVELS
 
-KINDS = ("party", "district", "branch", "association", "club", "side_organisation")
+KINDS = LEVELS
 ACTIVE_KINDS = tuple(kind for kind in KINDS if kind != "side_organisation")
-ROOT = "SE"
+ROOT = PROGRAMME.root.code
 
 
 @dataclass(frozen=True, slots=True)

@@ -115,7 +115,7 @@ def planning(plan: Plan, meeting: Meeting, members: list[Member]) -> Fact:
 
 def _body(plan: Plan, meeting: Meeting) -> dict[str, object]:
     day, subject = meeting.day, meeting.subject
-    starts_at = datetime.combine(day, time(11 if subject is DOORS else 18), clock.STOCKHOLM)
+    starts_at = datetime.combine(day, time(11 if subject is DOORS else 18), clock.TIME_ZONE)
     return {
         "id": meeting.id,
         "unit": meeting.branch.code,

@@ -5,14 +5,14 @@ from typing import Annotated, Any
 
 from marshmallow import ValidationError, validate
 
-from infra.clock import STOCKHOLM
+from infra.clock import TIME_ZONE
 from infra.validation.fields import Text
 from services.campaign.contact_detection import find_contact_details
 
 FIRST_DAY = date(2015, 1, 1)
 """The earliest date that a request may contain."""
 
-FIRST_INSTANT = datetime(2015, 1, 1, tzinfo=STOCKHOLM)
+FIRST_INSTANT = datetime(2015, 1, 1, tzinfo=TIME_ZONE)
 
 MAX_TOPIC_LENGTH = 50
 LETTER = "[A-Za-zÀ-ÖØ-öø-ɏ]"

@@ -1,5 +1,7 @@
 /** The reader's language, and texts from a catalogue. */
 
+import { programme } from "./programme.js";
+
 const chosen = localStorage.getItem("lang") ?? navigator.language;
 
 export const language = chosen.startsWith("sv") ? "sv" : "en";
@@ -12,8 +14,25 @@ export function switchLanguage() {
   location.reload();
 }
 
+/** Returns one of the programme's texts in the reader's language. @param {Record<string, string> | null | undefined} texts */
+export const translate = (texts) => texts?.[language] ?? "";
+
+/**
+ * Returns a level's name in a form, or the name of the post with the fewest areas among those that have an area.
+ * @param {string} subject A level, or `post`. A capital letter gives the name one too.
+ * @param {string} form
+ */
+function programmeWord(subject, form) {
+  const level = subject.toLowerCase();
+  const posts = Object.values(programme.posts).filter(({ areas }) => areas.includes(form));
+  posts.sort((first, second) => first.areas.length - second.areas.length);
+  const word = translate(level === "post" ? posts[0]?.name : programme.levels[level]?.[form]);
+  return level === subject ? word : word.charAt(0).toUpperCase() + word.slice(1);
+}
+
 /**
  * Returns the function that gives a key's text. `{unit}` in a text becomes `values.unit`.
+ * `{branch.the}` becomes a form of the programme's name for that level, and `{post.fees}` the post with that area.
  * A text with the forms `one` and `other` is chosen by `values.count`, which is shown with digit groups.
  * @template {Record<string, string | {one: string, other: string}>} Catalogue
  * @param {Catalogue} catalogue
@@ -23,7 +42,8 @@ export function translator(catalogue) {
   return (key, values = {}) => {
     const entry = catalogue[key] ?? key;
     const text = typeof entry === "string" ? entry : entry[values.count === 1 ? "one" : "other"];
-    return text.replace(/\{(\w+)\}/g, (_, name, index) => {
+    return text.replace(/\{(\w+)(?:\.(\w+))?\}/g, (_, name, form, index) => {
+      if (form) return programmeWord(name, form);
       const value = values[name] ?? "";
       // The demo's name for the whole party is no proper name.
       if (value === "The party" && /[a-z] $/.test(text.slice(0, index))) return "the party";

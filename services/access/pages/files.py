@@ -12,6 +12,7 @@ from typing import cast
 from infra.errors import NotFound
 from infra.http import Raw
 from infra.map_tiles import MapTiles
+from services.access.pages.programme import programme_tag
 
 POLICY = (
     "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; "
@@ -58,8 +59,9 @@ def read_files(is_demo: bool = False) -> dict[str, Raw]:
         name = path.relative_to(FOLDER).as_posix()
         if path.suffix in CONTENT_TYPES and (is_demo or not name.startswith("demo/")):
             body = path.read_bytes()
-            if is_demo and path.suffix == ".html":
-                body = body.replace(b"<title>", DEMO_TAG + b"<title>")
+            if path.suffix == ".html":
+                tags = programme_tag(with_details=name != FRAMELESS_PAGES["/ute"])
+                body = body.replace(b"<title>", tags + (DEMO_TAG if is_demo else b"") + b"<title>")
             files[name] = Raw.tagged(body, CONTENT_TYPES[path.suffix], HEADERS, compress=True)
     return files | {WORKER: _build_worker(files)}
 

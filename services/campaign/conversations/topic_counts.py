@@ -99,7 +99,7 @@ def is_topic_visible() -> ColumnElement[bool]:
     its whole group is voided. Otherwise the drop in the counts would reveal one household's topics.
     """
     today = clock.today()
-    midnight = datetime.combine(today, time(), clock.STOCKHOLM).astimezone(UTC)
+    midnight = datetime.combine(today, time(), clock.TIME_ZONE).astimezone(UTC)
     had_valid_report = exists().where(
         Conversation.topic_group == TopicCount.topic_group,
         or_(Conversation.voided_at.is_(None), Conversation.voided_at >= midnight),

@@ -133,7 +133,7 @@ def _read_usage(session: Session, subject: str, day: date) -> Counter[str]:
 def _count_doors(session: Session, subject: str, day: date) -> int:
     assignments = select(AreaAssignment.id).where(AreaAssignment.assignee == subject)
     start, end = (
-        datetime.combine(each, time(), clock.STOCKHOLM).astimezone(UTC)
+        datetime.combine(each, time(), clock.TIME_ZONE).astimezone(UTC)
         for each in (day, day + timedelta(days=1))
     )
     instant = case((Visit.visited_at < Visit.logged_at, Visit.visited_at), else_=Visit.logged_at)

@@ -239,4 +239,4 @@ def _is_at_door(tree: Tree, unit: str) -> ColumnElement[bool]:
 
 
 def _midnight(day: date) -> datetime:
-    return datetime.combine(day, time(), clock.STOCKHOLM).astimezone(UTC)
+    return datetime.combine(day, time(), clock.TIME_ZONE).astimezone(UTC)

@@ -154,7 +154,7 @@ def void_conversations(session: Session, tree: Tree, request: DeviceVoidRequest,
 def _day(day: date) -> tuple[datetime, datetime]:
     """Return the first and last instant of a day in Stockholm time."""
     start, end = (
-        datetime.combine(each, time(), clock.STOCKHOLM).astimezone(UTC)
+        datetime.combine(each, time(), clock.TIME_ZONE).astimezone(UTC)
         for each in (day, day + timedelta(days=1))
     )
     return start, end - timedelta(microseconds=1)

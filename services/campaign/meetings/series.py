@@ -56,14 +56,14 @@ class Hours(NamedTuple):
 
     @classmethod
     def between(cls, starts_at: datetime, ends_at: datetime) -> Self:
-        start, end = (each.astimezone(clock.STOCKHOLM) for each in (starts_at, ends_at))
+        start, end = (each.astimezone(clock.TIME_ZONE) for each in (starts_at, ends_at))
         # The clock goes back when summer time ends, so a short activity can end "before" it starts.
         length = end - start if end > start else ends_at.astimezone(UTC) - starts_at.astimezone(UTC)
         return cls(start.time(), length)
 
     def on(self, day: date) -> dict[str, datetime]:
         """Return `starts_at` and `ends_at`. A start in the hour that spring skips moves ahead."""
-        local = datetime.combine(day, self.start, clock.STOCKHOLM)
+        local = datetime.combine(day, self.start, clock.TIME_ZONE)
         start, end = local.astimezone(UTC), (local + self.length).astimezone(UTC)
         return {"starts_at": start, "ends_at": end if end > start else start + self.length}
 

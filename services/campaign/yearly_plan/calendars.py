@@ -196,7 +196,7 @@ def _wheel_entry(entry: WheelEntry, adaptations: list[WheelAdaptation], unit: st
 def _activities(
     session: Session, tree: Tree, unit: str, since: date, site: str | None
 ) -> Iterator[Occasion]:
-    first = datetime.combine(since, time(), clock.STOCKHOLM).astimezone(UTC)
+    first = datetime.combine(since, time(), clock.TIME_ZONE).astimezone(UTC)
     query = (
         select(Activity)
         .where(Activity.unit.in_(tree.path(unit)), Activity.open, Activity.starts_at >= first)

@@ -45,7 +45,7 @@ class Message(Replayable):
     creator: Mapped[UUID | None]
 
 
-MORNING = time(9, tzinfo=clock.STOCKHOLM)
+MORNING = time(9, tzinfo=clock.TIME_ZONE)
 
 
 def new_message(audience: AudienceRequest | None = None, **values: Any) -> Message:

@@ -45,7 +45,7 @@ class Phrases:
         return f"{weekday} {day.day} {month} {day.year}"
 
     def format_instant(self, instant: datetime) -> str:
-        local = instant.astimezone(clock.STOCKHOLM)
+        local = instant.astimezone(clock.TIME_ZONE)
         return f"{self.format_day(local.date())} {self.at} {local:{self.time}}"
 
     def format_when(self, occasion: OccasionDetails) -> str:
@@ -56,7 +56,7 @@ class Phrases:
             last = self.format_day(clock.day_of(occasion.ends_at) - timedelta(days=1))
             return first if first == last else f"{first} {self.until} {last}"
         start = self.format_instant(occasion.starts_at)
-        end = occasion.ends_at.astimezone(clock.STOCKHOLM)
+        end = occasion.ends_at.astimezone(clock.TIME_ZONE)
         if clock.day_of(occasion.starts_at) == end.date():
             return f"{start}–{end:{self.time}}"
         return f"{start} {self.until} {self.format_instant(end)}"

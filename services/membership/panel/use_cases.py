@@ -153,7 +153,7 @@ def question_of(wave: Wave) -> Question:
         title=wave.name,
         unit=ROOT,
         units=[ROOT],
-        opens_at=datetime.combine(wave.opens_on, time.min, clock.STOCKHOLM),
-        closes_at=datetime.combine(wave.closes_on, time.max, clock.STOCKHOLM),
+        opens_at=datetime.combine(wave.opens_on, time.min, clock.TIME_ZONE),
+        closes_at=datetime.combine(wave.closes_on, time.max, clock.TIME_ZONE),
         is_over=wave.is_over(clock.today()),
     )

@@ -38,7 +38,7 @@ CONTACT_KINDS = ("party", "district")
 
 MAX_DAILY_REPORTS = 10
 
-NOTICE_TIME = time(9, tzinfo=clock.STOCKHOLM)
+NOTICE_TIME = time(9, tzinfo=clock.TIME_ZONE)
 """Recipients are notified once a day, so that no event or mail tells when somebody reported."""
 
 

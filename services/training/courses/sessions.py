@@ -10,7 +10,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.clock import STOCKHOLM
+from infra.clock import TIME_ZONE
 from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
 from infra.database.queries import is_within, matches
@@ -36,7 +36,7 @@ from services.training.courses.models import (
 )
 from services.training.events import TrainingFact
 
-FIRST_START = datetime(1900, 1, 2, tzinfo=STOCKHOLM)
+FIRST_START = datetime(1900, 1, 2, tzinfo=TIME_ZONE)
 LAST_END = datetime(2100, 1, 1, tzinfo=UTC)
 MAX_CAPACITY = 10_000
 

@@ -7,7 +7,7 @@ from uuid import uuid4
 
 import pytest
 
-from infra.clock import STOCKHOLM
+from infra.clock import TIME_ZONE
 from tests.access.client import Device, ok, signed_in
 from tests.conftest import System
 
@@ -55,7 +55,7 @@ def test_link_expiry_must_be_within_next_90_days(embedded: System, days: int) ->
 
 
 def test_link_expiry_is_preserved_across_time_zones(device: Device, new_link: NewLink) -> None:
-    until = datetime.now(STOCKHOLM).replace(microsecond=0) + timedelta(hours=1)
+    until = datetime.now(TIME_ZONE).replace(microsecond=0) + timedelta(hours=1)
     preview = device.preview(new_link(until=until.isoformat())["key"]).json()
     assert datetime.fromisoformat(preview["until"]) == until
 

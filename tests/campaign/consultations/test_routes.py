@@ -163,7 +163,7 @@ def test_branch_can_list_only_its_own_policy_inputs(campaign: Client) -> None:
 
 
 def test_conference_attendance_is_recorded_and_shown_by_year(campaign: Client) -> None:
-    midnight = datetime.combine(TODAY, time(), clock.STOCKHOLM)
+    midnight = datetime.combine(TODAY, time(), clock.TIME_ZONE)
     times = {
         "starts_at": clock.rfc3339(midnight),
         "ends_at": clock.rfc3339(midnight + timedelta(minutes=10)),

@@ -244,7 +244,7 @@ def test_area_without_reported_doors_cannot_be_marked_done(phone: Phone) -> None
 
 
 def test_officer_can_take_back_areas_from_volunteer(system: System) -> None:
-    phone, since = Phone(system), clock.now().astimezone(clock.STOCKHOLM).isoformat()
+    phone, since = Phone(system), clock.now().astimezone(clock.TIME_ZONE).isoformat()
     finished, held, others = phone.take_area(), phone.take_area(), phone.add_area()
     assignment = {"assignee": "other", "until": phone.until.isoformat()}
     phone.as_officer(f"/areas/{others}/assignments", assignment)

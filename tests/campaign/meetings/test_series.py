@@ -8,7 +8,7 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.clock import STOCKHOLM
+from infra.clock import TIME_ZONE
 from infra.errors import Conflict, Invalid
 from infra.organisation.units import load_tree
 from services.campaign.meetings.models import Activity
@@ -28,7 +28,7 @@ pytestmark = pytest.mark.frozen(now=NOW)
 
 def times(start: str, end: str) -> dict[str, Any]:
     pairs = (("starts_at", start), ("ends_at", end))
-    return {name: datetime.fromisoformat(at).replace(tzinfo=STOCKHOLM) for name, at in pairs}
+    return {name: datetime.fromisoformat(at).replace(tzinfo=TIME_ZONE) for name, at in pairs}
 
 
 def tuesdays(**changes: Any) -> SeriesRequest:
@@ -43,7 +43,7 @@ def plan(session: Session, request: SeriesRequest) -> list[Activity]:
 
 
 def shown(dates: list[Activity]) -> list[str]:
-    pairs = [[at.astimezone(STOCKHOLM) for at in (each.starts_at, each.ends_at)] for each in dates]
+    pairs = [[at.astimezone(TIME_ZONE) for at in (each.starts_at, each.ends_at)] for each in dates]
     return [f"{start:%d %H:%M}-{end:%H:%M}" for start, end in pairs]
 
 

@@ -6,15 +6,15 @@ from typing import Any
 import pytest
 from icalendar import Calendar, Event, Timezone
 
-from infra.clock import STOCKHOLM
+from infra.clock import TIME_ZONE
 from infra.formats.ical import Occasion, render
 
 TODAY = date(2027, 3, 10)
 MEETING = Occasion(
     uid="one@activity.samtal",
     title="Öppet möte; kaffe, te\noch samtal",
-    starts=datetime(2027, 3, 27, 18, tzinfo=STOCKHOLM),
-    ends=datetime(2027, 3, 28, 18, tzinfo=STOCKHOLM),
+    starts=datetime(2027, 3, 27, 18, tzinfo=TIME_ZONE),
+    ends=datetime(2027, 3, 28, 18, tzinfo=TIME_ZONE),
     sequence=2,
     cancelled=False,
     about="Malmö",
@@ -81,7 +81,7 @@ def test_vtimezone_matches_the_time_zone_database() -> None:
             for day in range(24, 32):
                 for hour in (0, 1, 4, 12):
                     local = datetime(year, month, day, hour)  # noqa: DTZ001 - the zones follow
-                    expected = local.replace(tzinfo=STOCKHOLM).utcoffset()
+                    expected = local.replace(tzinfo=TIME_ZONE).utcoffset()
                     assert local.replace(tzinfo=told).utcoffset() == expected, local
 
 

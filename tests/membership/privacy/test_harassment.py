@@ -77,7 +77,7 @@ def test_recipients_are_alerted_once_at_nine(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     name(database, "SE", seed_member(database, vault), seed_member(database, vault))
-    nine = datetime(2030, 3, 31, 9, tzinfo=clock.STOCKHOLM).astimezone(UTC)
+    nine = datetime(2030, 3, 31, 9, tzinfo=clock.TIME_ZONE).astimezone(UTC)
     before, counts = len(published_events(database)), []
     for hours in (23, 1):
         monkeypatch.setattr(clock, "now", lambda hours=hours: nine - timedelta(hours=hours))

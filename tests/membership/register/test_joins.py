@@ -81,7 +81,7 @@ def test_replayed_registration_returns_stored_member(database: Database, vault: 
     )
     register_member(database, vault, request)
 
-    in_stockholm = replace(union, consent_at=datetime(2024, 5, 6, 14, tzinfo=clock.STOCKHOLM))
+    in_stockholm = replace(union, consent_at=datetime(2024, 5, 6, 14, tzinfo=clock.TIME_ZONE))
     again, new = register_member(database, vault, replace(request, union=in_stockholm))
 
     assert not new

@@ -221,7 +221,7 @@ def test_enrolling_member_of_another_unit_is_forbidden(client: Client) -> None:
 
 def test_other_units_cannot_access_restricted_session(client: Client) -> None:
     course_session = post_session(client, open=False)
-    day = SOON.astimezone(clock.STOCKHOLM).date()
+    day = SOON.astimezone(clock.TIME_ZONE).date()
     listed = client.call("GET", f"/sessions?unit=skane&from={day}&limit=500", unit="skane")[1][
         "items"
     ]

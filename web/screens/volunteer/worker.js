@@ -32,6 +32,7 @@ const FILES = [
   "/web/api/requests.js",
   "/web/evening/phone_code.js",
   "/web/texts/language.js",
+  "/web/texts/programme.js",
 ];
 
 const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self));

@@ -83,7 +83,7 @@ def test_replayed_registration_returns_stored_prospect(database: Database, vault
     )
     register_again(database, vault, request)
 
-    in_stockholm = CONSENT.astimezone(clock.STOCKHOLM)
+    in_stockholm = CONSENT.astimezone(clock.TIME_ZONE)
     again, new = register_again(database, vault, replace(request, consent_at=in_stockholm))
 
     assert not new

@@ -1,0 +1,110 @@
+"""The rules between a programme's parts. The model's types check each value by itself."""
+
+from collections.abc import Iterator
+from pathlib import Path
+from zoneinfo import available_timezones
+
+from infra.programme.faults import UNITS_FILE, Fault, unknown
+from infra.programme.model import Programme
+from infra.programme.vocabulary import (
+    ARENAS,
+    LEADERSHIP,
+    LEVELS,
+    PANEL_MEASURES,
+    PARENT_LEVEL,
+    SOURCES,
+    TRAINING_OBLIGATIONS,
+    WELCOME_CALL,
+)
+
+CATALOGUES = Path(__file__).parents[2] / "web" / "texts" / "app"
+
+
+def find_faults(programme: Programme) -> list[Fault]:
+    checks = (_country, _levels, _units, _posts, _obligations, _goals)
+    return [fault for check in checks for fault in check(programme)]
+
+
+def counters_of(programme: Programme) -> list[str]:
+    """Return what the programme's goals can count."""
+    activities = [key for key, kind in programme.meeting_kinds.items() if not kind.decides]
+    return [
+        *("members", "left", "prospects", "participants", "guests", "mentorships"),
+        *("recruited", *(f"recruited.{source}" for source in SOURCES)),
+        *("conversations", *(f"conversations.{arena}" for arena in ARENAS)),
+        *("activities", *(f"activities.{kind}" for kind in activities)),
+        *("courses", *(f"courses.{kind}" for kind in programme.course_kinds)),
+        *(f"posts.{post}" for post in programme.posts),
+        *(f"obligations.{obligation}" for obligation in programme.obligations),
+        *(f"panel.{measure}" for measure in PANEL_MEASURES),
+        *(["commitments"] if programme.commitments else []),
+        *(["conference"] if programme.features.conference else []),
+    ]
+
+
+def available_languages() -> list[str]:
+    """Return the languages that have a catalogue of texts."""
+    return sorted(path.stem for path in CATALOGUES.glob("*.js") if path.stem != "index")
+
+
+def _country(programme: Programme) -> Iterator[Fault]:
+    zone = programme.country.time_zone
+    if zone not in available_timezones():
+        message = f'There is no time zone "{zone}". Write its IANA name, such as "Europe/Dublin".'
+        yield Fault("country.time_zone", message)
+
+
+def _levels(programme: Programme) -> Iterator[Fault]:
+    for level in LEVELS[:3]:
+        if level not in programme.levels:
+            yield Fault(f"levels.{level}", "Is missing. Add it, with your own name for it.")
+
+
+def _units(programme: Programme) -> Iterator[Fault]:
+    if sum(unit.kind == "party" for unit in programme.units) != 1:
+        yield Fault("kind", "Give exactly one unit the kind party.", UNITS_FILE)
+    kinds = {unit.code: unit.kind for unit in programme.units}
+    codes = set()
+    for unit in programme.units:
+        parent_kind = PARENT_LEVEL.get(unit.kind)
+        if unit.code in codes:
+            yield Fault(f"{unit.code}.code", "Is used twice. Give each unit its own.", UNITS_FILE)
+        codes.add(unit.code)
+        if unit.kind not in programme.levels:
+            message = f"The programme has no such level. Add [levels.{unit.kind}], or change it."
+            yield Fault(f"{unit.code}.kind", message, UNITS_FILE)
+        if parent_kind is None and unit.parent is not None:
+            yield Fault(f"{unit.code}.parent", "Leave it empty for the party.", UNITS_FILE)
+        elif kinds.get(unit.parent or "") != parent_kind:
+            message = f"The unit needs a parent. Write the code of a {parent_kind} in this file."
+            yield Fault(f"{unit.code}.parent", message, UNITS_FILE)
+
+
+def _posts(programme: Programme) -> Iterator[Fault]:
+    if not programme.posts_with(LEADERSHIP):
+        yield Fault("posts", f'No post can appoint. Add "{LEADERSHIP}" to the areas of one.')
+    for key, post in programme.posts.items():
+        if "union" in post.areas and not programme.features.trade_unions:
+            message = 'Remove "union", or set trade_unions = true under [features].'
+            yield Fault(f"posts.{key}.areas", message)
+
+
+def _obligations(programme: Programme) -> Iterator[Fault]:
+    for key, obligation in programme.obligations.items():
+        needed = {WELCOME_CALL: "within_days", "leader_education": None}.get(key, "within_months")
+        for name, value in vars(obligation).items():
+            if name == needed and value is None:
+                yield Fault(f"obligations.{key}.{name}", "Is missing. Add the deadline.")
+            elif name != needed and value is not None:
+                yield Fault(f"obligations.{key}.{name}", "Does not apply here. Remove it.")
+        if key in TRAINING_OBLIGATIONS and key not in programme.course_kinds:
+            yield Fault(f"course_kinds.{key}", f"Is missing. Add it, or remove obligations.{key}.")
+
+
+def _goals(programme: Programme) -> Iterator[Fault]:
+    counters = counters_of(programme)
+    for key, goal in programme.goals.items():
+        if goal.counts not in counters:
+            yield Fault(f"goals.{key}.counts", unknown("counter", goal.counts, counters))
+        if goal.first_year and goal.last_year and goal.last_year < goal.first_year:
+            yield Fault(f"goals.{key}.last_year", "Is before first_year. Use a later year.")

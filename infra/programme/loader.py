@@ -1,0 +1,105 @@
+"""Reads a programme's folder."""
+
+import csv
+import io
+import tomllib
+from pathlib import Path
+from typing import Any, TypeVar
+
+from marshmallow import ValidationError
+
+from infra.errors import ConfigError
+from infra.programme.checks import available_languages, find_faults
+from infra.programme.faults import (
+    DECISIONS_FILE,
+    UNITS_FILE,
+    Fault,
+    ProgrammeError,
+    explain,
+    unknown,
+)
+from infra.programme.model import Decisions, Languages, Programme, Unit
+from infra.validation.schema import schema_of
+
+SHIPPED = Path(__file__).parents[2] / "programmes"
+DEFAULT = "sweden"
+
+Loaded = TypeVar("Loaded")
+
+
+def find_folder(name: str) -> Path:
+    """Return the folder of a programme, by its path or by its name in `programmes/`."""
+    for folder in (Path(name), SHIPPED / name):
+        if (folder / DECISIONS_FILE).is_file():
+            return folder
+    shipped = ", ".join(sorted(path.parent.name for path in SHIPPED.glob(f"*/{DECISIONS_FILE}")))
+    raise ConfigError(
+        f"There is no programme at {name}. Name a folder with a {DECISIONS_FILE}, or one of: "
+        f"{shipped}."
+    )
+
+
+def load_programme(folder: Path) -> Programme:
+    """Raises ProgrammeError, which gives each fault's file, key and remedy."""
+    contents = _read_toml(folder, DECISIONS_FILE)
+    with Languages(_languages(folder, contents)):
+        decisions = _load(folder, DECISIONS_FILE, Decisions, contents)
+    programme = Programme(**vars(decisions), folder=folder, units=_read_units(folder))
+    if faults := find_faults(programme):
+        raise ProgrammeError(folder, faults)
+    return programme
+
+
+def _languages(folder: Path, contents: dict[str, Any]) -> list[str]:
+    """Check the languages first, since every text is checked against them."""
+    languages, available = contents.get("languages"), available_languages()
+    if not isinstance(languages, list) or not languages:
+        message = 'Is missing. Begin the file with a list, such as languages = ["en"].'
+        raise ProgrammeError(folder, [Fault("languages", message)])
+    for language in languages:
+        if language not in available:
+            message = unknown("catalogue of texts for", str(language), available)
+            raise ProgrammeError(folder, [Fault("languages", message)])
+    return languages
+
+
+def _read_units(folder: Path) -> list[Unit]:
+    units = []
+    faults: list[Fault] = []
+    rows = csv.DictReader(io.StringIO(_read(folder, UNITS_FILE)), restkey="(no heading)")
+    for row in rows:
+        cells = {column: str(cell).strip() for column, cell in row.items() if cell}
+        try:
+            units.append(_load(folder, UNITS_FILE, Unit, cells, f"row {rows.line_num}"))
+        except ProgrammeError as error:
+            faults += error.faults
+    if faults:
+        raise ProgrammeError(folder, faults[:20])
+    return units
+
+
+def _load(folder: Path, file: str, cls: type[Loaded], values: Any, key: str = "") -> Loaded:
+    schema = schema_of(cls)
+    try:
+        loaded: Loaded = schema.load(values)
+    except ValidationError as error:
+        faults = [Fault(*each, file) for each in explain(error.messages, schema, key)]
+        raise ProgrammeError(folder, faults) from None
+    return loaded
+
+
+def _read_toml(folder: Path, file: str) -> dict[str, Any]:
+    try:
+        return tomllib.loads(_read(folder, file))
+    except tomllib.TOMLDecodeError as error:
+        raise ProgrammeError(folder, [Fault("", f"{error}. Correct that line.", file)]) from None
+
+
+def _read(folder: Path, file: str) -> str:
+    try:
+        return (folder / file).read_text(encoding="utf-8-sig")
+    except OSError as error:
+        message = f"{error.strerror}. Add the file, and let Samtal read it."
+    except UnicodeDecodeError:
+        message = "Is not UTF-8. Save it with that encoding."
+    raise ProgrammeError(folder, [Fault("", message, file)])

@@ -1,0 +1,40 @@
+"""The programme as the pages read it. `web/texts/programme.js` has the same shape."""
+
+from dataclasses import asdict
+
+import orjson
+
+from infra.programme.current import PROGRAMME
+
+BASICS = ("languages", "country", "features", "levels")
+DETAILS = (
+    "obligations",
+    "goals",
+    "meeting_kinds",
+    "course_kinds",
+    "partners",
+    "leader_groups",
+    "topics",
+    "competences",
+)
+"""What the volunteer's page does without, since it must stay small."""
+
+
+def programme_tag(*, with_details: bool) -> bytes:
+    """Return the HTML element that carries the programme, so that a page needs no request."""
+    decisions = asdict(PROGRAMME)
+    contents = {key: decisions[key] for key in (*BASICS, *(DETAILS if with_details else ()))}
+    contents["root"] = PROGRAMME.root.code
+    contents["has_commitments"] = bool(PROGRAMME.commitments)
+    contents["posts"] = {
+        key: {
+            "name": post.name,
+            "areas": sorted(PROGRAMME.areas_of(key)),
+            "board": post.board,
+            "expected_in": post.expected_in,
+            "single": post.single,
+        }
+        for key, post in PROGRAMME.posts.items()
+    }
+    body = orjson.dumps(contents).replace(b"<", rb"\u003c")
+    return b'<script type="application/json" id="programme">' + body + b"</script>"

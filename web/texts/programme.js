@@ -1,0 +1,26 @@
+/** What the organisation has decided. Access writes it into each page, in `services/access/pages/programme.py`. */
+
+/** @typedef {Record<string, string>} Translated A text by language. */
+/** @typedef {{name: Translated, areas: string[], board: boolean, expected_in: string[], single: boolean}} Post */
+
+/**
+ * @typedef {object} Programme The volunteer's page has only the properties up to `posts`.
+ * @property {[string, ...string[]]} languages The first is the default.
+ * @property {{code: string, time_zone: string, personal_number: string | null, bounds: number[] | null, projection: string | null}} country
+ * @property {{conference: boolean, trade_unions: boolean}} features
+ * @property {Record<string, Record<string, Translated>>} levels The forms of each level's name.
+ * @property {string} root The code of the whole organisation.
+ * @property {boolean} has_commitments
+ * @property {Record<string, Post>} posts
+ * @property {Record<string, {within_days: number | null, within_months: number | null}>} obligations
+ * @property {Record<string, {name: Translated, meaning: Translated | null, counts: string, main: boolean}>} goals
+ * @property {Record<string, {name: Translated, decides: boolean, board_only: boolean}>} meeting_kinds
+ * @property {Record<string, Translated>} course_kinds
+ * @property {Record<string, Translated>} partners
+ * @property {Record<string, Translated>} leader_groups
+ * @property {Record<string, Translated>} topics
+ * @property {Record<string, Translated>} competences
+ */
+
+/** @type {Programme} */
+export const programme = JSON.parse(document.querySelector("#programme")?.textContent ?? "");

@@ -1,7 +1,10 @@
 """The languages that mail is written in."""
 
-from typing import Literal, get_args
+from typing import Annotated
 
-Language = Literal["sv", "en"]
-LANGUAGES: tuple[Language, ...] = get_args(Language)
-DEFAULT_LANGUAGE: Language = "sv"
+from infra.programme.current import PROGRAMME
+from infra.validation.fields import Word
+
+LANGUAGES = tuple(PROGRAMME.languages)
+DEFAULT_LANGUAGE = PROGRAMME.language
+Language = Annotated[str, Word(*LANGUAGES)]

@@ -11,13 +11,14 @@ import { act } from "../parts/notice.js";
 /** @import { Content, Post, Session } from "../types.js" */
 import { roleName } from "../subjects/posts/own_posts.js";
 import { t } from "../texts/common/index.js";
-import { language, switchLanguage } from "../texts/language.js";
+import { nextLanguage, switchLanguage } from "../texts/language.js";
 
 /** @typedef {() => Promise<unknown>} Close Closes the dialog around a button, which would hide a failure. */
 
-export const languageButton = () => html`
-  <button class="entry" lang=${language === "sv" ? "en" : "sv"} @click=${switchLanguage}>
-    ${icon("languages")}<span>${t("frame.language")}</span>
+export const languageButton = () =>
+  nextLanguage &&
+  html`<button class="entry" lang=${nextLanguage.code} @click=${switchLanguage}>
+    ${icon("languages")}<span>${nextLanguage.name}</span>
   </button>`;
 
 /** @param {Close} close */

@@ -2,15 +2,23 @@
 
 import { programme } from "./programme.js";
 
-const chosen = localStorage.getItem("lang") ?? navigator.language;
+const { languages, language_names, locales } = programme;
 
-export const language = chosen.startsWith("sv") ? "sv" : "en";
-export const locale = language === "sv" ? "sv-SE" : "en-GB";
+// A reader who knows none of the languages most likely knows English.
+const wishes = [localStorage.getItem("lang"), ...navigator.languages, "en"].map((tag) => tag?.split("-")[0]);
+
+export const language = wishes.flatMap((wish) => languages.filter((each) => each === wish))[0] ?? languages[0];
+export const locale = locales[language] ?? language;
 document.documentElement.lang = language;
 
-/** Reloads the page in the other language. */
+const next = languages[languages.indexOf(language) + 1] ?? languages[0];
+
+/** The language that the switch leads to. A programme with one language has no switch. */
+export const nextLanguage = next === language ? null : { code: next, name: language_names[next] };
+
+/** Reloads the page in the next language. */
 export function switchLanguage() {
-  localStorage.setItem("lang", language === "sv" ? "en" : "sv");
+  localStorage.setItem("lang", next);
   location.reload();
 }
 

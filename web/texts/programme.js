@@ -1,11 +1,15 @@
 /** What the organisation has decided. Access writes it into each page, in `services/access/pages/programme.py`. */
 
+/** @typedef {Mail["TemplateResponse"]["language"]} Language */
 /** @typedef {Record<string, string>} Translated A text by language. */
 /** @typedef {{name: Translated, areas: string[], board: boolean, expected_in: string[], single: boolean}} Post */
 
 /**
  * @typedef {object} Programme The volunteer's page has only the properties up to `posts`.
- * @property {[string, ...string[]]} languages The first is the default.
+ * @property {[Language, ...Language[]]} languages The first is the default.
+ * @property {Record<string, string>} language_names Each language's name for itself.
+ * @property {Record<string, string>} locales By language.
+ * @property {Record<"meet" | "join" | "answer" | "unsubscribe" | "volunteer", string>} addresses Paths in the first language.
  * @property {{code: string, time_zone: string, personal_number: string | null, bounds: number[] | null, projection: string | null}} country
  * @property {{conference: boolean, trade_unions: boolean}} features
  * @property {Record<string, Record<string, Translated>>} levels The forms of each level's name.

@@ -5,6 +5,7 @@ from dataclasses import asdict
 import orjson
 
 from infra.programme.current import PROGRAMME
+from infra.texts import ADDRESSES, CATALOGUES
 
 BASICS = ("languages", "country", "features", "levels")
 DETAILS = (
@@ -24,6 +25,10 @@ def programme_tag(*, with_details: bool) -> bytes:
     """Return the HTML element that carries the programme, so that a page needs no request."""
     decisions = asdict(PROGRAMME)
     contents = {key: decisions[key] for key in (*BASICS, *(DETAILS if with_details else ()))}
+    contents["language_names"] = {key: texts["name"] for key, texts in CATALOGUES.items()}
+    contents["locales"] = {key: texts["locale"] for key, texts in CATALOGUES.items()}
+    contents["locales"][PROGRAMME.language] = f"{PROGRAMME.language}-{PROGRAMME.country.code}"
+    contents["addresses"] = ADDRESSES
     contents["root"] = PROGRAMME.root.code
     contents["has_commitments"] = bool(PROGRAMME.commitments)
     contents["posts"] = {

@@ -2,6 +2,9 @@
 
 const programme = {
   languages: ["sv", "en"],
+  language_names: { sv: "Svenska", en: "English" },
+  locales: { sv: "sv-SE", en: "en-GB" },
+  addresses: { meet: "/mot-oss", join: "/bli-medlem", answer: "/svara", unsubscribe: "/avregistrera", volunteer: "/ute" },
   country: { code: "SE", time_zone: "Europe/Stockholm" },
   levels: { branch: { the: { sv: "arbetarekommunen", en: "the branch" } } },
   posts: {},
@@ -14,3 +17,4 @@ Object.assign(globalThis, {
   },
   localStorage: { getItem: () => "sv" },
 });
+Object.defineProperty(globalThis, "navigator", { value: { languages: [] }, configurable: true });

@@ -2,7 +2,7 @@
 
 import { mark, organisation } from "../../evening/mark.js";
 import { html, nothing, render } from "../../lib/lit-html/lit-html.js";
-import { language, switchLanguage } from "../../texts/language.js";
+import { nextLanguage, switchLanguage } from "../../texts/language.js";
 import { t } from "../../texts/start/index.js";
 
 /** @typedef {{text: string, retry?: () => unknown, isGood?: boolean}} Notice */
@@ -17,7 +17,7 @@ export function show(changes) {
   const page = html`<header><div>
       ${mark()}
       <p><strong>Samtal</strong>${organisation?.name ? html`<small>${organisation.name}</small>` : nothing}</p>
-      <button class="quiet" lang=${language === "sv" ? "en" : "sv"} @click=${switchLanguage}>${t("start.language")}</button>
+      ${nextLanguage && html`<button class="quiet" lang=${nextLanguage.code} @click=${switchLanguage}>${nextLanguage.name}</button>`}
     </div></header>
     <main aria-busy=${isBusy}>${view()}</main>`;
   render(page, document.body);

@@ -7,7 +7,7 @@ import { phoneCode } from "../../evening/phone_code.js";
 import { deleteAll, readQueue } from "../../evening/queue.js";
 import { formatEnd } from "../../evening/time.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
-import { language, switchLanguage } from "../../texts/language.js";
+import { nextLanguage, switchLanguage } from "../../texts/language.js";
 import { t } from "../../texts/volunteer/index.js";
 
 /** @import { Session } from "../../evening/types.js" */
@@ -40,7 +40,7 @@ export const header = (session, isEnded, ask) => html`<header>${IS_DEMO ? demoBa
   <button class="quiet" popovertarget="menu">${t("menu.title")}</button>
   <div id="menu" class="card" popover>
     <p>${t("menu.phone", { code: phoneCode(session.subject) })}</p>
-    <button lang=${language === "sv" ? "en" : "sv"} @click=${switchLanguage}>${t("menu.language")}</button>
+    ${nextLanguage && html`<button lang=${nextLanguage.code} @click=${switchLanguage}>${nextLanguage.name}</button>`}
     <button popovertarget="menu" @click=${() => ask(describeCode)}>${t("menu.other_device")}</button>
     <button popovertarget="menu" @click=${() => ask(signOut)}>${t("menu.sign_out")}</button>
   </div>

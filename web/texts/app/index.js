@@ -1,7 +1,8 @@
 import { catalogue as common } from "../common/index.js";
 import { language, translator } from "../language.js";
 
-const own = (await (language === "sv" ? import("./sv.js") : import("./en.js"))).default;
+/** @type {typeof import("./en.js").default} */
+const own = (await import(`./${language}.js`)).default;
 const catalogue = { ...common, ...own };
 
 export const t = translator(catalogue);

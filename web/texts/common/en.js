@@ -128,7 +128,6 @@ export default {
   "frame.group.organisation": "Organisation",
   "frame.group.people": "People",
   "frame.home": "Go to the start page",
-  "frame.language": "Svenska",
   "frame.loading": "Loading …",
   "frame.menu": "Menu",
   "frame.more": "More",

@@ -1,6 +1,7 @@
 import { language, translator } from "../language.js";
 
-export const catalogue = (await (language === "sv" ? import("./sv.js") : import("./en.js"))).default;
+/** @type {typeof import("./en.js").default} */
+export const catalogue = (await import(`./${language}.js`)).default;
 
 export const t = translator(catalogue);
 

@@ -128,7 +128,6 @@ export default {
   "frame.group.organisation": "Organisation",
   "frame.group.people": "Människor",
   "frame.home": "Till startsidan",
-  "frame.language": "English",
   "frame.loading": "Hämtar …",
   "frame.menu": "Meny",
   "frame.more": "Mer",

@@ -3,19 +3,19 @@
  * `tests/contract/test_personal_columns.py` finds missing titles and labels.
  */
 
-import en from "./en.js";
-import sv from "./sv.js";
+import { programme } from "../programme.js";
 
-/** @typedef {"sv" | "en"} Language */
+/** @import { Language } from "../programme.js" */
 
-/** @type {Record<Language, Record<string, string | undefined>>} */
-const CATALOGUES = { sv, en };
+/** @type {Record<string, Record<string, string | undefined>>} */
+const CATALOGUES = {};
+for (const language of programme.languages) CATALOGUES[language] = (await import(`./${language}.js`)).default;
 
 /** @type {(section: string, language: Language) => string} */
-export const titleFor = (section, language) => CATALOGUES[language][`title.${section}`] ?? section;
+export const titleFor = (section, language) => CATALOGUES[language]?.[`title.${section}`] ?? section;
 
 /** @type {(field: string, language: Language) => string} */
-export const labelFor = (field, language) => CATALOGUES[language][`label.${field}`] ?? field.replaceAll("_", " ");
+export const labelFor = (field, language) => CATALOGUES[language]?.[`label.${field}`] ?? field.replaceAll("_", " ");
 
 /** @type {(value: string, language: Language) => string | undefined} */
-export const wordFor = (value, language) => CATALOGUES[language][`word.${value}`];
+export const wordFor = (value, language) => CATALOGUES[language]?.[`word.${value}`];

@@ -1,5 +1,6 @@
 import { language, translator } from "../language.js";
-import en from "./en.js";
-import sv from "./sv.js";
 
-export const t = translator(language === "sv" ? sv : en);
+/** @type {typeof import("./en.js").default} */
+const catalogue = (await import(`./${language}.js`)).default;
+
+export const t = translator(catalogue);

@@ -1,6 +1,5 @@
 export default {
   "start.title": "Sign in",
-  "start.language": "Svenska",
   "start.party": "the whole party",
   "start.again": "Try again",
   "link.welcome": "Welcome",

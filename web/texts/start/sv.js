@@ -1,6 +1,5 @@
 export default {
   "start.title": "Logga in",
-  "start.language": "English",
   "start.party": "hela partiet",
   "start.again": "Försök igen",
   "link.welcome": "Välkommen",

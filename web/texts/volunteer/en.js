@@ -12,7 +12,6 @@ export default {
   "menu.title": "Menu",
   "menu.phone": "You are Phone {code}",
   "menu.switch_role": "Switch role",
-  "menu.language": "Svenska",
   "menu.other_device": "Change phone or browser",
   "menu.code": "Open {address} where you want to go on, and type the code {code} within ten minutes.",
   "menu.sign_out": "Sign out",

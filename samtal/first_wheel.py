@@ -1,32 +1,25 @@
 """Gives a new installation its first yearly wheel, with templates."""
 
-import tomllib
 from datetime import date, timedelta
-from pathlib import Path
-from typing import Any
 from uuid import UUID, uuid5
 
 from infra import clock
 from infra.organisation.tree import ROOT
+from infra.programme.current import PROGRAMME
+from infra.programme.model import Template
 from samtal.client import Client, Json
 
-STARTER = Path(__file__).parents[1] / "services/campaign/yearly_plan/data/wheel.toml"
 NAMESPACE = UUID("6f1d3c0a-2f43-4d0e-9a57-6b1f5f3f0f3e")
-
-Template = dict[str, Any]
-
-
-def read_templates() -> list[Template]:
-    return list(tomllib.loads(STARTER.read_text(encoding="utf-8"))["templates"])
 
 
 def material_of(template: Template) -> str:
-    """Return the template's Swedish material, followed by the English version.
+    """Return the material in the default language, and each other one after a line such as `[en]`.
 
-    The pages know the heading between them, and show only the reader's language.
+    The pages show only the reader's language.
     """
-    texts = (template["material"], "## In English", template["material_en"])
-    return "\n\n".join(text.strip() for text in texts)
+    first, *others = PROGRAMME.languages
+    translations = [f"[{language}]\n{template.material[language]}" for language in others]
+    return "\n\n".join([template.material[first], *translations])
 
 
 def create_first_wheel(client: Client, year: int) -> bool:
@@ -38,16 +31,19 @@ def create_first_wheel(client: Client, year: int) -> bool:
     own = [each for each in client.pages("campaign", "/wheels") if each["unit"] == ROOT]
     if any(each["published_at"] or each["id"] != str(wheel_id) for each in own):
         return False
+    template_ids = [_create_template(client, template) for template in PROGRAMME.templates]
+    if PROGRAMME.wheel is None or not any(template.months for template in PROGRAMME.templates):
+        return False
+    title = PROGRAMME.wheel[PROGRAMME.language].replace("{year}", str(year))
     term = {"starts_on": date(year, 1, 1), "ends_on": date(year, 12, 31)}
-    wheel = {"id": wheel_id, "unit": ROOT, "title": f"Årshjul {year}", **term}
+    wheel = {"id": wheel_id, "unit": ROOT, "title": title, **term}
     client.post("campaign", "/wheels", wheel)
-    for template in read_templates():
-        template_id = _create_template(client, template)
-        for months in template["months"]:
+    for template, template_id in zip(PROGRAMME.templates, template_ids, strict=True):
+        for months in template.months:
             entry = {
                 "id": uuid5(wheel_id, f"{template_id} {months}"),
                 "template_id": template_id,
-                "title": template["title"],
+                "title": template.title[PROGRAMME.language],
                 "units": [ROOT],
                 "unit_kind": "branch",
                 **_days_of(year, *months),
@@ -58,12 +54,13 @@ def create_first_wheel(client: Client, year: int) -> bool:
 
 
 def _create_template(client: Client, template: Template) -> UUID:
-    template_id = uuid5(NAMESPACE, f"template {template['title']}")
+    title = template.title[PROGRAMME.language]
+    template_id = uuid5(NAMESPACE, f"template {title}")
     body = {
         "id": template_id,
         "unit": ROOT,
-        "kind": template["kind"],
-        "title": template["title"],
+        "kind": template.kind,
+        "title": title,
         "material": material_of(template),
     }
     client.post("campaign", "/templates", body)

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from zoneinfo import available_timezones
 
+from infra.programme.content_checks import find_content_faults
 from infra.programme.faults import UNITS_FILE, Fault, unknown
 from infra.programme.model import Programme
 from infra.programme.vocabulary import (
@@ -21,7 +22,7 @@ CATALOGUES = Path(__file__).parents[2] / "web" / "texts" / "app"
 
 
 def find_faults(programme: Programme) -> list[Fault]:
-    checks = (_country, _levels, _units, _posts, _obligations, _goals)
+    checks = (_country, _levels, _units, _posts, _obligations, _goals, find_content_faults)
     return [fault for check in checks for fault in check(programme)]
 
 

@@ -12,6 +12,9 @@ from infra.errors import ConfigError
 
 DECISIONS_FILE = "programme.toml"
 UNITS_FILE = "units.csv"
+TEMPLATES_FILE = "templates.toml"
+GUIDES_FILE = "guides.toml"
+COURSES_FILE = "courses.toml"
 
 REMEDIES = {
     "Missing data for required field.": "Is missing. Add it.",

@@ -11,18 +11,22 @@ from marshmallow import ValidationError
 from infra.errors import ConfigError
 from infra.programme.checks import available_languages, find_faults
 from infra.programme.faults import (
+    COURSES_FILE,
     DECISIONS_FILE,
+    GUIDES_FILE,
+    TEMPLATES_FILE,
     UNITS_FILE,
     Fault,
     ProgrammeError,
     explain,
     unknown,
 )
-from infra.programme.model import Decisions, Languages, Programme, Unit
+from infra.programme.model import Courses, Decisions, Guides, Languages, Programme, Templates, Unit
 from infra.validation.schema import schema_of
 
 SHIPPED = Path(__file__).parents[2] / "programmes"
 DEFAULT = "sweden"
+OPTIONAL_FILES = {TEMPLATES_FILE: Templates, GUIDES_FILE: Guides, COURSES_FILE: Courses}
 
 Loaded = TypeVar("Loaded")
 
@@ -43,8 +47,11 @@ def load_programme(folder: Path) -> Programme:
     """Raises ProgrammeError, which gives each fault's file, key and remedy."""
     contents = _read_toml(folder, DECISIONS_FILE)
     with Languages(_languages(folder, contents)):
-        decisions = _load(folder, DECISIONS_FILE, Decisions, contents)
-    programme = Programme(**vars(decisions), folder=folder, units=_read_units(folder))
+        parts = dict(vars(_load(folder, DECISIONS_FILE, Decisions, contents)))
+        for file, cls in OPTIONAL_FILES.items():
+            if (folder / file).exists():
+                parts |= vars(_load(folder, file, cls, _read_toml(folder, file)))
+    programme = Programme(**parts, folder=folder, units=_read_units(folder))
     if faults := find_faults(programme):
         raise ProgrammeError(folder, faults)
     return programme

@@ -27,7 +27,7 @@ class Translations(fields.Field[Mapping[str, str]]):
         for language in languages:
             if not isinstance(texts.get(language), str) or not texts[language].strip():
                 raise ValidationError(f"Has no text in {language}. Write it as {{ {example} }}.")
-        return {language: texts[language] for language in languages}
+        return {language: texts[language].strip() for language in languages}
 
 
 Translated = Annotated[Mapping[str, str], Translations()]
@@ -140,6 +140,21 @@ class MeetingKind:
     decides: bool = False
     """Whether it is a decision meeting, which does not count as a local activity."""
     board_only: bool = False
+    """Whether only the unit's board sees it."""
+    members_only: bool = False
+    """Whether it is never open to the public. A decision meeting never is."""
+    at_doors: bool = False
+    """Whether it hands out areas for door-knocking."""
+    at_workplace: bool = False
+    """Whether it is the kind that a workplace's page plans."""
+    signatures: bool = False
+    """Whether it collects signatures, as a petition does."""
+    conference: bool = False
+    """Whether it is the yearly conference."""
+
+    @property
+    def is_closed(self) -> bool:
+        return self.decides or self.board_only or self.members_only
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -183,7 +198,56 @@ class Unit:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Programme(Decisions):
+class Template:
+    kind: str
+    title: Translated
+    material: Translated
+    months: list[Annotated[list[Annotated[int, Count(1, 12)]], validate.Length(equal=2)]] = field(
+        default_factory=list
+    )
+    """The first and the last month of each of its entries in the first wheel."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Templates:
+    """The contents of `templates.toml`."""
+
+    wheel: Translated | None = None
+    """The title of the first wheel, in which `{year}` becomes the year."""
+    templates: list[Template] = field(default_factory=list)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Article:
+    title: Translated
+    text: Translated
+
+
+@dataclass(frozen=True, kw_only=True)
+class Guides:
+    """The contents of `guides.toml`."""
+
+    guides: dict[Key, Article] = field(default_factory=dict)
+    """By the key of a post, a task or a campaign method."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class FirstCourse:
+    kind: str
+    title: Translated
+    description: Translated | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Courses:
+    """The contents of `courses.toml`."""
+
+    introduction: Article | None = None
+    courses: dict[Key, FirstCourse] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Programme(Decisions, Templates, Guides, Courses):
     folder: Path
     units: Sequence[Unit]
 

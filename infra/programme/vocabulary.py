@@ -28,7 +28,8 @@ AREAS = (
 )
 """The areas of responsibility. Access maps each to its scopes."""
 
-TRAINING_OBLIGATIONS = ("digital_introduction", "member_education", "leader_education")
+INTRODUCTION = "digital_introduction"
+TRAINING_OBLIGATIONS = (INTRODUCTION, "member_education", "leader_education")
 """The courses that members can be owed. Each is also a kind of course."""
 
 WELCOME_CALL = "welcome_call"
@@ -47,3 +48,30 @@ PANEL_MEASURES = (
     "influence_regional",
     "influence_national",
 )
+
+GUIDED_TASKS = (
+    "mentor",
+    "activity_leader",
+    "volunteer_organisation",
+    "volunteer_campaign",
+    "volunteer_administration",
+    "local",
+    "elected_post",
+)
+"""The roles besides the programme's posts that can have a guide."""
+
+CAMPAIGN_METHODS = ("social_media", "listen", "petition", "mobilise", "door_knocking")
+
+FACTS = (
+    "conversation",
+    "activity",
+    "open_activity",
+    "course",
+    "follow_up",
+    "district_target",
+    "role_outside_board",
+)
+"""What can fulfil a commitment, besides a kind of meeting or course, a post and the conference."""
+
+COMMITMENT_KEY = "^[a-z_]+([.][a-z_]+)?$"
+"""The part before a point groups commitments."""

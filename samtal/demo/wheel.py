@@ -4,9 +4,10 @@ from collections.abc import Iterator
 from datetime import date
 
 from infra.organisation.tree import ROOT
+from infra.programme.current import PROGRAMME
 from samtal.demo.facts import Fact, Request
 from samtal.demo.plan import Plan
-from samtal.first_wheel import material_of, read_templates
+from samtal.first_wheel import material_of
 
 SEASONS = {
     "social": (((1, 1), (12, 31)),),
@@ -17,7 +18,7 @@ SEASONS = {
 }
 """The first and last days of the wheel's entries, by kind of activity."""
 
-TEMPLATES = {each["kind"]: each for each in read_templates() if each["kind"] in SEASONS}
+TEMPLATES = {each.kind: each for each in PROGRAMME.templates if each.kind in SEASONS}
 
 
 def links(plan: Plan, kind: str, day: date) -> dict[str, str | None]:
@@ -34,7 +35,7 @@ def templates(plan: Plan) -> Iterator[Fact]:
     rng = plan.random("reviews")
     for kind, template in TEMPLATES.items():
         body = {"id": plan.id("template", kind), "unit": ROOT, "kind": kind}
-        body |= {"title": template["title"], "material": material_of(template)}
+        body |= {"title": template.title["sv"], "material": material_of(template)}
         steps = [Request("campaign", "/templates", body)]
         for branch in rng.sample(plan.featured, 2):
             tried_on = date(plan.years[0], rng.randint(2, 11), 20)
@@ -54,7 +55,7 @@ def wheels(plan: Plan) -> Iterator[Fact]:
                 entry = {
                     "id": plan.id("entry", kind, year, first),
                     "template_id": plan.id("template", kind),
-                    "title": TEMPLATES[kind]["title"],
+                    "title": TEMPLATES[kind].title["sv"],
                     "from": date(year, *first),
                     "to": date(year, *last),
                     "units": [ROOT],

@@ -16,7 +16,7 @@ FIRST_INSTANT = datetime(2015, 1, 1, tzinfo=TIME_ZONE)
 
 MAX_TOPIC_LENGTH = 50
 LETTER = "[A-Za-zÀ-ÖØ-öø-ɏ]"
-WORDS = rf"^{LETTER}+(?:[ -]{LETTER}+)*\Z"
+WORDS = rf"^{LETTER}+(?:[ _-]{LETTER}+)*\Z"
 MAX_TOPICS = 20
 
 

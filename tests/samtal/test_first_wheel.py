@@ -1,11 +1,13 @@
 """Tests the yearly wheel that `samtal setup` gives a new installation."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
 from infra import clock, config
+from infra.programme.current import PROGRAMME
 from samtal import first_wheel
 from samtal.client import Client, Refused
 from tests.support import fork_server
@@ -27,9 +29,10 @@ def test_interrupted_first_wheel_is_completed_and_never_repeated(
 ) -> None:
     client, year = Client(config.load(), ["campaign:read", "campaign:write"]), clock.today().year
     eventually(lambda: running.call("GET", "campaign", "/wheels?unit=1280").ok, "units are known")
-    first, second, *_ = templates = first_wheel.read_templates()
+    first, second, *_ = templates = PROGRAMME.templates
     with monkeypatch.context() as patch:
-        patch.setattr(first_wheel, "read_templates", lambda: [first, {**second, "kind": "none"}])
+        faulty = [first, replace(second, months=[[3, 1]])]
+        patch.setattr(first_wheel, "PROGRAMME", replace(PROGRAMME, templates=faulty))
         with pytest.raises(Refused):
             first_wheel.create_first_wheel(client, year)
 
@@ -40,5 +43,5 @@ def test_interrupted_first_wheel_is_completed_and_never_repeated(
     assert created == [True, False, False]
     assert wheel["published_at"]
     assert sorted(entry["title"] for entry in entries) == sorted(
-        template["title"] for template in templates for _ in template["months"]
+        template.title["sv"] for template in templates for _ in template.months
     )

@@ -23,7 +23,7 @@ from services.campaign.fields import MAX_TOPIC_LENGTH, TopicWord
 
 MAX_WORDS = 100
 SMALL = "[a-zß-öø-ÿ]"
-SMALL_WORDS = rf"^{SMALL}+(?:[ -]{SMALL}+)*\Z"
+SMALL_WORDS = rf"^{SMALL}+(?:[ _-]{SMALL}+)*\Z"
 _cached_topics: WeakKeyDictionary[object, set[str]] = WeakKeyDictionary()
 
 

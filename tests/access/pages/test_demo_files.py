@@ -1,7 +1,7 @@
 import json
 from importlib import import_module
 
-from samtal.first_wheel import read_templates
+from infra.programme.current import PROGRAMME
 from services.access.pages.files import WORKER, read_files, text_of
 
 SAME_IN_ENGLISH = {"administration", "design", "eu", "film", "integration", "it", "migration"}
@@ -23,6 +23,6 @@ def test_built_in_words_have_distinct_translations() -> None:
     )
     words = {*campaign.TOPICS, *campaign.KINDS.values(), *membership.INTERESTS}
     assert {*words, *membership.COMPETENCES} - english.keys() == SAME_IN_ENGLISH
-    for template in read_templates():
-        assert english[template["title"]] == template["title_en"]
+    for template in PROGRAMME.templates:
+        assert english[template.title["sv"]] == template.title["en"]
     assert len(set(english.values())) == len(english)

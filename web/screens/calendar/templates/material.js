@@ -16,14 +16,14 @@ import { gradeChoices } from "../outcomes.js";
 
 /** @typedef {Campaign["TemplateWhole"]} Template */
 
-/** Material may end with its English version, under this heading. */
-const IN_ENGLISH = /^#+ In English$/m;
+/** Material may end with translations, each after a line such as `[en]`. */
+const TRANSLATION = /^\[([a-z]{2,3})\]$/m;
 
 /** @param {Pick<Template, "material" | "links">} template */
 export function materialOf({ material, links = [] }) {
   if (!material && !links.length) return html`<p class="soft">${t("meetings.template.no_material")}</p>`;
-  const [swedish = "", english] = material?.split(IN_ENGLISH) ?? [];
-  const parts = ((language === "en" && english) || swedish).split(/^#+ (.+)$/m);
+  const [original = "", ...translations] = material?.split(TRANSLATION) ?? [];
+  const parts = (translations.find((_, index) => translations[index - 1] === language) ?? original).split(/^#+ (.+)$/m);
   return html`
     ${parts.map((text, index) => (index % 2 ? html`<h3>${text}</h3>` : html`<div class="anywhere">${article(text)}</div>`))}
     ${links.map(({ title, url }) => html`<p><a href=${url} rel="noreferrer">${title}</a></p>`)}`;

@@ -78,6 +78,8 @@ class Level:
     a: Translated
     the: Translated
     the_other: Translated
+    place: Translated | None = None
+    """What a unit of the level covers, such as a county. Without it, pages use `one`."""
 
 
 @dataclass(frozen=True, kw_only=True)

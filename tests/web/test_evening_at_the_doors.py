@@ -91,7 +91,7 @@ def follow_up(page: Page, system: System) -> None:
     first, second = (row_of(page, "Telefon för telefon", f"Svängsta {n}") for n in (1, 2))
     expect(first.get_by_role("cell")).to_contain_text(["4", "3"])
     expect(second.get_by_role("cell")).to_contain_text(["2", "1"])
-    topics = page.locator(".card").filter(has_text="Det här tog väljarna upp")
+    topics = page.locator(".card").filter(has_text="Det här tog folk upp")
     expect(topics.get_by_role("listitem")).to_contain_text(["Skola", "Bostad"])
     click(second, "Stryk rapporterna")
     click(page.get_by_role("dialog"), "Stryk rapporterna")

@@ -133,7 +133,7 @@ def import_register(page: Page, home: Path) -> None:
     page.goto("/members/import")
     follow(page, "register.xlsx")
     expect(page.get_by_role("main")).to_contain_text("Nya: 4. Ändrade: 1. Avslutade: 0.")
-    fault = "Kommun eller förening: MlamöIngen enhet heter så. Menar du Malmö (1280)?"
+    fault = "Kommun eller enhet: MlamöIngen enhet heter så. Menar du Malmö (1280)?"
     expect(row_of(page, "Avvisade", "Stina Stavfel")).to_contain_text(fault)
     take_picture(page, "preview")
     click(page, "Läs in")

@@ -39,7 +39,7 @@ def prospects(system: System, unit: str) -> list[dict[str, Any]]:
 
 def test_visitor_asks_to_join_and_deletes_the_request(page: Page, embedded: System) -> None:
     page.goto(f"/mot-oss/9999#c={str(uuid4())[:20]}")
-    expect(page.get_by_text("Vi hittar inte kommunen")).to_be_visible()
+    expect(page.get_by_text("Vi hittar inte platsen")).to_be_visible()
     page.get_by_label("Kommun").select_option(label="Pajala")
     page.get_by_role("button", name="Fortsätt").click()
     page.get_by_role("button", name="Ring upp mig").click()

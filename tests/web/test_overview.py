@@ -1,4 +1,4 @@
-"""The overview's path from curious to active, what voters bring up, and its search."""
+"""The overview's path from curious to active, what people bring up, and its search."""
 
 from playwright.sync_api import Page, expect
 
@@ -38,7 +38,7 @@ def test_path_and_topics_follow_chosen_year(page: Page, embedded: System) -> Non
     expect(path.locator("dd")).to_have_text(
         ["50 % 1 av 2 som gick med 2019", "– Ingen från 2018 att följa upp"]
     )
-    topics = page.locator(".card", has_text="Det här tar väljarna upp")
+    topics = page.locator(".card", has_text="Det här tar folk upp")
     expect(topics.get_by_role("listitem")).to_have_text(["Skola 7"])
     page.set_viewport_size({"width": 320, "height": 700})
     page.reload()

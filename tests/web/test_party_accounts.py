@@ -17,7 +17,7 @@ from tests.support import fork_server
 from tests.web.conftest import add_authenticator, check, new_page, site_of
 from tests.web.sessions import age_sessions
 
-SIGN_IN = "Logga in med partikonto"
+SIGN_IN = "Logga in med ditt konto hos partiet"
 SECRET = "the-secret-of-the-client"
 
 
@@ -89,7 +89,7 @@ def test_officer_signs_in_and_confirms_in_another_tab(page: Page, site: System) 
     page.goto("/me/details")
     page.get_by_role("button", name="Lägg till en nyckel").click()
     with page.expect_popup() as opened:
-        page.get_by_role("button", name="Bekräfta med partikonto").click()
+        page.get_by_role("button", name="Bekräfta med ditt konto hos partiet").click()
     log_in(opened.value, anna.member_id)
     expect(page.get_by_text("Nyckeln är tillagd.")).to_be_visible()
 

@@ -34,7 +34,7 @@ def test_couple_chooses_a_person_after_the_code(page: Page, embedded: System) ->
     bea = Member(embedded, BRANCH, name="Bea <b>Provberg</b>", email=email)
     page.goto("/")
     expect(page.get_by_role("button", name=SIGN_IN)).to_be_visible()
-    expect(page.get_by_role("button", name="partikonto")).to_have_count(0)
+    expect(page.get_by_role("button", name="konto hos partiet")).to_have_count(0)
     ask_for_code(page, email)
     code = code_sent_to(embedded, email)
     page.reload()

@@ -55,10 +55,10 @@ def test_branch_chair_creates_renames_and_closes_association(page: Page, embedde
     sign_in(page, embedded, unit="2085")
     page.goto("/units")
     expect(page.get_by_text("Det finns inga föreningar här än")).to_be_visible()
-    name_it("Ny förening", "Centrum")
+    name_it("Skapa förening", "Centrum")
     name_it("Byt namn: Centrum", "Östra")
     expect(page.get_by_role("link", name="Östra")).to_be_visible()
-    name_it("Ny förening", "östra")
+    name_it("Skapa förening", "östra")
     expect(page.get_by_role("alert")).to_contain_text("Namnet används redan")
     page.get_by_role("button", name="Avbryt").click()
 

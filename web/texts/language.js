@@ -27,20 +27,30 @@ export const translate = (texts) => texts?.[language] ?? "";
 
 /**
  * Returns a level's name in a form, or the name of the post with the fewest areas among those that have an area.
- * @param {string} subject A level, or `post`. A capital letter gives the name one too.
+ * @param {string} subject A level, or `post`.
  * @param {string} form
  */
-function programmeWord(subject, form) {
-  const level = subject.toLowerCase();
+function nameOf(subject, form) {
+  const level = programme.levels[subject];
+  if (subject !== "post") return level?.[form] ?? level?.one;
   const posts = Object.values(programme.posts).filter(({ areas }) => areas.includes(form));
-  posts.sort((first, second) => first.areas.length - second.areas.length);
-  const word = translate(level === "post" ? posts[0]?.name : programme.levels[level]?.[form]);
-  return level === subject ? word : word.charAt(0).toUpperCase() + word.slice(1);
+  return posts.sort((first, second) => first.areas.length - second.areas.length)[0]?.name;
 }
 
 /**
- * Returns the function that gives a key's text. `{unit}` in a text becomes `values.unit`.
- * `{branch.the}` becomes a form of the programme's name for that level, and `{post.fees}` the post with that area.
+ * Replaces `{branch.the}` with a form of the programme's name for that level, and `{post.fees}` with the post that has
+ * the area. `{Branch.the}` begins with a capital. `infra/programme/names.py` does the same for mail.
+ * @param {string} text
+ * @param {string} textLanguage
+ */
+export const fillNames = (text, textLanguage = language) =>
+  text.replace(/\{(\w+)\.(\w+)\}/g, (_, subject, form) => {
+    const name = nameOf(subject.toLowerCase(), form)?.[textLanguage] ?? "";
+    return subject === subject.toLowerCase() ? name : name.charAt(0).toUpperCase() + name.slice(1);
+  });
+
+/**
+ * Returns the function that gives a key's text. `{unit}` in a text becomes `values.unit`. See also `fillNames`.
  * A text with the forms `one` and `other` is chosen by `values.count`, which is shown with digit groups.
  * @template {Record<string, string | {one: string, other: string}>} Catalogue
  * @param {Catalogue} catalogue
@@ -50,11 +60,8 @@ export function translator(catalogue) {
   return (key, values = {}) => {
     const entry = catalogue[key] ?? key;
     const text = typeof entry === "string" ? entry : entry[values.count === 1 ? "one" : "other"];
-    return text.replace(/\{(\w+)(?:\.(\w+))?\}/g, (_, name, form, index) => {
-      if (form) return programmeWord(name, form);
+    return fillNames(text).replace(/\{(\w+)\}/g, (_, name) => {
       const value = values[name] ?? "";
-      // The demo's name for the whole party is no proper name.
-      if (value === "The party" && /[a-z] $/.test(text.slice(0, index))) return "the party";
       // The first use of a locale takes a slow phone a quarter of a second.
       return name === "count" && Number(value) > 999 ? value.toLocaleString(locale) : String(value);
     });

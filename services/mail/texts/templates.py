@@ -21,6 +21,8 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.correspondence.languages import DEFAULT_LANGUAGE, LANGUAGES, Language
 from infra.database import Base, upsert_all
 from infra.errors import Invalid, NotFound
+from infra.programme.current import PROGRAMME
+from infra.programme.names import fill_names
 from infra.validation.fields import Text, Word
 
 _SWEDISH = {
@@ -146,7 +148,10 @@ class Fault(NamedTuple):
 
 def _read_built_in(language: Language) -> dict[str, Wording]:
     source = (files("services.mail.texts") / f"data/{language}.toml").read_text("utf-8")
-    return {kind: Wording(**wording) for kind, wording in tomllib.loads(source).items()}
+    return {
+        kind: Wording(*(fill_names(texts[part], PROGRAMME, language) for part in Wording._fields))
+        for kind, texts in tomllib.loads(source).items()
+    }
 
 
 BUILT_IN = {language: _read_built_in(language) for language in LANGUAGES}

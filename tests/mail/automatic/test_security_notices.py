@@ -42,7 +42,7 @@ def change_address(office: Office, prefix: str = "", *, had_address: bool = True
 def test_changed_address_is_reported_to_former_address(office: Office, smtp: SmtpServer) -> None:
     member, former = change_address(office)
     [mail] = smtp.received(former.email)
-    assert "kontakta ordföranden i Partiet i Malmö" in mail.text
+    assert "kontakta den som är ordförande i Partiet i Malmö" in mail.text
     assert (member.email in mail.text, "avregistrera" in mail.text) == (False, False)
     assert not smtp.received(member.email)
 

@@ -4,10 +4,19 @@ const programme = {
   languages: ["sv", "en"],
   language_names: { sv: "Svenska", en: "English" },
   locales: { sv: "sv-SE", en: "en-GB" },
-  addresses: { meet: "/mot-oss", join: "/bli-medlem", answer: "/svara", unsubscribe: "/avregistrera", volunteer: "/ute" },
+  addresses: {
+    meet: "/mot-oss",
+    join: "/bli-medlem",
+    answer: "/svara",
+    unsubscribe: "/avregistrera",
+    volunteer: "/ute",
+  },
   country: { code: "SE", time_zone: "Europe/Stockholm" },
   levels: { branch: { the: { sv: "arbetarekommunen", en: "the branch" } } },
-  posts: {},
+  posts: {
+    chair: { name: { sv: "ordförande" }, areas: ["leadership", "fees"] },
+    treasurer: { name: { sv: "kassör" }, areas: ["fees"] },
+  },
 };
 
 Object.assign(globalThis, {

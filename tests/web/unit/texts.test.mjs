@@ -33,3 +33,8 @@ test("compareTexts sorts Swedish letters and numbers", () => {
   const sorted = ["Gata 2", "Gata 10", "Zara", "Åsa", "Ärla", "Örjan"];
   assert.deepEqual([...sorted].reverse().sort(compareTexts), sorted);
 });
+
+test("translator inserts the programme's names, but not into values", () => {
+  const named = translator({ ask: "{Branch.the} och {post.fees}: {name}" });
+  assert.equal(named("ask", { name: "{branch.the}" }), "Arbetarekommunen och kassör: {branch.the}");
+});

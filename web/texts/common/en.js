@@ -48,10 +48,10 @@ export default {
 
   "choices.about.calls": "Applies when we would otherwise call, for example to welcome you.",
   "choices.about.invitations": "To meetings and courses.",
-  "choices.about.mailings": "News and information from the party.",
+  "choices.about.mailings": "News and information from {party.the}.",
   "choices.about.questions": "Consultations and the member panel.",
   "choices.about.reminders": "The day before something that you have signed up for.",
-  "choices.about.week": "On Mondays, if you hold a post in a branch.",
+  "choices.about.week": "On Mondays, if you hold a post in {branch.a}.",
   "choices.always":
     "We always send the welcome, confirmations, and notice that your meeting or course is moved or cancelled.",
   "choices.label.calls": "Do not call me",
@@ -72,9 +72,9 @@ export default {
   "choices.what.week": "Monday mails",
   "choices.what.reminders": "reminders",
 
-  "confirmation.about_account": "This needs you to sign in again. The party's sign-in opens in a new tab.",
+  "confirmation.about_account": "This needs you to sign in again. {Party.the}'s sign-in opens in a new tab.",
   "confirmation.about_passkey": "This needs you to use your passkey again.",
-  "confirmation.account": "Confirm with your party account",
+  "confirmation.account": "Confirm with your {party.one} account",
   "confirmation.passkey": "Confirm with your passkey",
   "confirmation.refused": "The passkey is not valid here. Try again, or choose another passkey.",
   "confirmation.title": "Confirm that it is you",
@@ -135,7 +135,7 @@ export default {
   "frame.no_access": "You do not have access to this page",
   "frame.not_found": "This page does not exist",
   "frame.not_found_about": "The address may have been cut or changed on the way. Copy the whole link and try again.",
-  "frame.party": "The party",
+  "frame.party": "{Party.the}",
   "frame.shortcuts": "Shortcuts",
   "frame.sign_out": "Sign out",
   "frame.skip": "Skip to the content",
@@ -162,7 +162,7 @@ export default {
   "join.title": "Join",
 
   "locked.by_code":
-    "A mailed code opens only your own page. If you have no passkey yet, open the invitation in your mail, or ask your chair for a new one.",
+    "A mailed code opens only your own page. If you have no passkey yet, open the invitation in your mail, or ask your {post.leadership} for a new one.",
   "locked.by_reach":
     "The passkey that you signed in with does not apply there. Open the new invitation in your mail, or ask the person who appointed you for another.",
   "locked.count": { one: "{count} locked post", other: "{count} locked posts" },
@@ -184,7 +184,7 @@ export default {
   "me.title": "My page",
 
   "meet.title": "Meet us",
-  "meet.municipality": "Municipality",
+  "meet.municipality": "{Branch.place}",
   "meet.name": "Name",
   "meet.welcome": "Help change {place}",
   "meet.welcome_about": "Become a member, or come to an open meeting. Everybody is welcome.",
@@ -218,7 +218,7 @@ export default {
   "picker.hits": { one: "{count} match", other: "{count} matches" },
   "picker.more": "There are more. Type more of the name.",
   "picker.person": "Search by name, phone or email",
-  "picker.unit": "Search for a district, branch or association",
+  "picker.unit": "Search for {district.a}, {branch.one} or other unit",
 
   "plan.title": "Yearly plan",
 
@@ -262,12 +262,12 @@ export default {
 
   "targets.title": "Set and break down targets",
 
-  "unit.association": "Association",
-  "unit.branch": "Branch",
-  "unit.club": "Club",
-  "unit.district": "District",
-  "unit.party": "The whole party",
-  "unit.side_organisation": "Side organisation",
+  "unit.association": "{Association.one}",
+  "unit.branch": "{Branch.one}",
+  "unit.club": "{Club.one}",
+  "unit.district": "{District.one}",
+  "unit.party": "The whole {party.one}",
+  "unit.side_organisation": "{Side_organisation.one}",
 
   "units.title": "Units",
 

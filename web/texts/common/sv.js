@@ -48,10 +48,10 @@ export default {
 
   "choices.about.calls": "Gäller när vi annars skulle ringa, till exempel för att välkomna dig.",
   "choices.about.invitations": "Till möten och kurser.",
-  "choices.about.mailings": "Nyheter och information från partiet.",
+  "choices.about.mailings": "Nyheter och information från {party.the}.",
   "choices.about.questions": "Rådslag och medlemspanelen.",
   "choices.about.reminders": "Dagen före något som du har anmält dig till.",
-  "choices.about.week": "På måndagar, till dig som har ett uppdrag i en arbetarekommun.",
+  "choices.about.week": "På måndagar, till dig som har ett uppdrag i {branch.a}.",
   "choices.always":
     "Vi skickar alltid välkomstbrev, bekräftelser och besked om att ditt möte eller din kurs flyttas eller ställs in.",
   "choices.label.calls": "Ring mig inte",
@@ -72,9 +72,9 @@ export default {
   "choices.what.week": "måndagsmejl",
   "choices.what.reminders": "påminnelser",
 
-  "confirmation.about_account": "Det här kräver att du loggar in igen. Partiets inloggning öppnas i en ny flik.",
+  "confirmation.about_account": "Det här kräver att du loggar in igen. {Party.the}s inloggning öppnas i en ny flik.",
   "confirmation.about_passkey": "Det här kräver att du använder din nyckel igen.",
-  "confirmation.account": "Bekräfta med partikonto",
+  "confirmation.account": "Bekräfta med ditt konto hos {party.the}",
   "confirmation.passkey": "Bekräfta med nyckel",
   "confirmation.refused": "Nyckeln gäller inte här. Försök igen, eller välj en annan nyckel.",
   "confirmation.title": "Bekräfta att det är du",
@@ -135,7 +135,7 @@ export default {
   "frame.no_access": "Du har inte behörighet till den här sidan",
   "frame.not_found": "Sidan finns inte",
   "frame.not_found_about": "Adressen kan ha klippts av eller ändrats på vägen. Kopiera hela länken och försök igen.",
-  "frame.party": "Partiet",
+  "frame.party": "{Party.the}",
   "frame.shortcuts": "Genvägar",
   "frame.sign_out": "Logga ut",
   "frame.skip": "Till innehållet",
@@ -162,7 +162,7 @@ export default {
   "join.title": "Bli medlem",
 
   "locked.by_code":
-    "En kod från e-posten öppnar bara din egen sida. Har du ingen nyckel än? Öppna inbjudan i din e-post, eller be din ordförande om en ny.",
+    "En kod från e-posten öppnar bara din egen sida. Har du ingen nyckel än? Öppna inbjudan i din e-post, eller be din {post.leadership} om en ny.",
   "locked.by_reach":
     "Nyckeln som du loggade in med gäller inte där. Öppna den nya inbjudan i din e-post, eller be den som utsåg dig om en ny.",
   "locked.count": { one: "{count} låst uppdrag", other: "{count} låsta uppdrag" },
@@ -184,7 +184,7 @@ export default {
   "me.title": "Min sida",
 
   "meet.title": "Möt oss",
-  "meet.municipality": "Kommun",
+  "meet.municipality": "{Branch.place}",
   "meet.name": "Namn",
   "meet.welcome": "Var med och förändra {place}",
   "meet.welcome_about": "Bli medlem, eller kom på ett öppet möte. Du är välkommen som du är.",
@@ -218,7 +218,7 @@ export default {
   "picker.hits": { one: "{count} träff", other: "{count} träffar" },
   "picker.more": "Det finns fler. Skriv mer av namnet.",
   "picker.person": "Sök på namn, telefon eller e-post",
-  "picker.unit": "Sök distrikt, arbetarekommun eller förening",
+  "picker.unit": "Sök {district.one}, {branch.one} eller annan enhet",
 
   "plan.title": "Årsplan",
 
@@ -262,12 +262,12 @@ export default {
 
   "targets.title": "Sätt och bryt ner mål",
 
-  "unit.association": "Förening",
-  "unit.branch": "Arbetarekommun",
-  "unit.club": "Klubb",
-  "unit.district": "Distrikt",
-  "unit.party": "Hela partiet",
-  "unit.side_organisation": "Sidoorganisation",
+  "unit.association": "{Association.one}",
+  "unit.branch": "{Branch.one}",
+  "unit.club": "{Club.one}",
+  "unit.district": "{District.one}",
+  "unit.party": "Hela {party.the}",
+  "unit.side_organisation": "{Side_organisation.one}",
 
   "units.title": "Enheter",
 

@@ -3,13 +3,17 @@
  * `tests/contract/test_personal_columns.py` finds missing titles and labels.
  */
 
+import { fillNames } from "../language.js";
 import { programme } from "../programme.js";
 
 /** @import { Language } from "../programme.js" */
 
 /** @type {Record<string, Record<string, string | undefined>>} */
 const CATALOGUES = {};
-for (const language of programme.languages) CATALOGUES[language] = (await import(`./${language}.js`)).default;
+for (const language of programme.languages) {
+  const texts = Object.entries((await import(`./${language}.js`)).default);
+  CATALOGUES[language] = Object.fromEntries(texts.map(([key, text]) => [key, fillNames(text, language)]));
+}
 
 /** @type {(section: string, language: Language) => string} */
 export const titleFor = (section, language) => CATALOGUES[language]?.[`title.${section}`] ?? section;

@@ -1,6 +1,6 @@
 export default {
   "start.title": "Logga in",
-  "start.party": "hela partiet",
+  "start.party": "hela {party.the}",
   "start.again": "Försök igen",
   "link.welcome": "Välkommen",
   "link.gives": "Du får rapportera samtal i {unit} till {end}.",

@@ -87,6 +87,18 @@ def test_recovering_an_account_ends_its_keys(system: System, officer: Officers, 
     assert statuses() == [401, 401, 401, 403, 404]
 
 
+def test_session_counts_from_the_request_for_its_code(system: System) -> None:
+    """Otherwise a code that is entered during a change of address outlives that change."""
+    member, other = Member(system, BRANCH), Member(system, BRANCH)
+    code = member.new_code()
+    ok(other.use_code())
+    changed_at = other.session()["now"]
+    ok(member.verify_code(code))
+
+    [session] = ok(member.call("GET", "access", "/me/sessions"))["items"]
+    assert session["opened_at"] < changed_at
+
+
 def test_ending_a_post_ends_only_its_keys(system: System, officer: Officers) -> None:
     holder, units = officer("programme_officer"), (DISTRICT, BRANCH)
     holder.appoint("programme_officer", DISTRICT)

@@ -31,6 +31,8 @@ class Proof:
     reach: str | None = None
     passkey_id: UUID | None = None
     is_own_device: bool = False
+    opened_at: datetime | None = None
+    """The time from which the session counts, by default now."""
 
 
 def lock_member(session: Session, member_id: UUID) -> None:
@@ -53,7 +55,8 @@ def open_session(
     """Replace the browser's session. Returns the header that sets its cookie."""
     end_browser_session(session, settings, headers)
     secret, now = new_key(), clock.now()
-    opened = PersonSession(id=uuid4(), digest=digest(secret), opened_at=now, **vars(proof))
+    opened = PersonSession(id=uuid4(), digest=digest(secret), **vars(proof))
+    opened.opened_at = proof.opened_at or now
     opened.device = describe_device(headers.user_agent)
     opened.use(now)
     session.add(opened)

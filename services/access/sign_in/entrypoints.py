@@ -89,7 +89,8 @@ class SignInEntrypoints(AccessBase):
             used = delete(SignInCode).where(SignInCode.browser == code.browser)
             if not members or code.id not in session.scalars(used.returning(SignInCode.id)).all():
                 raise _wrong_code(0)
-            proof = Proof(members[0].member_id, "code")
+            # From the request for the code, so that a concurrent change of address ends it.
+            proof = Proof(members[0].member_id, "code", opened_at=code.expires_at - codes.LIFETIME)
             header = open_session(session, self.settings, headers, proof)
         return with_cookie(codes.VerifyResponse(is_signed_in=True, people=[]), header)
 

@@ -100,6 +100,17 @@ def test_chain_of_merges_warns_nominee_and_appointing_chair(
     ]
 
 
+def test_erasing_merged_record_removes_no_warning(
+    embedded: System, registrar: Member, chair: Member
+) -> None:
+    nora = Member(embedded, BRANCH, email=None)
+    twin = invent(registrar, nora.name, new_address())
+    call(chair, f"POST /members/{twin}/merge", {"into": nora.member_id})
+
+    assert registrar.call("POST", "membership", f"/members/{twin}/erase", {}).status_code == 409
+    assert call(chair, f"GET /members/{nora.member_id}/address")["warnings"]
+
+
 def test_erasure_cancels_no_notice(embedded: System, registrar: Member) -> None:
     victim = Member(embedded, BRANCH)
     path = f"/members/{victim.member_id}"

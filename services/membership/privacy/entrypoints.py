@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.paging import Page
 from infra.database.queries import get_row
-from infra.errors import Forbidden, Unavailable, invalid
+from infra.errors import Conflict, Forbidden, Unavailable, invalid
 from infra.events.event import Event
 from infra.http import Created, route
 from infra.organisation.tree import ROOT, Tree
@@ -198,6 +198,9 @@ class PrivacyEntrypoints(EntrypointsBase):
         lock_identities(session)
         member = self.get_reachable(session, Member, member_id, lock=True)
         self.caller.require_confirmation()
+        if member.merged_into and member.digest:
+            # That would erase the undo and the warnings, and open the record's log to the other.
+            raise Conflict("The member has been merged. Erase the member who remains.")
         reaches = partial(self.caller.reaches, self.unit_tree(session))
         keep_officer_name(session, vault, member)
         erase_member(session, member, reaches)

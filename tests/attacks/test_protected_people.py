@@ -59,6 +59,13 @@ def test_old_id_leads_nowhere_and_no_goal_moves(system: System, officer: Officer
     entry = ok(send(system, above, f"membership GET /audit?unit={BRANCH}"))["items"][0]
     assert (entry["kind"], entry["who"]) == ("member_taken_out", registrar.member_id)
 
+    for method, part, body in (
+        ("PUT", "gender", {"gender": "woman"}),
+        ("POST", "calls", {"called_on": TODAY, "answer": "reached"}),
+    ):
+        response = system.call(method, "membership", f"/members/{new['id']}/{part}", body)
+        assert response.status_code == 409
+
     ok(system.call("POST", "membership", f"/members/{new['id']}/leave", LEAVE))
     assert goals(system) != before
     ok(system.call("POST", "membership", f"/members/{new['id']}/leave/void", {"left_on": TODAY}))

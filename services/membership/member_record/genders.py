@@ -24,6 +24,7 @@ def set_gender(member: Member, gender: str | None, vault: Vault) -> None:
     """
     if not member.personal:
         raise Conflict("The member has been erased or merged.")
+    member.check_no_code_name()
     personal = vault.decrypt(member.personal)
     if personal.get("gender") != gender:
         member.personal = vault.encrypt(personal | {"gender": gender})

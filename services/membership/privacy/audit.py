@@ -30,6 +30,7 @@ ABOUT_RECORDS = (
     "address_changed",
     "member_merged",
     "merge_voided",
+    "member_confirmed",
     "member_exported",
     "member_erased",
 )

@@ -137,6 +137,7 @@ def record_call(
     def check() -> None:
         if member.status != "member":
             raise Conflict("The person is no longer a member.")
+        member.check_no_code_name()
         check_not_before("called_on", request.called_on, member.joined_on, "the member joined")
 
     call = MemberCall(

@@ -102,10 +102,11 @@ def test_every_way_to_end_a_post_is_recorded_once(database: Database, vault: Vau
     assert all(each.member_name for each in entries)
 
 
-def test_exported_member_who_moved_away_is_not_named(database: Database, vault: Vault) -> None:
+@pytest.mark.parametrize("kind", ["member_exported", "member_confirmed"])
+def test_member_who_moved_away_is_not_named(database: Database, vault: Vault, kind: str) -> None:
     member_id = create_member(database, vault, name="Eva Export").id
     with database.transaction() as session:
-        record(session, "member_exported", "1280", [member_id])
+        record(session, kind, "1280", [member_id])
     transfer(database, member_id, "0180", LATER)
 
     assert [audit(database, vault, unit)[0].member_name for unit in ("1280", "SE")] == [

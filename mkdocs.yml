@@ -24,6 +24,7 @@ nav:
       - rules.md
       - goals.md
       - screens.md
+  - make-it-yours.md
   - Operators:
       - operating/index.md
       - operating/install.md

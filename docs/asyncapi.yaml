@@ -5110,7 +5110,7 @@ components:
     membership.commitment_fulfilled.v1:
       name: membership.commitment_fulfilled.v1
       title: commitment_fulfilled
-      summary: A unit fulfilled a commitment of the reform programme.
+      summary: A unit fulfilled a commitment of the programme.
       contentType: application/json
       payload:
         allOf:
@@ -8400,7 +8400,7 @@ components:
       - revision
     membership.commitment_fulfilled.v1:
       title: membership.commitment_fulfilled.v1
-      description: A unit fulfilled a commitment of the reform programme.
+      description: A unit fulfilled a commitment of the programme.
       x-subject: unit/{unit}
       type: object
       properties:
@@ -8417,7 +8417,7 @@ components:
           - 1280-rosengard
         key:
           type: string
-          pattern: ^[a-z_]+[.][a-z_]+$
+          pattern: ^[a-z_]+([.][a-z_]+)?$
           examples:
           - planning.open_activity
         fulfilled_on:
@@ -8449,7 +8449,7 @@ components:
           - 1280-rosengard
         key:
           type: string
-          pattern: ^[a-z_]+[.][a-z_]+$
+          pattern: ^[a-z_]+([.][a-z_]+)?$
           examples:
           - planning.open_activity
         reopened_on:

@@ -1,13 +1,11 @@
-"""The catalogue of commitments: tasks that the reform programme requires of units."""
+"""The catalogue of commitments: tasks that the programme requires of units."""
 
-import csv
-from collections.abc import Iterator
 from dataclasses import dataclass
-from pathlib import Path
 
 from infra.errors import NotFound
+from infra.programme.current import PROGRAMME
+from infra.programme.texts import Texts
 
-CATALOGUE_FILE = Path(__file__).parent / "data" / "commitments.csv"
 LEVEL_OF_KIND = {
     "party": "party",
     "district": "district",
@@ -21,8 +19,7 @@ LEVEL_OF_KIND = {
 class CommitmentKind:
     """A commitment in the catalogue, required of every unit at the listed levels.
 
-    It must be fulfilled every year if `yearly` is true, and otherwise only once. Fields ending in
-    `_sv` hold Swedish text.
+    It must be fulfilled every year if `yearly` is true, and otherwise only once.
 
     If the `fact` field is set, fulfilment is detected automatically, and `fulfilled_by` describes
     how. Otherwise a user must record the fulfilment.
@@ -31,33 +28,28 @@ class CommitmentKind:
     key: str
     levels: tuple[str, ...]
     yearly: bool
-    undertaking: str
-    undertaking_sv: str
+    undertaking: Texts
     fact: str | None
-    fulfilled_by: str | None
-    fulfilled_by_sv: str | None
+    fulfilled_by: Texts | None
+    about_targets: bool
 
     @property
     def reform(self) -> str:
         return self.key.split(".")[0]
 
 
-def _read() -> Iterator[CommitmentKind]:
-    with CATALOGUE_FILE.open(encoding="utf-8", newline="") as file:
-        for row in csv.DictReader(file):
-            yield CommitmentKind(
-                key=row["key"],
-                levels=tuple(row["levels"].split("|")),
-                yearly=row["yearly"] == "yes",
-                undertaking=row["undertaking"],
-                undertaking_sv=row["undertaking_sv"],
-                fact=row["fact"] or None,
-                fulfilled_by=row["fulfilled_by"] or None,
-                fulfilled_by_sv=row["fulfilled_by_sv"] or None,
-            )
-
-
-CATALOGUE = {kind.key: kind for kind in _read()}
+CATALOGUE = {
+    key: CommitmentKind(
+        key=key,
+        levels=tuple(each.levels),
+        yearly=each.yearly,
+        undertaking=each.text,
+        fact=each.fact,
+        fulfilled_by=each.fulfilled_by,
+        about_targets=each.about_targets,
+    )
+    for key, each in PROGRAMME.commitments.items()
+}
 REFORMS = tuple(dict.fromkeys(kind.reform for kind in CATALOGUE.values()))
 COMMITMENTS_OF_KIND = {
     unit_kind: sum(level in kind.levels for kind in CATALOGUE.values())

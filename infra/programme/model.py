@@ -134,6 +134,8 @@ class Commitment:
     """What fulfils it without anybody ticking it off, such as `course.academy`."""
     fulfilled_by: Translated | None = None
     """The fact, in words."""
+    about_targets: bool = False
+    """Whether it is carried out on the page of targets, to which it then links."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,4 +1,4 @@
-"""Tracks which commitments in the party's reform programme each unit has fulfilled."""
+"""Tracks which commitments in the programme each unit has fulfilled."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
@@ -23,6 +23,9 @@ from infra.organisation.commitments import (
 )
 from infra.organisation.tree import Tree
 from infra.organisation.units import Unit
+from infra.programme.current import PROGRAMME
+from infra.programme.texts import Texts
+from infra.programme.vocabulary import COMMITMENT_KEY
 from infra.validation.date_checks import check_not_future
 from infra.validation.fields import QueryCount, UnitCode, Word
 from infra.validation.query_strings import UnitQuery
@@ -30,6 +33,7 @@ from infra.validation.schema import from_attributes
 from services.membership.commitment_queue import EVER, FactChange
 from services.membership.events import MembershipFact
 from services.membership.organisation.activity_counts import FactCount
+from services.membership.posts.events import TASK_ROLES
 from services.membership.posts.models import Assignment
 
 NOT_YEARLY = 0
@@ -39,7 +43,7 @@ NOT_YEARLY = 0
 CommitmentKey = Annotated[
     str,
     fields.String(metadata={"examples": ["planning.open_activity"]}),
-    validate.Regexp("^[a-z_]+[.][a-z_]+$"),
+    validate.Regexp(COMMITMENT_KEY),
 ]
 
 FULFILMENTS_LOCK = 20191231
@@ -47,16 +51,8 @@ FULFILMENTS_LOCK = 20191231
 
 
 ROLES_OF_FACT = {
-    "programme_officer": ("programme_officer",),
-    "union_leader": ("union_leader",),
-    "role_outside_board": (
-        "mentor",
-        "activity_leader",
-        "volunteer_organisation",
-        "volunteer_campaign",
-        "volunteer_administration",
-        "local",
-    ),
+    **{f"post.{post}": (post,) for post in PROGRAMME.posts},
+    "role_outside_board": TASK_ROLES,
 }
 """For commitments that are fulfilled by filling a role, the roles that qualify.
 
@@ -105,23 +101,20 @@ class CommitmentsQuery(UnitQuery):
 class CommitmentResponse:
     """A commitment, with the progress of a unit and its child units.
 
-    Fields ending in `_sv` are in Swedish, and other texts are in English.
-
     `fulfilled_by` describes the event that fulfils the commitment automatically. If it is null, the
     unit must record the fulfilment manually.
 
     `own` is true if the commitment applies to the unit itself. `children` is the number of open
-    child units that have the commitment.
+    child units that have the commitment. `about_targets` is true if setting targets carries it out.
     """
 
     key: str
     reform: Annotated[str, Word(*REFORMS)]
     levels: list[Annotated[str, Word(*dict.fromkeys(LEVEL_OF_KIND.values()))]]
     yearly: bool
-    undertaking: str
-    undertaking_sv: str
-    fulfilled_by: str | None
-    fulfilled_by_sv: str | None
+    undertaking: Texts
+    fulfilled_by: Texts | None
+    about_targets: bool
     own: bool
     fulfilled_on: date | None
     children: int
@@ -142,7 +135,7 @@ class FulfilmentResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class CommitmentFulfilled(MembershipFact, subject="unit/{unit}"):
-    """A unit fulfilled a commitment of the reform programme."""
+    """A unit fulfilled a commitment of the programme."""
 
     unit: UnitCode
     key: CommitmentKey
@@ -284,7 +277,8 @@ def last_end(session: Session, unit: str, key: str) -> date | None:
 
     Returns None if no such role has ended.
     """
-    roles = ROLES_OF_FACT.get(CATALOGUE[key].fact or "", ())
+    fact = CATALOGUE[key].fact if key in CATALOGUE else None
+    roles = ROLES_OF_FACT.get(fact or "", ())
     query = select(func.max(Assignment.ended_on)).where(~Assignment.voided)
     return session.scalar(query.where(Assignment.unit == unit, Assignment.role.in_(roles)))
 

@@ -6,6 +6,7 @@ from typing import Annotated, Any
 
 from marshmallow import fields
 
+from infra.programme.texts import Texts
 from infra.validation.fields import Day, QueryCount, UnitCode, Word
 from services.metrics.goals.pace import STATUSES
 from services.metrics.goals.programme import GOALS, Kind
@@ -174,7 +175,7 @@ class BreakdownResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class OpenCommitment:
-    """An unfulfilled commitment, described in English and Swedish.
+    """An unfulfilled commitment.
 
     `fulfilled_by` describes the action that fulfils the commitment automatically. It is null if
     fulfilment must be recorded manually.
@@ -182,10 +183,8 @@ class OpenCommitment:
 
     key: str
     yearly: bool
-    undertaking: str
-    undertaking_sv: str
-    fulfilled_by: str | None
-    fulfilled_by_sv: str | None
+    undertaking: Texts
+    fulfilled_by: Texts | None
 
 
 @dataclass(frozen=True, kw_only=True)

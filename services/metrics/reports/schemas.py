@@ -9,6 +9,7 @@ import orjson
 from marshmallow import fields
 
 from infra.ids import new_id
+from infra.programme.texts import Texts
 from infra.validation.fields import Count, NewId, UnitCode, Word
 from infra.validation.query_strings import Paging
 from infra.validation.schema import schema_of
@@ -97,8 +98,7 @@ class CommitmentLevel:
 @dataclass(frozen=True, kw_only=True)
 class ReportCommitment:
     key: str
-    undertaking: str
-    undertaking_sv: str
+    undertaking: Texts
     levels: list[CommitmentLevel]
 
 

@@ -78,7 +78,6 @@ def commitments(reader: GoalReader, unit: str) -> list[schemas.ReportCommitment]
         schemas.ReportCommitment(
             key=key,
             undertaking=kind.undertaking,
-            undertaking_sv=kind.undertaking_sv,
             levels=[
                 schemas.CommitmentLevel(level=level, units=count, fulfilled=fulfilled[key, level])
                 for level, count in units.items()

@@ -65,13 +65,13 @@ def test_catalogue_lists_all_32_programme_commitments() -> None:
 
 def test_commitments_have_swedish_and_english_text(small_database: Database) -> None:
     texts = {
-        row["key"]: (row["undertaking"], row["undertaking_sv"])
+        row["key"]: (row["undertaking"]["en"], row["undertaking"]["sv"])
         for row in commitments_of(small_database, "SE")
     }
 
     assert texts["campaign.break_down"] == ("break the goals down", "bryta ner målen")
     assert texts["organise.weak_areas"][1] == "ta ansvar där den lokala organisationen är svag"
-    assert len({each.undertaking_sv for each in CATALOGUE.values()}) == 32
+    assert len({each.undertaking["sv"] for each in CATALOGUE.values()}) == 32
 
 
 def test_fulfilling_commitment_twice_publishes_one_event(small_database: Database) -> None:
@@ -233,10 +233,12 @@ def test_commitment_is_fulfilled_and_listed_over_http(membership: Client) -> Non
         "reform": "organise",
         "levels": ["branch"],
         "yearly": True,
-        "undertaking": "map new members' interests and competences",
-        "undertaking_sv": "kartlägga nya medlemmars intressen och kompetenser",
+        "undertaking": {
+            "sv": "kartlägga nya medlemmars intressen och kompetenser",
+            "en": "map new members' interests and competences",
+        },
         "fulfilled_by": None,
-        "fulfilled_by_sv": None,
+        "about_targets": False,
         "own": True,
         "fulfilled_on": "2025-06-01",
         "children": 0,

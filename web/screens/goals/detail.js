@@ -19,7 +19,7 @@ import {
 import { poll } from "../../subjects/goals/live_board.js";
 import { t } from "../../texts/app/index.js";
 import { formatNumber } from "../../texts/formats.js";
-import { language } from "../../texts/language.js";
+import { translate } from "../../texts/language.js";
 import { unitsBehind, unitsBelow } from "./breakdown.js";
 import { goalMap } from "./map.js";
 import { trend } from "./trend.js";
@@ -76,12 +76,11 @@ function split(goal) {
 function openCommitments({ goal, request, load }) {
   if (goal.key !== "commitments_fulfilled") return () => nothing;
   const open = load(() => get("/metrics/commitments/open", { query: request.query }));
-  const suffix = language === "sv" ? "_sv" : "";
   return () =>
     part(open, ({ commitments }) => {
       const items = commitments.map(
         (each) =>
-          html`<li>${each[`undertaking${suffix}`]}<small class="detail">${each[`fulfilled_by${suffix}`]}</small></li>`,
+          html`<li>${translate(each.undertaking)}<small class="detail">${translate(each.fulfilled_by)}</small></li>`,
       );
       if (!items.length) return nothing;
       return card({ title: t("goals.left_to_do") }, html`<ul class="open-commitments">${items}</ul>`);

@@ -9,12 +9,9 @@ import { act } from "../../../parts/notice.js";
 import { targetsAddress } from "../../../subjects/goals/target_links.js";
 import { t } from "../../../texts/app/index.js";
 import { capitalise, formatDay, thisYear, today } from "../../../texts/formats.js";
-import { language } from "../../../texts/language.js";
+import { translate } from "../../../texts/language.js";
 
 /** @typedef {Membership["CommitmentResponse"]} Commitment */
-
-/** The commitments that are carried out on the page of targets. */
-const ABOUT_TARGETS = ["campaign.local_goals", "campaign.break_down"];
 
 /**
  * Records a commitment as done today, or takes back the record.
@@ -37,10 +34,10 @@ function toggle(unit, { key, fulfilled_on }) {
  * @param {Commitment} commitment
  */
 function row(unit, year, commitment) {
-  const about = capitalise(language === "sv" ? commitment.undertaking_sv : commitment.undertaking);
-  const isLinked = ABOUT_TARGETS.includes(commitment.key) && year >= thisYear();
+  const about = capitalise(translate(commitment.undertaking));
+  const isLinked = commitment.about_targets && year >= thisYear();
   const title = isLinked ? html`<a href=${targetsAddress({ unit, year })}>${about}</a>` : about;
-  const fact = language === "sv" ? commitment.fulfilled_by_sv : commitment.fulfilled_by;
+  const fact = translate(commitment.fulfilled_by);
   const change = () => toggle(unit, commitment);
   if (commitment.fulfilled_on) {
     return {

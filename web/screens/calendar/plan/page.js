@@ -4,6 +4,7 @@
 import { html } from "../../../parts/html.js";
 import { card } from "../../../parts/layout.js";
 import { t } from "../../../texts/app/index.js";
+import { programme } from "../../../texts/programme.js";
 import { adoptionCards } from "./adoption.js";
 import { commitmentList } from "./commitments.js";
 import { planPage, yearOf } from "./sections.js";
@@ -13,15 +14,11 @@ import { wheel } from "./wheel.js";
 export default function plan(context) {
   const [{ unit }, year] = [context, yearOf(context)];
   const activities = wheel(unit, year);
-  const commitments = commitmentList(unit.code, year);
+  const commitments = programme.has_commitments ? commitmentList(unit.code, year) : undefined;
   const adoption = unit.kind === "party" || unit.kind === "district" ? adoptionCards(unit, year) : undefined;
-  return () =>
-    planPage(
-      context,
-      "year",
-      html`<div class="split">
-        <div class="stack">${card({ title: t("plan.wheel") }, activities())}${adoption?.()}</div>
-        ${card({ title: t("plan.commitments") }, commitments())}
-      </div>`,
-    );
+  return () => {
+    const planned = html`<div class="stack">${card({ title: t("plan.wheel") }, activities())}${adoption?.()}</div>`;
+    const promised = commitments && card({ title: t("plan.commitments") }, commitments());
+    return planPage(context, "year", promised ? html`<div class="split">${planned}${promised}</div>` : planned);
+  };
 }

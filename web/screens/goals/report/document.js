@@ -9,7 +9,7 @@ import { mark, organisation } from "../../../parts/organisation.js";
 import { formatValue, MAIN_GOALS, nameOf } from "../../../subjects/goals/goal_card.js";
 import { t } from "../../../texts/app/index.js";
 import { capitalise, compareTexts, formatDate, formatDay, formatInstant } from "../../../texts/formats.js";
-import { language } from "../../../texts/language.js";
+import { translate } from "../../../texts/language.js";
 import { figureTable, goalTable, keyFigureTable, notReported, partOf, result, split, status, table } from "./tables.js";
 
 await loadStyles(new URL("report.css", import.meta.url));
@@ -121,7 +121,7 @@ function commitments({ commitments }) {
   const used = new Set(commitments.flatMap(({ levels }) => levels.map(({ level }) => level)));
   const levels = /** @type {const} */ (["party", "district", "branch"]).filter((level) => used.has(level));
   const rows = commitments.map((each) => [
-    capitalise(language === "sv" ? each.undertaking_sv : each.undertaking),
+    capitalise(translate(each.undertaking)),
     ...levels.map((name) => fulfilment(each.levels.find(({ level }) => level === name))),
   ]);
   const labels = [t("report.commitment"), ...levels.map((level) => t(`report.level.${level}`))];

@@ -39,7 +39,7 @@ def add_months(day: date, months: int) -> date:
 def start_of(day: date) -> datetime:
     """Return midnight UTC on the given date. Used to hide the real time of day.
 
-    The result has the same date in Stockholm time.
+    The result has the same date in local time.
     """
     return datetime(day.year, day.month, day.day, tzinfo=UTC)
 

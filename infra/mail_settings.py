@@ -10,10 +10,11 @@ from environs import Env
 from marshmallow.validate import Range
 
 from infra.errors import ConfigError
+from infra.programme.current import PROGRAMME
 from infra.security.origins import PROTECTED_ORIGIN
 
 SMTP_PORTS = {"smtp": 587, "smtps": 465, "smtp+plain": 25}
-DEFAULT_NAME = "Partiet"
+DEFAULT_NAME = PROGRAMME.root.name
 IMAP_PORTS = {"imaps": 993}
 ASCII_ADDRESS = re.compile(r"[\w+-]+(\.[\w+-]+)*@[\w-]+(\.[\w-]+)*", re.ASCII)
 
@@ -52,7 +53,7 @@ def read_mail_settings(env: Env, smtp_url: str | None, bounce_url: str | None) -
     bounce_address = _read_address(env, "SAMTAL_BOUNCE_ADDRESS")
     if smtp_url and sender is None:
         raise ConfigError(
-            "SAMTAL_SMTP_URL needs SAMTAL_MAIL_FROM. Write it as Partiet <hej@party.example>"
+            "SAMTAL_SMTP_URL needs SAMTAL_MAIL_FROM. Write it as Name <hello@party.example>"
         )
     if smtp_url and not re.fullmatch(PROTECTED_ORIGIN + "/?", env.str("SAMTAL_PUBLIC_ADDRESS", "")):
         raise ConfigError(
@@ -79,7 +80,7 @@ def _read_address(env: Env, name: str) -> Address | None:
     display_name, address = parseaddr(text)
     if not text.isprintable() or not ASCII_ADDRESS.fullmatch(address):
         raise ConfigError(
-            f"{name} is not one address in ASCII. Write it as Partiet <hej@party.example>, "
+            f"{name} is not one address in ASCII. Write it as Name <hello@party.example>, "
             "with double quotes around a name that has a comma."
         )
     return Address(display_name, addr_spec=address)

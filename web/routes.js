@@ -1,5 +1,7 @@
 /** Every screen: its address, who may open it, and its place in the menu. The menu has this order. */
 
+import { addresses } from "./texts/programme.js";
+
 /** @import { Route } from "./types.js" */
 
 /** @type {Route[]} */
@@ -402,18 +404,28 @@ export const ROUTES = [
     scope: "me",
     screen: () => import("./screens/me/harassment_page.js"),
   },
-  { path: "/mot-oss", title: "meet.title", scope: null, screen: () => import("./screens/public/meet/page.js") },
-  { path: "/mot-oss/{unit}", title: "meet.title", scope: null, screen: () => import("./screens/public/meet/page.js") },
-  { path: "/bli-medlem", title: "join.title", scope: null, screen: () => import("./screens/public/join/page.js") },
+  { path: addresses.meet, title: "meet.title", scope: null, screen: () => import("./screens/public/meet/page.js") },
   {
-    path: "/bli-medlem/{unit}",
+    path: `${addresses.meet}/{unit}`,
+    title: "meet.title",
+    scope: null,
+    screen: () => import("./screens/public/meet/page.js"),
+  },
+  { path: addresses.join, title: "join.title", scope: null, screen: () => import("./screens/public/join/page.js") },
+  {
+    path: `${addresses.join}/{unit}`,
     title: "join.title",
     scope: null,
     screen: () => import("./screens/public/join/page.js"),
   },
-  { path: "/svara", title: "answer.title", scope: null, screen: () => import("./screens/public/answer/page.js") },
   {
-    path: "/avregistrera",
+    path: addresses.answer,
+    title: "answer.title",
+    scope: null,
+    screen: () => import("./screens/public/answer/page.js"),
+  },
+  {
+    path: addresses.unsubscribe,
     title: "choices.title",
     scope: null,
     screen: () => import("./screens/public/unsubscribe/page.js"),

@@ -154,7 +154,7 @@ class AnswerLinksRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AnswerLink:
-    """`path` follows the site's address, such as `/svara#r=…`. It answers for the member."""
+    """`path` follows the site's address, such as `/answer#r=…`. It answers for the member."""
 
     member_id: UUID
     path: Annotated[str, Text(high=1000)]

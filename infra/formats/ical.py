@@ -1,5 +1,6 @@
 """Renders calendars as iCalendar (RFC 5545, RFC 7986)."""
 
+from collections.abc import Sequence
 from datetime import date, datetime, timedelta
 from functools import lru_cache
 from typing import NamedTuple
@@ -9,34 +10,14 @@ from icalendar import STATUS, TRANSP, Calendar, Event, Timezone
 from infra import clock
 
 CONTENT_TYPE = "text/calendar; charset=utf-8"
-PRODUCT = "-//Samtal//SV"
+PRODUCT = "-//Samtal//EN"
 REFRESH_INTERVAL = timedelta(hours=4)
-
-# Sweden's daylight saving rule since 1996. icalendar would list dates only up to a fixed year.
-STOCKHOLM = """BEGIN:VTIMEZONE
-TZID:Europe/Stockholm
-BEGIN:STANDARD
-DTSTART:19961027T030000
-RRULE:FREQ=YEARLY;BYDAY=-1SU;BYMONTH=10
-TZNAME:CET
-TZOFFSETFROM:+0200
-TZOFFSETTO:+0100
-END:STANDARD
-BEGIN:DAYLIGHT
-DTSTART:19970330T020000
-RRULE:FREQ=YEARLY;BYDAY=-1SU;BYMONTH=3
-TZNAME:CEST
-TZOFFSETFROM:+0100
-TZOFFSETTO:+0200
-END:DAYLIGHT
-END:VTIMEZONE
-""".replace("\n", "\r\n")
 
 
 class Occasion(NamedTuple):
     """One calendar entry.
 
-    `starts` and `ends` are dates, or datetimes in Stockholm time. `ends` is exclusive. `sequence`
+    `starts` and `ends` are dates, or datetimes in local time. `ends` is exclusive. `sequence`
     increases with each change to the entry.
     """
 
@@ -63,7 +44,7 @@ def render(unit: str, name: str, on: date, occasions: tuple[Occasion, ...]) -> b
         prodid=PRODUCT,
         refresh_interval=REFRESH_INTERVAL,
     )
-    calendar.add_component(Timezone.from_ical(STOCKHOLM))
+    calendar.add_component(_time_zone(occasions, on))
     for occasion in occasions:
         calendar.add_component(_event(occasion, clock.start_of(on)))
     text: bytes = calendar.to_ical()
@@ -81,7 +62,7 @@ def render_for_mail(occasion: Occasion, organiser: str, attendee: str) -> tuple[
     calendar.add("prodid", PRODUCT)
     calendar.add("version", "2.0")
     calendar.add("method", method)
-    calendar.add_component(Timezone.from_ical(STOCKHOLM))
+    calendar.add_component(_time_zone([occasion], clock.today()))
     event = _event(occasion, clock.now())
     event.add("organizer", f"mailto:{organiser}")
     event.add("attendee", f"mailto:{attendee}", {"PARTSTAT": "ACCEPTED", "RSVP": "FALSE"})
@@ -90,13 +71,13 @@ def render_for_mail(occasion: Occasion, organiser: str, attendee: str) -> tuple[
 
 
 def local(instant: datetime) -> datetime:
-    """Convert a UTC timestamp to Stockholm time.
+    """Convert a UTC timestamp to the programme's time zone.
 
     One local hour occurs twice when summer time ends. Timestamps in that hour stay in UTC.
     """
-    in_stockholm = instant.astimezone(clock.TIME_ZONE)
-    first, second = (in_stockholm.replace(fold=fold).utcoffset() for fold in (0, 1))
-    return in_stockholm if first == second else instant
+    in_zone = instant.astimezone(clock.TIME_ZONE)
+    first, second = (in_zone.replace(fold=fold).utcoffset() for fold in (0, 1))
+    return in_zone if first == second else instant
 
 
 def period(starts_at: datetime, ends_at: datetime) -> tuple[date, date]:
@@ -104,6 +85,19 @@ def period(starts_at: datetime, ends_at: datetime) -> tuple[date, date]:
     if clock.are_whole_days(starts_at, ends_at):
         return clock.day_of(starts_at), clock.day_of(ends_at)
     return local(starts_at), local(ends_at)
+
+
+def _time_zone(occasions: Sequence[Occasion], today: date) -> Timezone:
+    """Describe the time zone in the years of the entries."""
+    days = [today, *(day for each in occasions for day in (each.starts, each.ends))]
+    years = [day.year for day in days]
+    return _time_zone_in(min(years), max(years))
+
+
+@lru_cache(maxsize=64)
+def _time_zone_in(first_year: int, last_year: int) -> Timezone:
+    first, last = date(first_year - 1, 12, 1), date(last_year + 1, 1, 31)
+    return Timezone.from_tzinfo(clock.TIME_ZONE, first_date=first, last_date=last)
 
 
 def _escapable(text: str | None) -> str | None:

@@ -17,7 +17,7 @@ def workbook(rows: Sequence[Sequence[Any]]) -> bytes:
     """Return a workbook with one sheet. The first row is the header.
 
     None becomes an empty cell, and lists are joined with `|`. Excel has no time zones, so instants
-    are in Swedish time. Nothing is written to disk.
+    are in local time. Nothing is written to disk.
     """
     file = io.BytesIO()
     with Workbook(file, {"in_memory": True}) as book:

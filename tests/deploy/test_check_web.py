@@ -49,9 +49,9 @@ FILES = {
 FINDINGS = (
     "Property 'former_name' does not exist",
     """Argument of type '"a.missing"' is not assignable""",
-    "web/texts/app/sv.js: a.unused is not used",
+    "web/texts/app/en.js: a.unused is not used",
     "web/texts/app/en.js: a.swedish is missing",
-    "web/texts/app/en.js: a.hello has other placeholders",
+    "web/texts/app/sv.js: a.hello has other placeholders",
     "Cannot find name 'document'",
     "web/lib/a/changed.js: differs from versions.json",
     "untidy.js",

@@ -10,6 +10,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from infra.clock import now, rfc3339, today
 from infra.config import SERVICES
+from infra.texts import ADDRESSES
 from tests.access.client import ok
 from tests.conftest import System
 from tests.support.course_sessions import plan_session
@@ -17,6 +18,8 @@ from tests.support.process import PROJECT, eventually
 from tests.web.conftest import DESK, check, new_page, sign_in, site_of, wait_until_loaded
 
 PATHS = re.findall(r'path: "([^"]+)"', (PROJECT / "web/routes.js").read_text())
+PATHS += [ADDRESSES[page] for page in ("meet", "join", "answer", "unsubscribe")]
+PATHS += [ADDRESSES[page] + "/{unit}" for page in ("meet", "join")]
 BRANCH = "2584"
 """Kiruna, which no other browser test uses."""
 

@@ -1,5 +1,6 @@
 /** Who uses the page: a person who has signed in, or the reader of a token in the address. */
 
+import { programme } from "../texts/programme.js";
 /** @import { Grant } from "./token.js" */
 /** @import { OfficerRoute, Session, Unit } from "../types.js" */
 import { get } from "./client.js";
@@ -9,7 +10,7 @@ import { claimsOf, getToken, pinGrant, renewGrant, times, useToken } from "./tok
 
 export { IS_DEMO } from "./demo.js";
 
-export const PARTY = "SE";
+export const PARTY = programme.root;
 
 const WATCH_INTERVAL_MS = 10_000;
 const AT_WORK_MS = 5 * 60_000;

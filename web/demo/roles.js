@@ -4,6 +4,7 @@ import { newId, send } from "../api/requests.js";
 import { forgetPerson } from "../api/sign_out.js";
 import { t } from "../texts/demo/index.js";
 import { formatShare } from "../texts/formats.js";
+import { addresses } from "../texts/programme.js";
 
 /** @typedef {Access["DemoRole"] & {key: string, title: string, about: string}} Role */
 
@@ -86,7 +87,7 @@ export async function chooseRole({ key, role, unit }, address = "/") {
   }
   try {
     await signIn(role, unit);
-    location.replace(role === "volunteer" ? "/ute" : address);
+    location.replace(role === "volunteer" ? addresses.volunteer : address);
   } catch {
     Object.assign(demo, { chosen: null, hasFailed: true });
     onChange();

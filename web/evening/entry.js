@@ -1,11 +1,12 @@
 /** Opens an evening at the doors on this device. */
 
+import { addresses } from "../texts/programme.js";
 import { t } from "../texts/start/index.js";
 import { id } from "./link.js";
 import { readQueue, readState, saveState } from "./queue.js";
 
 /**
- * Opens a session on this device, and then `/ute`. Returns a notice if the last evening's reports are in the way.
+ * Opens a session on this device, and then the volunteer's page. Returns a notice if the last evening's reports are in the way.
  * @param {(deviceId: string) => Promise<Access["SessionResponse"]>} open
  * @param {Access["SessionResponse"] | null} evening The session that this device has already.
  * @returns {Promise<{text: string}>}
@@ -19,7 +20,7 @@ export async function enterEvening(open, evening) {
   await saveState("session", { ...session, difference: 0 });
   // It may name an area of the last unit.
   if (before?.unit !== session.unit) await saveState("today", null);
-  location.replace("/ute");
+  location.replace(addresses.volunteer);
   return new Promise(() => {});
 }
 

@@ -1,21 +1,17 @@
-/** Days and times in Stockholm, whatever the phone's time zone. */
+/** Days and times in the programme's time zone, whatever the phone's. */
 
 import { locale } from "../texts/language.js";
+import { programme } from "../texts/programme.js";
+import { wallClock } from "../texts/wall_clock.js";
 
-const timeZone = "Europe/Stockholm";
+const timeZone = programme.country.time_zone;
 const SOON_MS = 18 * 3600_000;
-
-/** @type {Intl.DateTimeFormat | undefined} */
-let days;
 
 /**
  * A day as the services write it: `2026-12-21`.
  * @param {number} milliseconds
  */
-export function dayOf(milliseconds) {
-  days ??= new Intl.DateTimeFormat("sv-SE", { timeZone });
-  return days.format(milliseconds);
-}
+export const dayOf = (milliseconds) => wallClock(milliseconds).slice(0, 10);
 
 /**
  * The end of an access: the time in the next hours, and with the day later.

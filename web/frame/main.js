@@ -12,6 +12,7 @@ import { loadOrganisation } from "../parts/organisation.js";
 import { ROUTES } from "../routes.js";
 import { lockedPosts } from "../subjects/posts/own_posts.js";
 import { t } from "../texts/common/index.js";
+import { addresses } from "../texts/programme.js";
 /** @import { Content, OfficerRoute, PublicContext, PublicRoute, Session } from "../types.js" */
 import { confirmIdentity } from "./confirmation.js";
 import { memberFrame, officerFrame, publicFrame } from "./frame.js";
@@ -80,7 +81,7 @@ function showFailure(error) {
 async function start() {
   const match = findRoute(ROUTES, location.pathname);
   if (!match) {
-    const own = ["/start", "/ute"].find((path) => path === cleanPath(location.pathname).toLowerCase());
+    const own = ["/start", addresses.volunteer].find((path) => path === cleanPath(location.pathname).toLowerCase());
     if (own) return location.replace(own + location.search + location.hash);
     await loadOrganisation();
     return show(publicFrame(notFound));

@@ -1,8 +1,10 @@
-/** Dates, numbers and sorting in the reader's language. Times are Stockholm's, whatever the browser's zone. */
+/** Dates, numbers and sorting in the reader's language. Times are the programme's, whatever the browser's zone. */
 
 import { locale } from "./language.js";
+import { programme } from "./programme.js";
+import { wallClock } from "./wall_clock.js";
 
-const timeZone = "Europe/Stockholm";
+const timeZone = programme.country.time_zone;
 const DAY_MS = 86_400_000;
 
 /** @typedef {string | number | Date} When A day (`2026-09-22`) or an instant. */
@@ -15,6 +17,8 @@ const formats = new Map();
  * @param {Intl.DateTimeFormatOptions} options
  */
 export function formatDate(when, options, region = locale) {
+  // A day is parsed as midnight in UTC, which is the day before in a zone west of it.
+  if (typeof when === "string" && when.length === 10) options = { ...options, timeZone: "UTC" };
   // Creating a format takes far longer than using it, and a table has hundreds of dates.
   const key = region + JSON.stringify(options);
   const format = formats.get(key) ?? new Intl.DateTimeFormat(region, { timeZone, ...options });
@@ -38,10 +42,10 @@ export const formatTime = (when) => formatDate(when, { hour: "2-digit", minute: 
 export const formatInstant = (when) => `${formatDay(when)} ${formatTime(when)}`;
 
 /** The day as the API and date fields write it: `2026-09-22`. @param {When} when */
-export const dayOf = (when) => formatDate(when, { dateStyle: "short" }, "sv-SE");
+export const dayOf = (when) => wallClock(when).slice(0, 10);
 
 /** The time as time fields write it: `18:00`. @param {When} when */
-export const timeOf = (when) => formatDate(when, { timeStyle: "short" }, "sv-SE");
+export const timeOf = (when) => wallClock(when).slice(11, 16);
 
 export const today = () => dayOf(Date.now());
 export const thisYear = () => Number(today().slice(0, 4));
@@ -53,15 +57,17 @@ export const thisYear = () => Number(today().slice(0, 4));
 export const addDays = (day, days) => new Date(Date.parse(day) + days * DAY_MS).toISOString().slice(0, 10);
 
 /**
- * Returns the instant at which Stockholm's clocks show this day and time.
+ * Returns the instant at which the programme's clocks show this day and time.
  * For the hour that autumn repeats, it is the first one. The hour that spring skips moves an hour ahead.
  * @param {string} day
  * @param {string} time
  */
 export function instantOf(day, time = "00:00") {
-  const summer = new Date(`${day}T${time}+02:00`);
-  const winter = new Date(`${day}T${time}+01:00`);
-  return (timeOf(summer) === time ? summer : winter).toISOString();
+  const wanted = Date.parse(`${day}T${time}Z`);
+  const offsetAt = (/** @type {number} */ instant) => Date.parse(`${wallClock(instant)}Z`) - instant;
+  const [before, after] = [offsetAt(wanted - DAY_MS), offsetAt(wanted + DAY_MS)];
+  const hasChanged = offsetAt(wanted - before) !== before && offsetAt(wanted - after) === after;
+  return new Date(wanted - (hasChanged ? after : before)).toISOString();
 }
 
 const numbers = new Intl.NumberFormat(locale, { maximumFractionDigits: 1 });
@@ -72,16 +78,21 @@ export const formatNumber = (value) => numbers.format(value);
 /** `61 %` for 0.61. @param {number} share */
 export const formatShare = (share) => share.toLocaleString(locale, { style: "percent" });
 
-const SWEDISH_NUMBER = /^\+46(8|7\d|1[13689]|2[136]|3[1356]|4[0246]|54|6[03]|90|\d{3})(\d{2,3})(\d{2,3})??(\d\d)$/;
-
-/** `070-174 06 11`. A foreign number is left as it is. @param {string} number */
+/** `070-174 06 11`, as the country writes it. A foreign number is left as it is. @param {string} number */
 export function formatPhone(number) {
-  const [, area, ...groups] = SWEDISH_NUMBER.exec(number) ?? [];
-  return area ? `0${area}-${groups.filter(Boolean).join(" ")}` : number;
+  const { prefix, formats } = programme.phones;
+  if (!number.startsWith(prefix)) return number;
+  const digits = number.slice(prefix.length);
+  const format = formats.find(({ pattern }) => new RegExp(pattern).test(digits));
+  return format ? digits.replace(new RegExp(format.pattern), format.template) : number;
 }
 
-/** Names are Swedish in both languages, so å, ä and ö come last. */
-export const compareTexts = new Intl.Collator("sv", { numeric: true }).compare;
+/** Names follow the alphabet of the programme's first language, whatever the reader's is. */
+export const compareTexts = new Intl.Collator(programme.languages[0], { numeric: true }).compare;
+
+/** A language's name, in the reader's language. @param {string} code */
+export const languageName = (code, reader = locale) =>
+  capitalise(new Intl.DisplayNames(reader, { type: "language" }).of(code) ?? code);
 
 /** @param {string} text */
 export const capitalise = (text) => text.charAt(0).toUpperCase() + text.slice(1);

@@ -16,6 +16,8 @@
  * @property {string} root The code of the whole organisation.
  * @property {boolean} has_commitments
  * @property {Record<string, Post>} posts
+ * @property {{prefix: string, formats: {pattern: string, template: string}[]}} phones How the country writes its numbers.
+ * @property {boolean} has_map
  * @property {Record<string, {within_days: number | null, within_months: number | null}>} obligations
  * @property {Record<string, {name: Translated, meaning: Translated | null, counts: string, main: boolean}>} goals
  * @property {Record<string, {name: Translated, decides: boolean, board_only: boolean}>} meeting_kinds
@@ -28,3 +30,5 @@
 
 /** @type {Programme} */
 export const programme = JSON.parse(document.querySelector("#programme")?.textContent ?? "");
+
+export const { addresses } = programme;

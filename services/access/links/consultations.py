@@ -14,6 +14,7 @@ from infra.correspondence.recipients import AnswerLink, AnswerLinks, AnswerLinks
 from infra.database import Base, Instant
 from infra.errors import Forbidden, NotFound
 from infra.security.url_keys import digest, new_key
+from infra.texts import ADDRESSES
 from infra.validation.fields import Text
 
 
@@ -60,7 +61,10 @@ def create_links(session: Session, request: AnswerLinksRequest) -> AnswerLinks:
     common = {"consultation_id": request.question_id, "created_at": now}
     rows = [{"digest": digest(key), "member_id": each, **common} for each, key in keys.items()]
     session.execute(insert(ConsultationLink), rows)
-    links = [AnswerLink(member_id=each, path=f"/svara#r={key}") for each, key in keys.items()]
+    links = [
+        AnswerLink(member_id=each, path=f"{ADDRESSES['answer']}#r={key}")
+        for each, key in keys.items()
+    ]
     return AnswerLinks(links=links)
 
 

@@ -12,6 +12,8 @@ from typing import cast
 from infra.errors import NotFound
 from infra.http import Raw
 from infra.map_tiles import MapTiles
+from infra.programme.current import PROGRAMME
+from infra.texts import ADDRESSES, CATALOGUES, TEXTS
 from services.access.pages.programme import programme_tag
 
 POLICY = (
@@ -40,10 +42,11 @@ CONTENT_TYPES = {
 }
 FOLDER = Path(__file__).resolve().parents[3] / "web"
 WORKER = "screens/volunteer/worker.js"
-FRAMELESS_PAGES = {"/ute": "screens/volunteer/page.html", "/start": "screens/sign_in/page.html"}
+VOLUNTEER_PAGE = "screens/volunteer/page.html"
+FRAMELESS_PAGES = {ADDRESSES["volunteer"]: VOLUNTEER_PAGE, "/start": "screens/sign_in/page.html"}
 DEMO_TAG = b'<meta name="demo" content="true">'
 PRELOADED = re.compile(
-    r"((api|frame|parts|lib/lit-html|lib/lucide)/.*|routes|texts/(\w+|common/index))\.js"
+    r"((api|frame|parts|lib/lit-html|lib/lucide)/.*|routes|texts/(\w+|(common|stored)/index))\.js"
 )
 """The modules that every screen needs. Browsers would otherwise find them level by level."""
 
@@ -59,8 +62,10 @@ def read_files(is_demo: bool = False) -> dict[str, Raw]:
         name = path.relative_to(FOLDER).as_posix()
         if path.suffix in CONTENT_TYPES and (is_demo or not name.startswith("demo/")):
             body = path.read_bytes()
+            if path.suffix in (".html", ".webmanifest") or name == WORKER:
+                body = _fill_in(body.decode()).encode()
             if path.suffix == ".html":
-                tags = programme_tag(with_details=name != FRAMELESS_PAGES["/ute"])
+                tags = programme_tag(with_details=name != VOLUNTEER_PAGE)
                 body = body.replace(b"<title>", tags + (DEMO_TAG if is_demo else b"") + b"<title>")
             files[name] = Raw.tagged(body, CONTENT_TYPES[path.suffix], HEADERS, compress=True)
     return files | {WORKER: _build_worker(files)}
@@ -100,7 +105,24 @@ def text_of(file: Raw) -> str:
 @cache
 def _route_prefixes(is_demo: bool) -> frozenset[str]:
     """Return the first segment of every route's path."""
-    return frozenset(re.findall(r'path: "/([\w-]+)', text_of(read_files(is_demo)["routes.js"])))
+    prefixes = re.findall(r'path: "/([\w-]+)', text_of(read_files(is_demo)["routes.js"]))
+    public = [path[1:] for path in ADDRESSES.values() if path not in FRAMELESS_PAGES]
+    return frozenset(prefixes + public)
+
+
+def _fill_in(source: str) -> str:
+    """Replace the placeholders. A line with `{each_language}` is repeated for every language."""
+    values = TEXTS["pages"] | {
+        "language": PROGRAMME.language,
+        "volunteer_address": ADDRESSES["volunteer"],
+        "needs_javascript": " ".join(texts["needs_javascript"] for texts in CATALOGUES.values()),
+    }
+    for name, value in values.items():
+        source = source.replace(f"{{{name}}}", value)
+    for line in re.findall(r".*\{each_language\}.*\n", source):
+        lines = [line.replace("{each_language}", language) for language in CATALOGUES]
+        source = source.replace(line, "".join(lines))
+    return source
 
 
 def _version_of(files: Iterable[Raw]) -> str:
@@ -113,11 +135,11 @@ def _current_version(is_demo: bool) -> str:
 
 
 def _build_worker(files: dict[str, Raw]) -> Raw:
-    """Build the service worker of `/ute`. Its version changes with the files that it caches."""
+    """Build the volunteer's service worker. Its version changes with the files that it caches."""
     source = text_of(files[WORKER])
-    names = {WORKER, FRAMELESS_PAGES["/ute"], *re.findall(r'"/web/([^"]+)"', source)}
+    names = {WORKER, VOLUNTEER_PAGE, *re.findall(r'"/web/([^"]+)"', source)}
     version = _version_of(files[name] for name in sorted(names))
-    headers = {**HEADERS, "Service-Worker-Allowed": "/ute"}
+    headers = {**HEADERS, "Service-Worker-Allowed": ADDRESSES["volunteer"]}
     return Raw.tagged(source.replace("{version}", version).encode(), CONTENT_TYPES[".js"], headers)
 
 

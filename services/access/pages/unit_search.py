@@ -5,6 +5,7 @@ from typing import Annotated
 
 from infra.errors import NotFound
 from infra.organisation.tree import KINDS, ROOT, Tree
+from infra.texts.sorting import name_key
 from infra.validation.fields import Text, UnitCode, Word
 
 
@@ -35,7 +36,6 @@ class PlacedUnit:
 
 
 MAX_HITS = 50
-SWEDISH_ORDER = str.maketrans("åäöé", "{|}e")
 
 
 def describe_unit(tree: Tree, code: str) -> PlacedUnit:
@@ -60,5 +60,5 @@ def search_units(tree: Tree, query: UnitSearchQuery) -> list[PlacedUnit]:
         for unit in tree
         if unit.open and text in unit.name.lower() and tree.within(unit.code, query.below)
     ]
-    hits.sort(key=lambda hit: (len(tree.path(hit.code)), hit.name.lower().translate(SWEDISH_ORDER)))
+    hits.sort(key=lambda hit: (len(tree.path(hit.code)), name_key(hit.name)))
     return [describe_unit(tree, unit.code) for unit in hits[:MAX_HITS]]

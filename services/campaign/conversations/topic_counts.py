@@ -1,4 +1,4 @@
-"""Conversation counts by topic and month, as of the last midnight in Stockholm."""
+"""Conversation counts by topic and month, as of the last local midnight."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field

@@ -152,7 +152,7 @@ def void_conversations(session: Session, tree: Tree, request: DeviceVoidRequest,
 
 
 def _day(day: date) -> tuple[datetime, datetime]:
-    """Return the first and last instant of a day in Stockholm time."""
+    """Return the first and last instant of a day in local time."""
     start, end = (
         datetime.combine(each, time(), clock.TIME_ZONE).astimezone(UTC)
         for each in (day, day + timedelta(days=1))

@@ -32,6 +32,7 @@ from infra.rpc.internal import internal
 from infra.security.caller import Caller
 from infra.service import Service, subscribe
 from infra.service.key_revocations import check_may_create_key
+from infra.texts import TEXTS
 from infra.validation.query_strings import Paging
 from infra.validation.schema import UNSET, from_attributes
 from services.campaign.known_members import (
@@ -439,7 +440,8 @@ class MeetingEntrypoints(Service):
             if member_id is None or has_left(session, member_id):
                 raise Unauthorized(WRONG_KEY)
             entries = own_meetings.calendar_entries(session, member_id)
-        return Raw.tagged(render("meetings", "Mina möten", clock.today(), entries), CONTENT_TYPE)
+        name = TEXTS["calendars"]["own_meetings"]
+        return Raw.tagged(render("meetings", name, clock.today(), entries), CONTENT_TYPE)
 
     @internal("campaign:mail")
     def internal_get_occasion(self, body: OccasionRequest) -> OccasionDetails:

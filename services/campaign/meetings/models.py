@@ -27,7 +27,7 @@ STATUSES = tuple(EVENT_OF_STATUS)
 class Activity(Replayable):
     """An activity organised by a unit.
 
-    `held_on` is the start date in Stockholm, unless the attendance report gives another date.
+    `held_on` is the local start date, unless the attendance report gives another date.
     `members` and `guests` are attendee counts. `signatures` is the number of petition signatures.
 
     `entry_id` links the activity to an entry in the yearly plan, and `template_id` to its material.

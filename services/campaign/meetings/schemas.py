@@ -94,7 +94,7 @@ class ActivityRequest:
     link: Link | None = None
     """The address of the online meeting. Remote and hybrid activities need one."""
     starts_at: Time
-    """When it starts. Whole days start and end at midnight in Stockholm."""
+    """When it starts. Whole days start and end at local midnight."""
     ends_at: Time
     """When it ends, at most 14 days after the start."""
     open: bool | None = None
@@ -126,9 +126,9 @@ class ActivityResponse(ActivityRequest):
     series_id: UUID | None
     """The id of the first date, if the activity repeats."""
     all_day: bool
-    """Whether it starts and ends at midnight in Stockholm."""
+    """Whether it starts and ends at local midnight."""
     held_on: date
-    """The day it starts in Stockholm, unless the attendance gave another day."""
+    """The day it starts in local time, unless the attendance gave another day."""
     open: bool
     status: Annotated[str, Word(*STATUSES)]
     """An activity is `held` once its attendance is recorded."""
@@ -234,7 +234,7 @@ class ActivityChange:
     link: Link | None = UNSET
     """The address of the online meeting. Remote and hybrid activities need one."""
     starts_at: Time = UNSET
-    """When it starts. Whole days start and end at midnight in Stockholm."""
+    """When it starts. Whole days start and end at local midnight."""
     ends_at: Time = UNSET
     """When it ends, at most 14 days after the start."""
     open: bool = UNSET

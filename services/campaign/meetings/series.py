@@ -1,4 +1,4 @@
-"""Activities that repeat. Each date is an activity of its own, timed by Stockholm's clocks."""
+"""Activities that repeat. Each date is an activity of its own, timed by local clocks."""
 
 from collections import Counter
 from collections.abc import Callable, Sequence
@@ -40,7 +40,7 @@ GROUPS = (TIMES, ("mode", "place", "link"), ("open", "closed_reason"))
 class SeriesRequest(ActivityRequest):
     """The first date of a series, and how it repeats. `count` includes the first date.
 
-    All dates have the same weekday and the same times in Stockholm, also across summer time.
+    All dates have the same weekday and the same local times, also across summer time.
     `month` keeps the week of the month, such as the second Tuesday. The fifth means the last.
     """
 

@@ -19,6 +19,7 @@ from infra.formats.ical import Occasion, period
 from infra.ids import new_id
 from infra.organisation.tree import Tree
 from infra.security.url_keys import digest, new_key
+from infra.texts import ADDRESSES, TEXTS
 from infra.validation.fields import NewId, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from services.campaign.meetings.models import Activity
@@ -31,10 +32,7 @@ MAX_ENTRIES = 500
 
 The same limit applies separately to yearly plan entries.
 """
-MODE_TEXTS = {
-    "remote": "Mötet är digitalt. Länken får du när du anmäler dig.",
-    "hybrid": "Du kan delta på plats eller digitalt. Länken får du när du anmäler dig.",
-}
+WORDS = TEXTS["calendars"]
 
 
 class CalendarKey(Replayable):
@@ -163,7 +161,7 @@ def _wheel_entries(session: Session, tree: Tree, unit: str, since: date) -> Iter
     entries = [entry for entry in session.scalars(query) if entry.applies_to(tree, unit)]
     if len(entries) > MAX_ENTRIES:
         yield _omission_notice(
-            f"omitted-{unit}@wheel.samtal", "årshjulet", entries[MAX_ENTRIES].from_on
+            f"omitted-{unit}@wheel.samtal", WORDS["plan_is_full"], entries[MAX_ENTRIES].from_on
         )
     entries = entries[:MAX_ENTRIES]
     adaptations = adaptations_for_unit(session, tree, entries, unit)
@@ -171,9 +169,8 @@ def _wheel_entries(session: Session, tree: Tree, unit: str, since: date) -> Iter
         yield _wheel_entry(entry, adaptations[entry.id], unit)
 
 
-def _omission_notice(uid: str, what: str, day: date) -> Occasion:
+def _omission_notice(uid: str, title: str, day: date) -> Occasion:
     """Build a calendar entry telling the reader that older entries were left out."""
-    title = f"Kalendern är full: {what} före denna dag visas inte"
     return Occasion(f"{day}-{uid}", title, day, day + timedelta(days=1), 0, False, None)
 
 
@@ -205,7 +202,9 @@ def _activities(
     )
     activities = session.scalars(query).all()
     if len(activities) > MAX_ENTRIES:
-        yield _omission_notice(f"omitted-{unit}@activity.samtal", "mötena", activities[-1].held_on)
+        yield _omission_notice(
+            f"omitted-{unit}@activity.samtal", WORDS["meetings_are_full"], activities[-1].held_on
+        )
     for activity in reversed(activities[:MAX_ENTRIES]):
         starts, ends = period(activity.starts_at, activity.ends_at)
         yield Occasion(
@@ -225,8 +224,8 @@ def _how_to_take_part(tree: Tree, activity: Activity, site: str | None) -> str:
     node = tree.get(activity.unit)
     paragraphs = [
         node.name if node else None,
-        MODE_TEXTS.get(activity.mode),
+        WORDS["meeting_modes"].get(activity.mode),
         activity.description,
-        site and f"Anmäl dig: {site}/mot-oss/{activity.unit}",
+        site and f"{WORDS['sign_up']}: {site}{ADDRESSES['meet']}/{activity.unit}",
     ]
     return "\n\n".join(filter(None, paragraphs))

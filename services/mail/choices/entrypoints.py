@@ -6,6 +6,7 @@ from sqlalchemy.orm import Session
 from infra.http import Raw, route
 from infra.organisation.merges import follow_merges
 from infra.service import Service
+from infra.texts import ADDRESSES
 from infra.validation.schema import provided_fields
 from services.mail.choices import unsubscribe_links
 from services.mail.choices.preferences import (
@@ -46,7 +47,8 @@ class ChoiceEntrypoints(Service):
     def open_unsubscribe_page(self, parameters: Mapping[str, str]) -> Raw:
         """Redirect to the page. This changes nothing, because mail scanners follow links."""
         key = quote(parameters.get("key", "")[:100], safe="")
-        return Raw(b"", "text/plain", 303, headers={"Location": f"/avregistrera#k={key}"})
+        location = f"{ADDRESSES['unsubscribe']}#k={key}"
+        return Raw(b"", "text/plain", 303, headers={"Location": location})
 
     @route("POST", "/choices/lookup", None, writes=False)
     def get_choices(self, session: Session, body: KeyRequest) -> ChoicesResponse:

@@ -15,6 +15,7 @@ from infra import clock
 from infra.config import Config
 from infra.correspondence.languages import DEFAULT_LANGUAGE, Language
 from infra.formats import ical
+from infra.texts import ADDRESSES, CATALOGUES
 from services.mail.messages.kinds import KINDS
 from services.mail.sending.smtp import Envelope
 from services.mail.texts.contents import Content
@@ -62,14 +63,13 @@ class Composer:
         if KINDS[self.kind].is_security:
             _set_security_body(email, self.language, text)
         else:
-            choices = f"{site}/avregistrera#k={key}"
+            choices = f"{site}{ADDRESSES['unsubscribe']}#k={key}"
             _set_body(email, self.language, text, content.values.get("unit"), choices)
         if content.calendar:
             method, entry = ical.render_for_mail(content.calendar, sender.addr_spec, address)
             parameters = {"method": method, "charset": "utf-8"}
-            email.add_attachment(
-                entry, "text", "calendar", filename="kalender.ics", params=parameters
-            )
+            name = CATALOGUES[self.language]["calendars"]["file"]
+            email.add_attachment(entry, "text", "calendar", filename=name, params=parameters)
         return Envelope(self._return_address(delivery_id), address, email.as_bytes())
 
     def _return_address(self, delivery_id: UUID) -> str:

@@ -15,6 +15,7 @@ from infra.errors import NotFound, Unavailable
 from infra.formats import ical
 from infra.formats.ical import Occasion
 from infra.organisation.tree import Tree
+from infra.texts import ADDRESSES
 from services.mail.lookups import Lookups
 from services.mail.messages.kinds import KINDS, QUESTIONS
 from services.mail.messages.models import Message
@@ -105,6 +106,7 @@ class ContentReader:
     def _security_content(self, message: Message, recipient: Recipient) -> Content:
         unit, subject = message.unit or recipient.unit, message.subject or ""
         values = {"site": self.site, "unit": self._unit_name(unit), "unit_code": quote(unit)}
+        values["meet_link"] = self.site + ADDRESSES["meet"]
         values["post"] = self.phrases.posts.get(subject, "")
         if message.kind == "large_read":
             values["day"] = self.phrases.format_day(date.fromisoformat(subject))
@@ -198,7 +200,7 @@ class ContentReader:
 
     def _occasion_values(self, source: str, occasion: OccasionDetails) -> dict[str, str]:
         has_page = source == "campaign" and occasion.open
-        page = f"{self.site}/mot-oss/{occasion.unit}" if has_page else None
+        page = f"{self.site}{ADDRESSES['meet']}/{occasion.unit}" if has_page else None
         return {
             "unit": self._unit_name(occasion.unit),
             "title": occasion.title,

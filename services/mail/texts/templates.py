@@ -23,36 +23,16 @@ from infra.database import Base, upsert_all
 from infra.errors import Invalid, NotFound
 from infra.programme.current import PROGRAMME
 from infra.programme.names import fill_names
+from infra.texts import ADDRESSES, CATALOGUES
 from infra.validation.fields import Text, Word
 
-_SWEDISH = {
-    "first_name": "Maja",
-    "unit": "Partiet i Exempelby",
-    "title": "Samtal om skolan",
-    "when": "tisdag 12 januari 2027 kl. 18.00–20.00",
-    "details": "När: tisdag 12 januari 2027 kl. 18.00–20.00\nVar: Folkets hus",
-    "subject": "Höstens program",
-    "text": "Här står det som avsändaren har skrivit.",
-    "introduction_link": "https://party.example/introduktion",
+_LINKS = {
+    "introduction_link": "https://party.example/me/introduction",
     "signup_link": "https://party.example/me/calendar",
-    "answer_link": "https://party.example/svara",
-    "things": "1. Ring 3 nya medlemmar\nDen första har väntat sedan 7 januari.",
-    "overview_link": "https://party.example/?unit=1280",
-    "closes": "söndag 31 januari 2027 kl. 18.00",
+    "answer_link": f"https://party.example{ADDRESSES['answer']}",
+    "overview_link": "https://party.example/",
 }
-
-_ENGLISH = _SWEDISH | {
-    "unit": "Example Party in Exempelby",
-    "title": "A conversation about schools",
-    "when": "Tuesday 12 January 2027 at 18:00–20:00",
-    "details": "When: Tuesday 12 January 2027 at 18:00–20:00\nWhere: Folkets hus",
-    "subject": "The autumn's programme",
-    "text": "This is where the sender's own words go.",
-    "things": "1. Call 3 new members\nThe first has waited since 7 January.",
-    "closes": "Sunday 31 January 2027 at 18:00",
-}
-
-EXAMPLES = {"sv": _SWEDISH, "en": _ENGLISH}
+EXAMPLES = {language: texts["mail_examples"] | _LINKS for language, texts in CATALOGUES.items()}
 
 _COMMON = ("first_name", "unit")
 _OCCASION = (*_COMMON, "title", "when", "details")

@@ -15,6 +15,7 @@ from stdnum import luhn
 
 from infra import clock
 from infra.organisation.topics import ALIASES
+from infra.texts.sorting import PLAIN_LETTERS
 from infra.validation.fields import Text, check_distinct
 from infra.validation.text_fields import PatternText
 from services.membership.member_record.vault import PersonalData
@@ -40,9 +41,6 @@ COORDINATION_DAY_OFFSET = 60
 MAX_DAY = 31
 
 WORD = re.compile(r"[^\W_]+")
-PLAIN_LETTERS = str.maketrans("øæœđðłħŧŋıþ", "oaoddlhtnit")
-"""Replacements for letters that Unicode cannot split into a base letter and an accent."""
-
 
 OTHER_SPELLING = str.maketrans({"æ": "ae", "œ": "oe", "þ": "th"})
 """Alternative spellings, so that a search for "Kjaer" also finds "Kjær"."""

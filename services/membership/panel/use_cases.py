@@ -17,6 +17,7 @@ from infra.database.queries import get_row
 from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
 from infra.organisation.tree import ROOT
+from infra.texts import ADDRESSES
 from infra.validation.date_checks import check_not_before
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
@@ -53,7 +54,8 @@ def create_answer_links(session: Session, vault: Vault, request: AnswerLinksRequ
     links = []
     for drawn in session.scalars(query.order_by(Drawn.member_id)):
         token = new_token(vault, wave.id, drawn.unit)
-        links.append(AnswerLink(member_id=drawn.member_id, path=f"/svara#p={token}"))
+        path = f"{ADDRESSES['answer']}#p={token}"
+        links.append(AnswerLink(member_id=drawn.member_id, path=path))
     return AnswerLinks(links=links)
 
 

@@ -18,6 +18,7 @@ from infra.privacy.schemas import History, HistoryEntry, PersonExport, PersonReq
 from infra.security.caller import Person
 from infra.service import subscribe
 from infra.service.job import job
+from infra.texts import TEXTS
 from infra.validation.query_strings import Paging, UnitPageQuery
 from services.membership.dependencies import EntrypointsBase
 from services.membership.joining.prospects.models import Prospect
@@ -80,7 +81,7 @@ OWN_EXPORT = "Eget registerutdrag"
 
 WITH_HISTORY = ("mail", "campaign", "training")
 
-READING_PURPOSE = "Läsa anmälningar"
+READING_PURPOSE = TEXTS["purposes"]["harassment_reports"]
 
 
 class PrivacyEntrypoints(EntrypointsBase):

@@ -18,6 +18,7 @@ from infra.errors import Conflict, Forbidden
 from infra.events import outbox
 from infra.organisation.posts import CHAIR
 from infra.organisation.tree import ROOT, Tree
+from infra.texts import TEXTS
 from infra.validation.fields import UnitCode
 from services.membership.member_record.audit_log import AuditEntry, record
 from services.membership.member_record.events import MemberTransferred
@@ -31,7 +32,7 @@ from services.membership.privacy.erasure import erase_records
 from services.membership.register.duplicates import merged_ids_of
 from services.membership.register.memberships import end_assignments_and_mentorships
 
-TREES = ("Alm", "Asp", "Björk", "Gran", "Hassel", "Lind", "Lönn", "Rönn", "Sälg", "Tall")
+CODE_NAMES = TEXTS["code_names"]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -99,7 +100,8 @@ def _count_in_branch(session: Session, tree: Tree, member: Member) -> str:
 
 
 def _add_code_name(session: Session, vault: Vault, branch: str, year: int) -> CodeNameResponse:
-    name = f"Kodnamn {secrets.choice(TREES)} {secrets.randbelow(9000) + 1000}"
+    word = secrets.choice(CODE_NAMES["words"])
+    name = f"{CODE_NAMES['prefix']} {word} {secrets.randbelow(9000) + 1000}"
     request = MemberRequest(name=name, unit=branch, joined_on=date(year, 1, 1), source="import")
     member = Member(
         id=uuid4(),  # `new_id` would tell when the record was made.

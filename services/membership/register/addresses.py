@@ -18,6 +18,7 @@ from infra.events import outbox
 from infra.ids import new_id
 from infra.organisation.tree import ROOT
 from infra.organisation.units import load_tree
+from infra.texts import TEXTS
 from infra.validation.fields import HEX_ID, Word
 from services.membership.events import MembershipFact
 from services.membership.member_record.access_log import log_access
@@ -35,7 +36,6 @@ QuietWay = Literal["registration", "joining", "details"]
 """These open nobody's account, but can make a record pass for somebody else's."""
 
 AUDIT_KIND_OF_WAY = {"merge": "member_merged", "merge_void": "merge_voided"}
-PURPOSE_OF_WAY = {"merge": "Sammanslagning av dubbletter", "merge_void": "Ångrad sammanslagning"}
 
 WARNING_PERIOD = timedelta(days=90)
 
@@ -172,7 +172,7 @@ def record_merge(session: Session, vault: Vault, member: Member, target: Member,
         session, vault, target, {} if address_of(own) == address_of(other) else other, way
     )
     who, ids = context.current().caller or "service:membership", [member.id, target.id]
-    log_access(session, who=who, members=ids, purpose=PURPOSE_OF_WAY[way], what="patch")
+    log_access(session, who=who, members=ids, purpose=TEXTS["purposes"][way], what="patch")
 
 
 def record_quietly(session: Session, member_ids: Collection[UUID], way: QuietWay) -> None:

@@ -20,6 +20,7 @@ from infra.formats.ical import Occasion, local
 from infra.ids import new_id
 from infra.organisation.tree import Tree
 from infra.security.cell_suppression import MIN_PEOPLE
+from infra.texts import TEXTS
 from infra.validation.fields import Count, Day, NewId, Text, UnitCode, Version, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, provided_fields
@@ -55,7 +56,7 @@ class SessionRequest:
     unit: UnitCode
     """The code of the unit that holds the session."""
     starts_on: date | None = None
-    """The first day. It defaults to the day of `starts_at` in Stockholm."""
+    """The first day. It defaults to the day of `starts_at` in local time."""
     starts_at: SessionTime | None = None
     """When the session starts, or null if it only has a day."""
     ends_at: SessionTime | None = None
@@ -164,7 +165,7 @@ def list_sessions(session: Session, tree: Tree, query: SessionsQuery) -> Page[Co
     return page(session, course_sessions, key, query, ascending=query.stage != "begun")
 
 
-MODE_TEXTS = {"remote": "Kursen är digital.", "hybrid": "Du kan delta på plats eller digitalt."}
+MODE_TEXTS = TEXTS["calendars"]["course_modes"]
 
 
 def calendar_entry(tree: Tree, course_session: CourseSession, course: Course) -> Occasion:
@@ -313,7 +314,7 @@ def _check_times(planned: CourseSession) -> None:
         missing = "starts_at" if starts_at is None else "ends_at"
         raise invalid(missing, "Send both `starts_at` and `ends_at`.")
     if clock.day_of(starts_at) != planned.starts_on:
-        problem = "The session starts on another day in Stockholm. Correct it or leave it out."
+        problem = "The session starts on another day in local time. Correct it or leave it out."
         raise invalid("starts_on", problem)
     if ends_at <= starts_at:
         raise invalid("ends_at", "The session ends before it starts. Use a later end.")

@@ -29,6 +29,7 @@ from infra.rpc.internal import internal
 from infra.service import Service
 from infra.service.job import job
 from infra.service.key_revocations import check_may_create_key
+from infra.texts import TEXTS
 from infra.validation.batch_results import BatchResponse
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
@@ -294,7 +295,8 @@ class EnrolmentEntrypoints(Service):
         else:
             member_id = calendars.owner_of_key(session, query.key)
         entries = calendars.calendar_entries(session, tree, member_id)
-        return Raw.tagged(render("courses", "Mina kurser", clock.today(), entries), CONTENT_TYPE)
+        name = TEXTS["calendars"]["own_courses"]
+        return Raw.tagged(render("courses", name, clock.today(), entries), CONTENT_TYPE)
 
     @route("GET", "/upcoming-sessions", "training:offer")
     def list_upcoming_sessions(

@@ -71,7 +71,8 @@ def test_first_day_of_summer_time_has_23_hours() -> None:
 
 
 def test_vtimezone_matches_the_time_zone_database() -> None:
-    calendar, _ = parse_calendar(render("1280", "Malmö", TODAY, ()))
+    decades = MEETING._replace(starts=date(2015, 1, 1), ends=date(2037, 1, 1))
+    calendar, _ = parse_calendar(render("1280", "Malmö", TODAY, (decades,)))
     (zone,) = calendar.walk("VTIMEZONE")
     assert isinstance(zone, Timezone)
     told = zone.to_tz(lookup_tzid=False)

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import "./browser.mjs";
 import { addressOf, addressWith, findRoute, keepUnit, linkValue } from "../../../web/parts/address.js";
 import { ROUTES } from "../../../web/routes.js";
 

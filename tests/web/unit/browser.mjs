@@ -12,6 +12,13 @@ const programme = {
     volunteer: "/ute",
   },
   country: { code: "SE", time_zone: "Europe/Stockholm" },
+  phones: {
+    prefix: "+46",
+    formats: [
+      { pattern: "^(?=8)(\\d)(\\d{3})(\\d{3})(\\d{2})$", template: "0$1-$2 $3 $4" },
+      { pattern: "^(?=7)(\\d{2})(\\d{3})(\\d{2})(\\d{2})$", template: "0$1-$2 $3 $4" },
+    ],
+  },
   levels: { branch: { the: { sv: "arbetarekommunen", en: "the branch" } } },
   posts: {
     chair: { name: { sv: "ordförande" }, areas: ["leadership", "fees"] },

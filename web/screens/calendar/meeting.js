@@ -14,6 +14,7 @@ import { readDates, seriesCard } from "../../subjects/meetings/series.js";
 import { hoursOf } from "../../subjects/meetings/times.js";
 import { t } from "../../texts/app/index.js";
 import { capitalise, formatLongDay, formatNumber } from "../../texts/formats.js";
+import { addresses } from "../../texts/programme.js";
 import { reportAttendance } from "./attendance.js";
 import { inviteMembers } from "./invite.js";
 import { cancelMeeting, evaluate, removeReport, restoreMeeting } from "./outcomes.js";
@@ -151,7 +152,7 @@ function detailsCard(meeting) {
 
 /** Only branches have a public page of their own. For other units, people choose where they live first. @param {Meeting} meeting */
 function shareCard({ id, unit, unit_kind }) {
-  const address = `${location.origin}/mot-oss${unit_kind === "branch" ? `/${unit}` : ""}#a=${id}`;
+  const address = `${location.origin}${addresses.meet}${unit_kind === "branch" ? `/${unit}` : ""}#a=${id}`;
   return card(
     { title: t("meetings.share") },
     html`<p class="soft">${t("meetings.share_about")}</p>${sharedLink(address)}`,

@@ -2,9 +2,9 @@
 
 import { get, getAll, post } from "../../api/client.js";
 import { t } from "../../texts/app/index.js";
+import { storedText } from "../../texts/stored/index.js";
 
-/** People can read this in their access log, so it is Swedish in both languages. */
-const PURPOSE = "Anmälan och närvaro vid möte";
+const PURPOSE = storedText("purpose.attendance");
 const NAMES_PER_REQUEST = 500;
 
 /** @typedef {{id: string, isMember: boolean}} Person */

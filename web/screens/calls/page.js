@@ -12,6 +12,7 @@ import { Table } from "../../parts/table.js";
 import { COLUMNS, contactCell, nameOf, PURPOSES } from "../../subjects/calls/cells.js";
 import { openPerson } from "../../subjects/calls/person.js";
 import { t } from "../../texts/app/index.js";
+import { addresses } from "../../texts/programme.js";
 import { readCounts, waiting } from "./counts.js";
 import { posterButton } from "./poster.js";
 import { Search } from "./search.js";
@@ -79,7 +80,7 @@ function listTabs(current, counts) {
  * @param {List} list
  */
 function emptyList(unit, list) {
-  const address = unit.kind === "branch" ? `/mot-oss/${unit.code}` : "/mot-oss";
+  const address = unit.kind === "branch" ? `${addresses.meet}/${unit.code}` : addresses.meet;
   return empty(t(`calls.empty.${list}`), list === "prospects" ? button(t("calls.public_page"), address) : nothing);
 }
 

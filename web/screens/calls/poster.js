@@ -6,10 +6,11 @@ import { html } from "../../parts/html.js";
 import { button } from "../../parts/layout.js";
 import { sharedLink } from "../../parts/share.js";
 import { t } from "../../texts/app/index.js";
+import { addresses } from "../../texts/programme.js";
 
 /** @param {Unit} unit */
 export function posterButton(unit) {
-  const address = `${location.origin}/mot-oss${unit.kind === "branch" ? `/${unit.code}` : ""}`;
+  const address = `${location.origin}${addresses.meet}${unit.kind === "branch" ? `/${unit.code}` : ""}`;
   const content = () => html`<p>${t("meet.poster_about")}</p>${sharedLink(address)}`;
   return button(t("meet.poster"), () => openDialog(t("meet.poster"), content), { icon: "qr-code" });
 }

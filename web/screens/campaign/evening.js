@@ -32,7 +32,7 @@ async function readEvening(unit) {
   return { links, phones, areas };
 }
 
-/** The next instant at which Stockholm's clocks show this time. @param {string} time */
+/** The next instant at which the local clocks show this time. @param {string} time */
 function nextInstant(time) {
   const tonight = instantOf(today(), time);
   return Date.parse(tonight) > Date.now() ? tonight : instantOf(addDays(today(), 1), time);

@@ -6,6 +6,7 @@ import { difference, openForm } from "../../parts/form.js";
 import { html } from "../../parts/html.js";
 import { button, card, facts } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
+import { knownLanguage, languageField } from "../../subjects/members/languages.js";
 import { Vocabulary, wordsAfter } from "../../subjects/members/vocabulary.js";
 import { t } from "../../texts/app/index.js";
 import { formatDay, formatPhone } from "../../texts/formats.js";
@@ -13,16 +14,13 @@ import { changeAddress } from "./address.js";
 
 /** @typedef {Membership["MeResponse"]} Me */
 
-const LANGUAGES = /** @type {const} */ (["sv", "en"]);
-
 /** @param {Membership["MePatch"]} body */
 const send = (body) => patch("/membership/me", { body });
 
 /** @type {(me: Me, vocabulary: Vocabulary) => unknown} */
 function change(me, vocabulary) {
   const { street, postal_code, city, interests, competences } = me;
-  const [phone, language] = [me.phone && formatPhone(me.phone), me.language ?? "sv"];
-  const languages = LANGUAGES.map((value) => ({ value, label: t(`person.language.${value}`) }));
+  const [phone, language] = [me.phone && formatPhone(me.phone), knownLanguage(me.language)];
   const optional = { isOptional: true, maxLength: 200 };
   const phoneLook = { type: "tel", autocomplete: "tel", invalid: t("calls.phone_invalid") };
   const codeLook = { autocomplete: "postal-code", invalid: t("person.postal_code_invalid") };
@@ -35,7 +33,7 @@ function change(me, vocabulary) {
         ${fields.input("postal_code", t("person.postal_code"), { ...optional, ...codeLook, value: postal_code })}
         ${fields.input("city", t("person.city"), { ...optional, autocomplete: "address-level2", value: city })}
       </div>
-      ${fields.select("language", t("me.mail_language"), languages, { value: language })}
+      ${languageField(fields, t("me.mail_language"), { value: language })}
       ${vocabulary.field(fields, "interests", interests)} ${vocabulary.field(fields, "competences", competences)}`,
     explain: ({ status }) => (status === 409 ? t("me.duplicate") : undefined),
     save: async (values) => {
@@ -46,7 +44,7 @@ function change(me, vocabulary) {
           street: values.optional("street"),
           postal_code: values.optional("postal_code"),
           city: values.optional("city"),
-          language: LANGUAGES.find((each) => each === values.text("language")) ?? language,
+          language: knownLanguage(values.optional("language")),
           interests: wordsAfter(interests, values.all("interests")),
           competences: wordsAfter(competences, values.all("competences")),
         },

@@ -14,7 +14,7 @@ import { dayOf, formatInstant, formatTime, today } from "../../texts/formats.js"
 /** @type {(error: {status: number}) => string | undefined} */
 const explain = ({ status }) => ({ 404: t("own_evening.ended"), 409: t("own_evening.full") })[status];
 
-/** Opens `/ute`, unless the reports of an earlier evening are in the way. @param {Evening} evening */
+/** Opens the volunteer's page, unless the reports of an earlier evening are in the way. @param {Evening} evening */
 async function join({ link_id }) {
   let obstacle = "";
   await act(async () => {

@@ -8,8 +8,9 @@ import { html, nothing } from "../../parts/html.js";
 import { button, card } from "../../parts/layout.js";
 import { load, loadOnce, part } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
+import { storedText } from "../../texts/stored/index.js";
 
-const PURPOSE = "Mottagare av anmälningar";
+const PURPOSE = storedText("purpose.report_recipients");
 
 /** @param {Membership["OwnContacts"]} contacts */
 function choiceOf({ unit, unit_name, names }) {

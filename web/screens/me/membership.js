@@ -7,6 +7,7 @@ import { button, card, rows } from "../../parts/layout.js";
 import { askAndAct, leaveFor } from "../../parts/notice.js";
 import { exportOwnData } from "../../subjects/members/rights.js";
 import { t } from "../../texts/app/index.js";
+import { addresses } from "../../texts/programme.js";
 
 /** @param {Session} session */
 function leaveParty({ posts }) {
@@ -15,7 +16,7 @@ function leaveParty({ posts }) {
     await post("/membership/me/leave", { body: {} });
     // The membership has ended, and with it every session, whether or not access answers.
     await forgetSession().catch(() => {});
-    return leaveFor("/mot-oss", t("me.left"));
+    return leaveFor(addresses.meet, t("me.left"));
   };
   return askAndAct({ title: t("me.leave_title"), consequence, action: t("me.leave") }, leave, ({ status, message }) => {
     if (status === 409 && message.includes("last chair")) return t("me.leave_last_chair");

@@ -6,6 +6,7 @@ import { html, keyed } from "../../parts/html.js";
 import { card } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
+import { addresses } from "../../texts/programme.js";
 
 /** @param {boolean} needs_approval */
 const store = (needs_approval) => put("/membership/joining/rule", { body: { needs_approval } });
@@ -34,7 +35,7 @@ export function joiningCard() {
   const form = load(async () => ruleForm(await get("/membership/joining/rule", {})));
   return () =>
     card(
-      { title: t("join.rule.title"), actions: html`<a href="/bli-medlem">${t("join.rule.open")}</a>` },
+      { title: t("join.rule.title"), actions: html`<a href=${addresses.join}>${t("join.rule.open")}</a>` },
       part(form, (current) => keyed(current, current.view())),
     );
 }

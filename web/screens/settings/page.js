@@ -12,6 +12,7 @@ import { button, card, page, tabs } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { applyOrganisation, mark, nameIn, textColourOn } from "../../parts/organisation.js";
 import { t } from "../../texts/app/index.js";
+import { addresses } from "../../texts/programme.js";
 import { introductionCard } from "./introduction.js";
 import { joiningCard } from "./joining.js";
 import { recipientsCard } from "./recipients.js";
@@ -116,7 +117,7 @@ class Editor {
 function preview({ name, colour, logo }) {
   const place = t("settings.example_place");
   return card(
-    { title: t("settings.preview"), actions: html`<a href="/mot-oss">${t("settings.open_public")}</a>` },
+    { title: t("settings.preview"), actions: html`<a href=${addresses.meet}>${t("settings.open_public")}</a>` },
     html`<div class="preview" .style=${`--brand: ${colour}; --on-brand: ${textColourOn(colour)}`}>
       <p class="brand">${mark(logo)}${nameIn(place, name)}</p>
       <p class="sample"><b>${t("meet.welcome", { place })}</b>${t("meet.welcome_about")}<span>${t("meet.wish.join")}</span></p>

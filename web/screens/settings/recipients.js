@@ -15,11 +15,12 @@ import { Table } from "../../parts/table.js";
 import { addressFacts, readAddress } from "../../subjects/posts/address.js";
 import { t } from "../../texts/app/index.js";
 import { compareTexts } from "../../texts/formats.js";
+import { storedText } from "../../texts/stored/index.js";
 
 /** @typedef {{id: string, name: string}} Recipient */
 /** @typedef {{code: string, name: string, recipients: Recipient[]}} Place */
 
-const PURPOSE = "Mottagare av anmälningar";
+const PURPOSE = storedText("purpose.report_recipients");
 
 /** A member of another unit has no name here. @param {string} id */
 async function readRecipient(id) {

@@ -10,14 +10,15 @@ import { html, keyed, nothing } from "../../parts/html.js";
 import { button, card } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
+import { languageField } from "../../subjects/members/languages.js";
 import { isTextKey, t } from "../../texts/app/index.js";
 import { language as pageLanguage } from "../../texts/language.js";
+import { programme } from "../../texts/programme.js";
 
 /** @typedef {Mail["TemplateResponse"]} Template */
 /** @typedef {"unknown" | "broken" | "forbidden" | "missing" | "empty" | "complicated"} FaultCode */
 /** @typedef {{code: FaultCode, line: number | null, name: string | null}} Fault */
 
-const LANGUAGES = /** @type {const} */ (["sv", "en"]);
 const TYPING_PAUSE_MS = 400;
 
 /** @param {Fault} fault */
@@ -123,7 +124,9 @@ class Editor {
 /** Starts to load the templates, and returns the function that draws their card. */
 export function templatesCard() {
   const templates = load(async () => {
-    const lists = await Promise.all(LANGUAGES.map((language) => get("/mail/templates", { query: { language } })));
+    const lists = await Promise.all(
+      programme.languages.map((language) => get("/mail/templates", { query: { language } })),
+    );
     return lists.flatMap((list) => list.items);
   });
   const chooser = new Fields();
@@ -151,10 +154,9 @@ export function templatesCard() {
       value: each.kind,
       label: `${t(`mail.kind.${each.kind}`)}${each.is_replaced ? ` ${t("templates.changed")}` : ""}`,
     }));
-    const languages = LANGUAGES.map((value) => ({ value, label: t(`templates.language.${value}`) }));
     return html`<div class="split">
         ${chooser.select("kind", t("templates.choose"), kinds, choice("kind"))}
-        ${chooser.select("language", t("templates.language"), languages, choice("language"))}
+        ${languageField(chooser, t("templates.language"), choice("language"))}
       </div>
       ${keyed(editor, editor?.view())}`;
   };

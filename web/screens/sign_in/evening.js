@@ -6,6 +6,7 @@ import { id, key, readLink } from "../../evening/link.js";
 import { readState } from "../../evening/queue.js";
 import { formatEnd } from "../../evening/time.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
+import { addresses } from "../../texts/programme.js";
 import { t } from "../../texts/start/index.js";
 import { act, deadEnd, notice, placeOf, show, showOffline } from "./shell.js";
 
@@ -18,11 +19,11 @@ export async function showLink(answer = readLink()) {
   try {
     const [link, evening] = await answer;
     const offersMore = link?.state === "open" && (link.unit !== evening?.unit || link.until !== evening.until);
-    if (evening && !offersMore) location.replace("/ute");
+    if (evening && !offersMore) location.replace(addresses.volunteer);
     else if (link) show({ view: () => linkView(link, evening), notice: null });
   } catch (error) {
     if (error instanceof ApiError) show({ view: () => deadEnd(t("problem.incomplete")) });
-    else if (await readState("session")) location.replace("/ute");
+    else if (await readState("session")) location.replace(addresses.volunteer);
     else showOffline(showLink);
   }
 }

@@ -3,6 +3,7 @@
 import { mark, organisation } from "../../evening/mark.js";
 import { html, nothing, render } from "../../lib/lit-html/lit-html.js";
 import { nextLanguage, switchLanguage } from "../../texts/language.js";
+import { programme } from "../../texts/programme.js";
 import { t } from "../../texts/start/index.js";
 
 /** @typedef {{text: string, retry?: () => unknown, isGood?: boolean}} Notice */
@@ -67,7 +68,7 @@ export const showOffline = (retry) =>
   });
 
 /**
- * The party is no place, so "i Partiet" would not be Swedish.
+ * The party is no place, so its name cannot follow "in".
  * @param {{unit: string, unit_name: string}} holder
  */
-export const placeOf = ({ unit, unit_name: name }) => (unit === "SE" ? t("start.party") : name);
+export const placeOf = ({ unit, unit_name: name }) => (unit === programme.root ? t("start.party") : name);

@@ -73,7 +73,11 @@ function moreButtons(session) {
   const { id, kind, completed, ends_at } = session;
   const isOver = Date.parse(ends_at ?? "") < Date.now();
   const saveCalendar = async () => {
-    await download("/training/sessions/{session_id}/calendar.ics", { path: { session_id: id } }, "kurs.ics");
+    await download(
+      "/training/sessions/{session_id}/calendar.ics",
+      { path: { session_id: id } },
+      t("courses.calendar_file"),
+    );
     return { done: t("goals.downloaded") };
   };
   const isOwed = kind === "member_education" || kind === "leader_education" || kind === "digital_introduction";

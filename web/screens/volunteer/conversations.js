@@ -2,6 +2,7 @@
 
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { language } from "../../texts/language.js";
+import { addresses } from "../../texts/programme.js";
 import { t } from "../../texts/volunteer/index.js";
 
 /** @import { Area, Arena, Last } from "../../evening/types.js" */
@@ -27,7 +28,7 @@ export function afterConversation({ last, area, unit }, onTopic, redraw) {
       <button @click=${showCode}>${t("after.wants_more")}</button>
       ${area.topics.length ? topicPicker(area.topics, last.topics, onTopic) : nothing}
     </div>
-    ${history.state === id ? code(`${location.origin}/mot-oss/${unit}#c=${id}`) : nothing}`;
+    ${history.state === id ? code(`${location.origin}${addresses.meet}/${unit}#c=${id}`) : nothing}`;
 }
 
 /**

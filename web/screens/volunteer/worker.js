@@ -1,9 +1,9 @@
-/** Keeps the files of `/ute` on the phone, so that the page opens without coverage. Nothing else. */
+/** Keeps the files of the volunteer's page on the phone, so that the page opens without coverage. Nothing else. */
 
 // The server replaces it. It changes with every file below, so a browser that is online finds a new worker.
 const VERSION = "{version}";
 const FILES = [
-  "/ute",
+  "{volunteer_address}",
   "/web/screens/volunteer/app.webmanifest",
   "/web/screens/volunteer/area.js",
   "/web/screens/volunteer/conversations.js",
@@ -16,9 +16,8 @@ const FILES = [
   "/web/evening/queue.js",
   "/web/screens/volunteer/sender.js",
   "/web/screens/volunteer/stairwell.js",
-  "/web/texts/volunteer/en.js",
   "/web/texts/volunteer/index.js",
-  "/web/texts/volunteer/sv.js",
+  "/web/texts/volunteer/{each_language}.js",
   "/web/evening/time.js",
   "/web/screens/volunteer/today.js",
   "/web/lib/idb/index.js",
@@ -33,6 +32,7 @@ const FILES = [
   "/web/evening/phone_code.js",
   "/web/texts/language.js",
   "/web/texts/programme.js",
+  "/web/texts/wall_clock.js",
 ];
 
 const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self));

@@ -8,20 +8,20 @@ import { html, nothing } from "../../parts/html.js";
 import { mailLink, phoneLink, tag } from "../../parts/layout.js";
 import { t } from "../../texts/app/index.js";
 import { formatDate, formatDay, today } from "../../texts/formats.js";
+import { storedText } from "../../texts/stored/index.js";
 import { STEPS } from "./entries.js";
 
 /** @typedef {Membership["PersonToCall"]} Person */
 
-/** People can read these in their access log, so they are Swedish in both languages. */
 export const PURPOSES = {
-  prospects: "Samtal med intresserade",
-  newcomers: "Samtal med nya medlemmar",
-  fees: "Samtal om medlemsavgiften",
-  leaving: "Uppföljning av samtal",
-  done: "Uppföljning av samtal",
-  requests: "Rensning av skräp",
-  search: "Sökning inför ett samtal",
-  mentors: "Val av mentor",
+  prospects: storedText("purpose.prospects"),
+  newcomers: storedText("purpose.newcomers"),
+  fees: storedText("purpose.fee_calls"),
+  leaving: storedText("purpose.follow_up"),
+  done: storedText("purpose.follow_up"),
+  requests: storedText("purpose.spam"),
+  search: storedText("purpose.call_search"),
+  mentors: storedText("purpose.mentor_choice"),
 };
 
 /** @param {Pick<Person, "contact">} person */

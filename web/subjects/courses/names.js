@@ -1,9 +1,9 @@
 /** Training knows only ids. The names come from the register. */
 
 import { post } from "../../api/client.js";
+import { storedText } from "../../texts/stored/index.js";
 
-/** People can read these in their access log, so they are Swedish in both languages. */
-export const PURPOSES = { owed: "Erbjudande om utbildning", participants: "Deltagare i kurs" };
+export const PURPOSES = { owed: storedText("purpose.course_offer"), participants: storedText("purpose.participants") };
 
 const NAMES_PER_REQUEST = 500;
 

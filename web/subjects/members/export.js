@@ -1,11 +1,12 @@
 /** Turns an export into one HTML file that a person can read and print. It needs no network and no script. */
 
 import { labelFor, titleFor, wordFor } from "../../texts/export/index.js";
-import { formatDate, today } from "../../texts/formats.js";
+import { formatDate, languageName, today } from "../../texts/formats.js";
 import { language as pageLanguage } from "../../texts/language.js";
+import { programme } from "../../texts/programme.js";
 
 /** @typedef {Record<string, unknown>} Row */
-/** @typedef {{language: "sv" | "en", units: Record<string, string>}} Reader */
+/** @typedef {{language: import("../../texts/programme.js").Language, units: Record<string, string>}} Reader */
 
 const STYLE = `body{font:16px/1.5 system-ui,sans-serif;color:#1e2b3c;max-width:60rem;margin:2rem auto;padding:0 1rem}
 h2{margin-top:2.5rem;border-bottom:2px solid}h3{margin-bottom:.25rem}table{border-collapse:collapse;width:100%}
@@ -16,7 +17,7 @@ const DAY = /^\d{4}-\d\d-\d\d$/;
 const INSTANT = /^\d{4}-\d\d-\d\dT[\d:.]+(Z|\+00:00)$/;
 /** The fields whose values are words from fixed lists. What people wrote is never translated. */
 const WITH_WORDS =
-  /^(answer|arena|as|choice|gender|kind|language|leave_reason|method|posts|post|reason|role|source|sphere|state|status|tasks|way|what|wish)$/;
+  /^(answer|arena|as|choice|gender|kind|leave_reason|method|posts|post|reason|role|source|sphere|state|status|tasks|way|what|wish)$/;
 
 /** @param {unknown} value @returns {value is Row} */
 const isRow = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
@@ -46,8 +47,9 @@ function describe(reader, field, value) {
   }
   if (typeof value === "boolean") return wordFor(String(value), language) ?? "";
   const text = String(value);
-  const region = language === "sv" ? "sv-SE" : "en-GB";
+  const region = programme.locales[language];
   if (ID.test(text)) return "";
+  if (field === "language") return languageName(text, region);
   if (field === "who" && text.startsWith("service:")) return "Samtal";
   if (DAY.test(text)) return formatDate(text, { dateStyle: "medium" }, region);
   if (INSTANT.test(text)) return formatDate(text, { dateStyle: "medium", timeStyle: "short" }, region);
@@ -109,7 +111,7 @@ function chapter(reader, name, sections) {
  */
 export function readableExport({ member, prospect, unit_names, ...sections }) {
   const person = simplified(member ?? prospect ?? {});
-  const language = person.language === "sv" || person.language === "en" ? person.language : pageLanguage;
+  const language = programme.languages.find((each) => each === person.language) ?? pageLanguage;
   /** @type {Reader} */
   const reader = { language, units: unit_names };
   const title = titleFor("document", language);

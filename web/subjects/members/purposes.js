@@ -1,8 +1,9 @@
 /** Why the list of members is read. */
 
-/** People can read these in their access log, so they are Swedish in both languages. */
+import { storedText } from "../../texts/stored/index.js";
+
 export const PURPOSES = {
-  list: "Medlemslista",
-  search: "Sökning i medlemsregistret",
-  export: "Export av medlemslista",
+  list: storedText("purpose.list"),
+  search: storedText("purpose.search"),
+  export: storedText("purpose.export"),
 };

@@ -8,9 +8,13 @@ import { html, nothing } from "../../parts/html.js";
 import { unitName } from "../../parts/unit_name.js";
 import { t } from "../../texts/app/index.js";
 import { capitalise, compareTexts, formatDay } from "../../texts/formats.js";
+import { storedText } from "../../texts/stored/index.js";
 
-/** People can read these in their access log, so they are Swedish in both languages. */
-export const PURPOSES = { tasks: "Ideella uppdrag", mentors: "Mentorskap", nominations: "Valberedning" };
+export const PURPOSES = {
+  tasks: storedText("purpose.tasks"),
+  mentors: storedText("purpose.mentorships"),
+  nominations: storedText("purpose.nominations"),
+};
 
 /** @typedef {string | null | undefined} Name It is missing if the person is erased, or belongs to another unit. */
 

@@ -5,13 +5,14 @@ import { getAll } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
 import { isTextKey, t } from "../../texts/app/index.js";
 import { compareTexts } from "../../texts/formats.js";
+import { storedText } from "../../texts/stored/index.js";
 
 /** @typedef {Membership["ListedAssignment"] & {role: Post}} Holder */
 /** @typedef {(typeof POSTS)[number]} Post */
 /** @typedef {Pick<Unit, "code" | "name">} Place */
 /** @typedef {{role: Post, unit: Place, holder?: Holder}} Seat A post in a unit. Without a holder, it is vacant. */
 
-export const PURPOSE = "Uppdrag";
+export const PURPOSE = storedText("purpose.posts");
 export const POSTS = /** @type {const} */ ([
   "chair",
   "welcome_officer",

@@ -205,8 +205,6 @@ export default {
 
   "word.true": "Yes",
   "word.false": "No",
-  "word.sv": "Swedish",
-  "word.en": "English",
   "word.woman": "Woman",
   "word.man": "Man",
   "word.other": "Other",

@@ -205,8 +205,6 @@ export default {
 
   "word.true": "Ja",
   "word.false": "Nej",
-  "word.sv": "Svenska",
-  "word.en": "Engelska",
   "word.woman": "Kvinna",
   "word.man": "Man",
   "word.other": "Annat",

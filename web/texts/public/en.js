@@ -64,6 +64,7 @@ export default {
 
   "mailbox.about": "The demo sends nothing out. All messages end up here instead, each in its recipient’s language.",
   "mailbox.calendar": "Has a calendar file",
+  "mailbox.calendar_file": "calendar.ics",
   "mailbox.download": "Download the calendar file",
   "mailbox.none": "There are no such messages.",
   "mailbox.search": "Search recipient or subject",

@@ -64,6 +64,7 @@ export default {
 
   "mailbox.about": "Demon skickar ingenting. Alla mejl hamnar här i stället.",
   "mailbox.calendar": "Har en kalenderfil",
+  "mailbox.calendar_file": "kalender.ics",
   "mailbox.download": "Hämta kalenderfilen",
   "mailbox.none": "Här finns inga sådana mejl.",
   "mailbox.search": "Sök mottagare eller ämne",

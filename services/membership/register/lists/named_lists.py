@@ -3,7 +3,6 @@
 Screens, exports and mail all select with these lists. An export has no personal number or union.
 """
 
-import unicodedata
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
@@ -20,12 +19,13 @@ from infra.database.paging import Page, page_of_rows
 from infra.database.queries import is_within
 from infra.errors import invalid
 from infra.organisation.tree import Tree
+from infra.texts import TEXTS
+from infra.texts.sorting import name_key
 from infra.validation.fields import HEX_ID, UnitCode, Word
 from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import from_attributes
 from services.membership.member_record.contact_marks import has_bounced, refuses_calls
 from services.membership.member_record.events import LEAVE_REASONS
-from services.membership.member_record.formats import PLAIN_LETTERS
 from services.membership.member_record.member import HOME_KINDS, Member
 from services.membership.member_record.vault import Vault
 from services.membership.member_record.vocabulary import InterestQuery, VocabularyText, has_word
@@ -42,33 +42,23 @@ STEPS = ("fee", "welcome_call", "introduction", "education", "first_activity", "
 
 NAMES_PER_CHUNK = 1000
 
-# In Unicode, `{`, `|` and `}` follow `z`.
-SWEDISH_LETTERS = str.maketrans("åäæöøü-", "{||}}y ", "'\u2019")
-WITHOUT_ACCENTS = PLAIN_LETTERS | dict.fromkeys(range(0x300, 0x370))
-
 MAX_EXPORTED_MEMBERS = 20_000
 """More would take longer than a browser waits."""
 
 
-PERSONAL_COLUMNS = {
-    "name": "Namn",
-    "member_number": "Medlemsnummer",
-    "email": "E-post",
-    "phone": "Telefon",
-    "street": "Gatuadress",
-    "postal_code": "Postnummer",
-    "city": "Postort",
-}
+PERSONAL_COLUMNS = ("name", "member_number", "email", "phone", "street", "postal_code", "city")
 OTHER_COLUMNS = {
-    "Enhet": Member.unit,
-    "Inträdesdatum": Member.joined_on,
-    "Betald till": Member.paid_until,
-    "Utträdesdatum": Member.left_on,
-    "Intressen": Member.interests,
-    "Kompetenser": Member.competences,
-    "Vill inte bli uppringd": refuses_calls(Member.id),
+    "unit": Member.unit,
+    "joined_on": Member.joined_on,
+    "paid_until": Member.paid_until,
+    "left_on": Member.left_on,
+    "interests": Member.interests,
+    "competences": Member.competences,
+    "refuses_calls": refuses_calls(Member.id),
 }
-EXPORT_HEADER = (*PERSONAL_COLUMNS.values(), "Enhetens namn", *OTHER_COLUMNS)
+EXPORT_HEADER = tuple(
+    TEXTS["member_list"][column] for column in (*PERSONAL_COLUMNS, "unit_name", *OTHER_COLUMNS)
+)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -235,12 +225,6 @@ def _key_of_cursor(
         for key in _name_keys(session, vault, Member.id == UUID(cursor), is_seen):
             return key
     raise invalid("cursor", "Not a cursor of this list. Use the `next` of a page, or leave it out.")
-
-
-def name_key(name: str) -> str:
-    """Return a sort key in which å, ä and ö come last, and case and other accents do not count."""
-    swedish = unicodedata.normalize("NFC", name.casefold()).translate(SWEDISH_LETTERS)
-    return unicodedata.normalize("NFD", swedish).translate(WITHOUT_ACCENTS)
 
 
 def describe_members(

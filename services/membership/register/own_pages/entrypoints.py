@@ -9,6 +9,7 @@ from infra.errors import Conflict
 from infra.http import route
 from infra.organisation.tree import ROOT, Tree
 from infra.rpc.internal import internal
+from infra.texts import TEXTS
 from infra.validation.schema import provided_fields
 from services.membership.dependencies import EntrypointsBase
 from services.membership.member_record.identities import lock_identities
@@ -27,7 +28,7 @@ from services.membership.register.own_pages import details, new_address, tasks
 from services.membership.register.own_pages.details import acting_for_self, describe_self
 from services.membership.register.updates import update_member
 
-OWN_CHANGE = "Ändring av egna uppgifter"
+OWN_CHANGE = TEXTS["purposes"]["own_change"]
 """The purpose that a member sees if somebody's own change was refused as a duplicate of them."""
 
 

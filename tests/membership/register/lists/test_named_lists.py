@@ -14,6 +14,7 @@ from infra.database import Database
 from infra.database.paging import Page
 from infra.errors import Invalid
 from infra.organisation.units import load_tree
+from infra.texts.sorting import name_key
 from services.membership.member_record.member import Member
 from services.membership.member_record.vault import Vault
 from services.membership.posts.models import Assignment
@@ -26,7 +27,6 @@ from services.membership.register.lists.named_lists import (
     describe_members,
     export_rows,
     list_ids,
-    name_key,
 )
 from services.membership.welcome.calls import MemberCallRequest, record_call
 from services.membership.welcome.onboarding import Journey

@@ -12,13 +12,14 @@ import { mainGoals } from "../../../subjects/goals/goal_card.js";
 import { breakDownButton } from "../../../subjects/goals/target_links.js";
 import { t } from "../../../texts/app/index.js";
 import { formatNumber } from "../../../texts/formats.js";
+import { storedText } from "../../../texts/stored/index.js";
 import { addAgreement, agreementList } from "./agreements.js";
 import { createButton } from "./associations.js";
 import { formatChange, lastActive, loadNeeds, needTable, reasons, unitAddress } from "./needs.js";
 import { loadUndone, undoneCard, undoneNotice } from "./undone.js";
 
 const POSTS = /** @type {const} */ (["chair", "welcome_officer", "programme_officer", "union_leader"]);
-const PURPOSE = "Stöd till enheten";
+const PURPOSE = storedText("purpose.support");
 
 /** Returns the holders of the unit's own posts, with their contact details. @param {string} unit */
 async function getOfficers(unit) {

@@ -11,11 +11,12 @@ import { act } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay } from "../../../texts/formats.js";
+import { storedText } from "../../../texts/stored/index.js";
 import { posterButton } from "../poster.js";
 
 /** @typedef {Membership["ApplicationResponse"]} Application */
 
-const PURPOSE = "Pröva ansökningar om medlemskap";
+const PURPOSE = storedText("purpose.applications");
 const PAGE_ROWS = 25;
 
 /**

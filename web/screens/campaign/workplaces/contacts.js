@@ -12,12 +12,13 @@ import { Table } from "../../../parts/table.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay } from "../../../texts/formats.js";
+import { storedText } from "../../../texts/stored/index.js";
 import { sectionPage } from "../sections.js";
 
 /** @typedef {Membership["UnionContact"]} Contact */
 
 /** Members read this in their access log. */
-const PURPOSE = "Kontakt om fackligt arbete";
+const PURPOSE = storedText("purpose.union");
 
 /**
  * @param {string} member_id

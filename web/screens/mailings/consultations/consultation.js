@@ -96,7 +96,8 @@ function actionsOf(consultation, isMailed) {
   const { id, status, isOwn, results } = consultation;
   if (status === "closed") {
     const options = { path: { consultation_id: id }, query: { unit: results.unit } };
-    const save = () => download("/campaign/consultations/{consultation_id}/results.xlsx", options, "radslag.xlsx");
+    const save = () =>
+      download("/campaign/consultations/{consultation_id}/results.xlsx", options, t("consultations.file"));
     return button(t("consultations.download"), () => act(save), { icon: "download" });
   }
   if (!isOwn || !isRunning(consultation)) return null;

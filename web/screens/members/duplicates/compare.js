@@ -9,11 +9,12 @@ import { button } from "../../../parts/layout.js";
 import { loadOnce, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
 import { t } from "../../../texts/app/index.js";
+import { storedText } from "../../../texts/stored/index.js";
 import { comparison, nameOf } from "./details.js";
 
 await loadStyles(new URL("duplicates.css", import.meta.url));
 
-export const PURPOSE = "Jämföra möjliga dubbletter";
+export const PURPOSE = storedText("purpose.duplicates");
 
 /** @typedef {Membership["ShownMemberResponse"]} Member */
 /** @typedef {{first: string, second: string}} Pair */

@@ -6,11 +6,12 @@ import { html, nothing } from "../../../parts/html.js";
 import { bar, button } from "../../../parts/layout.js";
 import { askAndAct } from "../../../parts/notice.js";
 import { isTextKey, t } from "../../../texts/app/index.js";
+import { storedText } from "../../../texts/stored/index.js";
 
 /** @typedef {Membership["ImportResponse"]} Import */
 /** @typedef {(upload: Import) => void} Show */
 
-export const PURPOSE = "Inläsning av registret";
+export const PURPOSE = storedText("purpose.import");
 
 /** @param {{id: string}} upload */
 export const pathOf = ({ id }) => ({ path: { import_id: id } });

@@ -10,16 +10,16 @@ import { redraw } from "../../../parts/drawing.js";
 import { openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { card, facts, tag } from "../../../parts/layout.js";
+import { HAS_LANGUAGES, knownLanguage, languageField } from "../../../subjects/members/languages.js";
 import { wordsAfter } from "../../../subjects/members/vocabulary.js";
 import { t } from "../../../texts/app/index.js";
-import { formatDay, today } from "../../../texts/formats.js";
+import { formatDay, languageName, today } from "../../../texts/formats.js";
 import { contactFields, contactIn, explain, saveChanges, shownContact } from "./changes.js";
 import { contactFacts, mayChange, nameOf, PURPOSES, textButton } from "./layout.js";
 
 /** @typedef {Membership["PersonalResponse"]} Personal */
 /** @typedef {Membership["RevisedMemberPatch"]} Patch */
 
-const LANGUAGES = /** @type {const} */ (["sv", "en"]);
 const TEXTS = /** @type {const} */ ([
   "street",
   "postal_code",
@@ -50,7 +50,7 @@ function personalFacts({ street, postal_code: code, city, language, ...personal 
   const address = [street, [code, city].filter(Boolean).join(" ")].filter(Boolean).join("\n");
   return [
     [t("person.address"), address && html`<span class="prose">${address}</span>`],
-    [t("person.language"), t(`person.language.${language ?? "sv"}`)],
+    [t("person.language"), HAS_LANGUAGES ? languageName(knownLanguage(language)) : null],
     [t("person.personal_number"), personal.personal_number && personalNumber(personal.personal_number)],
     [t("person.birth_date"), personal.birth_date && formatDay(personal.birth_date)],
     [t("person.member_number"), personal.member_number],
@@ -91,7 +91,6 @@ function personalFields(fields, member, personal) {
   /** @type {(name: (typeof TEXTS)[number], options: Parameters<Fields["input"]>[2]) => Content} */
   const input = (name, options) =>
     fields.input(name, t(`person.${name}`), { value: personal[name], isOptional: true, ...options });
-  const languages = LANGUAGES.map((value) => ({ value, label: t(`person.language.${value}`) }));
   const paid = { type: "date", value: member.paid_until, isOptional: true, invalid: t("person.paid_invalid") };
   return html`
     <div class="columns wide">
@@ -104,7 +103,7 @@ function personalFields(fields, member, personal) {
       <div class="stack">
         ${input("personal_number", { invalid: t("person.personal_number_invalid") })}
         ${input("birth_date", { type: "date", max: today() })} ${input("member_number", { maxLength: 40 })}
-        ${fields.select("language", t("person.language"), languages, { value: personal.language ?? "sv" })}
+        ${languageField(fields, t("person.language"), { value: knownLanguage(personal.language) })}
         ${fields.input("paid_until", t("person.paid_until"), paid)}
       </div>
     </div>`;
@@ -117,7 +116,7 @@ function personalFields(fields, member, personal) {
  */
 function changeDetails(member, vocabulary) {
   const { personal, interests, competences, paid_until } = member;
-  const language = personal?.language ?? "sv";
+  const language = HAS_LANGUAGES ? knownLanguage(personal?.language) : null;
   const before = { ...personal, ...(personal && shownContact(personal)), interests, competences, paid_until, language };
   return openForm({
     title: t("person.change_details"),

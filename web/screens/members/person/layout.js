@@ -11,14 +11,18 @@ import { part } from "../../../parts/loading.js";
 import { openPerson } from "../../../subjects/calls/person.js";
 import { t } from "../../../texts/app/index.js";
 import { formatPhone } from "../../../texts/formats.js";
+import { storedText } from "../../../texts/stored/index.js";
 
 await loadStyles(new URL("person.css", import.meta.url));
 
 /** @typedef {{label: string, about: string, run: () => unknown}} Action */
 /** @typedef {{title: string, about: Content, isDone: boolean, action?: Content}} Step */
 
-/** People can read these in their access log, so they are Swedish in both languages. */
-export const PURPOSES = { read: "Personens sida", change: "Rättelse av uppgifter", merge: "Sökning efter en dubblett" };
+export const PURPOSES = {
+  read: storedText("purpose.person"),
+  change: storedText("purpose.correction"),
+  merge: storedText("purpose.duplicate_search"),
+};
 
 /** A token does not list the scopes that its others include. @param {string[]} scopes */
 export const mayChange = (scopes) => scopes.includes("membership:welcome") || scopes.includes("membership:write");

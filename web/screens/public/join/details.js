@@ -9,6 +9,7 @@ import { Form } from "../../../parts/form.js";
 import { html } from "../../../parts/html.js";
 import { button, card } from "../../../parts/layout.js";
 import { language } from "../../../texts/language.js";
+import { addresses } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
 import { askForContact, explainLimit, idInLink, receipts } from "../meet/interest.js";
 
@@ -80,7 +81,7 @@ export class Details {
 
   async #askForCall() {
     const branch = this.branches.value?.find(({ code }) => code === this.unit);
-    if (!branch) location.assign("/mot-oss");
-    else if (await askForContact(branch, "join")) location.assign(`/mot-oss/${branch.code}`);
+    if (!branch) location.assign(addresses.meet);
+    else if (await askForContact(branch, "join")) location.assign(`${addresses.meet}/${branch.code}`);
   }
 }

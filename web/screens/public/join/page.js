@@ -1,4 +1,4 @@
-/** `/bli-medlem`: details, a mailed code, done. */
+/** Joining: details, a mailed code, done. */
 
 /** @import { Content, PublicContext, Screen } from "../../../types.js" */
 import { loadStyles, redraw } from "../../../parts/drawing.js";
@@ -6,6 +6,7 @@ import { html, keyed, nothing } from "../../../parts/html.js";
 import { button, card, page } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { nameIn } from "../../../parts/organisation.js";
+import { addresses } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
 import { branchCodeIn, readBranches } from "../meet/branches.js";
 import { forgetReceipts } from "../meet/interest.js";
@@ -51,7 +52,7 @@ function lastStep({ status, unit }, place) {
     <p>${t(hasJoined ? "join.done_next" : "join.waiting_next")}</p>
     <div class="buttons">
       ${hasJoined ? button(t("join.sign_in"), "/start?next=%2Fme", { variant: "primary" }) : nothing}
-      ${button(t("meet.to_meetings"), `/mot-oss/${unit}`)}
+      ${button(t("meet.to_meetings"), `${addresses.meet}/${unit}`)}
     </div>`;
   return step(
     t(hasJoined ? "join.done" : "join.waiting"),

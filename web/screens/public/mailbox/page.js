@@ -29,7 +29,7 @@ const withLinks = (text) =>
 
 /** @param {string} calendar */
 const calendarLink = (calendar) => html`<div class="buttons">
-  <a class="ds-button" data-variant="secondary" download="kalender.ics"
+  <a class="ds-button" data-variant="secondary" download=${t("mailbox.calendar_file")}
     href="data:text/calendar;charset=utf-8,${encodeURIComponent(calendar)}">${icon("download")}${t("mailbox.download")}</a></div>`;
 
 /** @param {Message} message */

@@ -12,6 +12,7 @@ import { button, card, empty } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { nameIn, organisation } from "../../../parts/organisation.js";
 import { copyableLink } from "../../../parts/share.js";
+import { addresses } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
 import { branchCodeIn, readBranches } from "./branches.js";
 import { askForContact, idInLink, receipts } from "./interest.js";
@@ -56,7 +57,7 @@ function greeting(branch, sent, linked) {
   const place = branch.name;
   const isInvited = linked && !isSignedUp(linked);
   const come = isInvited ? [button(t("meet.come"), () => ask(branch, "come", linked), { variant: "primary" })] : [];
-  const join = button(t("meet.wish.join"), `/bli-medlem/${branch.code}${location.hash}`, {
+  const join = button(t("meet.wish.join"), `${addresses.join}/${branch.code}${location.hash}`, {
     variant: isInvited ? "secondary" : "primary",
   });
   const isCalled = sent.some(({ wish }) => wish !== "come");
@@ -70,7 +71,7 @@ function greeting(branch, sent, linked) {
 
 /** @param {Receipt} receipt */
 function receiptCard({ key, unit, wish, meeting }) {
-  const address = `${location.origin}/mot-oss/${unit}#w=${key}`;
+  const address = `${location.origin}${addresses.meet}/${unit}#w=${key}`;
   return card(
     { title: t(`meet.sent.${wish}`) },
     html`${meeting ? meetingFacts(meeting) : nothing}
@@ -102,7 +103,7 @@ function branchPage(branch, meetings) {
       <div class="stack">${greeting(branch, sent, linked)}${sent.map(receiptCard)}</div>
       ${card({ title: t("meet.open_meetings") }, list)}
     </div>
-    <p class="elsewhere"><a href="/mot-oss">${t("meet.other_unit")}</a></p>`;
+    <p class="elsewhere"><a href=${addresses.meet}>${t("meet.other_unit")}</a></p>`;
 }
 
 /** @param {Resource<Branch[]>} branches */
@@ -113,7 +114,7 @@ const unitForm = (branches) =>
       const choices = (branches.value ?? []).map(({ code, name }) => ({ value: code, label: name }));
       return fields.select("unit", t("meet.municipality"), [{ value: "", label: "" }, ...choices]);
     },
-    save: async (values) => location.assign(`/mot-oss/${values.text("unit")}${location.hash}`),
+    save: async (values) => location.assign(`${addresses.meet}/${values.text("unit")}${location.hash}`),
   });
 
 /** @type {Screen<PublicContext>} */

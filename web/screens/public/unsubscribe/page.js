@@ -8,6 +8,7 @@ import { html, nothing } from "../../../parts/html.js";
 import { button, deadEnd, page } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { choiceCards, choose } from "../../../subjects/mail/choices.js";
+import { addresses } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
 
 const MAX_KEY_LENGTH = 100;
@@ -44,7 +45,7 @@ export default function unsubscribe() {
   const choices = load(() => read(key));
   return () => {
     if (choices.value === null)
-      return deadEnd(t("choices.bad_link"), t("choices.bad_link_about"), button(t("meet.to_meetings"), "/mot-oss"));
+      return deadEnd(t("choices.bad_link"), t("choices.bad_link_about"), button(t("meet.to_meetings"), addresses.meet));
     const view = part(choices, (value) => value && content(key, value));
     return page({ title: t("choices.title"), subtitle: t("choices.subtitle") }, view);
   };

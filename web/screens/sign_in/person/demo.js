@@ -4,6 +4,7 @@
 import { chooseRole, demo, describeProgress, describeRole, followDemo } from "../../../demo/roles.js";
 import { html, nothing } from "../../../lib/lit-html/lit-html.js";
 import { t as demoText } from "../../../texts/demo/index.js";
+import { addresses } from "../../../texts/programme.js";
 import { t } from "../../../texts/sign_in/index.js";
 import { notice, show } from "../shell.js";
 import { choices, nextAddress, showStep } from "./steps.js";
@@ -43,7 +44,7 @@ function view(offer) {
     </div>
     <section class="card trials"><h2>${t("demo.others")}</h2>${choices(entries)}</section>
     <div class="others">
-      <a href="/mot-oss">${t("start.curious")}</a>
+      <a href=${addresses.meet}>${t("start.curious")}</a>
       <button class="quiet" @click=${signIn}>${t("demo.sign_in")}</button>
     </div>
   </div>`;

@@ -4,6 +4,7 @@ import { IS_DEMO } from "../../../api/demo.js";
 import { ApiError, isAboutSession, send } from "../../../api/requests.js";
 import { firstAnswer } from "../../../evening/link.js";
 import { readState } from "../../../evening/queue.js";
+import { addresses } from "../../../texts/programme.js";
 import { t } from "../../../texts/sign_in/index.js";
 import { show, showOffline } from "../shell.js";
 import { showCodeStep } from "./code.js";
@@ -26,7 +27,7 @@ export async function showSignIn() {
     await chooseStep();
   } catch (error) {
     if (error instanceof ApiError) reportError(error);
-    if (!location.search && !location.hash && (await readState("session"))) location.replace("/ute");
+    if (!location.search && !location.hash && (await readState("session"))) location.replace(addresses.volunteer);
     else showOffline(() => location.reload());
   }
 }

@@ -4,6 +4,7 @@
 import { IS_DEMO } from "../../../api/demo.js";
 import { signInWithPasskey } from "../../../api/passkeys.js";
 import { html, nothing } from "../../../lib/lit-html/lit-html.js";
+import { addresses } from "../../../texts/programme.js";
 import { t } from "../../../texts/sign_in/index.js";
 import { openEvening } from "../evening.js";
 import { notice, placeOf } from "../shell.js";
@@ -25,12 +26,12 @@ export function welcome(offer, way = nothing) {
   const back = () => welcome(offer, way);
   return html`<div class="welcome">
     ${intro()}
-    ${evening ? html`<a class="card" href="/ute"><strong>${t("evening.go_on", { unit: placeOf(evening) })}</strong></a>` : nothing}
+    ${evening ? html`<a class="card" href=${addresses.volunteer}><strong>${t("evening.go_on", { unit: placeOf(evening) })}</strong></a>` : nothing}
     ${site.has_chair || IS_DEMO ? nothing : setupCard()}
     ${signInCard(site, back)}
     <div class="others">
       <button class="quiet" @click=${() => showStep(() => eveningCode(evening, back))}>${t("evening.have_code")}</button>
-      <a href="/mot-oss">${t("start.curious")}</a>
+      <a href=${addresses.meet}>${t("start.curious")}</a>
       ${way}
     </div>
   </div>`;

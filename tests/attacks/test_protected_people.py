@@ -62,6 +62,12 @@ def test_old_id_leads_nowhere_and_no_goal_moves(system: System, officer: Officer
     for method, part, body in (
         ("PUT", "gender", {"gender": "woman"}),
         ("POST", "calls", {"called_on": TODAY, "answer": "reached"}),
+        ("PUT", "union-contact", {"agreed": True}),
+        (
+            "PUT",
+            "willingness",
+            {"tasks": True, "posts": True, "consent_at": clock.rfc3339(clock.now())},
+        ),
     ):
         response = system.call(method, "membership", f"/members/{new['id']}/{part}", body)
         assert response.status_code == 409

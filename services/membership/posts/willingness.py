@@ -92,6 +92,7 @@ def set_consent(session: Session, member: Member, request: WillingnessRequest) -
     """
     if member.status != "member":
         raise Conflict("Only present members can agree to tasks and posts.")
+    member.check_no_code_name()
     if request.consent_at > clock.now():
         message = "The instant is in the future. Use the present one or an earlier one."
         raise invalid("consent_at", message)

@@ -68,6 +68,7 @@ def set_union_consent(session: Session, member: Member, *, agreed: bool) -> None
     elif member.status != "member":
         raise Conflict("Only present members can agree to be contacted.")
     else:
+        member.check_no_code_name()
         row = {"member_id": member.id, "consent_at": clock.now()}
         insert_ignore(session, UnionConsent, [row], "member_id")
 

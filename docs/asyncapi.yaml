@@ -8206,23 +8206,11 @@ components:
           - 1280-rosengard
         role:
           type: string
-          enum:
+          minLength: 1
+          maxLength: 40
+          examples:
           - elected_post
-          - welcome_officer
-          - programme_officer
-          - study_organiser
-          - union_leader
-          - registrar
-          - chair
-          - union_committee
-          - nominating_committee
           - mentor
-          - activity_leader
-          - volunteer_organisation
-          - volunteer_campaign
-          - volunteer_administration
-          - local
-          description: This list may grow within the version. Accept values that you do not know.
         sphere:
           type: string
           enum:
@@ -8277,23 +8265,11 @@ components:
           - 1280-rosengard
         role:
           type: string
-          enum:
+          minLength: 1
+          maxLength: 40
+          examples:
           - elected_post
-          - welcome_officer
-          - programme_officer
-          - study_organiser
-          - union_leader
-          - registrar
-          - chair
-          - union_committee
-          - nominating_committee
           - mentor
-          - activity_leader
-          - volunteer_organisation
-          - volunteer_campaign
-          - volunteer_administration
-          - local
-          description: This list may grow within the version. Accept values that you do not know.
         sphere:
           type: string
           enum:
@@ -8350,23 +8326,11 @@ components:
           - 1280-rosengard
         role:
           type: string
-          enum:
+          minLength: 1
+          maxLength: 40
+          examples:
           - elected_post
-          - welcome_officer
-          - programme_officer
-          - study_organiser
-          - union_leader
-          - registrar
-          - chair
-          - union_committee
-          - nominating_committee
           - mentor
-          - activity_leader
-          - volunteer_organisation
-          - volunteer_campaign
-          - volunteer_administration
-          - local
-          description: This list may grow within the version. Accept values that you do not know.
         sphere:
           type: string
           enum:

@@ -7,7 +7,7 @@ import click
 
 from infra import clock, config
 from infra.ids import new_id
-from infra.organisation.posts import CHAIR
+from infra.organisation.posts import FIRST_LEADER
 from infra.organisation.tree import ROOT
 from infra.tables.cells import restore_unit_code
 from samtal.client import Client, Json
@@ -170,7 +170,7 @@ def _register(client: Client, name: str, email: str, unit: str) -> str:
 
 def _appoint(client: Client, member_id: str) -> None:
     """Make the member chair unless they are, and wait until access knows the post."""
-    post = {"member_id": member_id, "unit": ROOT, "role": CHAIR}
+    post = {"member_id": member_id, "unit": ROOT, "role": FIRST_LEADER}
     if not client.get("membership", "/assignments", own="true", open="true", **post)["items"]:
         body = {"id": new_id(), "started_on": clock.today(), **post}
         client.post("membership", "/assignments", body)
@@ -194,7 +194,7 @@ def _publish_first_wheel(client: Client) -> None:
 
 
 def _chairs_in_access(client: Client) -> set[str]:
-    holders = client.pages("access", "/holders", unit=ROOT, own="true", role=CHAIR)
+    holders = client.pages("access", "/holders", unit=ROOT, own="true", role=FIRST_LEADER)
     return {each["member_id"] for each in holders}
 
 

@@ -102,7 +102,7 @@ export const ROUTES = [
   {
     path: "/meetings",
     title: "meetings.title",
-    scope: "campaign:write",
+    scope: "campaign:meetings",
     menu: {
       icon: "calendar-days",
       group: "activity",
@@ -114,19 +114,19 @@ export const ROUTES = [
   {
     path: "/meetings/templates",
     title: "meetings.templates",
-    scope: "campaign:write",
+    scope: "campaign:meetings",
     screen: () => import("./screens/calendar/templates/page.js"),
   },
   {
     path: "/meetings/templates/{id}",
     title: "meetings.templates",
-    scope: "campaign:write",
+    scope: "campaign:meetings",
     screen: () => import("./screens/calendar/templates/template.js"),
   },
   {
     path: "/meetings/{id}",
     title: "meetings.title",
-    scope: "campaign:read",
+    scope: "campaign:calendar",
     screen: () => import("./screens/calendar/meeting.js"),
   },
   {
@@ -241,14 +241,14 @@ export const ROUTES = [
   {
     path: "/consultations",
     title: "consultations.title",
-    scope: "mail:send",
+    scope: "membership:organise mail:send",
     menu: { icon: "messages-square", group: "activity" },
     screen: () => import("./screens/mailings/consultations/page.js"),
   },
   {
     path: "/consultations/inputs",
     title: "consultations.title",
-    scope: "mail:send",
+    scope: "membership:organise mail:send",
     screen: () => import("./screens/mailings/consultations/inputs.js"),
   },
   {
@@ -268,7 +268,7 @@ export const ROUTES = [
   {
     path: "/consultations/{id}",
     title: "consultations.title",
-    scope: "mail:send",
+    scope: "membership:organise mail:send",
     screen: () => import("./screens/mailings/consultations/consultation.js"),
   },
   {

@@ -9,6 +9,7 @@ from infra.programme.faults import UNITS_FILE, Fault, unknown
 from infra.programme.model import Programme
 from infra.programme.vocabulary import (
     ARENAS,
+    BUILT_IN_ROLES,
     LEADERSHIP,
     LEVELS,
     PANEL_MEASURES,
@@ -84,7 +85,16 @@ def _units(programme: Programme) -> Iterator[Fault]:
 def _posts(programme: Programme) -> Iterator[Fault]:
     if not programme.posts_with(LEADERSHIP):
         yield Fault("posts", f'No post can appoint. Add "{LEADERSHIP}" to the areas of one.')
+    owners: dict[str, str] = {}
     for key, post in programme.posts.items():
+        if key in BUILT_IN_ROLES:
+            yield Fault(f"posts.{key}", "Samtal has a role with this key. Choose another key.")
+        for spelling in sorted(
+            {each.casefold() for each in (*post.name.values(), *post.spellings)}
+        ):
+            if (owner := owners.setdefault(spelling, key)) != key:
+                message = f'"{spelling}" also means posts.{owner}. Give each post its own names.'
+                yield Fault(f"posts.{key}", message)
         if "union" in post.areas and not programme.features.trade_unions:
             message = 'Remove "union", or set trade_unions = true under [features].'
             yield Fault(f"posts.{key}.areas", message)

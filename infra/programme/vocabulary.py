@@ -29,6 +29,22 @@ AREAS = (
 """The areas of responsibility. Access maps each to its scopes."""
 
 INTRODUCTION = "digital_introduction"
+ELECTED_POST = "elected_post"
+"""The role of anybody who is elected to a title that is not one of the programme's posts."""
+
+TASK_ROLES = (
+    "mentor",
+    "activity_leader",
+    "volunteer_organisation",
+    "volunteer_campaign",
+    "volunteer_administration",
+    "local",
+)
+"""The roles that count as volunteer tasks. All other roles are formal positions."""
+
+BUILT_IN_ROLES = (ELECTED_POST, *TASK_ROLES, "harassment_recipient", "member", "volunteer")
+"""The roles that every programme has, and that no post can take its key from."""
+
 TRAINING_OBLIGATIONS = (INTRODUCTION, "member_education", "leader_education")
 """The courses that members can be owed. Each is also a kind of course."""
 

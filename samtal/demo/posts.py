@@ -4,18 +4,20 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 from typing import NamedTuple
 
-from infra.organisation.posts import CHAIR
 from infra.organisation.tree import ROOT
 from samtal.demo.facts import Count, Fact, Request
 from samtal.demo.members import ASSOCIATIONS, Member
 from samtal.demo.people import INTERESTS
 from samtal.demo.plan import Branch, Path, Plan
-from samtal.demo.profiles import THRIVING
+from samtal.demo.profiles import CHAIR, THRIVING
 
 ELECTED = "elected_post"
 FIRST_TASKS = ("volunteer_campaign", "volunteer_organisation", "activity_leader")
-MORE_IN_DEMO = ("study_organiser", "registrar", "mentor", "mentor", "mentor", "activity_leader")
-ELECTED_IN_DEMO = {"Kassör": "party", "Ledamot i fullmäktige": "public"}
+MORE_IN_DEMO = (
+    *("study_organiser", "registrar", "mentor", "mentor", "mentor", "activity_leader"),
+    *("secretary", "treasurer", "nominating_committee"),
+)
+ELECTED_IN_DEMO = {"Revisor": "party", "Ledamot i fullmäktige": "public"}
 COUNTS_OF_ROLE = {
     "welcome_officer": ("welcome_officers",),
     "programme_officer": ("programme_officers", "planning.programme_officer"),

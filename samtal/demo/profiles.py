@@ -2,8 +2,9 @@
 
 from dataclasses import dataclass, replace
 
-from infra.organisation.posts import CHAIR
 from services.access.sign_in.demo_roles import DEMO_BRANCH
+
+CHAIR = "chair"
 
 
 @dataclass(frozen=True)

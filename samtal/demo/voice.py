@@ -4,7 +4,6 @@ from collections.abc import Iterator
 from functools import partial
 from uuid import UUID, uuid4
 
-from infra.organisation.posts import CHAIR
 from infra.organisation.tree import ROOT
 from infra.security.auth import Tokens
 from infra.security.caller import NO_UNIT, Person
@@ -14,6 +13,7 @@ from samtal.demo.meetings import Meeting
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
 from samtal.demo.posts import Post
+from samtal.demo.profiles import CHAIR
 
 BRANCH, DISTRICT, PARTY = range(3)
 """Positions in the path of the demo branch."""

@@ -10,7 +10,7 @@ import jwt
 import pytest
 
 from infra import clock
-from infra.organisation.posts import CHAIR, POSTS
+from infra.organisation.posts import POSTS
 from tests.access.authenticator import Authenticator
 from tests.access.client import Device, Member, ok
 from tests.attacks.officers import (
@@ -30,6 +30,7 @@ from tests.support.uploads import Uploader
 
 pytestmark = EMBEDDED
 
+CHAIR = "chair"
 WAYS = ("address", "import", "merge_away", "merge_into", "appoint", "reset", "expel")
 
 

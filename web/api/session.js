@@ -112,7 +112,8 @@ export async function openSession(route, code) {
  * @param {OfficerRoute} route
  */
 export const canOpen = (session, route) =>
-  session.scopes.includes(route.scope) && (!route.isPartyWide || session.unit.code === PARTY);
+  route.scope.split(" ").every((scope) => session.scopes.includes(scope)) &&
+  (!route.isPartyWide || session.unit.code === PARTY);
 
 /** A token does not name the scopes that a broader one includes. @type {Record<string, string[]>} */
 const INCLUDED_IN = {

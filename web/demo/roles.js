@@ -4,23 +4,13 @@ import { newId, send } from "../api/requests.js";
 import { forgetPerson } from "../api/sign_out.js";
 import { t } from "../texts/demo/index.js";
 import { formatShare } from "../texts/formats.js";
+import { areasOf, isLeader, postTitle } from "../texts/posts.js";
 import { addresses } from "../texts/programme.js";
 
 /** @typedef {Access["DemoRole"] & {key: string, title: string, about: string}} Role */
 
 const POLL_INTERVAL_MS = 1000;
-const KEYS = /** @type {const} */ ([
-  "branch_chair",
-  "district_chair",
-  "party_chair",
-  "member",
-  "volunteer",
-  "welcome_officer",
-  "programme_officer",
-  "study_organiser",
-  "union_leader",
-  "registrar",
-]);
+const FIRST_KEYS = /** @type {const} */ (["branch_chair", "district_chair", "party_chair", "member", "volunteer"]);
 
 /**
  * `roles` starts with the branch's chair. It is empty for a visitor on another computer.
@@ -35,17 +25,23 @@ const pause = () => new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_M
 
 /** Branches have numbers as their codes. @param {Access["DemoRole"]} role */
 const keyOf = ({ role, unit }) =>
-  role === "chair" ? `${unit === "SE" ? "party" : /^\d/.test(unit) ? "branch" : "district"}_chair` : role;
+  isLeader(role) ? `${unit === "SE" ? "party" : /^\d/.test(unit) ? "branch" : "district"}_chair` : role;
 
 async function readRoles() {
   /** @type {Access["DemoRolesResponse"]} */
   const { roles, progress } = await send("/access/demo-roles");
   demo.progress = progress;
-  demo.roles = KEYS.flatMap((key) =>
+  const first = FIRST_KEYS.flatMap((key) =>
     roles
       .filter((role) => keyOf(role) === key)
       .map((role) => ({ ...role, key, title: t(`role.${key}`), about: t(`about.${key}`) })),
   );
+  const officers = roles.flatMap((each) => {
+    const [area] = areasOf(each.role);
+    if (!area || area === "leadership") return [];
+    return [{ ...each, key: each.role, title: postTitle(each.role), about: t(`about.${area}`) }];
+  });
+  demo.roles = [...first, ...officers];
 }
 
 /**

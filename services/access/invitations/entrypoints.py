@@ -8,7 +8,7 @@ from infra.correspondence.sign_in import AddressOwner, SecretMessage
 from infra.database.paging import Page
 from infra.errors import NotFound, Unavailable, invalid
 from infra.http import Raw, route
-from infra.organisation.posts import CHAIR
+from infra.organisation.posts import FIRST_LEADER
 from infra.organisation.tree import ROOT, Tree
 from infra.security.url_keys import digest, new_key
 from infra.service.job import job
@@ -71,7 +71,7 @@ class InvitationEntrypoints(AccessBase):
         with self.database.transaction() as session:
             lock_member(session, body.member_id)
             use_cases.reset_access(session, self.units.tree(session), body.member_id)
-            post = Post(member_id=body.member_id, unit=ROOT, role=CHAIR)
+            post = Post(member_id=body.member_id, unit=ROOT, role=FIRST_LEADER)
             invitation = use_cases.invite(session, post, "setup")
             invitation.state, invitation.digest = "invited", digest(key)
             return from_attributes(schemas.SetupInvitation, invitation, key=key)

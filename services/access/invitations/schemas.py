@@ -57,10 +57,14 @@ class AcceptRequest(InvitationKey, PasskeySignInRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class HoldersQuery(UnitPageQuery):
-    """`own` selects the posts of the unit itself, and `children` those one level down."""
+    """`own` selects the posts of the unit itself, and `children` those one level down.
+
+    `leaders` selects the posts that appoint.
+    """
 
     own: QueryFlag | None = None
     children: QueryFlag | None = None
+    leaders: QueryFlag | None = None
     role: Annotated[str | None, Word(*POSTS)] = None
 
 

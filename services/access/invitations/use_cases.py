@@ -14,7 +14,7 @@ from infra.events import outbox
 from infra.events.event import Event
 from infra.events.feed_table import FeedHead
 from infra.organisation.assignments import AssignmentData
-from infra.organisation.posts import POSTS
+from infra.organisation.posts import LEADERS, POSTS
 from infra.organisation.tree import Tree
 from infra.security.url_keys import digest
 from infra.validation.schema import from_attributes
@@ -58,6 +58,7 @@ def list_holders(
         is_within(Post.unit, tree, query.unit),
         agrees(Post.unit == query.unit, query.own),
         agrees(Post.unit.in_(tree.children(query.unit)), query.children),
+        agrees(Post.role.in_(LEADERS), query.leaders),
         *matches(Post, query, "role"),
     )
     posts = page(session, statement, (Post.assignment_id,), query, ascending=True)

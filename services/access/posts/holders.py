@@ -1,6 +1,6 @@
 """A copy of the register's posts and their holders."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from datetime import datetime
 from uuid import UUID
 
@@ -13,6 +13,7 @@ from infra.events.event import Event
 from infra.organisation.assignments import AssignmentData, AssignmentTerm
 from infra.organisation.posts import POSTS
 from infra.organisation.tree import Tree
+from infra.programme.vocabulary import BUILT_IN_ROLES
 
 RECIPIENT = "harassment_recipient"
 """Counts as a post in the party for invitations and passkeys. It has no scopes."""
@@ -31,7 +32,9 @@ class Post(AssignmentTerm, Base):
 
     @classmethod
     def is_held(cls) -> ColumnElement[bool]:
-        return cls.started_on.is_not(None) & cls.ended_on.is_(None)
+        """A post that has no areas in today's programme opens nothing."""
+        is_current = cls.started_on.is_not(None) & cls.ended_on.is_(None)
+        return is_current & cls.role.in_((*POSTS, RECIPIENT))
 
 
 def held_posts(session: Session, tree: Tree, member_id: UUID) -> list[Post]:
@@ -45,14 +48,17 @@ def opens(tree: Tree, reach: str | None, unit: str) -> bool:
     return reach is not None and tree.within(unit, reach)
 
 
-def holder_ids(session: Session, role: str, unit: str) -> Sequence[UUID]:
-    query = select(Post.member_id).where(Post.role == role, Post.unit == unit, Post.is_held())
+def holder_ids(session: Session, roles: Collection[str], unit: str) -> Sequence[UUID]:
+    query = select(Post.member_id).where(Post.role.in_(roles), Post.unit == unit, Post.is_held())
     return session.scalars(query.order_by(Post.started_on, Post.assignment_id)).all()
 
 
 def sync_posts(session: Session, events: Sequence[Event[AssignmentData]]) -> set[UUID]:
-    """Create or update posts from assignment events. Returns the members who lost one."""
-    events = [event for event in events if event.data.role in POSTS]
+    """Create or update posts from assignment events. Returns the members who lost one.
+
+    Posts without areas are stored too, since a later programme can give them some.
+    """
+    events = [event for event in events if event.data.role not in BUILT_IN_ROLES]
     ids = {event.data.assignment_id for event in events}
     query = select(Post).where(Post.assignment_id.in_(ids)).order_by(Post.assignment_id)
     posts = {post.assignment_id: post for post in session.scalars(query.with_for_update())}
@@ -77,4 +83,4 @@ def sync_posts(session: Session, events: Sequence[Event[AssignmentData]]) -> set
 
 def _holdings(posts: Iterable[Post]) -> set[tuple[UUID, UUID]]:
     held = (post for post in posts if post.started_on and not post.ended_on)
-    return {(post.member_id, post.assignment_id) for post in held}
+    return {(post.member_id, post.assignment_id) for post in held if post.role in POSTS}

@@ -1,28 +1,39 @@
-"""The scopes that each post grants."""
+"""The scopes that each area of responsibility grants, and so each post."""
 
 from collections.abc import Iterable
 
-from infra.organisation.posts import CHAIR
+from infra.organisation.posts import POSTS
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import LEADERSHIP
 
 MEMBER = "me"
 VOLUNTEER = "campaign:report"
 RESPONDENT = "campaign:answer"
 
-_OFFICERS = {
-    "welcome_officer": (
-        "membership:contacts membership:welcome training:offer campaign:read mail:invite"
-    ),
-    "programme_officer": "campaign:read campaign:write membership:organise access:invite mail:send",
-    "study_organiser": "training:read training:write mail:invite",
-    "union_leader": "campaign:read campaign:write membership:union access:invite",
-    "registrar": "membership:write membership:personal membership:erase membership:export",
-}
 _EVERY_POST = "membership:read membership:names metrics:read history:read campaign:guides"
-_ONLY_CHAIR = "membership:appoint metrics:targets access:settings mail:templates"
+# The menu follows the scopes that a token names, so an area also names those that it includes.
+_MEETINGS = "campaign:calendar campaign:meetings"
+_DOORS = f"campaign:read campaign:write access:invite {_MEETINGS}"
+
+SCOPES_OF_AREAS = {
+    LEADERSHIP: "membership:appoint metrics:targets access:settings mail:templates",
+    "meetings": f"{_MEETINGS} mail:invite",
+    "mailings": "mail:send campaign:calendar",
+    "fees": "membership:fees",
+    "welcome": "membership:contacts membership:welcome training:offer campaign:read "
+    "campaign:calendar mail:invite",
+    "campaigns": f"{_DOORS} membership:organise",
+    "training": "training:read training:write mail:invite",
+    "union": f"{_DOORS} membership:union",
+    "register": "membership:write membership:personal membership:erase membership:export",
+    "nominations": "membership:nominations",
+}
 
 SCOPES_OF_POSTS = {
-    post: frozenset(f"{_EVERY_POST} {scopes}".split())
-    for post, scopes in (_OFFICERS | {CHAIR: " ".join([*_OFFICERS.values(), _ONLY_CHAIR])}).items()
+    post: frozenset(_EVERY_POST.split()).union(
+        *(SCOPES_OF_AREAS[area].split() for area in PROGRAMME.areas_of(post))
+    )
+    for post in POSTS
 }
 
 

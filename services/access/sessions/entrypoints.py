@@ -7,7 +7,7 @@ from infra import clock
 from infra.database.paging import Page
 from infra.errors import NotFound
 from infra.http import Raw, route
-from infra.organisation.posts import CHAIR
+from infra.organisation.posts import LEADERS
 from infra.organisation.tree import ROOT, Tree
 from infra.security.caller import NO_UNIT, Person
 from infra.service import Service
@@ -34,7 +34,7 @@ class SessionEntrypoints(Service):
         return schemas.SignInOptions(
             address=self.settings.site,
             has_party_accounts=self.settings.openid_client is not None,
-            has_chair=bool(holder_ids(session, CHAIR, ROOT)),
+            has_chair=bool(holder_ids(session, LEADERS, ROOT)),
         )
 
     @route("POST", "/me/token", None, polled=True)

@@ -9,7 +9,7 @@ import orjson
 from sqlalchemy.orm import Session
 
 from infra.config import DEMO_FILE
-from infra.organisation.posts import CHAIR, POSTS
+from infra.organisation.posts import FIRST_LEADER, LEADERS, POSTS
 from infra.organisation.tree import ROOT, Tree
 from infra.security.loopback import HostHeader
 from infra.validation.fields import Word
@@ -22,9 +22,8 @@ DEMO_BRANCH = "1293"
 LINK_DURATION = timedelta(hours=12)
 
 DEMO_ROLES = (
-    *((role, DEMO_BRANCH) for role in ("member", "volunteer", *POSTS)),
-    (CHAIR, "skane"),
-    (CHAIR, ROOT),
+    *((role, DEMO_BRANCH) for role in ("member", "volunteer", *POSTS) if role not in LEADERS),
+    *((FIRST_LEADER, unit) for unit in (DEMO_BRANCH, "skane", ROOT)),
 )
 """The (role, unit) pairs that the demo offers."""
 
@@ -78,7 +77,7 @@ def list_demo_roles(session: Session, tree: Tree, progress: float) -> list[DemoR
     roles = []
     for role, code in DEMO_ROLES:
         unit = tree.get(code)
-        is_ready = progress == 1 or (role in POSTS and bool(holder_ids(session, role, code)))
+        is_ready = progress == 1 or (role in POSTS and bool(holder_ids(session, [role], code)))
         name = unit.name if unit else None
         roles.append(
             DemoRole(role=role, unit=code, unit_name=name, is_ready=bool(unit) and is_ready)

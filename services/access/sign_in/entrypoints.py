@@ -295,7 +295,7 @@ class SignInEntrypoints(AccessBase):
     def _find_demo_member(self, role: str, unit: str) -> UUID | None:
         if role != "member":
             with self.database.read_only() as session:
-                return next(iter(holder_ids(session, role, unit)), None)
+                return next(iter(holder_ids(session, [role], unit)), None)
         token = self.tokens.sign(f"service:{self.name}", "membership:read", unit, 60)
         members = self.call_membership("list_members", token, query={"status": "member"})["items"]
         with self.database.read_only() as session:

@@ -102,7 +102,9 @@ def check_open_or_reachable(caller: Caller, tree: Tree, activity: Activity) -> N
 
 
 class MeetingEntrypoints(Service):
-    @route("POST", "/activities", "campaign:write", response=schemas.ActivityResponse, public=True)
+    @route(
+        "POST", "/activities", "campaign:meetings", response=schemas.ActivityResponse, public=True
+    )
     def plan_activity(
         self, session: Session, tree: Tree, body: schemas.ActivityRequest
     ) -> Created[Activity]:
@@ -113,7 +115,7 @@ class MeetingEntrypoints(Service):
             check_template(session, tree, body.template_id, body.unit)
         return Created(activity, is_new)
 
-    @route("GET", "/activities", "campaign:read", public=True)
+    @route("GET", "/activities", "campaign:calendar", public=True)
     def list_activities(
         self, session: Session, tree: Tree, query: schemas.ActivitiesQuery
     ) -> Page[schemas.ListedActivity]:
@@ -127,7 +129,7 @@ class MeetingEntrypoints(Service):
         items = [_listed(tree, activity, counts[activity.id]) for activity in page.items]
         return Page(items, page.next)
 
-    @route("GET", "/activities/counts", "campaign:read")
+    @route("GET", "/activities/counts", "campaign:calendar")
     def list_activity_counts(
         self, session: Session, tree: Tree, query: schemas.OrganiserQuery
     ) -> Page[StageCounts]:
@@ -149,13 +151,13 @@ class MeetingEntrypoints(Service):
             items.append(from_attributes(schemas.OpenActivity, activity, organiser=organiser))
         return Page(items, page.next)
 
-    @route("GET", "/activities.csv", "campaign:read", public=True)
+    @route("GET", "/activities.csv", "campaign:calendar", public=True)
     def export_activities(self, query: schemas.ActivitiesExportQuery) -> Raw:
         """Export the activities of a unit and all units below it as CSV."""
         read = self.whole_list(queries.export_rows, schemas.ActivitiesQuery, query)
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 
-    @route("GET", "/activities.xlsx", "campaign:read", public=True)
+    @route("GET", "/activities.xlsx", "campaign:calendar", public=True)
     def export_activity_workbook(self, query: schemas.ActivitiesExportQuery) -> Raw:
         """Export the activities of a unit and all units below it as an Excel file."""
         read = self.whole_list(queries.export_rows, schemas.ActivitiesQuery, query)
@@ -164,7 +166,7 @@ class MeetingEntrypoints(Service):
     @route(
         "GET",
         "/activities/<uuid:activity_id>",
-        "campaign:read",
+        "campaign:calendar",
         response=schemas.ActivityResponse,
         public=True,
     )
@@ -175,7 +177,7 @@ class MeetingEntrypoints(Service):
         """
         return activity
 
-    @route("GET", "/activities/<uuid:activity_id>/summary", "campaign:read")
+    @route("GET", "/activities/<uuid:activity_id>/summary", "campaign:calendar")
     def get_activity_summary(
         self, session: Session, tree: Tree, activity: Activity
     ) -> schemas.ActivitySummary:
@@ -190,7 +192,7 @@ class MeetingEntrypoints(Service):
     @route(
         "PATCH",
         "/activities/<uuid:activity_id>",
-        "campaign:write",
+        "campaign:meetings",
         response=schemas.ActivityResponse,
         public=True,
     )
@@ -203,7 +205,7 @@ class MeetingEntrypoints(Service):
             check_entry(session, tree, body.entry_id, activity.unit)
         return activity
 
-    @route("GET", "/activities/<uuid:activity_id>/attendance", "campaign:read", public=True)
+    @route("GET", "/activities/<uuid:activity_id>/attendance", "campaign:calendar", public=True)
     def get_attendance(self, session: Session, activity: Activity) -> Attendees:
         """Show which members and prospects attended an activity."""
         return get_attendees(session, activity)
@@ -211,7 +213,7 @@ class MeetingEntrypoints(Service):
     @route(
         "POST",
         "/activities/<uuid:activity_id>/attendance",
-        "campaign:write",
+        "campaign:meetings",
         response=schemas.ActivityResponse,
         public=True,
     )
@@ -225,7 +227,7 @@ class MeetingEntrypoints(Service):
     @route(
         "POST",
         "/activities/<uuid:activity_id>/cancel",
-        "campaign:write",
+        "campaign:meetings",
         response=schemas.ActivityResponse,
         public=True,
     )
@@ -239,7 +241,7 @@ class MeetingEntrypoints(Service):
     @route(
         "POST",
         "/activities/<uuid:activity_id>/attendance/void",
-        "campaign:write",
+        "campaign:meetings",
         response=schemas.ActivityResponse,
     )
     def void_attendance(
@@ -252,7 +254,7 @@ class MeetingEntrypoints(Service):
     @route(
         "POST",
         "/activities/<uuid:activity_id>/restore",
-        "campaign:write",
+        "campaign:meetings",
         response=schemas.ActivityResponse,
     )
     def restore_activity(
@@ -265,7 +267,7 @@ class MeetingEntrypoints(Service):
     @route(
         "POST",
         "/activities/<uuid:activity_id>/evaluation",
-        "campaign:write",
+        "campaign:meetings",
         response=schemas.ActivityResponse,
     )
     def evaluate_activity(
@@ -275,12 +277,12 @@ class MeetingEntrypoints(Service):
         activity.evaluate(body.grade, body.worked, body.improve)
         return activity
 
-    @route("GET", "/activity-kinds", "campaign:read", response=ActivityKindRequest, public=True)
+    @route("GET", "/activity-kinds", "campaign:calendar", response=ActivityKindRequest, public=True)
     def list_activity_kinds(self, session: Session, query: Paging) -> Page[ActivityKind]:
         """List the kinds of activity."""
         return list_kinds(session, query)
 
-    @route("POST", "/activity-kinds", "campaign:write", response=ActivityKindRequest)
+    @route("POST", "/activity-kinds", "campaign:meetings", response=ActivityKindRequest)
     def add_activity_kind(
         self, session: Session, body: ActivityKindRequest
     ) -> Created[ActivityKind]:
@@ -288,7 +290,7 @@ class MeetingEntrypoints(Service):
         self.authorise_unit(session, ROOT)
         return Created(*add_kind(session, body))
 
-    @route("POST", "/activities/series", "campaign:write", response=ActivityResponse)
+    @route("POST", "/activities/series", "campaign:meetings", response=ActivityResponse)
     def plan_series(self, session: Session, tree: Tree, body: SeriesRequest) -> Created[Activity]:
         """Plan a series of activities, and return its first date.
 
@@ -303,7 +305,7 @@ class MeetingEntrypoints(Service):
     @route(
         "PATCH",
         "/activities/<uuid:activity_id>/series",
-        "campaign:write",
+        "campaign:meetings",
         response=ActivityResponse,
     )
     def change_series(
@@ -326,7 +328,7 @@ class MeetingEntrypoints(Service):
     @route(
         "POST",
         "/activities/<uuid:activity_id>/series/cancel",
-        "campaign:write",
+        "campaign:meetings",
         response=ActivityResponse,
     )
     def cancel_series(
@@ -337,7 +339,10 @@ class MeetingEntrypoints(Service):
         return activity
 
     @route(
-        "POST", "/activities/<uuid:activity_id>/signups", "campaign:write", response=SignupResponse
+        "POST",
+        "/activities/<uuid:activity_id>/signups",
+        "campaign:meetings",
+        response=SignupResponse,
     )
     def sign_up(
         self,
@@ -355,7 +360,10 @@ class MeetingEntrypoints(Service):
         return Created(*sign_up(session, activity, body))
 
     @route(
-        "GET", "/activities/<uuid:activity_id>/signups", "campaign:read", response=SignupResponse
+        "GET",
+        "/activities/<uuid:activity_id>/signups",
+        "campaign:calendar",
+        response=SignupResponse,
     )
     def list_signups(
         self, session: Session, activity: Activity, query: SignupsQuery
@@ -366,7 +374,7 @@ class MeetingEntrypoints(Service):
     @route(
         "POST",
         "/activities/<uuid:activity_id>/signups/<uuid:signup_id>/cancel",
-        "campaign:write",
+        "campaign:meetings",
         response=SignupResponse,
         checks_itself=("signup_id",),
     )

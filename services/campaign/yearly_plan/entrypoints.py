@@ -191,7 +191,7 @@ class YearlyPlanEntrypoints(Service):
         unit = self._viewing_unit(tree, wheel, query.unit)
         return wheel_progress(session, tree, wheel.id, unit or wheel.unit)
 
-    @route("POST", "/templates", "campaign:write")
+    @route("POST", "/templates", "campaign:meetings")
     def add_template(
         self, session: Session, tree: Tree, body: TemplateRequest
     ) -> Created[TemplateResponse]:
@@ -200,7 +200,10 @@ class YearlyPlanEntrypoints(Service):
         return Created(describe_template(session, template), new)
 
     @route(
-        "POST", "/templates/<uuid:template_id>/versions", "campaign:write", response=VersionResponse
+        "POST",
+        "/templates/<uuid:template_id>/versions",
+        "campaign:meetings",
+        response=VersionResponse,
     )
     def add_template_version(
         self, session: Session, template: Template, body: VersionRequest
@@ -208,7 +211,7 @@ class YearlyPlanEntrypoints(Service):
         """Add a version to a template."""
         return Created(*templates.add_version(session, template, body))
 
-    @route("POST", "/templates/<uuid:template_id>/share", "campaign:write")
+    @route("POST", "/templates/<uuid:template_id>/share", "campaign:meetings")
     def share_template(
         self, session: Session, template: Template, body: ShareRequest
     ) -> TemplateResponse:
@@ -216,7 +219,7 @@ class YearlyPlanEntrypoints(Service):
         template.share()
         return describe_template(session, template)
 
-    @route("POST", "/templates/<uuid:template_id>/unshare", "campaign:write")
+    @route("POST", "/templates/<uuid:template_id>/unshare", "campaign:meetings")
     def unshare_template(
         self, session: Session, template: Template, body: ShareRequest
     ) -> TemplateResponse:
@@ -224,7 +227,7 @@ class YearlyPlanEntrypoints(Service):
         template.unshare()
         return describe_template(session, template)
 
-    @route("GET", "/templates", "campaign:read")
+    @route("GET", "/templates", "campaign:calendar")
     def list_templates(
         self, session: Session, tree: Tree, query: TemplatesQuery
     ) -> Page[TemplateListed]:
@@ -233,7 +236,7 @@ class YearlyPlanEntrypoints(Service):
         items = with_grades(session, page.items)
         return Page(items, page.next)
 
-    @route("GET", "/templates/<uuid:template_id>", "campaign:read")
+    @route("GET", "/templates/<uuid:template_id>", "campaign:calendar")
     def get_template(
         self,
         session: Session,
@@ -244,7 +247,10 @@ class YearlyPlanEntrypoints(Service):
         return describe_with_versions(session, template, query.version)
 
     @route(
-        "POST", "/templates/<uuid:template_id>/reviews", "campaign:write", response=ReviewResponse
+        "POST",
+        "/templates/<uuid:template_id>/reviews",
+        "campaign:meetings",
+        response=ReviewResponse,
     )
     def review_template(
         self,
@@ -256,7 +262,9 @@ class YearlyPlanEntrypoints(Service):
         """Store a unit's review of a template version, replacing any earlier review."""
         return review_template(session, tree, template, body)
 
-    @route("GET", "/templates/<uuid:template_id>/reviews", "campaign:read", response=ReviewResponse)
+    @route(
+        "GET", "/templates/<uuid:template_id>/reviews", "campaign:calendar", response=ReviewResponse
+    )
     def list_template_reviews(
         self, session: Session, template: Annotated[Template, check_template_visible], query: Paging
     ) -> Page[TemplateReview]:

@@ -107,7 +107,7 @@ class ContentReader:
         unit, subject = message.unit or recipient.unit, message.subject or ""
         values = {"site": self.site, "unit": self._unit_name(unit), "unit_code": quote(unit)}
         values["meet_link"] = self.site + ADDRESSES["meet"]
-        values["post"] = self.phrases.posts.get(subject, "")
+        values["post"] = self.phrases.posts.get(subject, subject.replace("_", " "))
         if message.kind == "large_read":
             values["day"] = self.phrases.format_day(date.fromisoformat(subject))
         return Content(values | {"when": self.phrases.format_instant(message.created_at)})

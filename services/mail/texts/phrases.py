@@ -8,6 +8,7 @@ from infra import clock
 from infra.correspondence.languages import Language
 from infra.correspondence.occasions import OccasionDetails
 from infra.organisation.tree import Node
+from infra.programme.current import PROGRAMME
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -17,7 +18,7 @@ class Phrases:
     language: Language
     weekdays: str
     months: str
-    posts: Mapping[str, str]
+    harassment_recipient: str
     time: str
     at: str
     until: str
@@ -32,6 +33,12 @@ class Phrases:
     is_waiting: str
     sent_by: str
     choose_mail: str
+
+    @property
+    def posts(self) -> Mapping[str, str]:
+        """The names of the posts, by key."""
+        names = {key: post.name.get(self.language, key) for key, post in PROGRAMME.posts.items()}
+        return names | {"harassment_recipient": self.harassment_recipient}
 
     def format_unit(self, party: str, unit: Node | None) -> str:
         """Name a unit as a sender. A district or a branch has only the name of its place."""
@@ -79,15 +86,7 @@ PHRASES: Mapping[Language, Phrases] = {
         weekdays="måndag tisdag onsdag torsdag fredag lördag söndag",
         months="januari februari mars april maj juni juli augusti september oktober november "
         "december",
-        posts={
-            "welcome_officer": "medlemsansvarig",
-            "programme_officer": "verksamhetsansvarig",
-            "study_organiser": "studieorganisatör",
-            "union_leader": "facklig ledare",
-            "registrar": "registeransvarig",
-            "chair": "ordförande",
-            "harassment_recipient": "mottagare av anmälningar om trakasserier",
-        },
+        harassment_recipient="mottagare av anmälningar om trakasserier",
         time="%H.%M",
         at="kl.",
         until="till",
@@ -108,15 +107,7 @@ PHRASES: Mapping[Language, Phrases] = {
         weekdays="Monday Tuesday Wednesday Thursday Friday Saturday Sunday",
         months="January February March April May June July August September October November "
         "December",
-        posts={
-            "welcome_officer": "welcome officer",
-            "programme_officer": "programme officer",
-            "study_organiser": "study organiser",
-            "union_leader": "union leader",
-            "registrar": "registrar",
-            "chair": "chair",
-            "harassment_recipient": "recipient of harassment reports",
-        },
+        harassment_recipient="recipient of harassment reports",
         time="%H:%M",
         at="at",
         until="to",

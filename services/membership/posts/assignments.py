@@ -17,9 +17,11 @@ from infra.database.queries import agrees, is_within, matches
 from infra.errors import Conflict, Invalid, Problem
 from infra.events import outbox
 from infra.ids import new_id
-from infra.organisation.posts import POSTS
+from infra.organisation.posts import LEADERS, POSTS
 from infra.organisation.tree import ROOT, Tree, check_open_unit
 from infra.organisation.units import Unit
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import TASK_ROLES
 from infra.validation.date_checks import check_not_before
 from infra.validation.fields import Count, NewId, QueryFlag, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
@@ -34,10 +36,10 @@ from services.membership.member_record.views import ContactResponse
 from services.membership.posts.events import (
     ROLES,
     SPHERES,
-    TASK_ROLES,
     AssignmentEnded,
     AssignmentStarted,
     AssignmentVoided,
+    Role,
 )
 from services.membership.posts.holders import check_chair_remains, check_own_address
 from services.membership.posts.models import Assignment
@@ -88,6 +90,8 @@ class AssignmentRequest:
 class AssignmentResponse(AssignmentRequest):
     """A member's role or task in a unit."""
 
+    role: Role
+    """The post, position or kind of task. An ended post can be one of an earlier programme."""
     ended_on: date | None
     """The day on which the assignment ended, or null while it lasts."""
     grade: int | None
@@ -130,6 +134,8 @@ class AssignmentsQuery(UnitPageQuery):
     """Whether the assignment is in a unit directly below."""
     posts: QueryFlag | None = None
     """Whether the role is a post, which gives rights."""
+    leaders: QueryFlag | None = None
+    """Whether the role is a post that appoints."""
     tasks: QueryFlag | None = None
     """Whether the role is a volunteer task."""
     role: Annotated[str | None, Word(*ROLES)] = None
@@ -162,9 +168,10 @@ def post_of(request: AssignmentRequest) -> str | None:
     """Return a key for a position that only one member can hold, or None for other roles.
 
     An elected position is identified by its title, ignoring case and spacing. Only head office
-    has several welcome officers.
+    has several holders of a `single` post.
     """
-    if request.role == "welcome_officer" and request.unit != ROOT:
+    post = PROGRAMME.posts.get(request.role)
+    if post and post.single and request.unit != ROOT:
         return request.role
     if request.role == "elected_post" and request.title is not None:
         return f"{request.sphere}/{' '.join(request.title.casefold().split())}"
@@ -199,6 +206,7 @@ def select_assignments(tree: Tree, query: AssignmentsQuery) -> Select[Assignment
         agrees(Assignment.unit == query.unit, query.own),
         agrees(Assignment.unit.in_(children), query.children),
         agrees(Assignment.role.in_(POSTS), query.posts),
+        agrees(Assignment.role.in_(LEADERS), query.leaders),
         agrees(Assignment.role.in_(TASK_ROLES), query.tasks),
         *matches(Assignment, query, "role", "member_id"),
     )
@@ -330,9 +338,11 @@ def check_post_is_free(session: Session, assignment: Assignment) -> None:
         Assignment.role == assignment.role,
         ~Assignment.voided,
     )
-    if assignment.role in POSTS and session.scalar(select(own)):
+    if assignment.role in PROGRAMME.posts and session.scalar(select(own)):
         raise Conflict("The member already holds this post in the unit at that time.")
-    rival = overlapping.where(Assignment.post == assignment.post)
+    # A post can have become `single` after its holder was appointed.
+    is_rival = (Assignment.post == assignment.post) | (Assignment.role == assignment.post)
+    rival = overlapping.where(is_rival, ~Assignment.voided)
     if assignment.post is not None and session.scalar(select(rival)):
         raise Conflict("Another member holds this post at that time. End that assignment first.")
 

@@ -19,7 +19,7 @@ class TaskCounts:
     """The length of each list of tasks, mentors and nominations.
 
     `willing` members agreed to tasks, and `candidates` to elected posts. `ending_mandates` end
-    within twelve months. `committee` counts the seats in nominating committees.
+    within twelve months.
     """
 
     open_tasks: int
@@ -31,7 +31,6 @@ class TaskCounts:
     elected_posts: int
     ending_mandates: int
     candidates: int
-    committee: int
 
 
 def count_lists(session: Session, tree: Tree, unit: str) -> TaskCounts:
@@ -51,5 +50,4 @@ def count_lists(session: Session, tree: Tree, unit: str) -> TaskCounts:
         elected_posts=assignments(role="elected_post", open=True),
         ending_mandates=count(select_ending_mandates(tree, NominationsQuery(unit=unit))),
         candidates=count(select_willing(tree, unit).where(TaskConsent.posts)),
-        committee=assignments(role="nominating_committee", open=True),
     )

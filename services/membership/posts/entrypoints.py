@@ -6,6 +6,7 @@ from infra.database import Database
 from infra.database.paging import Page
 from infra.http import Created, route
 from infra.organisation.tree import Tree
+from infra.programme.vocabulary import TASK_ROLES
 from infra.security.caller import Caller
 from infra.service.key_revocations import KeyRevocations
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
@@ -27,7 +28,6 @@ from services.membership.posts import (
 )
 from services.membership.posts.assignments import AssignmentsQuery, EndRequest, list_assignments
 from services.membership.posts.counts import count_lists
-from services.membership.posts.events import TASK_ROLES
 from services.membership.posts.holders import APPOINT_SCOPE, check_still_holder
 from services.membership.posts.mentorships import Mentorship
 from services.membership.posts.models import Assignment

@@ -3,37 +3,19 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from infra.organisation.posts import POSTS
-from infra.validation.fields import UnitCode, Word
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import ELECTED_POST, TASK_ROLES
+from infra.validation.fields import Text, UnitCode, Word
 from services.membership.events import MembershipFact
 from services.membership.member_record.events import Revision
 
-ROLES = (
-    "elected_post",
-    *POSTS,
-    "union_committee",
-    "nominating_committee",
-    "mentor",
-    "activity_leader",
-    "volunteer_organisation",
-    "volunteer_campaign",
-    "volunteer_administration",
-    "local",
-)
-
-TASK_ROLES = (
-    "mentor",
-    "activity_leader",
-    "volunteer_organisation",
-    "volunteer_campaign",
-    "volunteer_administration",
-    "local",
-)
-"""The roles that count as volunteer tasks. All other roles are formal positions."""
-
+ROLES = (ELECTED_POST, *PROGRAMME.posts, *TASK_ROLES)
+"""The roles that a member can be given."""
 
 SPHERES = ("party", "public")
-Role = Annotated[str, Word(*ROLES)]
+Role = Annotated[str, Text(1, 40, metadata={"examples": [ELECTED_POST, "mentor"]})]
+"""A role as stored, which can be a post of an earlier programme."""
+
 Sphere = Annotated[str, Word(*SPHERES)]
 
 

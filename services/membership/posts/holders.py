@@ -19,7 +19,7 @@ from infra import context
 from infra.database import advisory_lock
 from infra.database.queries import is_within
 from infra.errors import Conflict, Forbidden
-from infra.organisation.posts import CHAIR, POSTS
+from infra.organisation.posts import LEADERS, POSTS
 from infra.organisation.tree import ROOT, Tree
 from infra.organisation.units import load_tree
 from infra.security.caller import Person
@@ -75,13 +75,18 @@ def check_still_holder(session: Session, person: Person, unit: str) -> None:
 def check_chair_remains(session: Session, removed: Collection[Assignment]) -> None:
     """Raise Conflict if a person is about to remove the party's last chair. The operator may."""
     ids = [
-        each.id for each in removed if (each.role, each.unit, each.ended_on) == (CHAIR, ROOT, None)
+        each.id
+        for each in removed
+        if each.role in LEADERS and each.unit == ROOT and not each.ended_on
     ]
     if ids and context.current().person is not None:
         # Otherwise two chairs who step down at once would each see the other remain.
         advisory_lock(session, PARTY_CHAIRS_LOCK)
         others = exists().where(
-            IS_HELD, Assignment.role == CHAIR, Assignment.unit == ROOT, Assignment.id.not_in(ids)
+            IS_HELD,
+            Assignment.role.in_(LEADERS),
+            Assignment.unit == ROOT,
+            Assignment.id.not_in(ids),
         )
         if not session.scalar(select(others)):
             raise Conflict("This is the party's last chair. Appoint another chair first.")

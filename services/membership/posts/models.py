@@ -6,12 +6,11 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database.idempotent_create import Replayable
 from infra.errors import Conflict
+from infra.programme.current import PROGRAMME
 from infra.validation.date_checks import check_not_before, check_not_future
 
 UNIT_KINDS_OF_ROLE = {
-    "welcome_officer": ("district", "branch", "association"),
-    "programme_officer": ("branch",),
-    "union_leader": ("branch",),
+    key: post.expected_in for key, post in PROGRAMME.posts.items() if post.expected_in
 }
 """Maps each required role to the kinds of unit that should fill it."""
 

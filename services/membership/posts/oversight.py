@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.events import outbox
-from infra.organisation.posts import CHAIR
+from infra.organisation.posts import LEADERS
 from infra.organisation.tree import ROOT, Tree
 from infra.security.caller import Caller
 from infra.validation.fields import UnitCode
@@ -57,7 +57,7 @@ def _unit_above_all(tree: Tree, units: Collection[str]) -> str:
 def _chairs(session: Session, units: Collection[str]) -> dict[str, set[UUID]]:
     chairs: dict[str, set[UUID]] = {unit: set() for unit in units}
     query = select(Assignment.unit, Assignment.member_id).where(
-        Assignment.role == CHAIR, Assignment.ended_on.is_(None), Assignment.unit.in_(units)
+        Assignment.role.in_(LEADERS), Assignment.ended_on.is_(None), Assignment.unit.in_(units)
     )
     for unit, member_id in session.execute(query):
         chairs[unit].add(member_id)

@@ -11,6 +11,8 @@ from services.membership.posts.models import OFFICER_ROLES, UNIT_KINDS_OF_ROLE, 
 
 def vacancies_of_units(session: Session, units: Collection[str]) -> dict[str, list[str]]:
     """Return the vacant officer roles by unit, omitting units without vacancies."""
+    if not OFFICER_ROLES:
+        return {}
     selected = Unit.code.in_(units)
     vacancies = union_all(*(_vacant(role, selected) for role in OFFICER_ROLES)).subquery()
     query = select(vacancies.c.unit, vacancies.c.role).order_by(*vacancies.c)

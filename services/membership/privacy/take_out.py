@@ -16,7 +16,7 @@ from sqlalchemy.orm import Session
 from infra import clock, context
 from infra.errors import Conflict, Forbidden
 from infra.events import outbox
-from infra.organisation.posts import CHAIR
+from infra.organisation.posts import LEADERS
 from infra.organisation.tree import ROOT, Tree
 from infra.texts import TEXTS
 from infra.validation.fields import UnitCode
@@ -75,7 +75,7 @@ def _check_oversees(session: Session, tree: Tree, ids: list[UUID]) -> None:
     )
     may_decide = APPOINT_SCOPE in about.scopes and about.caller not in set(map(str, ids))
     for unit, post in (*session.execute(held), *session.execute(recent)):
-        is_peer = post == CHAIR and unit == about.unit != ROOT
+        is_peer = post in LEADERS and unit == about.unit != ROOT
         if is_peer or not (may_decide and tree.within(unit, about.unit)):
             raise Forbidden("The member was an officer in the last year. Ask the chair above them.")
 

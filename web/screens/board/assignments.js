@@ -11,7 +11,8 @@ import { act, askAndAct } from "../../parts/notice.js";
 import { pickMember } from "../../parts/pickers.js";
 import { shown } from "../../subjects/posts/cells.js";
 import { placeName } from "../../subjects/posts/holders.js";
-import { isTextKey, t } from "../../texts/app/index.js";
+import { roleName } from "../../subjects/posts/own_posts.js";
+import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
 
 /** @typedef {Membership["ListedAssignment"]} Assignment */
@@ -20,10 +21,7 @@ import { today } from "../../texts/formats.js";
 const GRADES = /** @type {const} */ ([5, 4, 3, 2, 1]);
 
 /** @param {{role: string, title?: string | null}} assignment */
-export function titleOf({ role, title }) {
-  const key = `role.${role}`;
-  return title ?? (isTextKey(key) ? t(key) : role);
-}
+export const titleOf = ({ role, title }) => title ?? roleName(role);
 
 /**
  * @param {string} title
@@ -60,7 +58,7 @@ export const give = (assignment, name) =>
 
 /**
  * Finds a member, and gives them a role that several can have in a unit, but each only once.
- * @param {"mentor" | "nominating_committee"} role
+ * @param {"mentor"} role
  * @param {Place} unit
  * @param {string} purpose
  */

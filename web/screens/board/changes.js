@@ -9,9 +9,10 @@ import { html } from "../../parts/html.js";
 import { part } from "../../parts/loading.js";
 import { leaveFor } from "../../parts/notice.js";
 import { addressFacts, readAddress } from "../../subjects/posts/address.js";
-import { nameOf, placeName, postName } from "../../subjects/posts/holders.js";
+import { nameOf, placeName } from "../../subjects/posts/holders.js";
 import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
+import { isLeader, postName } from "../../texts/posts.js";
 
 /** @param {ApiError} error */
 function explainNoInvitation({ path, status, more }) {
@@ -42,7 +43,7 @@ export function inviteAgain(holder) {
  */
 export function endPost(holder, unit, isOwn) {
   const words = { name: nameOf(holder), post: postName(holder.role), unit: placeName(unit) };
-  const isPartyChair = holder.role === "chair" && unit.code === PARTY;
+  const isPartyChair = isLeader(holder.role) && unit.code === PARTY;
   return openForm({
     title: t("posts.end_title"),
     submit: t("posts.end_submit"),

@@ -7,9 +7,10 @@ import { html, nothing } from "../../parts/html.js";
 import { card, empty, page, tag } from "../../parts/layout.js";
 import { loadPages, part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
-import { placeName, postName } from "../../subjects/posts/holders.js";
+import { placeName } from "../../subjects/posts/holders.js";
 import { t } from "../../texts/app/index.js";
 import { capitalise, formatInstant } from "../../texts/formats.js";
+import { postName } from "../../texts/posts.js";
 
 /** @typedef {Membership["AuditResponse"]} Entry */
 

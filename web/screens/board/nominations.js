@@ -15,7 +15,7 @@ import { load, part } from "../../parts/loading.js";
 import { dayCell, labelsOf, PURPOSES, personLink, readWords, shown, withUnit } from "../../subjects/posts/cells.js";
 import { t } from "../../texts/app/index.js";
 import { formatNumber, formatShare, today } from "../../texts/formats.js";
-import { addTo, chooseMember, endButton, start } from "./assignments.js";
+import { chooseMember, endButton, start } from "./assignments.js";
 import { listsScreen, pagedList } from "./sections.js";
 import { addWilling, willingColumns } from "./willing.js";
 
@@ -33,7 +33,6 @@ export default function nominations(context) {
   const look = /** @type {const} */ ({ variant: "primary", icon: "plus" });
   const elect = button(t("nominations.elect"), () => recordElection(unit), look);
   const propose = button(t("tasks.add.posts"), () => addWilling(unit, "posts", purpose), look);
-  const seat = button(t("tasks.add.nominating_committee"), () => addTo("nominating_committee", unit, purpose), look);
   return listsScreen(
     context,
     "nominations",
@@ -41,7 +40,6 @@ export default function nominations(context) {
       { name: "ending_mandates", open: () => endingMandates(unit), actions: elect },
       { name: "candidates", open: () => candidates(unit, query.get("competence"), summary), actions: propose },
       { name: "elected_posts", open: () => electedPosts(unit), actions: elect },
-      { name: "committee", open: () => committee(unit), actions: seat },
     ],
     () => card({ title: t("nominations.holders") }, part(summary, holderFacts)),
   );
@@ -78,28 +76,15 @@ const endingMandates = (unit) =>
     mandateColumns(unit),
   );
 
-/**
- * @param {Place} unit
- * @param {"elected_post" | "nominating_committee"} role
- * @param {{limit: number, cursor: string | undefined}} paging
- */
-const readRole = (unit, role, paging) =>
-  get("/membership/assignments", { query: { unit: unit.code, role, open: true, ...paging }, purpose });
-
 /** @param {Place} unit */
-const electedPosts = (unit) =>
-  pagedList("elected_posts", (paging) => readRole(unit, "elected_post", paging), mandateColumns(unit));
-
-/** @type {(unit: Place) => Column<Membership["ListedAssignment"]>[]} */
-const committeeColumns = (unit) => [
-  { label: t("posts.who"), cell: (each) => withUnit(personLink(each.member_id, nameOf(each)), each.unit, unit) },
-  { label: t("tasks.since"), cell: (each) => dayCell(each.started_on) },
-  { cell: (each) => endButton(each, nameOf(each)) },
-];
-
-/** @param {Place} unit */
-const committee = (unit) =>
-  pagedList("committee", (paging) => readRole(unit, "nominating_committee", paging), committeeColumns(unit));
+function electedPosts(unit) {
+  const filter = { unit: unit.code, role: "elected_post", open: true };
+  return pagedList(
+    "elected_posts",
+    (paging) => get("/membership/assignments", { query: { ...filter, ...paging }, purpose }),
+    mandateColumns(unit),
+  );
+}
 
 /**
  * @param {Place} unit

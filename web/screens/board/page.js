@@ -16,6 +16,9 @@ import { personLink } from "../../subjects/posts/cells.js";
 import { nameOf, readChairSeats, readOwnSeats, readStates } from "../../subjects/posts/holders.js";
 import { t } from "../../texts/app/index.js";
 import { formatDay, formatInstant } from "../../texts/formats.js";
+import { areasOf, FIRST_LEADER, postTitle } from "../../texts/posts.js";
+import { programme } from "../../texts/programme.js";
+import { endButton } from "./assignments.js";
 import { endPost, inviteAgain } from "./changes.js";
 import { sectionTabs } from "./sections.js";
 import tasks from "./tasks.js";
@@ -34,6 +37,15 @@ const COLOURS = /** @type {const} */ ({
 /** Only chairs see the officers, so the others get their first tab. @type {Screen} */
 export default (context) => (context.session.scopes.includes("membership:appoint") ? officers : tasks)(context);
 
+/** @param {Seat} seat */
+const titleOf = ({ role, holder }) => holder?.title ?? postTitle(role);
+
+/** @param {Seat} seat */
+const givesRights = ({ role }) => areasOf(role).length > 0;
+
+/** @param {Seat} seat */
+const isOnBoard = ({ role, holder }) => programme.posts[role]?.board ?? holder?.sphere === "party";
+
 /** @type {Screen} */
 function officers({ session, unit }) {
   const own = load(() => readOwnSeats(unit));
@@ -41,14 +53,12 @@ function officers({ session, unit }) {
   const states = load(() => readStates(unit.code));
   const transport = load(() => get("/mail/transport", {}));
   const columns = holderColumns(session, states);
-  const ownTable = seatTable(t("posts.own"), [
-    { label: t("posts.post"), cell: ({ role }) => t(`role.${role}`) },
-    ...columns,
-  ]);
+  const ownColumns = [{ label: t("posts.post"), cell: titleOf }, ...columns];
+  const [boardTable, otherTable] = [seatTable(t("posts.own"), ownColumns), seatTable(t("posts.others"), ownColumns)];
   const chairTable = seatTable(t("posts.below"), [{ label: t("posts.unit"), cell: unitLink }, ...columns]);
   setInterval(() => {
     const seats = [...(own.value ?? []), ...(chairs.value ?? [])];
-    const isWaiting = seats.some(({ holder }) => holder && stateOf(holder.id, states)?.state === "waiting");
+    const isWaiting = seats.some((seat) => stateOf(seat, states)?.state === "waiting");
     if (isWaiting && !document.hidden) states.reload();
   }, REFRESH_MS);
 
@@ -64,11 +74,18 @@ function officers({ session, unit }) {
         ${states.error ? part(states, () => nothing) : nothing}
         ${card(
           { title: t("posts.own") },
-          part(own, (seats) => ownTable.view(seats)),
+          part(own, (seats) => boardTable.view(seats.filter(isOnBoard))),
+        )}
+        ${othersCard(
+          own.value?.filter((seat) => !isOnBoard(seat)),
+          otherTable,
         )}
         ${chairs.error || chairs.value?.length ? chairCard(chairs, chairTable) : nothing}`,
     );
 }
+
+/** @type {(seats: Seat[] | undefined, table: Table<Seat>) => unknown} */
+const othersCard = (seats, table) => (seats?.length ? card({ title: t("posts.others") }, table.view(seats)) : nothing);
 
 function mailboxNotice() {
   const text = IS_DEMO
@@ -90,7 +107,8 @@ function chairCard(chairs, table) {
 }
 
 /** @param {Seat} seat */
-const unitLink = ({ unit }) => html`<a href=${addressOf("/posts", { unit: unit.code })}>${unit.name}</a>`;
+const unitLink = ({ role, unit }) => html`<a href=${addressOf("/posts", { unit: unit.code })}>${unit.name}</a>
+  ${role === FIRST_LEADER ? nothing : html`<small class="detail">${postTitle(role)}</small>`}`;
 
 /**
  * @param {string} label
@@ -101,11 +119,14 @@ const seatTable = (label, columns) =>
 
 /**
  * Access learns of an appointment a moment after the register.
- * @param {string} id
+ * @param {Seat} seat
  * @param {States} states
  * @returns {Pick<Access["Holder"], "state" | "invited_until"> | undefined}
  */
-const stateOf = (id, states) => states.value && (states.value.get(id) ?? { state: "waiting", invited_until: null });
+function stateOf(seat, { value }) {
+  if (!value || !seat.holder || !givesRights(seat)) return undefined;
+  return value.get(seat.holder.id) ?? { state: "waiting", invited_until: null };
+}
 
 /**
  * @param {Session} session
@@ -120,8 +141,9 @@ function holderColumns(session, states) {
       <small class="detail">${t("posts.since", { day: formatDay(holder.started_on) })}</small>`;
   }
   /** @param {Seat} seat */
-  function stateCell({ holder }) {
-    const { state, invited_until } = (holder && stateOf(holder.id, states)) ?? {};
+  function stateCell(seat) {
+    if (seat.holder && !givesRights(seat)) return html`<span class="soft">${t("posts.no_rights")}</span>`;
+    const { state, invited_until } = stateOf(seat, states) ?? {};
     if (!state) return nothing;
     const until = invited_until && t("posts.invited_until", { time: formatInstant(invited_until) });
     const detail = state === "no_address" ? t("posts.needs_address") : state === "invited" && until;
@@ -129,9 +151,11 @@ function holderColumns(session, states) {
       ${detail ? html`<small class="detail">${detail}</small>` : nothing}`;
   }
   /** @param {Seat} seat */
-  function buttons({ role, unit, holder }) {
-    const seat = `${t(`role.${role}`)}, ${unit.name}`;
+  function buttons(row) {
+    const { role, unit, holder } = row;
+    const seat = `${titleOf(row)}, ${unit.name}`;
     if (!holder) return button(t("posts.appoint"), () => appoint(unit, role), { variant: "tertiary", about: seat });
+    if (!givesRights(row)) return endButton(holder, holder.contact?.name);
     const look = /** @type {const} */ ({ variant: "tertiary", about: `${nameOf(holder)}, ${seat}` });
     const isOwn = holder.member_id === session.subject;
     return [

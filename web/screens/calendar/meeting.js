@@ -35,7 +35,7 @@ const COLOURS = /** @type {const} */ ({
 export default function meetingPage({ path, session }) {
   const id = path.id?.toLowerCase() ?? "";
   const summary = load(() => get("/campaign/activities/{activity_id}/summary", { path: { activity_id: id } }));
-  const canChange = session.scopes.includes("campaign:write");
+  const canChange = session.scopes.includes("campaign:meetings");
   const context = { ...loadRelated(id), canChange };
   const canInvite = session.scopes.includes("mail:send");
   return () => {

@@ -25,7 +25,7 @@ const STAGES = /** @type {const} */ (["upcoming", "unreported", "held", "cancell
 /** @typedef {Campaign["StageCounts"][]} Years */
 
 /** @type {Screen} */
-export default function meetings({ unit, query }) {
+export default function meetings({ session, unit, query }) {
   const filter = filterOf(query);
   const { stage, year, withBelow } = filter;
   const organiser = { unit: unit.code, own: !withBelow };
@@ -40,7 +40,8 @@ export default function meetings({ unit, query }) {
     columns: columnsOf(filter),
     empty: empty(t(`meetings.empty.${stage}`)),
   });
-  const calendar = calendarCard(unit);
+  // The unit's calendar has the yearly plan too.
+  const calendar = session.scopes.includes("campaign:write") ? calendarCard(unit) : () => nothing;
   const save = () =>
     download("/campaign/activities.xlsx", { query: { ...organiser, ...days, stage } }, t("meetings.file"));
   const saveButton = button(t("meetings.download"), () => act(save), { variant: "tertiary", icon: "download" });

@@ -23,7 +23,7 @@ const readTargets = async (year) => (await get("/metrics/targets", { query: { un
 
 async function readProgress() {
   const [chairs, ...years] = await Promise.all([
-    get("/membership/assignments", { query: { unit: PARTY, children: true, role: "chair", limit: 1 } }),
+    get("/membership/assignments", { query: { unit: PARTY, children: true, leaders: true, limit: 1 } }),
     readTargets(thisYear()),
     readTargets(thisYear() + 1),
     // Otherwise the list would return on New Year's Day.

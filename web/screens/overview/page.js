@@ -37,11 +37,11 @@ function meetingRow(meeting, unit) {
 
 /** @param {Context} context */
 function coming({ session, unit }) {
-  if (!session.scopes.includes("campaign:read")) return () => nothing;
+  if (!session.scopes.includes("campaign:calendar")) return () => nothing;
   const meetings = load(() =>
     get("/campaign/activities", { query: { unit: unit.code, stage: "upcoming", limit: MAX_ROWS } }),
   );
-  const canPlan = session.scopes.includes("campaign:write");
+  const canPlan = session.scopes.includes("campaign:meetings");
   const all = canPlan && html`<a href=${addressOf("/meetings")}>${t("overview.all_meetings")}</a>`;
   const plan = canPlan ? button(t("overview.plan"), addressOf("/meetings")) : nothing;
   return () =>

@@ -1,7 +1,7 @@
 /** Appoints a member to a post. Access then sends the invitation by itself. */
 
 /** @import { ApiError } from "../../api/requests.js" */
-/** @import { Place, Post } from "./holders.js" */
+/** @import { Place } from "./holders.js" */
 import { post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
 import { getUnit, PARTY } from "../../api/session.js";
@@ -12,8 +12,10 @@ import { loadOnce, part } from "../../parts/loading.js";
 import { pickMember } from "../../parts/pickers.js";
 import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
+import { areasOf, isLeader, POSTS, postName, postTitle } from "../../texts/posts.js";
+import { programme } from "../../texts/programme.js";
 import { addressFacts, readAddress } from "./address.js";
-import { POSTS, PURPOSE, placeName, postName, readStates } from "./holders.js";
+import { PURPOSE, placeName, readStates } from "./holders.js";
 
 const WAIT_MS = 2500;
 const PAUSE_MS = 250;
@@ -21,7 +23,7 @@ const PAUSE_MS = 250;
 /**
  * Finds a member of a unit, and opens the form. `role` is a vacant post there.
  * @param {Place} unit
- * @param {Post} [role]
+ * @param {string} [role]
  */
 export async function appoint(unit, role) {
   const words = { post: postName(role ?? ""), unit: placeName(unit) };
@@ -44,7 +46,7 @@ async function readPlaces(top, home) {
 /**
  * @param {{id: string, unit: string, contact: {name?: string | null}}} member
  * @param {Place} top
- * @param {Post | undefined} role
+ * @param {string | undefined} role
  */
 export function openAppointment(member, top, role) {
   const [id, name] = [newId(), member.contact.name ?? t("posts.hidden_name")];
@@ -61,7 +63,7 @@ export function openAppointment(member, top, role) {
     unit = places.value?.find((each) => each.code === code) ?? top;
     redraw();
   };
-  const roles = [{ value: "", label: "–" }, ...POSTS.map((value) => ({ value, label: t(`role.${value}`) }))];
+  const roles = [{ value: "", label: "–" }, ...POSTS.map((value) => ({ value, label: postTitle(value) }))];
   const units = () => (places.value ?? [top]).map(({ code, name }) => ({ value: code, label: name }));
   return openForm({
     title: t("posts.appoint_title", { name }),
@@ -70,7 +72,7 @@ export function openAppointment(member, top, role) {
       ${f.select("role", t("posts.post"), roles, { value: role, onChange: chooseRole })}
       ${f.select("unit", t("posts.unit"), units(), { value: unit.code, onChange: chooseUnit })}
       <div aria-live="polite">${role ? html`<p class="letter">${describeRights(name, role, unit)}</p>` : nothing}</div>
-      ${part(address, addressFacts)}`,
+      ${role && !areasOf(role).length ? nothing : part(address, addressFacts)}`,
     explain: (error) => explainRefusal(error, role),
     save: async () => role && save({ id, member_id: member.id, role }, name, unit),
   });
@@ -79,33 +81,43 @@ export function openAppointment(member, top, role) {
 /**
  * The sentences follow the scopes in services/access/posts/scopes.py.
  * @param {string} name
- * @param {Post} role
+ * @param {string} role
  * @param {Place} unit
  */
 function describeRights(name, role, unit) {
-  const key = role === "chair" && unit.code === PARTY ? "party_chair" : role;
-  return t(`posts.rights.${key}`, { name, unit: placeName(unit) });
+  const [areas, words] = [areasOf(role), { name, unit: placeName(unit) }];
+  if (!areas.length) return t("posts.rights.none", words);
+  if (isLeader(role))
+    return t(unit.code === PARTY ? "posts.rights.party_leadership" : "posts.rights.leadership", words);
+  const shown = areas.filter((area) => area !== "meetings" || !areas.includes("campaigns"));
+  const seesContacts = areas.some((area) => ["register", "welcome", "union", "nominations"].includes(area));
+  return [
+    ...shown.map((area) => t(`posts.rights.${area}`, words)),
+    seesContacts ? "" : t("posts.rights.no_contacts", words),
+  ].join(" ");
 }
 
 /**
  * @param {ApiError} error
- * @param {Post | undefined} role
+ * @param {string | undefined} role
  */
 function explainRefusal({ status, errors }, role) {
   if (errors.member_id) return t(status === 409 ? "posts.address.shared" : "posts.refused.not_member");
-  if (status === 409) return t(role === "welcome_officer" ? "posts.refused.taken" : "posts.refused.held");
-  return undefined;
+  if (status !== 409 || !role) return undefined;
+  return programme.posts[role]?.single ? t("posts.refused.taken", { post: postName(role) }) : t("posts.refused.held");
 }
 
 /**
- * @param {{id: string, member_id: string, role: Post}} assignment
+ * @param {{id: string, member_id: string, role: string}} assignment
  * @param {string} name
  * @param {Place} unit
  */
 async function save(assignment, name, unit) {
-  await post("/membership/assignments", { body: { ...assignment, unit: unit.code, started_on: today() } });
+  const role = /** @type {Membership["AssignmentRequest"]["role"]} */ (assignment.role);
+  await post("/membership/assignments", { body: { ...assignment, role, unit: unit.code, started_on: today() } });
+  const words = { name, post: postName(role), unit: placeName(unit) };
+  if (!areasOf(role).length) return { done: t("posts.appointed", words) };
   const state = await waitForState(assignment.id, unit.code);
-  const words = { name, post: postName(assignment.role), unit: placeName(unit) };
   return { done: `${t("posts.appointed", words)} ${t(`posts.next.${state}`)}` };
 }
 

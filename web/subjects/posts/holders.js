@@ -3,24 +3,16 @@
 /** @import { Unit } from "../../types.js" */
 import { getAll } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
-import { isTextKey, t } from "../../texts/app/index.js";
-import { compareTexts } from "../../texts/formats.js";
+import { t } from "../../texts/app/index.js";
+import { capitalise, compareTexts } from "../../texts/formats.js";
+import { FIRST_LEADER, isLeader, POSTS, postTitle } from "../../texts/posts.js";
 import { storedText } from "../../texts/stored/index.js";
 
-/** @typedef {Membership["ListedAssignment"] & {role: Post}} Holder */
-/** @typedef {(typeof POSTS)[number]} Post */
+/** @typedef {Membership["ListedAssignment"]} Holder */
 /** @typedef {Pick<Unit, "code" | "name">} Place */
-/** @typedef {{role: Post, unit: Place, holder?: Holder}} Seat A post in a unit. Without a holder, it is vacant. */
+/** @typedef {{role: string, unit: Place, holder?: Holder}} Seat A post in a unit. Without a holder, it is vacant. */
 
 export const PURPOSE = storedText("purpose.posts");
-export const POSTS = /** @type {const} */ ([
-  "chair",
-  "welcome_officer",
-  "programme_officer",
-  "study_organiser",
-  "union_leader",
-  "registrar",
-]);
 
 /** A member of another unit has no name here. @param {Holder} holder */
 export const nameOf = ({ contact }) => contact?.name ?? t("posts.hidden_name");
@@ -31,15 +23,13 @@ export const nameOf = ({ contact }) => contact?.name ?? t("posts.hidden_name");
  * @param {{unit: string, open: boolean}} filter
  * @param {{purpose?: string}} extras
  */
-export async function readHolders(level, filter, extras = {}) {
-  const query = level === "own" ? { own: true, posts: true } : /** @type {const} */ ({ children: true, role: "chair" });
-  return /** @type {Holder[]} */ (
-    await getAll("/membership/assignments", { query: { ...filter, ...query }, ...extras })
-  );
+export function readHolders(level, filter, extras = {}) {
+  const query = level === "own" ? { own: true, tasks: false } : { children: true, leaders: true };
+  return getAll("/membership/assignments", { query: { ...filter, ...query }, ...extras });
 }
 
 /**
- * @param {Post} role
+ * @param {string} role
  * @param {Place} unit
  * @param {Holder[]} holders
  * @returns {Seat[]}
@@ -50,10 +40,16 @@ function seatsOf(role, unit, holders) {
   return held.length ? held.map((holder) => ({ role, unit, holder })) : [{ role, unit }];
 }
 
-/** @param {Place} unit */
+/** Returns the unit's posts, and then the other titles that it has elected people to. @param {Place} unit */
 export async function readOwnSeats(unit) {
   const holders = await readHolders("own", { unit: unit.code, open: true }, { purpose: PURPOSE });
-  return POSTS.flatMap((role) => seatsOf(role, unit, holders));
+  const posts = POSTS.flatMap((role) => seatsOf(role, unit, holders));
+  // An election to a post is recorded beside the post, for the sake of its mandate.
+  const isShown = (/** @type {Holder} */ { member_id, title }) =>
+    posts.some(({ role, holder }) => holder?.member_id === member_id && postTitle(role) === capitalise(title ?? ""));
+  const titles = holders.filter((each) => each.title && !isShown(each));
+  titles.sort((a, b) => compareTexts(a.title ?? "", b.title ?? ""));
+  return [...posts, ...titles.map((holder) => ({ role: holder.role, unit, holder }))];
 }
 
 /** @param {string} unit */
@@ -65,23 +61,21 @@ export async function readChairSeats(unit) {
   // The members of a side organisation belong to its clubs, which are below the branches.
   const places = children.filter((child) => child.open && child.kind !== "side_organisation");
   places.sort((a, b) => compareTexts(a.name, b.name));
-  return places.flatMap((place) => seatsOf("chair", place, holders));
+  const others = POSTS.filter((role) => isLeader(role) && role !== FIRST_LEADER);
+  return places.flatMap((place) => [
+    ...seatsOf(FIRST_LEADER, place, holders),
+    ...others.flatMap((role) => seatsOf(role, place, holders)).filter(({ holder }) => holder),
+  ]);
 }
 
 /** A unit's name inside a sentence. @param {Place} unit */
 export const placeName = ({ code, name }) => (code === PARTY ? t("posts.party") : name);
 
-/** A post's name inside a sentence. @param {string} role */
-export function postName(role) {
-  const key = `role.${role}`;
-  return isTextKey(key) ? t(key).toLowerCase() : role;
-}
-
 /** Returns, by assignment, how a unit's holders and the chairs directly below can sign in. @param {string} unit */
 export async function readStates(unit) {
   const lists = await Promise.all([
     getAll("/access/holders", { query: { unit, own: true } }),
-    getAll("/access/holders", { query: { unit, children: true, role: "chair" } }),
+    getAll("/access/holders", { query: { unit, children: true, leaders: true } }),
   ]);
   return new Map(lists.flat().map((each) => [each.assignment_id, each]));
 }

@@ -4,11 +4,12 @@
 import { html, nothing } from "../../parts/html.js";
 import { button } from "../../parts/layout.js";
 import { isTextKey, t } from "../../texts/common/index.js";
+import { postTitle } from "../../texts/posts.js";
 
 /** @param {string} role */
 export function roleName(role) {
   const key = `role.${role}`;
-  return isTextKey(key) ? t(key) : role;
+  return isTextKey(key) ? t(key) : postTitle(role);
 }
 
 /** Says why some of the person's posts give no access, and what to do. @param {Session} session */

@@ -9,12 +9,13 @@ import { button, empty, rows } from "../../parts/layout.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
 import { t } from "../../texts/app/index.js";
+import { POSTS, postName } from "../../texts/posts.js";
 import { PURPOSES, withNames } from "../courses/names.js";
 import { openOffer } from "../courses/offers.js";
 import { nearestFirst } from "../courses/words.js";
 import { openAppointment } from "../posts/appoint.js";
 import { shown } from "../posts/cells.js";
-import { POSTS, PURPOSE, placeName, postName } from "../posts/holders.js";
+import { PURPOSE, placeName } from "../posts/holders.js";
 
 export { planSession } from "../courses/session_form.js";
 export { planMeeting } from "../meetings/meeting_form.js";

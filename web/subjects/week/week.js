@@ -10,6 +10,7 @@ import { button, card, empty, rows } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { formatDate, formatDay, thisYear, today } from "../../texts/formats.js";
+import { postName } from "../../texts/posts.js";
 
 /** @typedef {Mail["Thing"]} Thing */
 /** @typedef {{label: string, action: string | (() => unknown)}} Action */
@@ -43,14 +44,10 @@ const goalOf = ({ goal }) =>
 export function titleOf(thing) {
   const { kind, count = 0 } = thing;
   if (kind === "catch_up") return t(`week.behind.${goalOf(thing)}`);
-  if (kind === "fill_post") return t("week.fill_post", { post: postOf(thing) });
+  if (kind === "fill_post") return t("week.fill_post", { post: postName(thing.post ?? "") });
   if (kind === "invite_to_course" || kind === "plan_course") return t("week.offer_course", { count });
   return t(`week.${kind}`, { count });
 }
-
-/** @param {Thing} thing */
-const postOf = ({ post }) =>
-  t(`role.${post === "welcome_officer" || post === "union_leader" ? post : "programme_officer"}`).toLowerCase();
 
 /** @param {Thing} thing */
 function courseReason({ kind, day, seats }) {

@@ -2168,7 +2168,7 @@ export default {
   "posts.next.uninvited": "No invitation has been sent. Choose “New invitation”.",
   "posts.next.waiting": "An invitation is sent by mail as soon as possible.",
   "posts.nobody_found": "No match. Only members of {unit} can hold a post there.",
-  "posts.own": "{Post.leadership} and officers",
+  "posts.own": "The board",
   "posts.party": "the whole {party.one}",
   "posts.post": "Post",
   "posts.refused.ended": "The post has already ended.",
@@ -2180,21 +2180,29 @@ export default {
   "posts.refused.no_invitation":
     "The invitation could not be sent. The post may have ended, or is not known here yet. Try again in a while.",
   "posts.refused.not_member": "The person is no longer a member of that unit.",
-  "posts.refused.taken": "The post already has a holder in this unit, and can have only one. End that post first.",
-  "posts.rights.chair":
+  "posts.refused.taken": "The unit can have only one {post}, and has one already. End that post first.",
+  "posts.rights.leadership":
     "{name} may do everything in {unit}: see, change, export and erase the members’ personal data, lead the activities, send mailings, set targets, and appoint and remove others.",
-  "posts.rights.party_chair":
+  "posts.rights.party_leadership":
     "{name} may do everything in {unit}: see, change, export and erase every member’s personal data, send mailings, set targets, change the settings, and appoint and remove others, including you.",
-  "posts.rights.programme_officer":
-    "{name} may plan meetings, door-knocking and consultations in {unit}, let volunteers in and send mailings to the members, but does not see their contact details.",
-  "posts.rights.registrar":
+  "posts.rights.campaigns":
+    "{name} may plan meetings, door-knocking and consultations in {unit}, and let volunteers in.",
+  "posts.rights.register":
     "{name} may see, change, import, export and erase all personal data of the members in {unit}.",
-  "posts.rights.study_organiser":
-    "{name} may arrange courses in {unit}, follow the members’ training and invite them, but does not see their contact details.",
-  "posts.rights.union_leader":
+  "posts.rights.training": "{name} may arrange courses in {unit}, follow the members’ training and invite them.",
+  "posts.rights.union":
     "{name} may plan meetings, workplace visits, door-knocking and consultations in {unit} and let volunteers in, and sees the contact details of members who agreed to union contact.",
-  "posts.rights.welcome_officer":
+  "posts.rights.welcome":
     "{name} may see the names, phone numbers and e-mail addresses of members and prospects in {unit}, record calls, register new members, invite them, and give them mentors and tasks.",
+  "posts.others": "Outside the board",
+  "posts.no_rights": "Gives no access",
+  "posts.rights.meetings": "{name} may plan meetings in {unit}, invite members and record who came.",
+  "posts.rights.mailings": "{name} may send mailings to the members.",
+  "posts.rights.fees": "{name} may see and record who has paid the fee in {unit}, but cannot change the register.",
+  "posts.rights.nominations":
+    "{name} may read the nominations in {unit}, and sees the contact details of those who are nominated or have offered to stand.",
+  "posts.rights.no_contacts": "The post shows the members’ names, but not their contact details.",
+  "posts.rights.none": "{name} is shown with the post in {unit}. It gives no access.",
   "posts.section.mentors": "Mentoring",
   "posts.section.nominations": "Nominations",
   "posts.section.officers": "Officers",
@@ -2487,7 +2495,6 @@ export default {
   "targets.zeros": { one: "{count} unit gets the target 0.", other: "{count} units get the target 0." },
 
   "tasks.add.mentor": "New mentor",
-  "tasks.add.nominating_committee": "New committee member",
   "tasks.add.posts": "New candidate",
   "tasks.add.tasks": "Add somebody",
   "tasks.agreed_on": "Agreed",
@@ -2499,7 +2506,6 @@ export default {
   "tasks.competences": "Competences",
   "tasks.created": "“{title}” is now among the open tasks.",
   "tasks.empty.candidates": "No candidate here yet. Ask a member, then press New candidate.",
-  "tasks.empty.committee": "No nominating committee is recorded. Press New committee member.",
   "tasks.empty.elected_posts": "No elected posts are recorded. Press Record an election.",
   "tasks.empty.ended_tasks": "No task has ended yet. You end one under Current.",
   "tasks.empty.ending_mandates": "No mandate ends within a year. You enter mandates with Record an election.",
@@ -2528,7 +2534,6 @@ export default {
   "tasks.interests_hint": "Members with the same interests are suggested first.",
   "tasks.interests_invalid": "Choose at most 20 interests.",
   "tasks.list.candidates": "Candidates",
-  "tasks.list.committee": "Committee",
   "tasks.list.elected_posts": "Elected",
   "tasks.list.ended_tasks": "Ended",
   "tasks.list.ending_mandates": "Ending within a year",

@@ -2153,7 +2153,7 @@ export default {
   "posts.next.uninvited": "Ingen inbjudan har skickats. Välj ”Ny inbjudan”.",
   "posts.next.waiting": "En inbjudan skickas med e-post så snart det går.",
   "posts.nobody_found": "Ingen träff. Bara medlemmar i {unit} kan ha ett uppdrag där.",
-  "posts.own": "{Post.leadership} och ansvariga",
+  "posts.own": "Styrelsen",
   "posts.party": "hela {party.the}",
   "posts.post": "Uppdrag",
   "posts.refused.ended": "Uppdraget är redan avslutat.",
@@ -2165,22 +2165,29 @@ export default {
   "posts.refused.no_invitation":
     "Inbjudan gick inte att skicka. Uppdraget kan ha slutat, eller inte ha nått fram än. Försök igen om en stund.",
   "posts.refused.not_member": "Personen är inte längre medlem i den enheten.",
-  "posts.refused.taken":
-    "Uppdraget har redan en innehavare i enheten, och kan bara ha en. Avsluta det uppdraget först.",
-  "posts.rights.chair":
+  "posts.refused.taken": "Enheten kan bara ha en {post}, och har redan en. Avsluta det uppdraget först.",
+  "posts.rights.leadership":
     "{name} får göra allt i {unit}: se, ändra, exportera och radera medlemmarnas personuppgifter, leda verksamheten, göra utskick, sätta mål, och utse och avsätta andra.",
-  "posts.rights.party_chair":
+  "posts.rights.party_leadership":
     "{name} får göra allt i {unit}: se, ändra, exportera och radera alla medlemmars personuppgifter, göra utskick, sätta mål, ändra inställningarna, och utse och avsätta andra, även dig.",
-  "posts.rights.programme_officer":
-    "{name} får planera möten, dörrknackning och rådslag i {unit}, släppa in volontärer och göra utskick till medlemmarna, men ser inte deras kontaktuppgifter.",
-  "posts.rights.registrar":
+  "posts.rights.campaigns": "{name} får planera möten, dörrknackning och rådslag i {unit} och släppa in volontärer.",
+  "posts.rights.register":
     "{name} får se, ändra, importera, exportera och radera alla personuppgifter om medlemmarna i {unit}.",
-  "posts.rights.study_organiser":
-    "{name} får ordna kurser i {unit}, följa medlemmarnas utbildning och bjuda in dem, men ser inte deras kontaktuppgifter.",
-  "posts.rights.union_leader":
+  "posts.rights.training": "{name} får ordna kurser i {unit}, följa medlemmarnas utbildning och bjuda in dem.",
+  "posts.rights.union":
     "{name} får planera möten, arbetsplatsbesök, dörrknackning och rådslag i {unit} och släppa in volontärer, och ser kontaktuppgifter till medlemmar som har sagt ja till facklig kontakt.",
-  "posts.rights.welcome_officer":
+  "posts.rights.welcome":
     "{name} får se namn, telefon och e-post till medlemmar och intresserade i {unit}, anteckna samtal, registrera nya medlemmar, bjuda in dem och ge dem mentor och uppgifter.",
+  "posts.others": "Utanför styrelsen",
+  "posts.no_rights": "Ger ingen behörighet",
+  "posts.rights.meetings": "{name} får planera möten i {unit}, bjuda in medlemmar och pricka av vilka som kom.",
+  "posts.rights.mailings": "{name} får göra utskick till medlemmarna.",
+  "posts.rights.fees":
+    "{name} får se och registrera vilka som har betalat avgiften i {unit}, men kan inte ändra i registret.",
+  "posts.rights.nominations":
+    "{name} får läsa nomineringarna i {unit}, och ser kontaktuppgifter till dem som är nominerade eller vill kandidera.",
+  "posts.rights.no_contacts": "Uppdraget visar medlemmarnas namn, men inte deras kontaktuppgifter.",
+  "posts.rights.none": "{name} visas med uppdraget i {unit}. Det ger ingen behörighet.",
   "posts.section.mentors": "Mentorskap",
   "posts.section.nominations": "Valberedning",
   "posts.section.officers": "Ansvariga",
@@ -2467,7 +2474,6 @@ export default {
   "targets.zeros": { one: "{count} enhet får målet 0.", other: "{count} enheter får målet 0." },
 
   "tasks.add.mentor": "Ny mentor",
-  "tasks.add.nominating_committee": "Ny valberedare",
   "tasks.add.posts": "Ny kandidat",
   "tasks.add.tasks": "Lägg till någon",
   "tasks.agreed_on": "Sa ja",
@@ -2479,7 +2485,6 @@ export default {
   "tasks.competences": "Kunskaper",
   "tasks.created": "”{title}” finns nu bland de lediga uppdragen.",
   "tasks.empty.candidates": "Ingen kandidat här än. Fråga en medlem, och tryck sedan på Ny kandidat.",
-  "tasks.empty.committee": "Ingen valberedning är registrerad. Tryck på Ny valberedare.",
   "tasks.empty.elected_posts": "Inga förtroendevalda är registrerade. Tryck på Registrera val.",
   "tasks.empty.ended_tasks": "Inget uppdrag är avslutat än. Du avslutar ett under Pågående.",
   "tasks.empty.ending_mandates": "Inget mandat går ut inom ett år. Mandat lägger du in med Registrera val.",
@@ -2509,7 +2514,6 @@ export default {
   "tasks.interests_hint": "Medlemmar med samma intressen föreslås först.",
   "tasks.interests_invalid": "Välj högst 20 intressen.",
   "tasks.list.candidates": "Kandidater",
-  "tasks.list.committee": "Valberedare",
   "tasks.list.elected_posts": "Förtroendevalda",
   "tasks.list.ended_tasks": "Avslutade",
   "tasks.list.ending_mandates": "Går ut inom ett år",

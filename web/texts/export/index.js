@@ -3,6 +3,7 @@
  * `tests/contract/test_personal_columns.py` finds missing titles and labels.
  */
 
+import { capitalise } from "../formats.js";
 import { fillNames } from "../language.js";
 import { programme } from "../programme.js";
 
@@ -21,5 +22,11 @@ export const titleFor = (section, language) => CATALOGUES[language]?.[`title.${s
 /** @type {(field: string, language: Language) => string} */
 export const labelFor = (field, language) => CATALOGUES[language]?.[`label.${field}`] ?? field.replaceAll("_", " ");
 
+/** @type {(role: string, language: Language) => string | undefined} */
+function postOf(role, language) {
+  const name = programme.posts[role]?.name[language];
+  return name && capitalise(name);
+}
+
 /** @type {(value: string, language: Language) => string | undefined} */
-export const wordFor = (value, language) => CATALOGUES[language]?.[`word.${value}`];
+export const wordFor = (value, language) => CATALOGUES[language]?.[`word.${value}`] ?? postOf(value, language);

@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 
 from infra.errors import Invalid, describe_errors, invalid
 from infra.organisation.tree import KINDS, ROOT
+from infra.programme.current import PROGRAMME
 from infra.tables.cells import DateOrder, restore_unit_code
 from infra.tables.columns import Columns, check_whole_name, fields_of_row
 from infra.tables.fields import BodyFields
@@ -188,10 +189,10 @@ def _identities(body: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
         yield "personal_number", number
     if "member_number" in body:
         yield "member_number", body["member_number"]
-    # Each unit below the party has only one welcome officer.
     unit = body.get("post_unit") or body.get("unit")
-    if "welcome_officer" in body.get("posts", ()) and unit and unit != ROOT:
-        yield "posts", unit
+    for key, post in PROGRAMME.posts.items():
+        if post.single and key in body.get("posts", ()) and unit and unit != ROOT:
+            yield "posts", f"{key} {unit}"
     for name, normalise in CONTACT_FIELDS.items():
         if "name" in body and (value := _normalised(normalise, body.get(name))):
             yield name, f"{fold_name(body['name'])} {value}"

@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable
 
 from infra.errors import invalid
+from infra.programme.current import PROGRAMME
 
 REASONS = {
     "own_request": (
@@ -19,23 +20,25 @@ REASONS = {
     "exclusion": "utesluten, uteslutning, exclusion, excluded, expelled",
 }
 POSTS = {
-    "chair": "ordförande, ordf, chair",
-    "welcome_officer": "medlemsansvarig, welcome officer",
-    "programme_officer": "verksamhetsansvarig, programme officer",
-    "study_organiser": "studieorganisatör, study organiser",
-    "union_leader": "facklig ledare, union leader",
-    "registrar": "registeransvarig, registrar",
+    key: ", ".join([*post.name.values(), *post.spellings, key])
+    for key, post in PROGRAMME.posts.items()
 }
 LANGUAGES = {"sv": "svenska, swedish, sv", "en": "engelska, english, en"}
 
 
+def _words(text: str) -> str:
+    return " ".join(re.findall(r"[^\W_]+", text.casefold()))
+
+
 def _reader(field: str, noun: str, spellings: dict[str, str]) -> Callable[[str], str]:
     """Return a function that gives a text's enum value, and raises Invalid if it is unknown."""
-    values = {text: value for value, texts in spellings.items() for text in texts.split(", ")}
+    values = {
+        _words(text): value for value, texts in spellings.items() for text in texts.split(", ")
+    }
     choices = ", ".join(f"{value} ({texts.split(',')[0]})" for value, texts in spellings.items())
 
     def read(text: str) -> str:
-        words = " ".join(re.findall(r"[^\W_]+", text.casefold()))
+        words = _words(text)
         if words not in values:
             raise invalid(field, f"Not a known {noun}. Write one of: {choices}.")
         return values[words]

@@ -7,7 +7,7 @@ from marshmallow import ValidationError
 from marshmallow.validate import Length
 
 from infra.errors import Invalid
-from infra.organisation.posts import POSTS
+from infra.programme.current import PROGRAMME
 from infra.tables.fields import types_of
 from infra.validation.fields import UnitCode, Word
 from infra.validation.schema import first_errors, provided_fields, schema_of
@@ -32,7 +32,9 @@ class RegisterRow(MemberPatch):
     prospect_id: UUID | None = None
     left_on: date | None = None
     reason: Annotated[str | None, Word(*LEAVE_REASONS)] = None
-    posts: Annotated[list[Annotated[str, Word(*POSTS)]] | None, Length(max=len(POSTS))] = None
+    posts: Annotated[
+        list[Annotated[str, Word(*PROGRAMME.posts)]] | None, Length(max=len(PROGRAMME.posts))
+    ] = None
     post_unit: UnitCode | None = None
     post_started_on: date | None = None
 

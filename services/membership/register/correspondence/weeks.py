@@ -24,7 +24,7 @@ from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.joining.prospects.queries import is_to_contact
 from services.membership.member_record.contact_marks import refuses_calls
 from services.membership.member_record.member import Member
-from services.membership.posts.models import Assignment
+from services.membership.posts.models import OFFICER_ROLES, Assignment
 from services.membership.posts.vacancies import vacancies_of_units
 from services.membership.posts.willingness import TaskConsent
 from services.membership.welcome.call_lists import awaits_welcome, may_be_called
@@ -36,7 +36,7 @@ def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOf
     groups = {name: _by_unit(session, each) for name, each in _statements(tree, request).items()}
     vacancies = vacancies_of_units(session, units)
     ends = select(Assignment.unit, Assignment.role, func.max(Assignment.ended_on)).where(
-        Assignment.unit.in_(vacancies), Assignment.role.in_(POSTS), ~Assignment.voided
+        Assignment.unit.in_(vacancies), Assignment.role.in_(OFFICER_ROLES), ~Assignment.voided
     )
     rows = session.execute(ends.group_by(Assignment.unit, Assignment.role))
     ended_on = {(unit, role): day for unit, role, day in rows}

@@ -8,6 +8,7 @@ import { load } from "../../../parts/loading.js";
 import { Table } from "../../../parts/table.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, formatNumber, today } from "../../../texts/formats.js";
+import { postName } from "../../../texts/posts.js";
 import { associationButtons } from "./associations.js";
 import { undoneCell } from "./undone.js";
 
@@ -35,7 +36,7 @@ export function reasons(need) {
   const [vacancy, ...more] = need.vacancies;
   const vacancies = more.length
     ? t("units.vacancies", { count: need.vacancies.length })
-    : vacancy && t("units.vacancy", { post: t(`role.${vacancy}`).toLowerCase() });
+    : vacancy && t("units.vacancy", { post: postName(vacancy) });
   const tags = [
     need.silent && tag(t("units.silent"), "danger"),
     vacancies && tag(vacancies, "warning"),

@@ -12,23 +12,20 @@ import { mainGoals } from "../../../subjects/goals/goal_card.js";
 import { breakDownButton } from "../../../subjects/goals/target_links.js";
 import { t } from "../../../texts/app/index.js";
 import { formatNumber } from "../../../texts/formats.js";
+import { POSTS, postTitle } from "../../../texts/posts.js";
 import { storedText } from "../../../texts/stored/index.js";
 import { addAgreement, agreementList } from "./agreements.js";
 import { createButton } from "./associations.js";
 import { formatChange, lastActive, loadNeeds, needTable, reasons, unitAddress } from "./needs.js";
 import { loadUndone, undoneCard, undoneNotice } from "./undone.js";
 
-const POSTS = /** @type {const} */ (["chair", "welcome_officer", "programme_officer", "union_leader"]);
 const PURPOSE = storedText("purpose.support");
 
 /** Returns the holders of the unit's own posts, with their contact details. @param {string} unit */
 async function getOfficers(unit) {
-  const lists = POSTS.map(async (role) => {
-    const query = { unit, role, own: true, open: true };
-    const holders = await getAll("/membership/assignments", { query, purpose: PURPOSE });
-    return holders.map(({ contact }) => ({ role, contact }));
-  });
-  return (await Promise.all(lists)).flat();
+  const query = { unit, posts: true, own: true, open: true };
+  const holders = await getAll("/membership/assignments", { query, purpose: PURPOSE });
+  return holders.sort((a, b) => POSTS.indexOf(a.role) - POSTS.indexOf(b.role));
 }
 
 /**
@@ -39,10 +36,10 @@ function posts(officers, vacancies) {
   const entries = [
     ...officers.map(({ role, contact }) => ({
       title: contact?.name ?? "–",
-      about: t(`role.${role}`),
+      about: postTitle(role),
       end: contact?.phone ? phoneLink(contact.phone) : html`<span class="soft">${t("units.no_number")}</span>`,
     })),
-    ...vacancies.map((role) => ({ title: t(`role.${role}`), end: tag(t("units.vacant"), "warning") })),
+    ...vacancies.map((role) => ({ title: postTitle(role), end: tag(t("units.vacant"), "warning") })),
   ];
   return entries.length ? rows(entries) : empty(t("units.no_officers"));
 }

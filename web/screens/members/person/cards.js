@@ -11,6 +11,7 @@ import { card, rows } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { inviteToCourse, inviteToMeeting } from "../../../subjects/members/invite.js";
+import { roleName } from "../../../subjects/posts/own_posts.js";
 import { t } from "../../../texts/app/index.js";
 import { addDays, formatDay, today } from "../../../texts/formats.js";
 import { stepList, textButton } from "./layout.js";
@@ -62,7 +63,7 @@ export function journeySteps(journey, member, scopes, unit) {
 }
 
 /** @param {Member["assignments"][number]} assignment */
-export const assignmentName = ({ title, role }) => title ?? t(`role.${role}`);
+export const assignmentName = ({ title, role }) => title ?? roleName(role);
 
 /** @type {(member: Member, scopes: string[]) => Content} */
 export function assignmentsCard({ assignments, left_on: leftOn }, scopes) {

@@ -3,9 +3,10 @@
 import { createPasskey, PasskeyError } from "../../../api/passkeys.js";
 import { ApiError, send } from "../../../api/requests.js";
 import { html } from "../../../lib/lit-html/lit-html.js";
+import { areasOf, postTitle } from "../../../texts/posts.js";
 import { t } from "../../../texts/sign_in/index.js";
 import { deadEnd, notice, placeOf, show } from "../shell.js";
-import { goOn, isOwnDevice, ownDeviceBox, passkeyButton, roleOf, run, wayToSite } from "./steps.js";
+import { goOn, isOwnDevice, ownDeviceBox, passkeyButton, run, wayToSite } from "./steps.js";
 
 /**
  * Returns what an invitation gives. For one that no longer works, it shows that and returns null.
@@ -42,12 +43,15 @@ export async function showInvitation(key) {
   /** @type {[Access["SignInOptions"], Access["InvitationPreview"] | null]} */
   const [{ address }, invitation] = await Promise.all([send("/access/sign-in"), preview(key)]);
   if (!invitation) return;
-  const role = roleOf(invitation);
+  const [area] = areasOf(invitation.role);
+  const title = area
+    ? t("invitation.post", { post: postTitle(invitation.role), unit: placeOf(invitation) })
+    : t("role.harassment_recipient");
   const create = () => html`${passkeyButton(t("invitation.create"), () => run(() => accept(key)))}${ownDeviceBox()}`;
   show({
     view: () => html`<section class="card">
       <h1>${t("invitation.title", { name: invitation.name })}</h1>
-      <p class="post"><strong>${t(`role.${role}`, { unit: placeOf(invitation) })}</strong><small>${t(`task.${role}`)}</small></p>
+      <p class="post"><strong>${title}</strong><small>${t(`task.${area ?? "harassment_recipient"}`)}</small></p>
       <p>${t("invitation.about")}</p>
       ${notice()}${wayToSite(address) ?? create()}
     </section>`,

@@ -8,20 +8,6 @@ import { act, leave, show } from "../shell.js";
 
 /** @import { Notice } from "../shell.js" */
 
-const ROLES = /** @type {const} */ ([
-  "member",
-  "welcome_officer",
-  "programme_officer",
-  "study_organiser",
-  "union_leader",
-  "registrar",
-  "chair",
-  "harassment_recipient",
-]);
-
-/** @param {{role: string}} holder */
-export const roleOf = ({ role }) => ROLES.find((each) => each === role) ?? "member";
-
 /** Where the person was heading, if that is on this site. */
 export function nextAddress() {
   const next = new URLSearchParams(location.search).get("next");

@@ -8,3 +8,8 @@ from infra.validation.fields import Word
 LANGUAGES = tuple(PROGRAMME.languages)
 DEFAULT_LANGUAGE = PROGRAMME.language
 Language = Annotated[str, Word(*LANGUAGES)]
+
+
+def known_language(stored: str | None) -> Language:
+    """Return a member's language, or the default if it is missing or has left the programme."""
+    return stored if stored is not None and stored in LANGUAGES else DEFAULT_LANGUAGE

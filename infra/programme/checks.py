@@ -1,8 +1,12 @@
 """The rules between a programme's parts. The model's types check each value by itself."""
 
+import json
 from collections.abc import Iterator
+from importlib import import_module
 from pathlib import Path
 from zoneinfo import available_timezones
+
+from phonenumbers import SUPPORTED_REGIONS
 
 from infra.programme.content_checks import find_content_faults
 from infra.programme.faults import UNITS_FILE, Fault, unknown
@@ -19,11 +23,23 @@ from infra.programme.vocabulary import (
     WELCOME_CALL,
 )
 
-CATALOGUES = Path(__file__).parents[2] / "web" / "texts" / "app"
+PROJECT = Path(__file__).parents[2]
+CATALOGUES = PROJECT / "web" / "texts" / "app"
+CATALOGUE_FOLDERS = ("web/texts", "infra/texts", "services/mail/texts/data")
 
 
 def find_faults(programme: Programme) -> list[Fault]:
-    checks = (_country, _levels, _units, _posts, _obligations, _goals, find_content_faults)
+    checks = (
+        _country,
+        _geography,
+        _map,
+        _levels,
+        _units,
+        _posts,
+        _obligations,
+        _goals,
+        find_content_faults,
+    )
     return [fault for check in checks for fault in check(programme)]
 
 
@@ -49,11 +65,69 @@ def available_languages() -> list[str]:
     return sorted(path.stem for path in CATALOGUES.glob("*.js") if path.stem != "index")
 
 
+def missing_catalogues(language: str) -> list[str]:
+    """Return the files of texts that English has, and the language lacks."""
+    english = [path for folder in CATALOGUE_FOLDERS for path in (PROJECT / folder).rglob("en.*")]
+    needed = sorted(path.with_stem(language) for path in english)
+    return [str(path.relative_to(PROJECT)) for path in needed if not path.is_file()]
+
+
 def _country(programme: Programme) -> Iterator[Fault]:
     zone = programme.country.time_zone
     if zone not in available_timezones():
         message = f'There is no time zone "{zone}". Write its IANA name, such as "Europe/Dublin".'
         yield Fault("country.time_zone", message)
+    code, module = programme.country.code, programme.country.personal_number
+    if code not in SUPPORTED_REGIONS:
+        message = f'There is no country "{code}". Write its two capital letters, such as "IE".'
+        yield Fault("country.code", message)
+    if module is not None and not _is_number_module(module):
+        message = (
+            f'python-stdnum has no module "{module}". Name one such as "no.fodselsnummer", or '
+            "remove the key."
+        )
+        yield Fault("country.personal_number", message)
+
+
+def _is_number_module(name: str) -> bool:
+    try:
+        return hasattr(import_module(f"stdnum.{name}"), "validate")
+    except ImportError:
+        return False
+
+
+def _geography(programme: Programme) -> Iterator[Fault]:
+    bounds, projection = programme.country.bounds, programme.country.projection
+    if bounds:
+        west, south, east, north = bounds
+        if not (-180 <= west < east <= 180 and -90 <= south < north <= 90):
+            yield Fault("country.bounds", "Is no box. Write [west, south, east, north] in degrees.")
+    if projection is None:
+        return
+    if not bounds:
+        yield Fault("country.bounds", "Is missing. Add it, or remove country.projection.")
+    # The library is large, and a programme without a projection does not need it.
+    from pyproj import CRS, exceptions  # noqa: PLC0415
+
+    try:
+        CRS(projection)
+    except exceptions.CRSError:
+        message = f'There is no projection "{projection}". Write its code, such as "EPSG:2157".'
+        yield Fault("country.projection", message)
+
+
+def _map(programme: Programme) -> Iterator[Fault]:
+    path = programme.folder / "map.json"
+    if not path.exists():
+        return
+    try:
+        shapes = json.loads(path.read_bytes())
+        is_map = shapes["width"] > 0 and shapes["height"] > 0 and isinstance(shapes["paths"], dict)
+    except (OSError, ValueError, KeyError, TypeError):
+        is_map = False
+    if not is_map:
+        message = 'Is no map. Write JSON with "width", "height" and "paths", or remove the file.'
+        yield Fault("", message, path.name)
 
 
 def _levels(programme: Programme) -> Iterator[Fault]:

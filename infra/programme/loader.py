@@ -9,7 +9,7 @@ from typing import Any, TypeVar
 from marshmallow import ValidationError
 
 from infra.errors import ConfigError
-from infra.programme.checks import available_languages, find_faults
+from infra.programme.checks import available_languages, find_faults, missing_catalogues
 from infra.programme.faults import (
     COURSES_FILE,
     DECISIONS_FILE,
@@ -66,6 +66,9 @@ def _languages(folder: Path, contents: dict[str, Any]) -> list[str]:
     for language in languages:
         if language not in available:
             message = unknown("catalogue of texts for", str(language), available)
+            raise ProgrammeError(folder, [Fault("languages", message)])
+        if missing := missing_catalogues(language):
+            message = f'"{language}" lacks texts. Translate the English ones: {", ".join(missing)}.'
             raise ProgrammeError(folder, [Fault("languages", message)])
     return languages
 

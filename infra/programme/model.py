@@ -54,11 +54,11 @@ class Country:
     """ISO 3166 alpha-2. Telephone numbers and postcodes follow from it."""
     time_zone: str
     personal_number: str | None = None
-    """A module of python-stdnum, such as `se.personnummer`."""
+    """A module of python-stdnum, such as `no.fodselsnummer`."""
     bounds: Annotated[list[float], validate.Length(equal=4)] | None = None
     """West, south, east and north, in degrees. Areas for door-knocking must lie inside."""
     projection: str | None = None
-    """The projection of the country's files of borders, such as `EPSG:3006`."""
+    """The projection of the country's files of borders, such as `EPSG:2157`."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -7,6 +7,9 @@ from datetime import datetime
 from typing import Literal
 
 from infra import clock
+from infra.country.personal_numbers import PERSONAL_NUMBERS
+from infra.country.phones import CALLING_CODE, MAX_NATIONAL_DIGITS
+from infra.programme.current import PROGRAMME
 
 DateOrder = Literal["dmy", "mdy"]
 
@@ -36,8 +39,8 @@ ISO_DAY = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}")
 
 UNCLEAR_ORDER = "Day and month can be in either order. Choose the date order: dmy or mdy."
 
-MAX_NATIONAL_DIGITS = 9
-"""The maximum length of a Swedish phone number, excluding the leading zero."""
+HAS_ZERO_CODES = any(re.fullmatch("0[0-9]{3}", unit.code) for unit in PROGRAMME.units)
+"""Whether some units have a code of four digits that begins with a zero."""
 
 
 def clean(text: str) -> str:
@@ -66,9 +69,8 @@ def restore(field: str, text: str) -> str:
     text = plain_number(text)
     if field == "phone":
         return _restore_phone(text)
-    if field == "personal_number" and re.fullmatch("[0-9]{7,9}", text):
-        # The numbers of people born from 2000 to 2009 lose up to three leading zeros.
-        return text.zfill(10)
+    if field == "personal_number":
+        return PERSONAL_NUMBERS.restore_zeros(text)
     return restore_unit_code(text) if field == "unit" else text
 
 
@@ -80,7 +82,7 @@ def plain_number(text: str) -> str:
 
 def restore_unit_code(text: str) -> str:
     """Restore the leading zero of a three-digit code, so `114` becomes `0114`."""
-    return text.zfill(4) if re.fullmatch("[0-9]{3}", text) else text
+    return text.zfill(4) if HAS_ZERO_CODES and re.fullmatch("[0-9]{3}", text) else text
 
 
 def iso_day(text: str, order: DateOrder | None = None) -> str:
@@ -118,7 +120,7 @@ def _restore_phone(text: str) -> str:
         raise ValueError("The spreadsheet has calculated the number. Enter it again, as text.")
     if not re.fullmatch("[1-9][0-9]*", text) or len(text) <= MAX_NATIONAL_DIGITS:
         return text
-    if not text.startswith("46"):
+    if not text.startswith(str(CALLING_CODE)):
         raise ValueError("The number has lost its plus sign. Enter it again, as text.")
     return f"+{text}"
 

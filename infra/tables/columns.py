@@ -5,9 +5,11 @@ from collections.abc import Collection, Mapping, Sequence
 from itertools import combinations
 
 from infra.errors import invalid
+from infra.programme.current import PROGRAMME
 from infra.tables.errors import TableError
 from infra.tables.sheets import IsHeader
 from infra.tables.tables import Row
+from infra.texts import CATALOGUES
 
 NAME_PARTS = ("first_name", "last_name")
 """Columns that are joined into the `name` field."""
@@ -102,7 +104,13 @@ def check_whole_name(row: Row, columns: Columns) -> None:
 def _fields_by_header(fields: Collection[str]) -> dict[str, str]:
     targets = with_name_parts(fields)
     known = {_normalise(name): name for name in targets}
-    for field, names in HEADERS.items():
+    exported = [
+        (field, (heading,))
+        for texts in CATALOGUES.values()
+        for field, heading in texts["member_list"].items()
+    ]
+    branch = ("unit", tuple(PROGRAMME.levels["branch"].one.values()))
+    for field, names in (*exported, branch, *HEADERS.items()):
         if field in targets:
             known |= {_normalise(name): field for name in names}
     return known | {PROBLEM_COLUMN: ""}

@@ -1,4 +1,4 @@
-"""Detects a text file's encoding by looking for Swedish letters."""
+"""Detects a text file's encoding by looking for the letters of the programme's language."""
 
 import codecs
 
@@ -6,6 +6,7 @@ from charset_normalizer import from_bytes
 
 from infra.tables.errors import TableError
 from infra.tables.files import File
+from infra.texts import TEXTS
 
 OLD_ENCODINGS = {
     "cp1252": "Windows",
@@ -14,8 +15,8 @@ OLD_ENCODINGS = {
 }
 """Legacy encodings in which Excel saves CSV, mapped to their names in Excel's menu."""
 
-SWEDISH_LETTERS = frozenset("åäöÅÄÖéÉèÈüÜøØæÆ\xa0–")
-"""Non-ASCII characters expected in Swedish text.
+USUAL_LETTERS = frozenset(TEXTS["letters"] + "\xa0–")
+"""Non-ASCII characters expected in the programme's first language.
 
 The non-breaking space and the en dash are included because pasted text often contains them.
 """
@@ -54,7 +55,7 @@ def _is_utf8(path: File) -> bool:
 
 
 def _choose_old_encoding(path: File) -> str:
-    """Return the legacy encoding in which the file reads as Swedish text.
+    """Return the legacy encoding in which the file has the usual letters.
 
     Raises TableError unless exactly one encoding fits. The error shows sample words in each
     encoding.
@@ -63,7 +64,7 @@ def _choose_old_encoding(path: File) -> str:
     sample = b"\n".join(words)
     best = from_bytes(sample, cp_isolation=list(OLD_ENCODINGS)).best()
     readings = {name: sample.decode(name, errors="replace") for name in OLD_ENCODINGS}
-    likely = [name for name, text in readings.items() if _share_of_swedish(text) >= MIN_SHARE]
+    likely = [name for name, text in readings.items() if _share_of_usual(text) >= MIN_SHARE]
     if best is not None and likely == [best.encoding]:
         return best.encoding
     examples = "\n".join(
@@ -93,6 +94,6 @@ def _words_with_old_letters(path: File) -> list[bytes]:
     return list(words)
 
 
-def _share_of_swedish(text: str) -> float:
+def _share_of_usual(text: str) -> float:
     special = [character for character in text if not character.isascii()]
-    return sum(character in SWEDISH_LETTERS for character in special) / max(len(special), 1)
+    return sum(character in USUAL_LETTERS for character in special) / max(len(special), 1)

@@ -3,18 +3,12 @@
 import re
 
 from phonenumbers import Leniency, PhoneNumberMatcher
-from stdnum import luhn
 
-REGION = "SE"
+from infra.country.personal_numbers import PERSONAL_NUMBERS
+from infra.country.phones import REGION
 
 # Matching only one character before the @ keeps the search linear in long texts.
 EMAIL = re.compile(r"[^\s@]@[^\s@]+\.[^\s@]")
-
-# A Swedish identity number is a birth date and four digits, with an optional century. Coordination
-# numbers (for non-residents) add 60 to the day.
-PERSONAL_NUMBER = re.compile(
-    r"(?<!\d)(?:\d\d)?(\d\d(?:0[1-9]|1[0-2])(?:[06][1-9]|[1278]\d|[39][01]))[ +-]?(\d{4})(?!\d)"
-)
 
 UUID_PATTERN = re.compile(r"\b[0-9a-f]{8}-(?:[0-9a-f]{4}-){3}[0-9a-f]{12}\b", re.IGNORECASE)
 FLAT_RANGE = re.compile(r"\blgh\.? ?\d{4} ?[-\u2013] ?\d{4}(?![ -]*\d)", re.IGNORECASE)
@@ -35,7 +29,7 @@ def find_contact_details(text: str) -> str | None:
     rest = FLAT_RANGE.sub(" ", UUID_PATTERN.sub(" ", text))
     if sum(character.isdigit() for character in rest) < MIN_PHONE_DIGITS:
         return None
-    if any(luhn.is_valid(born + last) for born, last in PERSONAL_NUMBER.findall(rest)):
+    if PERSONAL_NUMBERS.is_in(rest):
         return "a personal number"
     if any(PhoneNumberMatcher(rest, REGION, Leniency.VALID, MAX_INVALID_PHONES)):
         return "a telephone number"

@@ -16,7 +16,7 @@
  * @property {string} root The code of the whole organisation.
  * @property {boolean} has_commitments
  * @property {Record<string, Post>} posts
- * @property {{prefix: string, formats: {pattern: string, template: string}[]}} phones How the country writes its numbers.
+ * @property {{prefix: string, example: string, max_digits: number, formats: {pattern: string, template: string}[]}} phones How the country writes its numbers.
  * @property {boolean} has_map
  * @property {Record<string, {within_days: number | null, within_months: number | null}>} obligations
  * @property {Record<string, {name: Translated, meaning: Translated | null, counts: string, main: boolean}>} goals
@@ -32,3 +32,8 @@
 export const programme = JSON.parse(document.querySelector("#programme")?.textContent ?? "");
 
 export const { addresses } = programme;
+
+/** Whether a source, group or field applies. A programme can leave out these two. @param {string} name */
+export const isInUse = (name) =>
+  ({ union: programme.features.trade_unions, personal_number: programme.country.personal_number !== null })[name] ??
+  true;

@@ -14,7 +14,7 @@ from infra.http import Raw
 from infra.map_tiles import MapTiles
 from infra.programme.current import PROGRAMME
 from infra.texts import ADDRESSES, CATALOGUES, TEXTS
-from services.access.pages.programme import programme_tag
+from services.access.pages.programme import MAP, programme_tag
 
 POLICY = (
     "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; "
@@ -68,6 +68,10 @@ def read_files(is_demo: bool = False) -> dict[str, Raw]:
                 tags = programme_tag(with_details=name != VOLUNTEER_PAGE)
                 body = body.replace(b"<title>", tags + (DEMO_TAG if is_demo else b"") + b"<title>")
             files[name] = Raw.tagged(body, CONTENT_TYPES[path.suffix], HEADERS, compress=True)
+    if MAP.is_file():
+        files[MAP.name] = Raw.tagged(
+            MAP.read_bytes(), CONTENT_TYPES[".json"], HEADERS, compress=True
+        )
     return files | {WORKER: _build_worker(files)}
 
 

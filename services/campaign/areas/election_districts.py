@@ -1,4 +1,4 @@
-"""Imports Valmyndigheten's election districts as areas, with simplified borders."""
+"""Imports election districts as areas, with simplified borders."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -15,6 +15,7 @@ from sqlalchemy.orm import Session
 from infra.errors import invalid
 from infra.ids import new_id
 from infra.organisation.tree import Tree
+from infra.programme.current import PROGRAMME
 from infra.validation.fields import Count, NewId, UnitCode, Word
 from services.campaign.areas.models import Area
 from services.campaign.areas.polygons import BOUNDS, MAX_POINTS, square_metres
@@ -35,20 +36,21 @@ FIRST_TOLERANCE_DEGREES = 0.000_01
 MAX_TOLERANCE_DEGREES = 0.01
 STRETCH_POINTS = 200
 """Simplifying a zigzag takes quadratic time, so a border is simplified in stretches."""
-SWEREF_BOUNDS = ((260_000, 930_000), (6_100_000, 7_700_000))
-"""Sweden in SWEREF 99 TM. RT 90, Web Mercator and the local zones of SWEREF 99 lie outside."""
-FROM_SWEREF = Transformer.from_crs("EPSG:3006", "EPSG:4326", always_xy=True)
+PROJECTION = PROGRAMME.country.projection
+# Created at import. pyproj frees its context with the green thread that first used it.
+TO_DEGREES = Transformer.from_crs(PROJECTION, "EPSG:4326", always_xy=True) if PROJECTION else None
 FIELD = "geometry.coordinates"
 MALFORMED = "Is not a GeoJSON polygon. Send the feature's geometry as it is in the file."
 OTHER_PROJECTION = (
-    "Is not in Sweden, or has another projection. Use SWEREF 99 TM (EPSG:3006) or degrees."
+    "Is outside the country, or has another projection. "
+    f"Use {f'{PROJECTION} or ' if PROJECTION else ''}degrees."
 )
 TOO_DETAILED = "Has too many points, parts or holes. Simplify it, or draw the area by hand."
 
 
 @dataclass(frozen=True, kw_only=True)
 class DistrictGeometry:
-    """A GeoJSON geometry, in SWEREF 99 TM or in degrees. The east coordinate comes first."""
+    """A GeoJSON geometry, in the country's projection or in degrees. East comes first."""
 
     type: Annotated[str, Word("Polygon", "MultiPolygon")]
     coordinates: Annotated[Any, fields.Raw(metadata=NESTED_LISTS)]
@@ -96,9 +98,6 @@ def import_district(
     return [area for area, _ in results], any(is_new for _, is_new in results)
 
 
-# Created at import. pyproj frees its context with the green thread that first used it.
-
-
 def read_borders(geometry: DistrictGeometry) -> list[GeoPolygon]:
     """Return a border in degrees for each part, largest first, simplified if need be.
 
@@ -139,8 +138,8 @@ def _read_point(value: Any) -> list[float]:
 
 
 def _to_degrees(shape: Any) -> Any:
-    if _is_within(shape, *SWEREF_BOUNDS):
-        shape = shapely.transform(shape, FROM_SWEREF.transform, interleaved=False)
+    if TO_DEGREES and not _is_within(shape, *BOUNDS.values()):
+        shape = shapely.transform(shape, TO_DEGREES.transform, interleaved=False)
     if not _is_within(shape, *BOUNDS.values()):
         error = invalid(FIELD, OTHER_PROJECTION)
         error.more["problem"] = "projection"

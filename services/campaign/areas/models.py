@@ -40,7 +40,7 @@ class Area(Replayable):
     each door or only totals. `campaign_id` is the campaign that the visits count towards.
 
     `polygon` is GeoJSON. `west`, `south`, `east` and `north` are the polygon's bounding box in
-    degrees. An area without a shape has an empty `polygon` and a bounding box outside Sweden. Two
+    degrees. An area without a shape has an empty `polygon` and a bounding box out at sea. Two
     areas of the same unit cannot overlap if both have the `exclusive` flag.
 
     `digest` is a hash of the create request, used to detect replays.

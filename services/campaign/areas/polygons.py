@@ -9,12 +9,13 @@ from shapely.affinity import scale
 from shapely.validation import explain_validity
 
 from infra.errors import invalid
+from infra.programme.current import PROGRAMME
 
 MAX_POINTS = 500
 """Maximum number of points in a polygon, across all its rings."""
 
-BOUNDS = {"longitude": (10.0, 25.0), "latitude": (55.0, 69.5)}
-"""A bounding box around Sweden."""
+WEST, SOUTH, EAST, NORTH = PROGRAMME.country.bounds or (-180, -90, 180, 90)
+BOUNDS = {"longitude": (WEST, EAST), "latitude": (SOUTH, NORTH)}
 
 MIN_SQUARE_METRES = 1.0
 
@@ -33,7 +34,7 @@ SHAPELY_REASON = re.compile(r"(?P<reason>[^\[]+)\[(?P<x>\S+) (?P<y>\S+)\]\Z")
 def read_polygon(rings: list[list[Any]]) -> Polygon:
     """Build a polygon from an outer ring and its holes.
 
-    Raises Invalid if the polygon is malformed or outside Sweden.
+    Raises Invalid if the polygon is malformed or outside the country.
     """
     point_count = sum(map(len, rings))
     if not 0 < point_count <= MAX_POINTS:
@@ -58,8 +59,8 @@ def _check_point(name: str, point: Any) -> None:
         raise invalid("polygon", f"{name} is not a pair of numbers.")
     for degrees, (axis, (low, high)) in zip(point, BOUNDS.items(), strict=True):
         if not low <= degrees <= high:
-            problem = f"{name} is not in Sweden: the {axis} is not {low:g} to {high:g}."
-            raise invalid("polygon", f"{problem} Send SWEREF 99 to `POST /election-districts`.")
+            problem = f"{name} is outside the country: the {axis} is not {low:g} to {high:g}."
+            raise invalid("polygon", f"{problem} Send degrees, with the longitude first.")
 
 
 def _check_ring(number: int, ring: list[Any]) -> None:

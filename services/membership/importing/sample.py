@@ -1,11 +1,35 @@
 """The sample file. The demo is open to the public, so it accepts no other file."""
 
+import csv
+import io
 from base64 import b64encode
-from pathlib import Path
 
+from infra.country.phones import example_phone
 from infra.errors import invalid
+from infra.programme.current import PROGRAMME
+from infra.texts import TEXTS
 
-CONTENT = (Path(__file__).parent / "data" / "sample.csv").read_bytes()
+
+def _read_sample() -> bytes:
+    """Return the programme's own sample.csv, or else a file with one invented member."""
+    own = PROGRAMME.folder / "sample.csv"
+    if own.is_file():
+        return own.read_bytes()
+    row = {
+        "member_number": "EX-1",
+        "name": TEXTS["sample_name"],
+        "email": "member@example.org",
+        "phone": example_phone(),
+        "unit": next((unit.name for unit in PROGRAMME.units if unit.kind == "branch"), ""),
+        "joined_on": "2021-09-14",
+        **dict.fromkeys(("paid_until", "street", "postal_code", "city"), ""),
+    }
+    text = io.StringIO()
+    csv.writer(text).writerows([[TEXTS["member_list"][field] for field in row], row.values()])
+    return text.getvalue().encode("utf-8-sig")
+
+
+CONTENT = _read_sample()
 
 REFUSAL = (
     "The demo imports only its sample file, since anybody can sign in to it. Download the sample "

@@ -1,26 +1,24 @@
-"""Validates and normalises personal numbers, addresses, phone numbers and names."""
+"""Validates and normalises a person's details."""
 
 import re
 import unicodedata
-from calendar import monthrange
 from collections.abc import Callable, Collection
 from datetime import UTC, date, datetime
 from functools import lru_cache
 from typing import Annotated
 
-import phonenumbers
 from email_validator import EmailNotValidError, validate_email
 from marshmallow import ValidationError, validate
-from stdnum import luhn
 
-from infra import clock
+from infra.country.personal_numbers import PERSONAL_NUMBERS
+from infra.country.phones import normalise_phone
+from infra.country.postal_codes import normalise_postal_code
 from infra.organisation.topics import ALIASES
 from infra.texts.sorting import PLAIN_LETTERS
 from infra.validation.fields import Text, check_distinct
 from infra.validation.text_fields import PatternText
 from services.membership.member_record.vault import PersonalData
 
-REGION = "SE"
 MAX_EMAIL_LENGTH = 254
 SIMPLE_EMAIL = re.compile(r"(?=.{1,64}@)[a-z0-9]+(?:[._+-][a-z0-9]+)*@(?P<domain>[a-z0-9.-]+)\Z")
 """Matches simple e-mail addresses, which can skip the full validation for speed.
@@ -28,17 +26,6 @@ SIMPLE_EMAIL = re.compile(r"(?=.{1,64}@)[a-z0-9]+(?:[._+-][a-z0-9]+)*@(?P<domain
 For these addresses, the part before the `@` is already normalised.
 """
 
-
-PERSONAL_NUMBER = re.compile(r"([0-9]{2})?([0-9]{6})([-+]?)([0-9]{4})")
-DASHES = re.compile("[\u2010-\u2015\u2212]")
-"""The characters that word processors put in place of a hyphen."""
-
-
-COORDINATION_DAY_OFFSET = 60
-"""A Swedish coordination number adds 60 to the day of birth."""
-
-
-MAX_DAY = 31
 
 WORD = re.compile(r"[^\W_]+")
 
@@ -67,26 +54,8 @@ SEPARATORS = r"\s\u2010-\u2015\u2212\-"
 
 
 def normalise_personal_number(text: str) -> str:
-    """Normalise a Swedish personal number to `YYYYMMDDNNNN`.
-
-    If the century is omitted, a plus sign as separator means that the person is 100 or older.
-    Raises ValueError if the number is invalid.
-    """
-    match = PERSONAL_NUMBER.fullmatch(DASHES.sub("-", "".join(text.split())))
-    if match is None:
-        raise ValueError("no personal number")
-    century, born, sign, last = match.groups()
-    if not luhn.is_valid(born + last):
-        raise ValueError("no personal number")
-    digits = f"{century or _century(born, sign)}{born}{last}"
-    try:
-        birth_date = _birth_date(digits)
-    except ValueError:
-        raise ValueError("no personal number") from None
-    today = clock.today()
-    if int(digits[:4]) > today.year or (birth_date is not None and birth_date > today):
-        raise ValueError("not born yet")
-    return digits
+    """Return the spelling that is stored. Raises ValueError if the number is invalid."""
+    return PERSONAL_NUMBERS.normalise(text)
 
 
 def birth_date_of(birth_date: date | str | None, personal_number: str | None) -> date | None:
@@ -94,7 +63,7 @@ def birth_date_of(birth_date: date | str | None, personal_number: str | None) ->
     if isinstance(birth_date, str):
         return date.fromisoformat(birth_date)
     if birth_date is None and personal_number is not None:
-        return _birth_date(personal_number)
+        return PERSONAL_NUMBERS.birth_date(personal_number)
     return birth_date
 
 
@@ -128,22 +97,6 @@ def normalise_email(text: str) -> str:
     return address
 
 
-def normalise_phone(text: str) -> str:
-    """Return the phone number in E.164 format, such as `+46701740605`.
-
-    A number without a country code is treated as Swedish.
-    """
-    try:
-        number = phonenumbers.parse(text, REGION)
-    except phonenumbers.NumberParseException:
-        raise ValueError("no telephone number") from None
-    # `is_valid_number` is too strict, because it rejects number ranges that are newer than the
-    # library.
-    if not phonenumbers.is_possible_number(number):
-        raise ValueError("no possible telephone number")
-    return phonenumbers.format_number(number, phonenumbers.PhoneNumberFormat.E164)
-
-
 def fold_name(name: str) -> str:
     """Normalise a name for comparison, ignoring case, character width and spacing."""
     caseless = unicodedata.normalize("NFKC", name).casefold()
@@ -156,31 +109,6 @@ def _is_normal_domain(text: str) -> bool:
         return validate_email(f"a@{text}", check_deliverability=False).domain == text
     except EmailNotValidError:
         return False
-
-
-def _birth_date(personal_number: str) -> date | None:
-    """Return the birth date, or None for a coordination number with an unknown birthday."""
-    year, month, day = (int(personal_number[a:b]) for a, b in ((0, 4), (4, 6), (6, 8)))
-    if day < COORDINATION_DAY_OFFSET:
-        return date(year, month, day)
-    day -= COORDINATION_DAY_OFFSET
-    # The Tax Agency also issues numbers with month 0, day 0 or an impossible date such as 31 April.
-    days_in_month = monthrange(year, month)[1] if month else 0
-    if day > MAX_DAY:
-        raise ValueError("no such day")
-    return date(year, month, day) if 1 <= day <= days_in_month else None
-
-
-def _century(born: str, sign: str) -> int:
-    """Return the first two digits of the birth year, for a birth date given as `YYMMDD`.
-
-    The latest century that does not put the date in the future is chosen. If `sign` is "+", the
-    person is 100 or older, so the century before that is chosen.
-    """
-    today = clock.today()
-    day = int(born[4:]) % COORDINATION_DAY_OFFSET
-    is_future = (int(born[:2]), int(born[2:4]), day) > (today.year % 100, today.month, today.day)
-    return today.year // 100 - is_future - (sign == "+")
 
 
 def typed_words(text: str) -> set[str]:
@@ -239,28 +167,19 @@ Phone = Annotated[
         high=40,
     ),
 ]
-"""A telephone number, Swedish unless it has a country code; stored as E.164."""
+"""A telephone number, national unless it has a country code; stored as E.164."""
 
 
 PersonalNumber = Annotated[
     str,
     NormalisedText(
-        rf"[0-9]{{6,8}}[{SEPARATORS}+]{{0,3}}[0-9]{{4}}\Z",
-        normalise_personal_number,
-        "Write it as YYYYMMDD-NNNN or YYMMDD-NNNN, with a real birth date and check digit.",
-        high=15,
+        PERSONAL_NUMBERS.pattern, normalise_personal_number, PERSONAL_NUMBERS.advice, 25
     ),
 ]
-"""A Swedish personal or coordination number; stored as YYYYMMDDNNNN."""
-
-
-def normalise_postal_code(text: str) -> str:
-    digits = text.replace(" ", "")
-    return f"{digits[:3]} {digits[3:]}" if len(digits) == 5 and digits.isdigit() else text
-
+"""A personal number of the programme's country, in one spelling."""
 
 PostalCode = Annotated[str, Text(high=12, post_load=normalise_postal_code)]
-"""A postal code. Five digits are stored as NNN NN, and foreign codes as they are written."""
+"""A postal code. It is stored in the country's usual form, or else as it is written."""
 
 
 def current_word(word: str) -> str:

@@ -20,6 +20,7 @@ from infra.database import Base, BigKey, Instant
 from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.organisation.tree import Tree, check_open_unit
+from infra.programme.current import PROGRAMME
 from infra.validation.date_checks import check_not_before, check_not_future
 from infra.validation.fields import Text, UnitCode, Word, check_distinct
 from infra.validation.schema import UNSET, from_attributes, provided_fields
@@ -373,6 +374,10 @@ class UnionRequest:
     consent_at: Annotated[datetime, CONSENT_PERIOD]
     """When the person agreed that the party stores this."""
 
+    def __post_init__(self) -> None:
+        if not PROGRAMME.features.trade_unions:
+            raise ValidationError("This organisation stores no trade unions. Leave the field out.")
+
 
 @dataclass(frozen=True, kw_only=True)
 class MemberRequest:
@@ -392,7 +397,7 @@ class MemberRequest:
     email: Email | None = None
     """The e-mail address."""
     phone: Phone | None = None
-    """The telephone number. It is Swedish unless it has a country code."""
+    """The telephone number. It is national unless it has a country code."""
     street: str | None = None
     """The street address."""
     postal_code: PostalCode | None = None
@@ -400,9 +405,9 @@ class MemberRequest:
     city: str | None = None
     """The postal town."""
     language: Annotated[str | None, Word(*LANGUAGES)] = None
-    """The language of the member's mail. Null means Swedish."""
+    """The language of the member's mail. Null means the programme's first."""
     personal_number: PersonalNumber | None = None
-    """The Swedish personal or coordination number."""
+    """The personal number, if the programme has such numbers."""
     birth_date: date | None = None
     """The date of birth."""
     union: UnionRequest | None = None
@@ -472,7 +477,7 @@ class MemberPatch:
     email: Email | None = UNSET
     """The e-mail address."""
     phone: Phone | None = UNSET
-    """The telephone number. It is Swedish unless it has a country code."""
+    """The telephone number. It is national unless it has a country code."""
     street: str | None = UNSET
     """The street address."""
     postal_code: PostalCode | None = UNSET
@@ -480,9 +485,9 @@ class MemberPatch:
     city: str | None = UNSET
     """The postal town."""
     language: Annotated[str | None, Word(*LANGUAGES)] = UNSET
-    """The language of the member's mail. Null means Swedish."""
+    """The language of the member's mail. Null means the programme's first."""
     personal_number: PersonalNumber | None = UNSET
-    """The Swedish personal or coordination number."""
+    """The personal number, if the programme has such numbers."""
     birth_date: date | None = UNSET
     """The date of birth."""
     union: UnionRequest | None = UNSET

@@ -33,7 +33,7 @@ class ContactResponse:
     name: str | None
     """The person's full name."""
     phone: str | None
-    """The telephone number. It is Swedish unless it has a country code."""
+    """The telephone number. It is national unless it has a country code."""
     email: str | None
     """The e-mail address."""
 
@@ -57,7 +57,7 @@ class PersonalResponse:
     email: str | None
     """The e-mail address."""
     phone: str | None
-    """The telephone number. It is Swedish unless it has a country code."""
+    """The telephone number. It is national unless it has a country code."""
     street: str | None
     """The street address."""
     postal_code: str | None
@@ -65,9 +65,9 @@ class PersonalResponse:
     city: str | None
     """The postal town."""
     language: Annotated[str | None, Word(*LANGUAGES)]
-    """The language of the member's mail. Null means Swedish."""
+    """The language of the member's mail. Null means the programme's first."""
     personal_number: str | None
-    """The Swedish personal or coordination number."""
+    """The personal number, if the programme has such numbers."""
     birth_date: date | None
     """The date of birth."""
     union: UnionResponse | None

@@ -46,7 +46,7 @@ from services.membership.posts.vacancies import vacancies_of_units
 CONTACT_DETAILS = re.compile(
     r"@|(?:\+|(?<![\d.])0)(?:[ ()/.-]{0,3}\d){6}|(?<!\d)(?:\d{2})?\d{6}[-+ ]?\d{4}(?!\d)"
 )
-"""Matches an e-mail address, a telephone number or a Swedish personal number."""
+"""Matches an e-mail address, a telephone number or a personal number."""
 
 
 DATE = re.compile(r"(?<!\d)\d{4}-\d{2}-\d{2}(?![\d-])")

@@ -12,8 +12,9 @@ from infra import clock
 from infra.database import Base, Instant, insert_ignore
 from infra.database.paging import page_of_rows
 from infra.database.queries import is_within
-from infra.errors import Conflict
+from infra.errors import Conflict, invalid
 from infra.organisation.tree import Tree
+from infra.programme.current import PROGRAMME
 from infra.validation.fields import UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
@@ -63,6 +64,8 @@ class UnionContactsResponse:
 
 def set_union_consent(session: Session, member: Member, *, agreed: bool) -> None:
     """Store or withdraw the consent. The caller must hold the member's row lock."""
+    if agreed and not PROGRAMME.features.trade_unions:
+        raise invalid("agreed", "This organisation does no union work. Send false, or nothing.")
     if not agreed:
         erase_union_consent(session, member.id)
     elif member.status != "member":

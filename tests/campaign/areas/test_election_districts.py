@@ -66,10 +66,10 @@ def test_border_that_crosses_itself_once_is_repaired() -> None:
 @pytest.mark.parametrize(
     ("coordinates", "message"),
     [
-        ([square(1_450_000, 6_200_000)], "SWEREF 99 TM"),
-        ([square(150_000, 6_580_000)], "SWEREF 99 TM"),
-        ([square(NORTH, EAST)], "SWEREF 99 TM"),
-        ([square(2, 48, 0.1)], "not in Sweden"),
+        ([square(1_450_000, 6_200_000)], "EPSG:3006"),
+        ([square(150_000, 6_580_000)], "EPSG:3006"),
+        ([square(NORTH, EAST)], "EPSG:3006"),
+        ([square(2, 48, 0.1)], "outside the country"),
         ([square(side=5)], "no part"),
         ([[[EAST, NORTH]] * 600], "no part"),
         ([circle(401, step=200)], "Crosses itself"),

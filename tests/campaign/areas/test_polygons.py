@@ -61,27 +61,27 @@ def polygon_error(rings: list[list[object]]) -> str:
         ([[OUTER[0], OUTER[1], OUTER[1], OUTER[0]]], "Too few points in geometry component"),
         (
             ring_with_point(1, [200, 55.5]),
-            "Point 1 of ring 0 is not in Sweden: the longitude is not",
+            "Point 1 of ring 0 is outside the country: the longitude is not",
         ),
         (
             ring_with_point(2, [55.6, 13.1]),
-            "Point 2 of ring 0 is not in Sweden: the longitude is not",
+            "Point 2 of ring 0 is outside the country: the longitude is not",
         ),
         (
             ring_with_point(2, [13.1, 48.0]),
-            "Point 2 of ring 0 is not in Sweden: the latitude is not",
+            "Point 2 of ring 0 is outside the country: the latitude is not",
         ),
         (
             ring_with_point(1, [math.inf, 55.5]),
-            "Point 1 of ring 0 is not in Sweden: the longitude is not",
+            "Point 1 of ring 0 is outside the country: the longitude is not",
         ),
         (
             ring_with_point(1, [math.nan, 55.5]),
-            "Point 1 of ring 0 is not in Sweden: the longitude is not",
+            "Point 1 of ring 0 is outside the country: the longitude is not",
         ),
         (
             ring_with_point(1, [10**30, 55.5]),
-            "Point 1 of ring 0 is not in Sweden: the longitude is not",
+            "Point 1 of ring 0 is outside the country: the longitude is not",
         ),
         (ring_with_point(3, [13.0]), "Point 3 of ring 0 is not a pair of longitude and latitude."),
         (

@@ -2,9 +2,9 @@
 
 import pytest
 
+from infra.country.phones import normalise_phone
 from infra.tables import tables
 from infra.tables.cells import DateOrder, clean, iso_day, restore
-from services.membership.member_record.formats import normalise_phone
 from tests.infra.tables.spreadsheets import SAVED
 
 

@@ -11,11 +11,11 @@ from sqlalchemy.orm import Session
 from stdnum import luhn
 
 from infra import clock
+from infra.country.phones import normalise_phone
 from infra.database import Database
 from infra.database.idempotent_create import Outcome
 from infra.database.queries import get_row
 from infra.events.outbox import OutboxRow
-from services.membership.member_record.formats import normalise_phone
 from services.membership.member_record.member import Member, MemberRequest
 from services.membership.member_record.vault import Vault
 from services.membership.organisation.organisation_file import EditionUnit

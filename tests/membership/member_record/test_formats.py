@@ -10,12 +10,12 @@ from hypothesis import strategies as st
 from stdnum import luhn
 
 from infra import clock
+from infra.country.phones import normalise_phone
 from services.membership.member_record.formats import (
     birth_date_of,
     fold_name,
     normalise_email,
     normalise_personal_number,
-    normalise_phone,
 )
 from tests.membership.factories.members import personal_number_of
 from tests.support import people

@@ -16,6 +16,7 @@ import { dayCell, labelsOf, PURPOSES, personLink, readWords, shown, withUnit } f
 import { t } from "../../texts/app/index.js";
 import { formatNumber, formatShare, today } from "../../texts/formats.js";
 import { chooseMember, endButton, start } from "./assignments.js";
+import { isInUse } from "../../texts/programme.js";
 import { listsScreen, pagedList } from "./sections.js";
 import { addWilling, willingColumns } from "./willing.js";
 
@@ -48,7 +49,7 @@ export default function nominations(context) {
 /** @param {Summary} summary */
 function holderFacts({ holders }) {
   /** @type {[string, string | null][]} */
-  const shares = GROUPS.map((group) => {
+  const shares = GROUPS.filter(isInUse).map((group) => {
     const share = holders[group];
     return [t(`nominations.share.${group}`), share === null ? null : formatShare(share)];
   });

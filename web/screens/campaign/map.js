@@ -6,6 +6,7 @@ import { loadStyles, redraw } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
 import { button } from "../../parts/layout.js";
 import { t } from "../../texts/app/index.js";
+import { programme } from "../../texts/programme.js";
 
 // Geoman extends Leaflet, so the order matters. Both define globals and export nothing.
 for (const file of ["leaflet/leaflet.js", "leaflet-geoman/leaflet-geoman.min.js"]) await import(`../../lib/${file}`);
@@ -15,7 +16,8 @@ await Promise.all(STYLES.map((file) => loadStyles(new URL(file, import.meta.url)
 // Corners follow the mouse alone: a keyboard places corners in the centre.
 L.Marker.mergeOptions({ keyboard: false });
 
-const SWEDEN = L.latLngBounds([55.2, 10.8], [69.1, 24.2]);
+const [WEST, SOUTH, EAST, NORTH] = programme.country.bounds ?? [-180, -60, 180, 75];
+const COUNTRY = L.latLngBounds([SOUTH, WEST], [NORTH, EAST]);
 const MAX_ZOOM = 19;
 const DECIMALS = 10;
 /** Space for new areas beside what is there, as a share of it. */
@@ -99,7 +101,7 @@ function addNeighbour({ id, name, status, polygon }) {
 
 /** @param {L.Polygon[]} layers */
 function showAll(layers) {
-  map.fitBounds(layers.length ? L.featureGroup(layers).getBounds().pad(MARGIN) : SWEDEN, { animate: false });
+  map.fitBounds(layers.length ? L.featureGroup(layers).getBounds().pad(MARGIN) : COUNTRY, { animate: false });
   showLabels();
 }
 

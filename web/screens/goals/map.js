@@ -1,4 +1,4 @@
-/** Sweden's municipalities, each in the colour of its branch's status for one goal. */
+/** The programme's map, with each branch in the colour of its status for one goal. */
 
 /** @import { Subject } from "./detail.js" */
 import { get } from "../../api/client.js";
@@ -10,6 +10,7 @@ import { card } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { formatValue, STATES, stateOf } from "../../subjects/goals/goal_card.js";
 import { t } from "../../texts/app/index.js";
+import { programme } from "../../texts/programme.js";
 import { withMembers } from "./breakdown.js";
 
 const MARGIN = 0.08;
@@ -67,12 +68,12 @@ function viewBoxOf(paths) {
 /** Returns the shapes, and zooms in on the unit's own branch or on its district's. @param {Subject["board"]} board */
 async function readMap(board) {
   /** @type {[{width: number, height: number, paths: Record<string, string>}, Metrics["BreakdownResponse"]]} */
-  const [sweden, branches] = await Promise.all([
-    send(new URL("sweden.json", import.meta.url).href),
+  const [country, branches] = await Promise.all([
+    send(new URL("../../map.json", import.meta.url).href),
     get("/metrics/goals/{key}/breakdown", { path: { key: "members_total" }, query: { unit: PARTY, level: "branch" } }),
   ]);
   const districts = new Map(branches.children.map(({ unit, parent }) => [unit, parent]));
-  const all = Object.entries(sweden.paths).map(([code, path]) => ({ code, path, district: districts.get(code) }));
+  const all = Object.entries(country.paths).map(([code, path]) => ({ code, path, district: districts.get(code) }));
   const lineage = [...board.above, board].map(({ unit }) => unit);
   const own = all.filter(({ code }) => lineage.includes(code));
   const chosen = own.length
@@ -80,7 +81,7 @@ async function readMap(board) {
     : all.filter(({ district }) => district && district !== PARTY && lineage.includes(district));
   return {
     shapes: all.map((shape) => ({ ...shape, isOutside: chosen.length > 0 && !chosen.includes(shape) })),
-    viewBox: chosen.length ? viewBoxOf(chosen.map(({ path }) => path)) : `0 0 ${sweden.width} ${sweden.height}`,
+    viewBox: chosen.length ? viewBoxOf(chosen.map(({ path }) => path)) : `0 0 ${country.width} ${country.height}`,
   };
 }
 
@@ -122,6 +123,7 @@ function drawMap(goal, { shapes, viewBox }, [results, districts]) {
 
 /** @param {Subject} subject */
 export function goalMap(subject) {
+  if (!programme.has_map) return () => nothing;
   const map = load(() => readMap(subject.board));
   const results = subject.load(() => Promise.all([readResults(subject), readDistricts(subject)]));
   return () =>

@@ -5,6 +5,7 @@ import { card, page, rows, tag } from "../../parts/layout.js";
 /** @import { Screen, Session } from "../../types.js" */
 import { lockedPosts, roleName } from "../../subjects/posts/own_posts.js";
 import { t } from "../../texts/app/index.js";
+import { programme } from "../../texts/programme.js";
 import { columns } from "./cards.js";
 import { choicesCard } from "./choices.js";
 import { detailsCard } from "./details.js";
@@ -27,7 +28,13 @@ function postsCard({ posts }) {
 /** @type {Screen} */
 export default function ownDetails({ session }) {
   const first = [detailsCard(session), () => postsCard(session), choicesCard(session.posts.length > 0)];
-  const second = [unionCard(), passkeysCard(session), sessionsCard(), harassmentCard(), membershipCard(session)];
+  const second = [
+    ...(programme.features.trade_unions ? [unionCard()] : []),
+    passkeysCard(session),
+    sessionsCard(),
+    harassmentCard(),
+    membershipCard(session),
+  ];
   const readers = readersCard();
   return () => page({ title: t("me.details") }, html`${lockedPosts(session)}${columns(first, second)}${readers()}`);
 }

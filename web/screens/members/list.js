@@ -10,6 +10,7 @@ import { load } from "../../parts/loading.js";
 import { reportFailure } from "../../parts/notice.js";
 import { personQuery } from "../../parts/pickers.js";
 import { MAIL_LISTS, readWords } from "../../subjects/mail/selection.js";
+import { looksLikePersonalNumber } from "../../subjects/members/personal_numbers.js";
 /** @import { Context } from "../../types.js" */
 import { PURPOSES } from "../../subjects/members/purposes.js";
 import { compareTexts } from "../../texts/formats.js";
@@ -19,8 +20,6 @@ import { compareTexts } from "../../texts/formats.js";
 /** @typedef {{items: Member[], next?: string | null, truncated?: boolean}} Rows */
 
 const PAGE_ROWS = 50;
-/** Ten digits without a hyphen are a telephone number. */
-const PERSONAL_NUMBER = /^((19|20)\d{6}-?|\d{6}-)\d{4}$/;
 const MEMBER_NUMBER = /^([a-z]+-?)?\d{1,8}$/i;
 
 /** @param {Member} member */
@@ -118,7 +117,7 @@ export class MemberList {
   /** Returns the search text as a personal or member number, if it is one that the user may search for. */
   #numberQuery() {
     if (!this.may("membership:personal")) return null;
-    if (PERSONAL_NUMBER.test(this.text)) return { personal_number: this.text };
+    if (looksLikePersonalNumber(this.text)) return { personal_number: this.text };
     return MEMBER_NUMBER.test(this.text) ? { member_number: this.text } : null;
   }
 

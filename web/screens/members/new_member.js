@@ -10,6 +10,7 @@ import { leaveFor } from "../../parts/notice.js";
 import { pickUnit } from "../../parts/pickers.js";
 import { t } from "../../texts/app/index.js";
 import { addDays, today } from "../../texts/formats.js";
+import { isInUse } from "../../texts/programme.js";
 
 const RECENT_DAYS = 30;
 const SOURCES = /** @type {const} */ (["recruiter", "conversation", "activity", "union", "digital"]);
@@ -20,7 +21,7 @@ export async function registerMember(list) {
   if (!unit) return;
   const homes = () => [unit, ...(unit === list.unit ? (list.children.value ?? []) : [])];
   const units = () => homes().map(({ code, name }) => ({ value: code, label: name }));
-  const sources = SOURCES.map((value) => ({ value, label: t(`members.source.${value}`) }));
+  const sources = SOURCES.filter(isInUse).map((value) => ({ value, label: t(`members.source.${value}`) }));
   const earliest = list.may("membership:write") ? {} : { min: addDays(today(), -RECENT_DAYS) };
   const id = newId();
   const optional = (/** @type {"email" | "phone" | "personal_number"} */ name) => ({
@@ -34,7 +35,7 @@ export async function registerMember(list) {
       ${fields.input("name", t("members.column.name"), { maxLength: 200 })}
       ${fields.input("email", t("calls.email"), { ...optional("email"), type: "email" })}
       ${fields.input("phone", t("calls.phone"), { ...optional("phone"), type: "tel" })}
-      ${list.may("membership:personal") ? fields.input("personal_number", t("members.personal_number"), optional("personal_number")) : nothing}
+      ${list.may("membership:personal") && isInUse("personal_number") ? fields.input("personal_number", t("members.personal_number"), optional("personal_number")) : nothing}
       ${fields.select("unit", t("members.column.unit"), units(), { value: list.query().unit, invalid: t("members.invalid.unit") })}
       ${fields.input("joined_on", t("members.column.joined"), { type: "date", value: today(), max: today(), ...earliest })}
       ${fields.select("source", t("members.new_source"), sources)}

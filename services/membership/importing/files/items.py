@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any, NamedTuple
 
+from infra.country.phones import CALLING_CODE
 from infra.errors import Invalid, describe_errors, invalid
 from infra.organisation.tree import KINDS, ROOT
 from infra.programme.current import PROGRAMME
@@ -22,9 +23,11 @@ PURPOSE = "Import of a register"
 """The reason shown in the access log of each member whose data the import reads."""
 
 
-MEMBER_KEYS = ("personal_number", "member_number", "email", "phone", "id")
+MEMBER_KEYS: tuple[str, ...] = ("member_number", "email", "phone", "id")
+if PROGRAMME.country.personal_number:
+    MEMBER_KEYS = ("personal_number", *MEMBER_KEYS)
 
-NOT_NATIONAL_DIGIT = re.compile(r"^(?:\+|00)46|[^0-9]")
+NOT_NATIONAL_DIGIT = re.compile(rf"^(?:\+|00){CALLING_CODE}|[^0-9]")
 
 CONTACT_FIELDS: dict[str, Callable[[str], str]] = {
     "email": str.casefold,

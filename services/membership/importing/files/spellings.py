@@ -5,25 +5,17 @@ from collections.abc import Callable
 
 from infra.errors import invalid
 from infra.programme.current import PROGRAMME
+from infra.texts import CATALOGUES, TEXTS
 
 REASONS = {
-    "own_request": (
-        "egen begäran, på egen begäran, egen önskan, eget utträde, begärt utträde, utträde, "
-        "utträtt, uppsagt, own request, resigned"
-    ),
-    "unpaid": (
-        "obetald avgift, obetald, obetalt, obetald medlemsavgift, ej betalt, ej betald, "
-        "ej betalat, ej betald avgift, inte betalat, utebliven betalning, utebliven avgift, "
-        "unpaid, not paid, non payment, lapsed"
-    ),
-    "death": "avliden, avlidit, död, dödsfall, death, dead, deceased, died",
-    "exclusion": "utesluten, uteslutning, exclusion, excluded, expelled",
+    reason: ", ".join(texts["leave_reasons"][reason] for texts in CATALOGUES.values())
+    for reason in TEXTS["leave_reasons"]
 }
 POSTS = {
     key: ", ".join([*post.name.values(), *post.spellings, key])
     for key, post in PROGRAMME.posts.items()
 }
-LANGUAGES = {"sv": "svenska, swedish, sv", "en": "engelska, english, en"}
+LANGUAGES = {code: f"{texts['spellings']}, {code}" for code, texts in CATALOGUES.items()}
 
 
 def _words(text: str) -> str:

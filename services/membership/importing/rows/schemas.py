@@ -58,5 +58,14 @@ class RegisterRow(MemberPatch):
             raise Invalid("Some fields are wrong.", first_errors(error.messages)) from error
 
 
-FIELD_TYPES = types_of(schema_of(RegisterRow))
+IS_USED = {
+    "personal_number": PROGRAMME.country.personal_number is not None,
+    "union": PROGRAMME.features.trade_unions,
+    "language": len(PROGRAMME.languages) > 1,
+}
+FIELD_TYPES = {
+    name: kind
+    for name, kind in types_of(schema_of(RegisterRow)).items()
+    if IS_USED.get(name.partition(".")[0], True)
+}
 """The fields that the columns of a file of members can have."""

@@ -43,7 +43,7 @@ class ProspectRequest:
     email: Email | None = None
     """The e-mail address."""
     phone: Phone | None = None
-    """The telephone number. It is Swedish unless it has a country code."""
+    """The telephone number. It is national unless it has a country code."""
     union: UnionRequest | None = None
     """The person's trade union, which needs their consent."""
     birth_year: BirthYearRequest | None = None

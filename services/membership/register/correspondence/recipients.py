@@ -12,7 +12,7 @@ from uuid import UUID
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from infra.correspondence.languages import DEFAULT_LANGUAGE
+from infra.correspondence.languages import known_language
 from infra.correspondence.recipients import (
     MAX_IDS,
     FormerAddress,
@@ -147,7 +147,7 @@ def _reach(
         first_name=first_name(personal["name"]) if person.is_member else None,
         email=personal["email"],
         address_id=address_id(person_id, person.email_mark),
-        language=personal.get("language") or DEFAULT_LANGUAGE,
+        language=known_language(personal.get("language")),
     )
 
 
@@ -174,7 +174,7 @@ def get_former_address(session: Session, vault: Vault, change_id: UUID, who: str
         first_name=None,
         email=former["email"],
         address_id=change.id,
-        language=former["language"] or DEFAULT_LANGUAGE,
+        language=known_language(former["language"]),
     )
     return FormerAddress(recipient=recipient, changed_at=change.at)
 

@@ -51,7 +51,7 @@ class PersonSearchRequest:
     name: str | None = None
     """Words, or prefixes of at least two letters, in any order. Case and accents are ignored."""
     phone: Phone | None = None
-    """The telephone number. It is Swedish unless it has a country code."""
+    """The telephone number. It is national unless it has a country code."""
     email: Email | None = None
     """The e-mail address."""
 
@@ -68,7 +68,7 @@ class SearchRequest(PersonSearchRequest):
     """Search criteria. A member must match all of the given fields."""
 
     personal_number: PersonalNumber | None = None
-    """The Swedish personal or coordination number."""
+    """The personal number, if the programme has such numbers."""
     member_number: Annotated[str | None, Text(high=40)] = None
     """The member's number in another register."""
 

@@ -11,7 +11,7 @@ from sqlalchemy import Select, func, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock, context
-from infra.correspondence.languages import DEFAULT_LANGUAGE
+from infra.correspondence.languages import known_language
 from infra.correspondence.recipients import AddressCode, Recipient
 from infra.errors import Invalid, NotFound, TooManyRequests, invalid
 from infra.events import outbox
@@ -110,7 +110,7 @@ def get_address_code(session: Session, vault: Vault, request_id: UUID) -> Addres
         first_name=None,
         email=vault.decrypt(request.wanted or b"")["email"],
         address_id=request.id,
-        language=vault.decrypt(member.personal).get("language") or DEFAULT_LANGUAGE,
+        language=known_language(vault.decrypt(member.personal).get("language")),
     )
     return AddressCode(recipient=recipient, code=_code_of(vault, request))
 

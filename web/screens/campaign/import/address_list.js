@@ -12,7 +12,7 @@ const MAX_ENTRANCES = 100;
 const MAX_LABEL = 100;
 const HEADER = /^\W*(gatu)?add?ress(er|es)?\W*([;,\t]|$)/i;
 /** A flat's number begins with its floor, where 10 is the entrance's. */
-const FLAT = /^(.+?),? +lgh\.? *(\d{4})$/i;
+const FLAT = /^(.+?),? +(?:lgh\.?|flat) *(\d{4})$/i;
 const ENTRANCE_FLOOR = 10;
 
 /**

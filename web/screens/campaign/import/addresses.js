@@ -17,16 +17,13 @@ import { deleteAreas } from "./districts.js";
 
 const USUAL_DOORS = 60;
 const MAX_BYTES = 1_000_000;
-const EXAMPLES = /** @type {const} */ ([
-  ["house", "Villavägen 2"],
-  ["even", "Storgatan 4; 3; 2"],
-  ["uneven", "Storgatan 6; 3; 1 3 2"],
-  ["flat", "Storgatan 8 lgh 1101"],
-]);
+const EXAMPLES = /** @type {const} */ (["house", "even", "uneven", "flat"]);
 
 const listHint = () => [
   t("addresses.list_hint"),
-  EXAMPLES.map(([kind, line]) => html`<br><b class="nowrap">${line}</b> – ${t(`addresses.example.${kind}`)}`),
+  EXAMPLES.map(
+    (kind) => html`<br><b class="nowrap">${t(`addresses.line.${kind}`)}</b> – ${t(`addresses.example.${kind}`)}`,
+  ),
 ];
 
 /**

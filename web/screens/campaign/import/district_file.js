@@ -8,8 +8,8 @@ import { compareTexts } from "../../../texts/formats.js";
 
 const MAX_MEGABYTES = 300;
 // The names of the properties change between elections.
-const CODE = /^(lkfv|vd|valdistrikts?_?kod)$/i;
-const NAME = /^(vd_?namn|valdistrikts?_?namn)$/i;
+const CODE = /^(code|lkfv|vd|valdistrikts?_?kod)$/i;
+const NAME = /^(name|vd_?namn|valdistrikts?_?namn)$/i;
 
 /**
  * @param {any} feature
@@ -19,7 +19,7 @@ const property = (feature, pattern) =>
   String(Object.entries(feature?.properties ?? {}).find(([key]) => pattern.test(key))?.[1] ?? "").trim();
 
 /**
- * Returns the text of a file in UTF-8, or in the encoding that Excel uses in Sweden.
+ * Returns the text of a file in UTF-8, or in the encoding that Excel uses in western Europe.
  * @param {File} file
  */
 export async function readText(file) {
@@ -56,7 +56,12 @@ export async function readDistricts(file, branch) {
     const [code, name] = [property(feature, CODE), property(feature, NAME)];
     const { type, coordinates } = feature?.geometry ?? {};
     // A code begins with the municipality's. As a number, it loses its leading zero.
-    if (code && name && coordinates) all.push({ code: code.padStart(8, "0"), name, geometry: { type, coordinates } });
+    if (code && name && coordinates)
+      all.push({
+        code: /^\d{7}$/.test(code) && branch.code.startsWith("0") ? `0${code}` : code,
+        name,
+        geometry: { type, coordinates },
+      });
   }
   if (!all.length) throw new Invalid({ file: t("districts.no_districts") });
   const own = all.filter(({ code }) => code.startsWith(branch.code));

@@ -2,9 +2,10 @@
 
 /** @import { Screen } from "../../../types.js" */
 import { addressOf } from "../../../parts/address.js";
-import { html } from "../../../parts/html.js";
+import { html, nothing } from "../../../parts/html.js";
 import { button, card, page } from "../../../parts/layout.js";
 import { t } from "../../../texts/app/index.js";
+import { programme } from "../../../texts/programme.js";
 import { openAddressForm } from "./addresses.js";
 import { Districts } from "./districts.js";
 
@@ -19,7 +20,7 @@ export default function importAreas({ unit }) {
       { title: t("districts.page"), subtitle: unit.name, back },
       districts.listView() ??
         html`<div class="columns wide">
-          ${card({ title: t("districts.title") }, districts.fileView())}
+          ${programme.country.projection ? card({ title: t("districts.title") }, districts.fileView()) : nothing}
           ${card({ title: t("addresses.heading") }, addresses())}
         </div>`,
     );

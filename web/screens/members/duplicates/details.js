@@ -2,6 +2,7 @@
 
 import { html, nothing } from "../../../parts/html.js";
 import { unitName } from "../../../parts/unit_name.js";
+import { formatPersonalNumber } from "../../../subjects/members/personal_numbers.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, formatPhone } from "../../../texts/formats.js";
 
@@ -23,7 +24,7 @@ const address = ({ personal }) =>
  */
 const DETAILS = [
   [t("duplicates.name"), nameOf],
-  [t("duplicates.personal_number"), ({ personal }) => personal?.personal_number?.replace(/(\d{4})$/, "-$1")],
+  [t("duplicates.personal_number"), ({ personal }) => formatPersonalNumber(personal?.personal_number ?? "")],
   [t("duplicates.birth_date"), ({ personal }) => dayOrNothing(personal?.birth_date)],
   [t("duplicates.email"), ({ personal }) => personal?.email],
   [t("duplicates.phone"), ({ personal }) => personal?.phone && formatPhone(personal.phone)],

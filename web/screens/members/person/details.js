@@ -11,9 +11,11 @@ import { openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { card, facts, tag } from "../../../parts/layout.js";
 import { HAS_LANGUAGES, knownLanguage, languageField } from "../../../subjects/members/languages.js";
+import { formatPersonalNumber } from "../../../subjects/members/personal_numbers.js";
 import { wordsAfter } from "../../../subjects/members/vocabulary.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, languageName, today } from "../../../texts/formats.js";
+import { isInUse } from "../../../texts/programme.js";
 import { contactFields, contactIn, explain, saveChanges, shownContact } from "./changes.js";
 import { contactFacts, mayChange, nameOf, PURPOSES, textButton } from "./layout.js";
 
@@ -42,7 +44,7 @@ function personalNumber(number) {
     redraw();
   };
   const label = t(isNumberShown ? "person.hide" : "person.show");
-  return html`${isNumberShown ? `${number.slice(0, 8)}-${number.slice(-4)} ` : nothing}${textButton(label, toggle, t("person.personal_number"))}`;
+  return html`${isNumberShown ? `${formatPersonalNumber(number)} ` : nothing}${textButton(label, toggle, t("person.personal_number"))}`;
 }
 
 /** @type {(personal: Personal) => [string, Content][]} */
@@ -101,7 +103,7 @@ function personalFields(fields, member, personal) {
         </div>
       </div>
       <div class="stack">
-        ${input("personal_number", { invalid: t("person.personal_number_invalid") })}
+        ${isInUse("personal_number") ? input("personal_number", { invalid: t("person.personal_number_invalid") }) : nothing}
         ${input("birth_date", { type: "date", max: today() })} ${input("member_number", { maxLength: 40 })}
         ${languageField(fields, t("person.language"), { value: knownLanguage(personal.language) })}
         ${fields.input("paid_until", t("person.paid_until"), paid)}
@@ -126,7 +128,7 @@ function changeDetails(member, vocabulary) {
     fields: (fields) => html`${personal ? personalFields(fields, member, personal) : nothing}
       ${vocabulary.field(fields, "interests", interests)} ${vocabulary.field(fields, "competences", competences)}`,
     save: (values) => {
-      const names = [...TEXTS, "language", "paid_until"];
+      const names = [...TEXTS, "language", "paid_until"].filter(isInUse);
       const texts = Object.fromEntries(names.map((name) => [name, values.optional(name)]));
       const after = {
         ...(personal && { ...contactIn(values), ...texts }),

@@ -13,6 +13,7 @@ import { pick } from "../../../parts/pickers.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, today } from "../../../texts/formats.js";
+import { isInUse } from "../../../texts/programme.js";
 import { assignmentName } from "./cards.js";
 import { explain, saveChanges } from "./changes.js";
 import { banner, nameOf } from "./layout.js";
@@ -44,7 +45,7 @@ function reasonField(fields, value) {
 
 /** @type {(fields: Fields, value: Member["source"]) => unknown} */
 function sourceField(fields, value) {
-  const choices = SOURCES.map((source) => ({ value: source, label: t(`person.source.${source}`) }));
+  const choices = SOURCES.filter(isInUse).map((source) => ({ value: source, label: t(`person.source.${source}`) }));
   return fields.select("source", t("person.source"), choices, { value });
 }
 

@@ -1,0 +1,1 @@
+"""Telephone numbers, postcodes and personal numbers, as the programme's country writes them."""

@@ -150,7 +150,7 @@ def _choose_branch(client: Client, text: str | None) -> str:
         except ValueError as error:
             raise click.BadParameter(str(error), param_hint="--branch") from error
         if kinds[code] not in HOME_KINDS:
-            message = "This unit is no branch. Name the chair's municipality, such as Malmö."
+            message = "This unit is no branch. Name the branch in which the person is a member."
             raise click.BadParameter(message, param_hint="--branch")
         return code
 

@@ -51,7 +51,7 @@ def test_bad_districts_are_named_and_the_others_imported(page: Page, embedded: S
     click(page, "Välj alla")
     click(page, "Gör områden av de valda")
     expect(page.get_by_text("2 områden är skapade. 1 distrikt gick inte")).to_be_visible()
-    expect(row_of(page, "Valdistrikt", "RT 90")).to_contain_text("SWEREF 99 TM")
+    expect(row_of(page, "Valdistrikt", "RT 90")).to_contain_text("EPSG:3006")
     assert list_areas(embedded, unit) == {"Öarna": [], "Öarna (2)": []}
     check(page)
     page.get_by_label("Välj Öarna").check()

@@ -26,12 +26,12 @@ async function readDictionary() {
   const pairs = (await Promise.all([readPairs("en"), readPairs("built_in")])).flat();
   const english = new Map(pairs);
   const thisYear = new Date().getFullYear();
-  for (const [swedish, text] of pairs.filter(([swedish]) => swedish.includes("{year}"))) {
+  for (const [source, text] of pairs.filter(([source]) => source.includes("{year}"))) {
     for (let year = thisYear - 3; year <= thisYear + 2; year++) {
-      english.set(swedish.replace("{year}", `${year}`), text.replace("{year}", `${year}`));
+      english.set(source.replace("{year}", `${year}`), text.replace("{year}", `${year}`));
     }
   }
-  return { english, stored: new Map([...english].map(([swedish, text]) => [text, swedish])) };
+  return { english, stored: new Map([...english].map(([source, text]) => [text, source])) };
 }
 
 /** Returns null if the files cannot be read. The next call then tries again. */

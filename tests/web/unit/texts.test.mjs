@@ -1,7 +1,7 @@
 import "./browser.mjs";
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { addDays, compareTexts, dayOf, formatPhone } from "../../../web/texts/formats.js";
+import { addDays, compareTexts, dayOf, formatPhone, instantOf } from "../../../web/texts/formats.js";
 import { translator } from "../../../web/texts/language.js";
 
 const t = translator({ hello: "Hej {name}", doors: { one: "En dörr", other: "{count} dörrar" } });
@@ -22,6 +22,15 @@ test("dayOf changes at Stockholm's midnight", () => {
 test("addDays crosses leap days and clock changes", () => {
   assert.equal(addDays("2028-03-01", -1), "2028-02-29");
   assert.equal(addDays("2026-10-25", 1), "2026-10-26");
+});
+
+test("instantOf takes the first repeated hour and moves a skipped one", () => {
+  const instants = ["2027-01-15", "2027-07-15", "2027-03-28", "2027-10-31"].map((day) => instantOf(day, "02:30"));
+  assert.deepEqual(
+    instants.map((instant) => instant.slice(11, 16)),
+    ["01:30", "00:30", "01:30", "00:30"],
+  );
+  assert.equal(instantOf("2027-03-28", "12:00"), "2027-03-28T10:00:00.000Z");
 });
 
 test("formatPhone groups only Swedish numbers", () => {

@@ -10,7 +10,7 @@ import { leaveFor } from "../../parts/notice.js";
 import { pickUnit } from "../../parts/pickers.js";
 import { t } from "../../texts/app/index.js";
 import { addDays, today } from "../../texts/formats.js";
-import { isInUse } from "../../texts/programme.js";
+import { isInUse, programme } from "../../texts/programme.js";
 
 const RECENT_DAYS = 30;
 const SOURCES = /** @type {const} */ (["recruiter", "conversation", "activity", "union", "digital"]);
@@ -26,7 +26,7 @@ export async function registerMember(list) {
   const id = newId();
   const optional = (/** @type {"email" | "phone" | "personal_number"} */ name) => ({
     isOptional: true,
-    invalid: t(`members.invalid.${name}`),
+    invalid: t(`members.invalid.${name}`, { example: programme.phones.example }),
   });
   await openForm({
     title: t("members.new"),

@@ -504,7 +504,7 @@ export default {
   "districts.other_file": "Välj en annan fil",
   "districts.progress": "Läser in distrikt {number} av {total} …",
   "districts.projection":
-    "Gränsen har en annan projektion, eller ligger utanför Sverige. Använd en fil i SWEREF 99 TM eller grader.",
+    "Gränsen har en annan projektion, eller ligger utanför landet. Använd en fil i {projection} eller grader.",
   "districts.read": "Visa distrikten",
   "districts.refused": {
     one: "{count} distrikt gick inte att läsa in. Listan visar varför.",
@@ -1713,7 +1713,7 @@ export default {
     "Personen finns redan i registret, eller så används e-postadressen av någon med ett uppdrag. Sök på namnet eller adressen.",
   "members.personal_number": "Personnummer",
   "members.invalid.email": "Skriv en adress som namn@example.org.",
-  "members.invalid.phone": "Skriv numret med riktnummer, som 070-174 06 11.",
+  "members.invalid.phone": "Skriv numret med riktnummer, som {example}.",
   "members.invalid.personal_number": "Skriv det som ÅÅÅÅMMDD-NNNN, och kontrollera siffrorna.",
   "members.invalid.unit": "En medlem hör till {branch.a} eller en enhet där. Avbryt, och välj en sådan.",
   "members.source.recruiter": "En värvare",

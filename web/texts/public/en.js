@@ -99,7 +99,7 @@ export default {
   "meet.organised_by": "organised by {name}",
   "meet.other_unit": "Do you live in another {branch.place}?",
   "meet.phone": "Telephone",
-  "meet.phone_invalid": "Write the number with its area code, such as 070-174 06 15.",
+  "meet.phone_invalid": "Write the number with its area code, such as {example}.",
   "meet.remote": "Online",
   "meet.remove": "Delete my details",
   "meet.remove_about":

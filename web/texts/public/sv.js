@@ -99,7 +99,7 @@ export default {
   "meet.organised_by": "ordnas av {name}",
   "meet.other_unit": "Bor du någon annanstans?",
   "meet.phone": "Telefon",
-  "meet.phone_invalid": "Skriv numret med riktnummer, till exempel 070-174 06 15.",
+  "meet.phone_invalid": "Skriv numret med riktnummer, till exempel {example}.",
   "meet.remote": "På distans",
   "meet.remove": "Ta bort mina uppgifter",
   "meet.remove_about":

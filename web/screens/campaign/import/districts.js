@@ -13,6 +13,7 @@ import { button, card } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { Table } from "../../../parts/table.js";
 import { t } from "../../../texts/app/index.js";
+import { programme } from "../../../texts/programme.js";
 import { areaLink } from "../status.js";
 import { readDistricts } from "./district_file.js";
 
@@ -155,7 +156,9 @@ export class Districts {
       return (await post("/campaign/election-districts", { body })).areas.map((area) => area.id);
     } catch (error) {
       if (!(error instanceof ApiError && [413, 422].includes(error.status)) || error.errors.unit) throw error;
-      row.problem = t(error.more.problem === "projection" ? "districts.projection" : "districts.bad_border");
+      row.problem = t(error.more.problem === "projection" ? "districts.projection" : "districts.bad_border", {
+        projection: programme.country.projection ?? "",
+      });
       return [];
     }
   }

@@ -9,7 +9,7 @@ import { Form } from "../../../parts/form.js";
 import { html } from "../../../parts/html.js";
 import { button, card } from "../../../parts/layout.js";
 import { language } from "../../../texts/language.js";
-import { addresses } from "../../../texts/programme.js";
+import { addresses, programme } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
 import { askForContact, explainLimit, idInLink, receipts } from "../meet/interest.js";
 
@@ -50,7 +50,7 @@ export class Details {
     return html`
       ${fields.input("name", t("join.name"), { value: sent?.name, maxLength: 100, autocomplete: "name", invalid: t("meet.name_invalid") })}
       ${fields.input("email", t("meet.email"), { value: sent?.email, type: "email", autocomplete: "email", invalid: t("form.email") })}
-      ${fields.input("phone", t("meet.phone"), { value: sent?.phone, type: "tel", autocomplete: "tel", isOptional: true, invalid: t("meet.phone_invalid") })}
+      ${fields.input("phone", t("meet.phone"), { value: sent?.phone, type: "tel", autocomplete: "tel", isOptional: true, invalid: t("meet.phone_invalid", { example: programme.phones.example }) })}
       ${fields.select("unit", t("join.municipality"), [{ value: "", label: "" }, ...choices], { value: this.unit, onChange })}
       <p class="soft">${t("join.protected")}</p>
       ${fields.checkbox("consent", t("join.consent"), { value: sent?.consent, hint: t("join.consent_hint") })}`;

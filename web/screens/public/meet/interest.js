@@ -9,6 +9,7 @@ import { Invalid } from "../../../parts/errors.js";
 import { openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { nameIn } from "../../../parts/organisation.js";
+import { programme } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
 import { meetingFacts } from "./meetings.js";
 
@@ -71,7 +72,7 @@ export function explainLimit(error) {
 const personFields = (fields, place) => html`
   ${fields.input("name", t("meet.name"), { maxLength: 100, autocomplete: "name", invalid: t("meet.name_invalid") })}
   <p class="soft">${t("meet.contact_hint")}</p>
-  ${fields.input("phone", t("meet.phone"), { type: "tel", autocomplete: "tel", isOptional: true, invalid: t("meet.phone_invalid") })}
+  ${fields.input("phone", t("meet.phone"), { type: "tel", autocomplete: "tel", isOptional: true, invalid: t("meet.phone_invalid", { example: programme.phones.example }) })}
   ${fields.input("email", t("meet.email"), { type: "email", autocomplete: "email", isOptional: true, invalid: t("form.email") })}
   ${fields.checkbox("consent", t("meet.consent", { organisation: nameIn(place) }), { hint: t("meet.consent_hint") })}`;
 

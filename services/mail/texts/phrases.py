@@ -9,6 +9,7 @@ from infra.correspondence.languages import Language
 from infra.correspondence.occasions import OccasionDetails
 from infra.organisation.tree import Node
 from infra.programme.current import PROGRAMME
+from infra.texts import CATALOGUES
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -81,46 +82,6 @@ class Phrases:
 
 
 PHRASES: Mapping[Language, Phrases] = {
-    "sv": Phrases(
-        language="sv",
-        weekdays="måndag tisdag onsdag torsdag fredag lördag söndag",
-        months="januari februari mars april maj juni juli augusti september oktober november "
-        "december",
-        harassment_recipient="mottagare av anmälningar om trakasserier",
-        time="%H.%M",
-        at="kl.",
-        until="till",
-        within="i",
-        any_time="när det passar dig",
-        when="När",
-        where="Var",
-        online="Digitalt",
-        also_online="Du kan också delta digitalt",
-        link_follows="arrangören ger dig länken",
-        is_open="Mötet är öppet för alla. Tipsa gärna en vän",
-        is_waiting="Du står på väntelistan. Vi skriver om du får en plats.",
-        sent_by="Skickat av",
-        choose_mail="Välj vilka mejl du får",
-    ),
-    "en": Phrases(
-        language="en",
-        weekdays="Monday Tuesday Wednesday Thursday Friday Saturday Sunday",
-        months="January February March April May June July August September October November "
-        "December",
-        harassment_recipient="recipient of harassment reports",
-        time="%H:%M",
-        at="at",
-        until="to",
-        within="in",
-        any_time="whenever it suits you",
-        when="When",
-        where="Where",
-        online="Online",
-        also_online="You can also take part online",
-        link_follows="the organiser will give you the link",
-        is_open="The meeting is open to everyone. Do tell a friend",
-        is_waiting="You are on the waiting list. We will write if you get a seat.",
-        sent_by="Sent by",
-        choose_mail="Choose which mail you get",
-    ),
+    language: Phrases(language=language, **texts["mail_phrases"])
+    for language, texts in CATALOGUES.items()
 }

@@ -15,8 +15,8 @@ import { load, part } from "../../parts/loading.js";
 import { dayCell, labelsOf, PURPOSES, personLink, readWords, shown, withUnit } from "../../subjects/posts/cells.js";
 import { t } from "../../texts/app/index.js";
 import { formatNumber, formatShare, today } from "../../texts/formats.js";
-import { chooseMember, endButton, start } from "./assignments.js";
 import { isInUse } from "../../texts/programme.js";
+import { chooseMember, endButton, start } from "./assignments.js";
 import { listsScreen, pagedList } from "./sections.js";
 import { addWilling, willingColumns } from "./willing.js";
 

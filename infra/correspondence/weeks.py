@@ -1,8 +1,9 @@
 """What mail asks about a unit's week. The facts are counts and dates, and name no person."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date
-from typing import Annotated
+from typing import Annotated, Literal
 from uuid import UUID
 
 from infra.organisation.tree import Tree
@@ -88,11 +89,27 @@ class NearestSeats:
     seats: Seats | None
 
 
+Remedy = Literal["call", "knock", "talk", "plan", "teach"]
+
+WEEKLY_COUNTERS: Mapping[str, Remedy] = {
+    "members": "call",
+    "recruited": "call",
+    "prospects": "knock",
+    "conversations": "knock",
+    "activities": "plan",
+    "participants": "plan",
+    "guests": "plan",
+    "courses": "teach",
+}
+"""The counters in which a unit can catch up week by week, each with the way to do it."""
+
+
 @dataclass(frozen=True, kw_only=True)
 class GoalPace:
-    """One of the three main goals. `expected` is what should be reached by today."""
+    """A main goal. `expected` is what should be reached by today."""
 
     key: str
+    counts: str
     value: int
     target: int
     expected: int
@@ -100,7 +117,7 @@ class GoalPace:
 
 @dataclass(frozen=True, kw_only=True)
 class GoalPaces:
-    """The main goals that have a target this year."""
+    """The main goals that have a target this year, and one of the `WEEKLY_COUNTERS`."""
 
     items: list[GoalPace]
 

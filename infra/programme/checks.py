@@ -10,10 +10,12 @@ from phonenumbers import SUPPORTED_REGIONS
 
 from infra.programme.content_checks import find_content_faults
 from infra.programme.faults import UNITS_FILE, Fault, unknown
-from infra.programme.model import Programme
+from infra.programme.model import Goal, Programme
 from infra.programme.vocabulary import (
     ARENAS,
     BUILT_IN_ROLES,
+    COUNTERS_OF_UNITS,
+    FIGURES,
     LEADERSHIP,
     LEVELS,
     PANEL_MEASURES,
@@ -26,6 +28,8 @@ from infra.programme.vocabulary import (
 PROJECT = Path(__file__).parents[2]
 CATALOGUES = PROJECT / "web" / "texts" / "app"
 CATALOGUE_FOLDERS = ("web/texts", "infra/texts", "services/mail/texts/data")
+MAX_MAIN_GOALS = 4
+MAX_TARGET = 1_000_000_000
 
 
 def find_faults(programme: Programme) -> list[Fault]:
@@ -38,6 +42,7 @@ def find_faults(programme: Programme) -> list[Fault]:
         _posts,
         _obligations,
         _goals,
+        _main_goals,
         find_content_faults,
     )
     return [fault for check in checks for fault in check(programme)]
@@ -45,10 +50,11 @@ def find_faults(programme: Programme) -> list[Fault]:
 
 def counters_of(programme: Programme) -> list[str]:
     """Return what the programme's goals can count."""
-    activities = [key for key, kind in programme.meeting_kinds.items() if not kind.decides]
+    activities = [key for key, kind in programme.meeting_kinds.items() if not kind.board_only]
+    sources = [each for each in SOURCES if each != "union" or programme.features.trade_unions]
     return [
         *("members", "left", "prospects", "participants", "guests", "mentorships"),
-        *("recruited", *(f"recruited.{source}" for source in SOURCES)),
+        *("recruited", *(f"recruited.{source}" for source in sources)),
         *("conversations", *(f"conversations.{arena}" for arena in ARENAS)),
         *("activities", *(f"activities.{kind}" for kind in activities)),
         *("courses", *(f"courses.{kind}" for kind in programme.course_kinds)),
@@ -189,7 +195,55 @@ def _obligations(programme: Programme) -> Iterator[Fault]:
 def _goals(programme: Programme) -> Iterator[Fault]:
     counters = counters_of(programme)
     for key, goal in programme.goals.items():
+        if key in FIGURES:
+            message = f'The goal board has a figure with this key. Use another: "{key}_goal".'
+            yield Fault(f"goals.{key}", message)
         if goal.counts not in counters:
             yield Fault(f"goals.{key}.counts", unknown("counter", goal.counts, counters))
+            continue
         if goal.first_year and goal.last_year and goal.last_year < goal.first_year:
             yield Fault(f"goals.{key}.last_year", "Is before first_year. Use a later year.")
+        for name, message in (*_goal_levels(programme, goal), *_goal_target(goal)):
+            yield Fault(f"goals.{key}.{name}", message)
+
+
+def _goal_levels(programme: Programme, goal: Goal) -> Iterator[tuple[str, str]]:
+    if goal.counter == "posts" and not goal.levels:
+        yield "levels", 'Is missing. Say which units should have the post, such as ["branch"].'
+    elif goal.counter != "posts" and goal.levels:
+        yield "levels", "Applies only to a goal that counts a post. Remove it."
+    else:
+        for level in goal.levels:
+            if level not in programme.levels:
+                yield "levels", unknown("level", level, programme.levels)
+
+
+def _goal_target(goal: Goal) -> Iterator[tuple[str, str]]:
+    for name, value in (("target", goal.target), ("baseline", goal.baseline)):
+        if value is None:
+            continue
+        if goal.is_share and not 0 <= value <= 1:
+            yield name, "The goal is a share. Write a number from 0 to 1, such as 0.9."
+        elif not goal.is_share and not (0 <= value <= MAX_TARGET and value % 1 == 0):
+            yield name, f"The goal is a count. Write a whole number from 0 to {MAX_TARGET}."
+    if goal.counter in COUNTERS_OF_UNITS:
+        message = "Does not apply, since the number of units gives the target. Remove it."
+        given = {"target": goal.target is not None, "must_exceed": goal.must_exceed}
+        yield from ((name, message) for name, is_given in given.items() if is_given)
+    elif goal.must_exceed and goal.counter in ("left", "obligations"):
+        yield "must_exceed", "Does not apply to this counter. Remove it."
+    if goal.must_grow and (goal.is_share or goal.counter in (*COUNTERS_OF_UNITS, "left")):
+        yield "must_grow", "Does not apply to this counter. Remove it."
+    elif goal.must_grow and goal.target is not None:
+        yield "target", "With must_grow, the year before gives the target. Remove one of them."
+
+
+def _main_goals(programme: Programme) -> Iterator[Fault]:
+    main = [goal for goal in programme.goals.values() if goal.main]
+    if not main:
+        yield Fault("goals", "No goal is a main goal. Add main = true to at least one.")
+    # The number of goals that apply rises only in a first year.
+    years = {goal.first_year or 0 for goal in main}
+    if any(sum(goal.applies_in(year) for goal in main) > MAX_MAIN_GOALS for year in years):
+        message = f"A year can have at most {MAX_MAIN_GOALS} main goals. Remove main from some."
+        yield Fault("goals", message)

@@ -8,7 +8,15 @@ from typing import Annotated, Any
 from marshmallow import ValidationError, fields, validate
 from marshmallow.experimental.context import Context
 
-from infra.programme.vocabulary import AREAS, LEADERSHIP, LEVELS, TRAINING_OBLIGATIONS, WELCOME_CALL
+from infra.programme.vocabulary import (
+    AREAS,
+    COUNTERS_OF_UNITS,
+    KIND_OF_COUNTER,
+    LEADERSHIP,
+    LEVELS,
+    TRAINING_OBLIGATIONS,
+    WELCOME_CALL,
+)
 from infra.validation.fields import Count, Text, UnitCode
 
 Languages = Context[Sequence[str]]
@@ -112,8 +120,8 @@ class Goal:
     """A counter, or a part of one, such as `conversations.workplace`."""
     meaning: Translated | None = None
     main: bool = False
-    target: Annotated[int, Count(0)] | None = None
-    """The party's target, until somebody sets one for the year."""
+    target: float | None = None
+    """The party's target, until somebody sets one for the year. A share holds for every unit."""
     baseline: float | None = None
     must_exceed: bool = False
     must_grow: bool = False
@@ -123,6 +131,23 @@ class Goal:
     first_year: Year | None = None
     last_year: Year | None = None
     years_without_target: list[Year] = field(default_factory=list)
+
+    @property
+    def counter(self) -> str:
+        """`counts` without its part, such as `conversations`."""
+        return self.counts.partition(".")[0]
+
+    @property
+    def is_share(self) -> bool:
+        return KIND_OF_COUNTER[self.counter] in ("share", "panel")
+
+    @property
+    def is_divisible(self) -> bool:
+        """Whether a unit can divide its target among the units below it."""
+        return not (self.is_share or self.must_grow or self.counter in COUNTERS_OF_UNITS)
+
+    def applies_in(self, year: int) -> bool:
+        return (self.first_year or year) <= year <= (self.last_year or year)
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -10,8 +10,7 @@ from infra.organisation.tree import ROOT
 from samtal.client import Client
 from samtal.demo.facts import BatchItem, Count, Fact, Request, Step
 from samtal.demo.members import Member
-from samtal.demo.plan import Branch, Path, Plan, election_day
-from services.metrics.goals.programme import is_election_year
+from samtal.demo.plan import Branch, Path, Plan, election_day, is_election_year
 
 CONVERSATIONS, ELECTION_YEAR_CONVERSATIONS = 212_000, 1_600_000
 REPORT_SIZE, ELECTION_YEAR_REPORT_SIZE = 14, 60

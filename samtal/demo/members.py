@@ -9,9 +9,8 @@ from infra.clock import add_months
 from samtal.demo import people
 from samtal.demo.facts import BatchItem, Count, Fact, Request
 from samtal.demo.people import Person
-from samtal.demo.plan import Branch, Path, Plan, election_day
+from samtal.demo.plan import Branch, Path, Plan, election_day, is_election_year
 from services.access.sign_in.demo_roles import DEMO_BRANCH
-from services.metrics.goals.programme import is_election_year
 
 JOINS = 9_237
 ASSOCIATIONS = {

@@ -13,9 +13,8 @@ from samtal.client import Client
 from samtal.demo import meetings
 from samtal.demo.facts import Count, Fact, Request, Step
 from samtal.demo.members import ASSOCIATIONS, JOINS
-from samtal.demo.plan import MEMBERS, Path, Plan
+from samtal.demo.plan import MEMBERS, Path, Plan, is_election_year
 from samtal.demo.state import PARTY_NAME
-from services.metrics.goals.programme import is_election_year
 
 TARGETS = {"members_recruited": 10_000, "members_total": 100_000, "conversations": 200_000}
 ELECTION_YEAR_TARGETS = TARGETS | {"conversations": 1_500_000}

@@ -157,6 +157,10 @@ class Plan:
             yield days[bisect_right(sums, sums[-1] * rank / len(turns))], branch, number
 
 
+def is_election_year(year: int) -> bool:
+    return year % 4 == 2
+
+
 def election_day(year: int) -> date:
     """Return the second Sunday of September."""
     first = date(year, 9, 1)

@@ -2,12 +2,13 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from datetime import date, timedelta
 from functools import cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
+from unittest.mock import patch
 from uuid import UUID, uuid4
 
 from hypothesis import strategies as st
@@ -19,6 +20,7 @@ from infra.organisation import units
 from services.metrics.counting.counters import Increment, add_increments, load_history
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
+from services.metrics.goals.programme import GOALS, Goal
 from services.metrics.goals.schemas import GoalResponse
 from tests.conftest import System
 from tests.metrics.feeds import Metrics
@@ -101,6 +103,17 @@ def board(
     with metrics.database.read_only() as session:
         reader = GoalReader(session, units.load_tree(session), Period(year, today))
         return {goal.key: goal for goal in reader.board(unit).goals}
+
+
+def new_goal(counts: str, key: str | None = None, **changes: Any) -> Goal:
+    """Return a goal that the programme does not have. Its key defaults to its counter."""
+    name = {"sv": "Nytt mål", "en": "New goal"}
+    return Goal(key=key or counts, name=name, counts=counts, **changes)
+
+
+def added_goals(*goals: Goal) -> AbstractContextManager[Any]:
+    """Add goals to the programme, as a restart with a changed file does."""
+    return patch.dict(GOALS, {goal.key: goal for goal in goals})
 
 
 @st.composite

@@ -4,12 +4,13 @@ import re
 
 import pytest
 
-from services.metrics.counting.reported_totals import SEGMENTS, YEARLY_TOTALS
+from infra.programme.vocabulary import FIGURES
+from services.metrics.counting.reported_totals import SEGMENTS, UNION_SEGMENTS, YEARLY_TOTALS
 from services.metrics.goals.board import SUMMED_MEASURES
 from services.metrics.goals.programme import GOALS
 from tests.support.process import PROJECT
 
-KEYS = {*GOALS, *SUMMED_MEASURES, *YEARLY_TOTALS, *SEGMENTS, "days_to_first_task"}
+KEYS = {*SUMMED_MEASURES, *YEARLY_TOTALS, *SEGMENTS, *UNION_SEGMENTS, "days_to_first_task"}
 
 
 def texts(language: str, kind: str) -> dict[str, str]:
@@ -18,11 +19,14 @@ def texts(language: str, kind: str) -> dict[str, str]:
 
 
 @pytest.mark.parametrize("language", ["sv", "en"])
-def test_every_goal_and_figure_has_name_and_definition(language: str) -> None:
-    assert set(texts(language, "meaning")) == KEYS
+def test_every_figure_has_name_and_definition(language: str) -> None:
+    assert set(texts(language, "meaning")) == KEYS == set(FIGURES)
     assert set(texts(language, "name")) >= KEYS
 
 
 def test_every_definition_on_board_appears_in_documentation() -> None:
     page = " ".join((PROJECT / "docs/goals.md").read_text(encoding="utf-8").split())
-    assert [text for text in texts("en", "meaning").values() if text not in page] == []
+    meanings = [goal.meaning["en"] for goal in GOALS.values() if goal.meaning]
+    assert [
+        text for text in (*meanings, *texts("en", "meaning").values()) if text not in page
+    ] == []

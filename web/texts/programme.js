@@ -19,7 +19,7 @@
  * @property {{prefix: string, example: string, max_digits: number, formats: {pattern: string, template: string}[]}} phones How the country writes its numbers.
  * @property {boolean} has_map
  * @property {Record<string, {within_days: number | null, within_months: number | null}>} obligations
- * @property {Record<string, {name: Translated, meaning: Translated | null, counts: string, main: boolean}>} goals
+ * @property {Record<string, {name: Translated, meaning: Translated | null, counts: string, main: boolean, must_grow: boolean, years_without_target: number[]}>} goals
  * @property {Record<string, {name: Translated, decides: boolean, board_only: boolean}>} meeting_kinds
  * @property {Record<string, Translated>} course_kinds
  * @property {Record<string, Translated>} partners

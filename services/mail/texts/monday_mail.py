@@ -6,6 +6,7 @@ from datetime import date
 from importlib.resources import files
 from urllib.parse import quote
 
+from infra.programme.current import PROGRAMME
 from services.mail.texts.phrases import Phrases
 from services.mail.this_week.rules import Thing
 
@@ -15,8 +16,10 @@ TEXTS = tomllib.loads((files("services.mail.texts") / "data/monday_mail.toml").r
 PAGES = {
     "call_newcomers": "/calls?list=newcomers&",
     "call_prospects": "/calls?",
-    "members_recruited": "/calls?",
-    "conversations": "/doors?",
+    "call": "/calls?",
+    "knock": "/doors?",
+    "talk": "/doors/reports?",
+    "teach": "/courses?",
 }
 """The other things have their button on the overview."""
 
@@ -25,14 +28,15 @@ def format_things(things: Sequence[Thing], phrases: Phrases, site: str, unit: st
     """Give each of the first three things its reason, and a link if the reader can do it."""
     texts, paragraphs = TEXTS[phrases.language], []
     for number, thing in enumerate(things[:MAX_THINGS], start=1):
-        name = thing.goal.key if thing.goal else thing.kind
+        name = thing.kind
         title = texts[name].get("one" if thing.count == 1 else "title", texts[name]["title"])
         reason = texts[name]["reason"] if thing.day or name != "plan_meeting" else texts["never"]
         lines = [f"{number}. {title}", reason]
         lines = [line.format_map(_values(thing, phrases)) for line in lines]
         if thing.may_act:
-            page = PAGES.get(name, "/?")
-            lines.append(f"{texts[name]['button']}: {site}{page}unit={quote(unit)}")
+            page = PAGES.get(thing.remedy or name, "/?")
+            button = texts[name][thing.remedy or "button"]
+            lines.append(f"{button}: {site}{page}unit={quote(unit)}")
         paragraphs.append("\n".join(lines))
     return "\n\n".join(paragraphs)
 
@@ -45,4 +49,8 @@ def _values(thing: Thing, phrases: Phrases) -> dict[str, object]:
     values["post"] = phrases.posts.get(thing.post or "", "")
     if thing.seats:
         values |= {"place": thing.seats.place or phrases.online, "on": day(thing.seats.starts_on)}
-    return values | (vars(thing.goal) if thing.goal else {})
+    if goal := thing.goal:
+        # Metrics knows a new goal first if it is restarted first.
+        names = PROGRAMME.goals[goal.key].name if goal.key in PROGRAMME.goals else {}
+        values |= vars(goal) | {"goal": names.get(phrases.language, goal.key)}
+    return values

@@ -6,8 +6,17 @@ from datetime import date, timedelta
 from math import ceil
 from typing import Literal
 
-from infra.correspondence.weeks import Calendar, GoalPace, NearestSeats, PeopleFacts, Seats
-from infra.organisation.posts import CHAIR
+from infra.correspondence.weeks import (
+    WEEKLY_COUNTERS,
+    Calendar,
+    GoalPace,
+    NearestSeats,
+    PeopleFacts,
+    Remedy,
+    Seats,
+)
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import LEADERSHIP
 from infra.validation.fields import UnitCode
 
 Kind = Literal[
@@ -30,7 +39,7 @@ class Thing:
 
     `count` is a number of people. For `support_branches` it counts branches, and for `catch_up` it
     is what is needed each week. `day` is since when the first person has waited, the first deadline
-    for a course, or the day of the last activity.
+    for a course, or the day of the last activity. `remedy` is the way to catch up on `goal`.
 
     A thing `is_undone` once it has waited for more than a week, or is past its deadline.
     `may_act` says whether one of the reader's posts can do it.
@@ -42,6 +51,7 @@ class Thing:
     post: str | None = None
     seats: Seats | None = None
     goal: GoalPace | None = None
+    remedy: Remedy | None = None
     is_undone: bool = False
     may_act: bool = False
 
@@ -76,21 +86,22 @@ PLANNING_HORIZON = timedelta(days=30)
 BEHIND_SHARE = 0.9
 """A goal is falling behind when it has less than this share of what it should have today."""
 
-POSTS_OF_KINDS: Mapping[Kind, Collection[str]] = {
-    "call_newcomers": ("welcome_officer", CHAIR),
-    "call_prospects": ("welcome_officer", CHAIR),
-    "invite_to_course": ("study_organiser", CHAIR),
-    "plan_course": ("study_organiser", CHAIR),
-    "offer_course": ("study_organiser", CHAIR),
-    "fill_post": (CHAIR,),
-    "plan_meeting": ("programme_officer", "union_leader", CHAIR),
-    "support_branches": (CHAIR,),
+AREAS_OF_ACTIONS: Mapping[Kind | Remedy, Collection[str]] = {
+    "call_newcomers": ("welcome",),
+    "call_prospects": ("welcome",),
+    "invite_to_course": ("training",),
+    "plan_course": ("training",),
+    "offer_course": ("training",),
+    "fill_post": (LEADERSHIP,),
+    "plan_meeting": ("meetings", "union"),
+    "support_branches": (LEADERSHIP,),
+    "call": ("welcome",),
+    "knock": ("campaigns", "union"),
+    "talk": ("campaigns", "union"),
+    "plan": ("meetings", "union"),
+    "teach": ("training",),
 }
-POSTS_OF_GOALS: Mapping[str, Collection[str]] = {
-    "members_recruited": POSTS_OF_KINDS["call_prospects"],
-    "conversations": POSTS_OF_KINDS["plan_meeting"],
-    "local_activities": POSTS_OF_KINDS["plan_meeting"],
-}
+"""The areas that can do each kind of thing. For `catch_up`, its remedy decides."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -178,7 +189,8 @@ def catch_up(facts: Facts) -> Thing | None:
         return None
     goal = min(behind, key=lambda each: each.value / each.expected)
     weeks_left = max(1.0, (date(facts.today.year, 12, 31) - facts.today) / WEEK)
-    return Thing(kind="catch_up", count=ceil((goal.target - goal.value) / weeks_left), goal=goal)
+    count = ceil((goal.target - goal.value) / weeks_left)
+    return Thing(kind="catch_up", count=count, goal=goal, remedy=_remedy(goal.counts))
 
 
 RULES = (
@@ -199,11 +211,18 @@ def things_to_do(facts: Facts) -> list[Thing]:
 
 def sort_for_posts(things: Sequence[Thing], posts: Collection[str]) -> list[Thing]:
     """Mark the things that a holder of these posts can do, and put them first."""
+    areas = {area for post in posts for area in PROGRAMME.areas_of(post)}
     marked = []
     for thing in things:
-        able = POSTS_OF_GOALS[thing.goal.key] if thing.goal else POSTS_OF_KINDS[thing.kind]
-        marked.append(replace(thing, may_act=any(post in able for post in posts)))
+        able = AREAS_OF_ACTIONS[thing.remedy or thing.kind]
+        marked.append(replace(thing, may_act=not areas.isdisjoint(able)))
     return sorted(marked, key=lambda thing: not thing.may_act)
+
+
+def _remedy(counts: str) -> Remedy:
+    counter, _, part = counts.partition(".")
+    is_elsewhere = counter == "conversations" and part not in ("", "door")
+    return "talk" if is_elsewhere else WEEKLY_COUNTERS[counter]
 
 
 def _has_members(calendar: Calendar, facts: Facts) -> bool:

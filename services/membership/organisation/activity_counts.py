@@ -16,6 +16,7 @@ from infra.database import Base, advisory_lock, increment_all
 from infra.events.event import Event
 from infra.organisation.tree import ROOT
 from infra.organisation.units import Unit
+from infra.programme.current import PROGRAMME
 from infra.validation.fields import Count, Text, UnitCode
 from services.membership.commitment_queue import EVER, note_changes
 from services.membership.welcome.onboarding import CourseData
@@ -26,8 +27,13 @@ Fact = tuple[str, str, date]
 
 SIGNS_OF_LIFE = ("conversation", "activity", "course")
 
-DIVIDED_GOALS = ("members_recruited", "members_total", "conversations")
-"""Goals for which the party splits its overall target into one target per district."""
+DIVIDED_GOALS = [
+    key for key, goal in PROGRAMME.goals.items() if goal.is_divisible and goal.counter != "left"
+]
+"""Goals for which the party splits its overall target into one target per district.
+
+A district can have a limit on leavers without that, from its own baseline.
+"""
 
 
 FACTS_LOCK = 20191109

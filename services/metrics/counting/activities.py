@@ -38,11 +38,8 @@ class CountedActivity(LatestState):
         )
 
     def increments(self, sign: int) -> Iterator[Increment]:
-        if not self.held:
-            return
-        if self.kind == "decision_meeting":
-            yield Increment(self.unit, "decision_meetings", self.held_on, sign)
-        else:
-            yield Increment(self.unit, f"activities.{self.kind}", self.held_on, sign)
-            yield Increment(self.unit, "participants", self.held_on, sign * self.members)
-            yield Increment(self.unit, "guests", self.held_on, sign * self.guests)
+        """Count by kind. The reader decides which kinds are decision meetings."""
+        if self.held:
+            amounts = {"activities": 1, "participants": self.members, "guests": self.guests}
+            for name, amount in amounts.items():
+                yield Increment(self.unit, f"{name}.{self.kind}", self.held_on, sign * amount)

@@ -19,9 +19,6 @@ from infra.organisation.units import UnitData
 STOCKS = frozenset(
     {
         "members",
-        "welcome_officers",
-        "programme_officers",
-        "union_leaders",
         "commitments.party",
         "commitments.district",
         "commitments.branch",
@@ -33,8 +30,11 @@ STOCKS = frozenset(
 )
 """Measures that are running totals (stocks), such as the number of members.
 
-All other measures are flows, which start from zero each year.
+The measures of posts are stocks too. All others are flows, which start from zero each year.
 """
+
+POSTS = "posts."
+"""Prefix of the measures `posts.<post>.<level>`, which count the units that have a holder."""
 
 FIRST_TASK = "first_task."
 """Prefix of the measures that form a histogram of days from joining to a first task."""
@@ -49,7 +49,7 @@ class DayCounter(Base):
     __tablename__ = "day_counter"
 
     unit: Mapped[str] = mapped_column(String(64), primary_key=True)
-    measure: Mapped[str] = mapped_column(String(60), primary_key=True)
+    measure: Mapped[str] = mapped_column(String(80), primary_key=True)
     day: Mapped[date] = mapped_column(primary_key=True)
     value: Mapped[int] = mapped_column(BigInteger)
     own: Mapped[int] = mapped_column(BigInteger)
@@ -61,7 +61,7 @@ class YearCounter(Base):
     __tablename__ = "year_counter"
 
     unit: Mapped[str] = mapped_column(String(64), primary_key=True)
-    measure: Mapped[str] = mapped_column(String(60), primary_key=True)
+    measure: Mapped[str] = mapped_column(String(80), primary_key=True)
     year: Mapped[int] = mapped_column(primary_key=True)
     value: Mapped[int] = mapped_column(BigInteger)
 
@@ -90,6 +90,10 @@ UNITS_PER_BATCH = 300
 
 CounterSums = dict[tuple[str, str, date], int]
 Share = tuple[str, date, int]
+
+
+def is_stock(measure: str) -> bool:
+    return measure in STOCKS or measure.startswith(POSTS)
 
 
 def reversed_increments(increments: Iterable[Increment]) -> list[Increment]:
@@ -130,7 +134,7 @@ def move_units(
 def _spread(history: "UnitHistory", own: CounterSums) -> CounterSums:
     sums: CounterSums = defaultdict(int)
     for (unit, measure, day), amount in own.items():
-        for ancestor, on, share in history.spread(unit, day, amount, stock=measure in STOCKS):
+        for ancestor, on, share in history.spread(unit, day, amount, stock=is_stock(measure)):
             sums[ancestor, measure, on] += share
     return sums
 

@@ -1,7 +1,7 @@
-"""Stores assignments, and counts the units that have each kind of officer."""
+"""Stores assignments, and counts the units that have a holder of each post."""
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from uuid import UUID
 
 from sqlalchemy import Index, String, select
@@ -11,7 +11,8 @@ from infra.database import Base, advisory_lock
 from infra.database.queries import rows_by_id
 from infra.events.event import Event
 from infra.organisation.assignments import AssignmentData, AssignmentTerm
-from services.metrics.counting.counters import Increment, reversed_increments
+from infra.programme.vocabulary import BUILT_IN_ROLES
+from services.metrics.counting.counters import POSTS, Increment, reversed_increments
 from services.metrics.counting.intervals import Interval, UnitStates, interval_steps, unit_states
 
 ASSIGNMENTS_LOCK = 20181231
@@ -64,46 +65,38 @@ def store_assignments(
     session.flush()
 
 
-MEASURE_OF_ROLE = {
-    "welcome_officer": "welcome_officers",
-    "programme_officer": "programme_officers",
-    "union_leader": "union_leaders",
-}
-UNIT_KINDS = {
-    "welcome_officers": ("district", "branch"),
-    "programme_officers": ("branch",),
-    "union_leaders": ("branch",),
-}
-"""The kinds of units that each measure counts."""
-
-
 def apply_officers(session: Session, events: Sequence[Event[AssignmentData]]) -> list[Increment]:
     """Store officer assignment events and return the counter increments.
 
+    A post that the programme lacks is counted too, so the counters never depend on it.
     The caller must have locked the units.
     """
-    offices = [event for event in events if event.data.role in MEASURE_OF_ROLE]
+    offices = [event for event in events if event.data.role not in BUILT_IN_ROLES]
     if not offices:
         return []
     lock_assignments(session)
     units = unit_states(session, {event.data.unit for event in offices})
-    before = units_with_officers(session, units)
+    posts = {event.data.role for event in offices}
+    before = units_with_officers(session, units, posts)
     store_assignments(session, offices)
-    return [*reversed_increments(before), *units_with_officers(session, units)]
+    return [*reversed_increments(before), *units_with_officers(session, units, posts)]
 
 
-def units_with_officers(session: Session, units: UnitStates) -> list[Increment]:
-    """Return increments that count each unit while it has at least one officer in a role."""
+def units_with_officers(
+    session: Session, units: UnitStates, posts: Collection[str] | None = None
+) -> list[Increment]:
+    """Return increments that count each unit while a post has a holder. Defaults to all posts."""
     intervals: dict[tuple[str, str], list[Interval]] = defaultdict(list)
+    role = Assignment.role
+    is_counted = role.not_in(BUILT_IN_ROLES) if posts is None else role.in_(posts)
     query = select(
         Assignment.unit, Assignment.role, Assignment.started_on, Assignment.ended_on
-    ).where(Assignment.unit.in_(units), Assignment.role.in_(MEASURE_OF_ROLE))
-    for unit, role, started_on, ended_on in session.execute(query):
-        measure = MEASURE_OF_ROLE[role]
-        if started_on is not None and units[unit].kind in UNIT_KINDS[measure]:
-            intervals[unit, measure].append((started_on, units[unit].until(ended_on)))
+    ).where(Assignment.unit.in_(units), is_counted)
+    for unit, post, started_on, ended_on in session.execute(query):
+        if started_on is not None:
+            intervals[unit, post].append((started_on, units[unit].until(ended_on)))
     return [
-        Increment(unit, measure, day, amount)
-        for (unit, measure), held in intervals.items()
+        Increment(unit, f"{POSTS}{post}.{units[unit].kind}", day, amount)
+        for (unit, post), held in intervals.items()
         for day, amount in interval_steps(held)
     ]

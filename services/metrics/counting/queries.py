@@ -12,11 +12,25 @@ from typing import Any, cast
 from sqlalchemy import ColumnElement, Select, Table, and_, bindparam, func, or_, select
 from sqlalchemy.orm import Session
 
-from services.metrics.counting.counters import FIRST_TASK, STOCKS, DayCounter, YearCounter
+from infra.programme.current import PROGRAMME
+from services.metrics.counting.counters import FIRST_TASK, POSTS, STOCKS, DayCounter, YearCounter
 
 Measures = dict[str, int]
 YEAR = cast("Table", YearCounter.__table__).c
 DAY = cast("Table", DayCounter.__table__).c
+
+DECIDING_KINDS = [key for key, kind in PROGRAMME.meeting_kinds.items() if kind.decides]
+OF_DECISION_MEETINGS = frozenset(
+    f"{name}.{kind}" for name in ("activities", "participants", "guests") for kind in DECIDING_KINDS
+)
+"""The measures that no prefix matches, since decision meetings are not activities."""
+
+
+def matches(measure: str, names: Collection[str]) -> bool:
+    """Return whether `measure` is in `names`. Names that end with a dot match as prefixes."""
+    if measure in names:
+        return True
+    return measure[: measure.find(".") + 1] in names and measure not in OF_DECISION_MEETINGS
 
 
 def ratio(part: int, whole: int) -> float | None:
@@ -59,9 +73,11 @@ def changes_after(
 def year_sums(
     session: Session, units: Sequence[str], measures: Sequence[str], year: int
 ) -> dict[str, int]:
+    """Return each unit's sum for the year. Stocks are summed up to the year's end."""
+    in_year = YEAR.year <= year if STOCKS.issuperset(measures) else YEAR.year == year
     matching = or_(*(_match(measure) for measure in measures))
     query = select(YEAR.unit, func.sum(YEAR.value)).group_by(YEAR.unit)
-    rows = session.execute(query.where(YEAR.unit.in_(units), YEAR.year == year, matching))
+    rows = session.execute(query.where(YEAR.unit.in_(units), in_year, matching))
     return {unit: int(total) for unit, total in rows}
 
 
@@ -76,7 +92,7 @@ def _values_in_year(stocks: frozenset[str], flows: bool) -> Select[Any]:
     year = bindparam("year", type_=YEAR.year.type)
     parts = []
     if flows:
-        is_flow = and_(YEAR.measure.not_in(STOCKS), ~_match(FIRST_TASK))
+        is_flow = and_(YEAR.measure.not_in(STOCKS), ~_match(FIRST_TASK), ~_match(POSTS))
         parts.append(and_(YEAR.year == year, is_flow))
     if stocks:
         parts.append(and_(YEAR.year <= year, YEAR.measure.in_(stocks)))
@@ -94,7 +110,9 @@ def _changes_after() -> Select[Any]:
 
 
 def _match(measure: str) -> ColumnElement[bool]:
-    """Return a filter for one measure, or a prefix filter if the name ends with a dot."""
-    if measure.endswith("."):
-        return YEAR.measure.startswith(measure, autoescape=True)
-    return YEAR.measure == measure
+    """Return the filter that does what `matches` does for one name."""
+    if not measure.endswith("."):
+        return YEAR.measure == measure
+    excluded = [each for each in OF_DECISION_MEETINGS if each.startswith(measure)]
+    has_prefix = YEAR.measure.startswith(measure, autoescape=True)
+    return and_(has_prefix, YEAR.measure.not_in(excluded)) if excluded else has_prefix

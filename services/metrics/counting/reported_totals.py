@@ -8,14 +8,16 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, insert_ignore
 from infra.events.event import Event
+from infra.programme.current import PROGRAMME
 from services.metrics.counting.schemas import SegmentData, YearData
 
-SEGMENTS = {
-    "young_recruited": "young_recruited",
+SEGMENTS = {"young_recruited": "young_recruited"}
+"""Maps each figure on the goal board to the member segment that it counts."""
+
+UNION_SEGMENTS = {
     "union_active_recruited": "union_active_recruited",
     "union_officials_recruited": "union_official_recruited",
 }
-"""Maps each figure on the goal board to the member segment that it counts."""
 
 YEARLY_TOTALS = ("volunteers", "workplaces_reached")
 
@@ -81,7 +83,8 @@ def segment_totals(session: Session, unit: str, year: int, day: date) -> dict[st
         ReportedSegment.unit == unit, ReportedSegment.day == last_report
     )
     counts = {row.segment: row.count for row in session.scalars(query)}
-    return {name: counts.get(segment) for name, segment in SEGMENTS.items()}
+    segments = SEGMENTS | UNION_SEGMENTS if PROGRAMME.features.trade_unions else SEGMENTS
+    return {name: counts.get(segment) for name, segment in segments.items()}
 
 
 def year_totals(session: Session, unit: str, year: int, day: date) -> dict[str, int | None]:

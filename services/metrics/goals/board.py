@@ -12,11 +12,18 @@ from infra.organisation.tree import Node, Tree
 from infra.validation.schema import from_attributes
 from services.metrics.counting.counters import FIRST_TASK, STOCKS
 from services.metrics.counting.panel_answers import latest_answers
-from services.metrics.counting.queries import Measures, changes_after, first_tasks, values_in_year
+from services.metrics.counting.queries import (
+    DECIDING_KINDS,
+    Measures,
+    changes_after,
+    first_tasks,
+    matches,
+    values_in_year,
+)
 from services.metrics.counting.reported_totals import segment_totals, year_totals
 from services.metrics.goals import schemas
 from services.metrics.goals.pace import Period, as_number, pace_of_goal
-from services.metrics.goals.programme import GOALS, PANEL_UNITS, Goal, Kind, goals_of, matches
+from services.metrics.goals.programme import GOALS, MEMBERS, PANEL_UNITS, Goal, Kind, goals_of
 from services.metrics.goals.targets.models import EffectiveTargets, effective_targets
 
 
@@ -45,7 +52,8 @@ class GoalReader:
         measures, targets = self.measures(units, goal), self.targets(units, goal)
         responses = {}
         for unit in units:
-            goals = goals_of(self.tree.check_known(unit).kind) if goal is None else [goal]
+            kind = self.tree.check_known(unit).kind
+            goals = goals_of(kind, self.period.year) if goal is None else [goal]
             responses[unit] = [
                 self._describe(each, unit, measures[unit], targets) for each in goals
             ]
@@ -57,13 +65,14 @@ class GoalReader:
         targets, panel, reported = inputs or self.slow_inputs(unit)
         measures = {**self._counted([unit])[unit], **panel}
         above = [self.tree.get(code) for code in reversed(self.tree.path(unit)[1:])]
+        goals = goals_of(node.kind, self.period.year)
         return schemas.Board(
             unit=unit,
             name=node.name,
             above=[schemas.UnitResponse(unit=each.code, name=each.name) for each in above if each],
             year=self.period.year,
             as_of=self.period.as_of,
-            goals=[self._describe(goal, unit, measures, targets) for goal in goals_of(node.kind)],
+            goals=[self._describe(goal, unit, measures, targets) for goal in goals],
             counters={**summed_figures(measures), **reported},
             counter_splits=split_figures(measures),
         )
@@ -113,6 +122,21 @@ class GoalReader:
             ),
         )
 
+    def member_counts(self, unit: str, level: str | None) -> schemas.MemberCountsResponse:
+        nodes = self.units_below(unit, level)
+        members = self.members([node.code for node in nodes])
+        return schemas.MemberCountsResponse(
+            children=[
+                schemas.MemberCount(
+                    unit=node.code,
+                    name=node.name,
+                    parent=node.parent or unit,
+                    members=members[node.code],
+                )
+                for node in nodes
+            ]
+        )
+
     def units_below(self, unit: str, kind: str | None) -> list[Node]:
         """Return the unit's children, or all its descendants of `kind` if that is given."""
         self.tree.check_known(unit)
@@ -131,7 +155,7 @@ class GoalReader:
 
     def members(self, units: Sequence[str]) -> dict[str, int]:
         """Return each unit's number of members at the end of the period."""
-        measures = self._counted(units, GOALS["members_total"])
+        measures = self._counted(units, MEMBERS)
         return {unit: max(0, measures[unit].get("members", 0)) for unit in units}
 
     def targets(self, units: Sequence[str], goal: Goal | None = None) -> EffectiveTargets:
@@ -140,7 +164,7 @@ class GoalReader:
 
     def _counted(self, units: Sequence[str], goal: Goal | None = None) -> dict[str, Measures]:
         year, day, past = self.period
-        stocks = {name for name in STOCKS if goal is None or name.startswith(goal.measures)}
+        stocks = goal.stocks if goal else STOCKS.union(*(each.stocks for each in GOALS.values()))
         flows = goal is None or not stocks
         measures = values_in_year(self.session, units, year, stocks=stocks, flows=flows)
         later = set(stocks)
@@ -159,6 +183,8 @@ class GoalReader:
         pace = pace_of_goal(goal, value, target, self.period.year, self.period.day)
         return schemas.GoalResponse(
             key=goal.key,
+            counts=goal.counts,
+            main=goal.main,
             kind=goal.kind.value,
             value=value,
             target=target or None,
@@ -170,18 +196,25 @@ class GoalReader:
 
 
 SUMMED_MEASURES = {
-    "participants": "participants",
-    "guests": "guests",
-    "decision_meetings": "decision_meetings",
-    "prospects": "prospects.",
-    "prospects_asked": "prospects_asked",
-    "prospects_joined": "prospects_joined",
-    "mentorships": "mentorships",
-    "courses_completed": "courses.",
-    "policy_inputs_received": "policy_inputs.",
-    "policy_inputs_answered": "policy_inputs_answered.",
+    "participants": ("participants.",),
+    "guests": ("guests.",),
+    "decision_meetings": tuple(f"activities.{kind}" for kind in DECIDING_KINDS),
+    "prospects": ("prospects.",),
+    "prospects_asked": ("prospects_asked",),
+    "prospects_joined": ("prospects_joined",),
+    "mentorships": ("mentorships",),
+    "courses_completed": ("courses.",),
+    "policy_inputs_received": ("policy_inputs.",),
+    "policy_inputs_answered": ("policy_inputs_answered.",),
 }
-"""Maps each figure to its measure. A trailing dot means all measures with that prefix."""
+"""Maps each figure to its measures. A trailing dot means all measures with that prefix."""
+
+SPLIT_FIGURES = (
+    "prospects",
+    "courses_completed",
+    "policy_inputs_received",
+    "policy_inputs_answered",
+)
 
 DAYS_OF_A_RECRUIT = 365
 
@@ -190,8 +223,9 @@ UNITS_WITH_YEAR_TOTALS = ("party", "district", "branch")
 
 def summed_figures(measures: Mapping[str, int]) -> dict[str, float | None]:
     return {
-        name: sum(count for measure, count in measures.items() if matches(measure, (summed,)))
+        name: sum(count for measure, count in measures.items() if matches(measure, summed))
         for name, summed in SUMMED_MEASURES.items()
+        if summed
     }
 
 
@@ -202,8 +236,8 @@ def split_figures(measures: Mapping[str, int]) -> dict[str, dict[str, int]]:
             for measure, count in sorted(measures.items())
             if measure.startswith(prefix) and count
         }
-        for name, prefix in SUMMED_MEASURES.items()
-        if prefix.endswith(".")
+        for name in SPLIT_FIGURES
+        for prefix in SUMMED_MEASURES[name]
     }
 
 

@@ -6,7 +6,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.chunks import in_chunks
-from infra.correspondence.weeks import GoalPace, GoalPaces, WeekRequest
+from infra.correspondence.weeks import WEEKLY_COUNTERS, GoalPace, GoalPaces, WeekRequest
 from infra.database.paging import Page
 from infra.errors import Forbidden, invalid
 from infra.http import Raw, exports, route
@@ -23,7 +23,7 @@ from services.metrics.goals.board import GoalReader, SlowInputs
 from services.metrics.goals.board_cache import FAST_CHANGING, SLOW_CHANGING, BoardCache
 from services.metrics.goals.leavers import ANY_UNIT
 from services.metrics.goals.pace import Period, requested_period
-from services.metrics.goals.programme import get_goal
+from services.metrics.goals.programme import get_goal, goals_of
 from services.metrics.goals.schemas import (
     FIRST_YEAR,
     LAST_YEAR,
@@ -33,6 +33,7 @@ from services.metrics.goals.schemas import (
     BreakdownQuery,
     BreakdownResponse,
     GoalsQuery,
+    MemberCountsResponse,
     OneGoalResponse,
     OpenCommitment,
     OpenCommitmentsResponse,
@@ -69,9 +70,6 @@ class BoardCacheProvider(Provider):
 TARGET_URL = "/targets/<key>/<int:year>/<unit>"
 
 
-MAIN_GOALS = ("members_recruited", "conversations", "local_activities")
-
-
 UNITS_PER_STATUS_BATCH = 4
 """Each request waits for a batch, and a screen makes many requests. A unit takes about 4 ms."""
 
@@ -95,14 +93,10 @@ class GoalEntrypoints(WithLag):
         The forecast uses the seasonal pattern of earlier years, if available.
         """
         goal, period = get_goal(key), requested_period(query.year, query.as_of)
-        leavers.check_read(self.caller, key, tree.path(query.unit))
+        leavers.check_read(self.caller, goal.counts, tree.path(query.unit))
+        goal.check_followed(tree.check_known(query.unit).kind, period.year)
         board = self._board(query.unit, period)
-        board_goal = next((each for each in board.goals if each.key == key), None)
-        if board_goal is None:
-            raise invalid(
-                "unit",
-                "This kind of unit does not have this goal. `GET /goals` lists its goals.",
-            )
+        board_goal = next(each for each in board.goals if each.key == key)
         with self.database.read_only() as session:
             forecast = forecast_goal(session, goal, query.unit, period)
         return from_attributes(
@@ -127,8 +121,16 @@ class GoalEntrypoints(WithLag):
     ) -> BreakdownResponse:
         """A goal's results per child unit, or per descendant unit at the given level."""
         goal, period = get_goal(key), requested_period(query.year, query.as_of)
-        leavers.check_read(self.caller, key, tree.path(query.unit))
+        leavers.check_read(self.caller, goal.counts, tree.path(query.unit))
         return GoalReader(session, tree, period).breakdown(goal, query.unit, query.level)
+
+    @route("GET", "/member-counts", "metrics:read", checks_itself=ANY_UNIT)
+    def list_member_counts(
+        self, session: Session, tree: Tree, query: BreakdownQuery
+    ) -> MemberCountsResponse:
+        """The number of members per child unit, or per descendant unit at the given level."""
+        period = requested_period(query.year, query.as_of)
+        return GoalReader(session, tree, period).member_counts(query.unit, query.level)
 
     @route("GET", "/goals.csv", "metrics:read", checks_itself=ANY_UNIT, public=True)
     def export_goals(self, query: GoalsQuery) -> Raw:
@@ -186,11 +188,7 @@ class GoalEntrypoints(WithLag):
         if not body.local:
             self._check_above(tree, unit)
         tree.check_active_on(unit, date(year, 1, 1))
-        if not goal.is_followed_in(tree.check_known(unit).kind):
-            raise invalid(
-                "unit",
-                "This kind of unit does not have this goal. `GET /goals` lists its goals.",
-            )
+        goal.check_followed(tree.check_known(unit).kind, year)
         if body.local:
             return use_cases.set_target(session, goal, year, unit, body.target, local=True, by=by)
         return breakdown.give_target(reader, goal, unit, body.target, force=body.force, by=by)
@@ -268,11 +266,16 @@ class GoalEntrypoints(WithLag):
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, body.unit)
             reader = GoalReader(session, tree, Period(today.year, today))
-            goals = [reader.goals([body.unit], get_goal(key))[body.unit][0] for key in MAIN_GOALS]
+            goals = [
+                reader.goals([body.unit], goal)[body.unit][0]
+                for goal in goals_of(tree.check_known(body.unit).kind, today.year)
+                if goal.main and goal.counter in WEEKLY_COUNTERS
+            ]
         return GoalPaces(
             items=[
                 GoalPace(
                     key=each.key,
+                    counts=each.counts,
                     value=max(0, int(each.value or 0)),
                     target=int(each.target),
                     expected=int(each.expected or 0),
@@ -306,9 +309,12 @@ class GoalEntrypoints(WithLag):
             tree = self.units.tree(session)
             units = [n.code for n in tree if n.kind in ("party", "district") and n.open]
             goals = GoalReader(session, tree, Period(today.year, today)).goals(units)
+        # A goal leaves the gauges after its last year.
+        VALUE_GAUGE.clear()
+        TARGET_GAUGE.clear()
         for unit in units:
             for goal in goals[unit]:
-                if goal.key != leavers.GOAL_KEY or unit == ROOT:
+                if goal.counts != leavers.COUNTER or unit == ROOT:
                     _set_gauge(VALUE_GAUGE, goal.key, unit, goal.value)
                     _set_gauge(TARGET_GAUGE, goal.key, unit, goal.target)
 
@@ -327,7 +333,7 @@ class GoalEntrypoints(WithLag):
         return from_attributes(
             BoardResponse,
             board,
-            goals=[g for g in board.goals if leavers.may_read(self.caller, g.key, path)],
+            goals=[g for g in board.goals if leavers.may_read(self.caller, g.counts, path)],
             current=lag.current,
             behind_seconds=lag.behind_seconds,
         )
@@ -350,16 +356,16 @@ class GoalEntrypoints(WithLag):
                 + [getattr(goal, name) for name in EXPORTED_GOAL]
                 for unit, goals_of_unit in goals.items()
                 for goal in goals_of_unit
-                if leavers.may_read(caller, goal.key, tree.path(unit))
+                if leavers.may_read(caller, goal.counts, tree.path(unit))
             ]
             return Page(rows, str(last) if last < len(units) else None)
 
         return read
 
     def _author(self) -> str:
-        """Return who makes a change. A person is their post, so the history names no member."""
+        """Return who makes a change. The history names a person's unit, and no member."""
         caller = self.caller
-        return f"chair:{caller.unit}:{caller.logged_as}" if caller.person else caller.logged_as
+        return f"officer:{caller.unit}:{caller.logged_as}" if caller.person else caller.logged_as
 
     def _check_above(self, tree: Tree, unit: str) -> None:
         if not self.caller.reaches(tree, tree.check_known(unit).parent or ROOT):
@@ -383,7 +389,5 @@ def _year_reader(session: Session, tree: Tree, year: int) -> GoalReader:
 
 
 def _set_gauge(gauge: Gauge, goal: str, unit: str, value: float | None) -> None:
-    if value is None:
-        gauge.remove(goal, unit)
-    else:
+    if value is not None:
         gauge.labels(goal, unit).set(value)

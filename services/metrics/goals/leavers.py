@@ -1,8 +1,8 @@
-"""Controls access to the `members_left` goal, which counts members who left the party.
+"""Controls access to the goals that count members who left the party.
 
-The goal excludes deaths and expulsions. If a branch loses a member and the goal's value stays the
-same, a reader can infer that the member died or was expelled. The party-wide value allows the same
-inference, so it is restricted too.
+Such a goal excludes deaths and expulsions. If a branch loses a member and the goal's value stays
+the same, a reader can infer that the member died or was expelled. The party-wide value allows the
+same inference, so it is restricted too.
 """
 
 from collections.abc import Collection
@@ -11,32 +11,32 @@ from infra.errors import Forbidden
 from infra.organisation.tree import ROOT
 from infra.security.caller import Caller
 
-GOAL_KEY = "members_left"
+COUNTER = "left"
 
 ANY_UNIT = ("unit",)
-"""For a route's `checks_itself`: apart from this goal, every unit may read every unit's figures."""
+"""For a route's `checks_itself`: apart from leavers, every unit may read every unit's figures."""
 
 
-def may_read(caller: Caller, key: str, path: Collection[str]) -> bool:
-    """Return whether the caller may read the goal for a unit and its subtree.
+def may_read(caller: Caller, counts: str, path: Collection[str]) -> bool:
+    """Return whether the caller may read a goal's counter for a unit and its subtree.
 
     The `path` argument holds the codes of the unit and its ancestors.
     """
-    if key != GOAL_KEY:
+    if counts != COUNTER:
         return True
     if caller.unit == ROOT:
         return True
     return caller.unit in path and "membership:read" in caller.scopes
 
 
-def may_compare(caller: Caller, key: str) -> bool:
+def may_compare(caller: Caller, counts: str) -> bool:
     """Return whether the caller may compare this goal across units in the whole party."""
-    return may_read(caller, key, [ROOT])
+    return may_read(caller, counts, [ROOT])
 
 
-def check_read(caller: Caller, key: str, path: Collection[str]) -> None:
+def check_read(caller: Caller, counts: str, path: Collection[str]) -> None:
     """Raise Forbidden unless the caller may read the goal for the unit at `path`."""
-    if not may_read(caller, key, path):
+    if not may_read(caller, counts, path):
         raise Forbidden(
             "How many members left a unit is shown to callers who may read its members. "
             "Use a token with membership:read for this unit or one above it."

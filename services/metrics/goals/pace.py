@@ -90,7 +90,8 @@ def pace_of_goal(
     if goal.kind in SUMS and value is not None and days:
         forecast = as_number(round(value / days * total, 1))
     if not target:
-        lacks_baseline = target is None and goal.kind in FROM_BASELINE
+        needs_baseline = goal.kind in FROM_BASELINE and year not in goal.years_without_target
+        lacks_baseline = target is None and needs_baseline
         return Pace("no_baseline" if lacks_baseline else "no_target", forecast=forecast)
     expected = expected_value(goal, target, year, today)
     if value is None:
@@ -109,7 +110,7 @@ def _status(goal: Goal, value: float, target: float, expected: float, *, is_over
         if is_over:
             return "met"
         return "on_pace" if value <= expected else "behind"
-    if value > target or (value == target and not goal.must_exceed):
+    if value > target or (value == target and goal.is_met_at_target):
         return "met"
     if is_over:
         return "missed"

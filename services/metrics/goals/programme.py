@@ -1,13 +1,17 @@
-"""Defines the reform programme's goals and the counters behind them."""
+"""Turns the programme's goals into the measures behind them."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
 from enum import Enum
+from functools import cached_property
 
-from infra.errors import NotFound
+from infra.errors import NotFound, invalid
 from infra.organisation.commitments import COMMITMENTS_OF_KIND
-from services.metrics.counting.officers import UNIT_KINDS
-from services.metrics.counting.queries import ratio
+from infra.programme import model
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import KIND_OF_COUNTER, TRAINING_OBLIGATIONS
+from services.metrics.counting.counters import STOCKS, is_stock
+from services.metrics.counting.queries import matches, ratio
 
 
 class Kind(Enum):
@@ -36,50 +40,88 @@ In smaller units, this data could identify a member.
 """
 
 
-@dataclass(frozen=True)
-class Goal:
-    """The definition of a goal: its counters and its target.
+MEASURES_OF_COUNTER = {
+    "members": ("members",),
+    "mentorships": ("mentorships",),
+    "conference": ("conference",),
+    "left": ("left.own_request", "left.unpaid"),
+}
+"""The other counters are the prefix of their measures."""
 
-    The `measures` field lists counter names. A name that ends with a dot is a prefix. The
-    `baseline` and `target` fields apply to the whole party.
 
-    Three fields can give every unit a default target. With `unit_target`, the default is that fixed
-    value. With `must_grow`, it is the unit's value in the previous year. With `unit_kinds`, it is
-    the number of open units of those kinds in the unit's subtree. `per_unit` optionally gives each
-    kind a weight.
-    """
+@dataclass(frozen=True, kw_only=True)
+class Goal(model.Goal):
+    """One of the programme's goals, with what follows from its counter."""
 
     key: str
-    kind: Kind
-    measures: tuple[str, ...]
-    must_exceed: bool = False
-    baseline: float | None = None
-    target: int | None = None
-    unit_target: int | None = None
-    unit_kinds: tuple[str, ...] = ()
-    per_unit: Mapping[str, int] | None = None
-    must_grow: bool = False
+
+    @cached_property
+    def kind(self) -> Kind:
+        return Kind(KIND_OF_COUNTER[self.counter])
+
+    @cached_property
+    def part(self) -> str:
+        """The part of the counter, such as an arena or a post. Empty for a whole counter."""
+        return self.counts.partition(".")[2]
+
+    @cached_property
+    def measures(self) -> tuple[str, ...]:
+        """The names of the goal's measures. A name that ends with a dot is a prefix."""
+        if self.counter == "posts":
+            return tuple(f"{self.counts}.{level}" for level in self.levels)
+        if self.is_share:
+            return (f"{self.part}.",)
+        if self.part:
+            return (self.counts,)
+        return MEASURES_OF_COUNTER.get(self.counter, (f"{self.counter}.",))
+
+    @cached_property
+    def stocks(self) -> frozenset[str]:
+        """The goal's measures that are running totals."""
+        names = (*STOCKS, *self.measures)
+        return frozenset(name for name in names if is_stock(name) and matches(name, self.measures))
+
+    @cached_property
+    def per_unit(self) -> Mapping[str, int]:
+        """What each open unit adds to the target, by level. Empty unless the goal counts units."""
+        if self.counter == "commitments":
+            return COMMITMENTS_OF_KIND
+        levels = ("district", "branch") if self.counter == "conference" else self.levels
+        return dict.fromkeys(levels, 1)
 
     @property
-    def divisible(self) -> bool:
-        """Whether the target can be divided among child units."""
-        holds_for_every_unit = self.unit_target is not None or self.unit_kinds or self.must_grow
-        return self.kind not in SHARES and not holds_for_every_unit
+    def unit_target(self) -> float | None:
+        """A share's target, which holds for every unit."""
+        if not self.is_share:
+            return None
+        return 1 if self.target is None and self.part in TRAINING_OBLIGATIONS else self.target
+
+    @property
+    def is_met_at_target(self) -> bool:
+        """False if the value must be higher than the target."""
+        must_improve = self.kind is Kind.PANEL and self.target is None
+        return not (self.must_exceed or self.must_grow or must_improve)
 
     def is_followed_in(self, unit_kind: str) -> bool:
         return self.kind is not Kind.PANEL or unit_kind in PANEL_UNITS
+
+    def check_followed(self, unit_kind: str, year: int) -> None:
+        """Raise Invalid unless the goal is on the board of this kind of unit in the year."""
+        if not self.is_followed_in(unit_kind):
+            message = "This kind of unit does not have this goal. `GET /goals` lists its goals."
+            raise invalid("unit", message)
+        if not self.applies_in(year):
+            message = "The goal does not apply in this year. `GET /goals` lists a year's goals."
+            raise invalid("year", message)
 
     def value(self, measures: Mapping[str, int]) -> float | None:
         """Return the goal's value, which is either a count or a fraction from 0 to 1.
 
         Returns None if the fraction's denominator is zero.
         """
-        if self.kind is Kind.PANEL:
-            good, answers = f"{self.key}.good", f"{self.key}.answers"
-            return ratio(measures.get(good, 0), measures.get(answers, 0))
-        if self.kind is Kind.SHARE:
-            (name,) = self.measures
-            return ratio(measures.get(f"{name}.on_time", 0), measures.get(f"{name}.due", 0))
+        if self.kind in SHARES:
+            names = ("good", "answers") if self.kind is Kind.PANEL else ("on_time", "due")
+            return ratio(*(measures.get(f"{self.part}.{name}", 0) for name in names))
         return sum(count for name, count in measures.items() if matches(name, self.measures))
 
     def has_split_in(self, unit_kind: str) -> bool:
@@ -92,105 +134,34 @@ class Goal:
     def split(self, measures: Mapping[str, int]) -> dict[str, int]:
         """Return the goal's value by category, such as recruitment source or leaving reason.
 
-        The `members_left` goal lists every leaving reason, including reasons that are excluded from
-        its value.
+        Leavers are listed by every reason, including the reasons that do not count in the value.
         """
-        names = self.measures
-        if self.kind in (Kind.CEILING, Kind.SHARE):
-            names = tuple(name.split(".")[0] + "." for name in names)
+        names = ("left.",) if self.kind is Kind.CEILING else self.measures
         parts = {
-            name.split(".", 1)[1]: count
+            name.rpartition(".")[2]: count
             for name, count in sorted(measures.items())
-            if "." in name and matches(name, names) and count
+            if count and "." in name and matches(name, names)
         }
-        if self.key == "conversations":
+        if self.counts == "conversations":
             remote = parts.get("phone", 0) + parts.get("online", 0)
             parts["in_person"] = sum(parts.values()) - remote
         return parts
 
 
-def matches(measure: str, names: tuple[str, ...]) -> bool:
-    """Return whether `measure` is in `names`. Names that end with a dot match as prefixes."""
-    return measure in names or measure.startswith(tuple(n for n in names if n.endswith(".")))
+GOALS = {key: Goal(key=key, **vars(goal)) for key, goal in PROGRAMME.goals.items()}
+
+MEMBERS = Goal(key="members", name={}, counts="members")
+"""Reads the number of members, whether or not the programme has a goal for it."""
 
 
-def _officers(key: str) -> Goal:
-    return Goal(key, Kind.STOCK, (key,), unit_kinds=UNIT_KINDS[key])
-
-
-def _education(kind: str) -> Goal:
-    return Goal(f"{kind}_offered", Kind.SHARE, (kind,), unit_target=1)
-
-
-def _panel(key: str, baseline: float | None = None) -> Goal:
-    return Goal(key, Kind.PANEL, (f"{key}.",), must_exceed=True, baseline=baseline)
-
-
-GOALS = {
-    goal.key: goal
-    for goal in (
-        Goal("members_recruited", Kind.FLOW, ("recruited.",), baseline=9_237, target=10_000),
-        Goal(
-            "members_total",
-            Kind.STOCK,
-            ("members",),
-            must_exceed=True,
-            baseline=95_000,
-            target=100_000,
-        ),
-        Goal("members_left", Kind.CEILING, ("left.own_request", "left.unpaid")),
-        Goal("conversations", Kind.FLOW, ("conversations.",), target=200_000),
-        Goal("members_welcomed", Kind.SHARE, ("welcome_call",)),
-        _education("member_education"),
-        _education("digital_introduction"),
-        _education("leader_education"),
-        Goal("local_activities", Kind.FLOW, ("activities.",), must_exceed=True, must_grow=True),
-        _officers("welcome_officers"),
-        _officers("programme_officers"),
-        _officers("union_leaders"),
-        Goal(
-            "conference_attendance", Kind.FLOW, ("conference",), unit_kinds=("district", "branch")
-        ),
-        Goal(
-            "commitments_fulfilled",
-            Kind.STOCK,
-            ("commitments.",),
-            unit_kinds=tuple(COMMITMENTS_OF_KIND),
-            per_unit=COMMITMENTS_OF_KIND,
-        ),
-        _panel("local_participation", baseline=0.5),
-        _panel("rewarding_conversation"),
-        _panel("voice_matters"),
-        _panel("influence_local"),
-        _panel("influence_regional"),
-        _panel("influence_national"),
-    )
-}
-
-
-def goals_of(unit_kind: str) -> list[Goal]:
-    return [goal for goal in GOALS.values() if goal.is_followed_in(unit_kind)]
+def goals_of(unit_kind: str, year: int) -> list[Goal]:
+    return [g for g in GOALS.values() if g.is_followed_in(unit_kind) and g.applies_in(year)]
 
 
 def get_goal(key: str) -> Goal:
     if key not in GOALS:
         raise NotFound("There is no such goal.")
     return GOALS[key]
-
-
-def is_election_year(year: int) -> bool:
-    """Return whether Sweden holds general elections in `year`."""
-    return year % 4 == 2
-
-
-def party_target(goal: Goal, year: int) -> int | None:
-    """Return the goal's party-wide target for the year.
-
-    The `conversations` goal has no target in election years.
-    """
-    if goal.key == "conversations" and is_election_year(year):
-        return None
-    return goal.target
 
 
 def leaving_ceiling(baseline: float) -> int:

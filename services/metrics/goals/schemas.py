@@ -6,6 +6,7 @@ from typing import Annotated, Any
 
 from marshmallow import fields
 
+from infra.organisation.tree import ROOT
 from infra.programme.texts import Texts
 from infra.validation.fields import Day, QueryCount, UnitCode, Word
 from services.metrics.goals.pace import STATUSES
@@ -28,7 +29,7 @@ CountsByName = Annotated[dict[str, int], fields.Dict(fields.String(), fields.Int
 
 @dataclass(frozen=True, kw_only=True)
 class GoalsQuery:
-    unit: UnitCode = "SE"
+    unit: UnitCode = ROOT
     """The unit's code. Its figures include the units below it."""
     year: Annotated[int | None, QueryCount(FIRST_YEAR, LAST_YEAR)] = None
     """The calendar year. It defaults to the current one."""
@@ -49,6 +50,10 @@ class BreakdownQuery(BoardQuery):
 @dataclass(frozen=True, kw_only=True)
 class GoalResponse:
     key: Annotated[str, Word(*GOALS)]
+    counts: str
+    """The goal's counter, or a part of one, such as `conversations.workplace`."""
+    main: bool
+    """Whether it is one of the programme's main goals."""
     kind: Annotated[str, Word(*(kind.value for kind in Kind))]
     """`flow` and `ceiling` are yearly sums, `stock` a running total, and the others shares."""
     value: Number
@@ -135,13 +140,22 @@ class OneGoalResponse(GoalResponse):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ChildResponse(UnitResponse):
-    """A unit's result."""
-
+class MemberCount(UnitResponse):
     parent: UnitCode
     """The code of the unit's parent."""
     members: int
     """The number of members at the end of the period."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class MemberCountsResponse:
+    children: list[MemberCount]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ChildResponse(MemberCount):
+    """A unit's result."""
+
     value: Number
     """The result so far: a count, or a share from 0 to 1."""
     target: Number

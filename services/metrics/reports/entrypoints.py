@@ -27,7 +27,7 @@ class ReportEntrypoints(WithLag):
             tree = self.units.tree(session)
             report = write_report(session, tree, query.unit, period, lagging=lagging)
         path = tree.path(query.unit)
-        goals = [goal for goal in report.goals if leavers.may_read(self.caller, goal.key, path)]
+        goals = [goal for goal in report.goals if leavers.may_read(self.caller, goal.counts, path)]
         return replace(report, goals=goals)
 
     @route("POST", "/snapshots", "metrics:targets")

@@ -1,28 +1,38 @@
 """Writes the follow-up report: goals and trends, without a zero for what nobody reported."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 
 from sqlalchemy.orm import Session
 
 from infra.organisation.tree import ROOT, Tree
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import WELCOME_CALL
 from infra.validation.schema import from_attributes
 from services.metrics.counting.counters import load_history
-from services.metrics.counting.queries import values_in_year
+from services.metrics.counting.queries import matches, values_in_year
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
-from services.metrics.goals.programme import GOALS, Kind
+from services.metrics.goals.programme import GOALS, Goal, Kind, goals_of
 from services.metrics.goals.schemas import GoalResponse
 from services.metrics.reports import schemas, subtree
 from services.metrics.trends.panel_waves import panel_waves
 from services.metrics.trends.series import StepReader, cut_into_steps
 
 EARLIER_YEARS = 3
-KEY_FIGURES = ("members_total", "members_recruited", "conversations", "local_activities")
 
-FROM_REGISTER = ("members_total", "members_recruited", "members_left")
-"""Goals in which zero is a fact. In the others, it only says that nobody reported anything."""
+FROM_REGISTER = ("members", "recruited", "left")
+"""Counters in which zero is a fact. In the others, it only says that nobody reported anything."""
+
+COUNTERS_OF_CHAPTER = {
+    "members": (*FROM_REGISTER, "prospects", "mentorships", f"obligations.{WELCOME_CALL}"),
+    "activities": ("conversations", "activities", "participants", "guests", "conference"),
+    "education": ("courses", "obligations"),
+    "panel": ("panel",),
+    "organisation": ("posts", "commitments"),
+}
+"""A goal is in the first chapter that has its counter."""
 
 
 def write_report(
@@ -31,20 +41,23 @@ def write_report(
     history = load_history(session)
     reader = GoalReader(session, subtree.tree_on(tree, history, period.as_of), period)
     board, has_data = reader.board(unit), _has_data(reader, unit)
+    key_figures = _key_figures(tree.check_known(unit).kind, period.year)
     return schemas.Report(
         unit=unit,
         name=board.name,
         year=period.year,
         as_of=period.as_of,
         has_data=has_data,
+        has_panel=any(goal.kind is Kind.PANEL for goal in goals_of("party", period.year)),
         lagging=lagging,
         coverage=subtree.coverage(reader, unit),
         moves=subtree.moves(tree, history, unit, period),
         goals=[_goal(reader, unit, goal, has_data=has_data) for goal in board.goals],
         figures={key: _figure(key, value) for key, value in board.counters.items()},
-        years=_years(reader, unit),
-        months=_months(reader, unit) if has_data else [],
-        units=_units(reader, unit) if has_data else [],
+        key_figures=[goal.key for goal in key_figures],
+        years=_years(reader, unit, key_figures),
+        months=_months(reader, unit, key_figures) if has_data else [],
+        units=_units(reader, unit, key_figures) if has_data else [],
         commitments=subtree.commitments(reader, unit) if has_data else [],
     )
 
@@ -59,71 +72,103 @@ def _has_data(reader: GoalReader, unit: str) -> bool:
         return False
     flows = values_in_year(reader.session, [ROOT], year, stocks=())[ROOT]
     reported = tuple(subtree.REPORTED_MEASURES.values())
-    was_used = year == this_year or any(flows[name] for name in flows if name.startswith(reported))
+    was_used = year == this_year or any(flows[name] for name in flows if matches(name, reported))
     return was_used and any(reader.measures([unit])[unit].values())
 
 
-def _reported(key: str, value: float | None) -> float | None:
-    return value if value or key in FROM_REGISTER else None
+def _reported(goal: Goal, value: float | None) -> float | None:
+    return value if value or goal.counter in FROM_REGISTER else None
 
 
 def _figure(key: str, value: float | None) -> float | None:
     # A median of no days is a measurement.
-    return value if key == "days_to_first_task" else _reported(key, value)
+    return value if value or key == "days_to_first_task" else None
 
 
 def _goal(
-    reader: GoalReader, unit: str, goal: GoalResponse, *, has_data: bool
+    reader: GoalReader, unit: str, response: GoalResponse, *, has_data: bool
 ) -> schemas.ReportGoal:
-    is_exceeded = subtree.parts_exceed_target(reader, unit, GOALS[goal.key])
-    result = from_attributes(schemas.ReportGoal, goal, wave=None, parts_exceed_target=is_exceeded)
-    if has_data and goal.kind == Kind.PANEL.value:
-        waves = panel_waves(reader.session, reader.tree, GOALS[goal.key], unit).waves
+    goal, split = GOALS[response.key], response.split if has_data else {}
+    result = from_attributes(
+        schemas.ReportGoal,
+        response,
+        name=goal.name,
+        meaning=goal.meaning or {},
+        chapter=_chapter(goal),
+        split=split,
+        part_names={key: name for key, name in _part_names(goal).items() if key in split},
+        wave=None,
+        parts_exceed_target=subtree.parts_exceed_target(reader, unit, goal),
+    )
+    if has_data and goal.kind is Kind.PANEL:
+        waves = panel_waves(reader.session, reader.tree, goal, unit).waves
         closed = [wave for wave in waves if wave.closed_on <= reader.period.as_of]
         if closed:
             return replace(result, wave=closed[-1])
-    is_share_of_nobody = goal.kind == Kind.SHARE.value and goal.value is None
-    if has_data and (is_share_of_nobody or _reported(goal.key, goal.value) is not None):
+    is_share_of_nobody = goal.kind is Kind.SHARE and response.value is None
+    if has_data and (is_share_of_nobody or _reported(goal, response.value) is not None):
         return result
-    split = goal.split if has_data else {}
-    return replace(result, value=None, status=schemas.NOT_REPORTED, split=split)
+    return replace(result, value=None, status=schemas.NOT_REPORTED)
 
 
-def _key_figures(measures: Mapping[str, int]) -> dict[str, float | None]:
-    return {key: _reported(key, GOALS[key].value(measures)) for key in KEY_FIGURES}
+def _chapter(goal: Goal) -> str:
+    names = {goal.counts, goal.counter}
+    return next(key for key, counters in COUNTERS_OF_CHAPTER.items() if names & set(counters))
 
 
-def _years(reader: GoalReader, unit: str) -> list[schemas.ReportPeriod]:
+def _part_names(goal: Goal) -> Mapping[str, Mapping[str, str]]:
+    if goal.counter in ("activities", "participants", "guests"):
+        return {key: kind.name for key, kind in PROGRAMME.meeting_kinds.items()}
+    return PROGRAMME.course_kinds if goal.counter == "courses" else {}
+
+
+def _key_figures(unit_kind: str, year: int) -> list[Goal]:
+    """Return the number of members, if it is a goal, and the main goals.
+
+    The panel has no months, and not every reader may see the leavers.
+    """
+    goals = goals_of(unit_kind, year)
+    members = [goal for goal in goals if goal.counts == "members"][:1]
+    main = [goal for goal in goals if goal.main and goal.kind not in (Kind.PANEL, Kind.CEILING)]
+    return members + [goal for goal in main if goal not in members]
+
+
+def _values(goals: Sequence[Goal], measures: Mapping[str, int]) -> dict[str, float | None]:
+    return {goal.key: _reported(goal, goal.value(measures)) for goal in goals}
+
+
+def _years(reader: GoalReader, unit: str, goals: Sequence[Goal]) -> list[schemas.ReportPeriod]:
     """Return the report's year and the years before it, without those that lack data."""
     years = []
     for year in range(reader.period.year - EARLIER_YEARS, reader.period.year + 1):
         of_year = replace(reader, period=Period(year, reader.period.day))
         if _has_data(of_year, unit):
-            figures = _key_figures(of_year.measures([unit])[unit])
-            years.append(schemas.ReportPeriod(last_day=of_year.period.as_of, **figures))
+            figures = _values(goals, of_year.measures([unit])[unit])
+            years.append(schemas.ReportPeriod(last_day=of_year.period.as_of, values=figures))
     return years
 
 
-def _months(reader: GoalReader, unit: str) -> list[schemas.ReportPeriod]:
+def _months(reader: GoalReader, unit: str, goals: Sequence[Goal]) -> list[schemas.ReportPeriod]:
     last = reader.period.as_of
     months = cut_into_steps(date(last.year, 1, 1), last, "month")
     series = StepReader(reader.session, unit, months, last)
-    values = {key: series.values(GOALS[key]) for key in KEY_FIGURES}
+    values = {goal.key: series.values(goal) for goal in goals}
     return [
         schemas.ReportPeriod(
-            last_day=month.last, **{key: _reported(key, values[key][index].value) for key in values}
+            last_day=month.last,
+            values={goal.key: _reported(goal, values[goal.key][index].value) for goal in goals},
         )
         for index, month in enumerate(months)
     ]
 
 
-def _units(reader: GoalReader, unit: str) -> list[schemas.ReportUnit]:
+def _units(reader: GoalReader, unit: str, goals: Sequence[Goal]) -> list[schemas.ReportUnit]:
     """Return the units one level down. A closed unit is left out unless it has figures."""
     nodes = reader.units_below(unit, None)
     measures = reader.measures([node.code for node in nodes])
-    figures = {node.code: _key_figures(measures[node.code]) for node in nodes}
+    figures = {node.code: _values(goals, measures[node.code]) for node in nodes}
     return [
-        schemas.ReportUnit(unit=node.code, name=node.name, **figures[node.code])
+        schemas.ReportUnit(unit=node.code, name=node.name, values=figures[node.code])
         for node in nodes
         if node.open or any(figures[node.code].values())
     ]

@@ -9,38 +9,47 @@ import orjson
 from marshmallow import fields
 
 from infra.ids import new_id
+from infra.organisation.tree import ROOT
 from infra.programme.texts import Texts
 from infra.validation.fields import Count, NewId, UnitCode, Word
 from infra.validation.query_strings import Paging
 from infra.validation.schema import schema_of
 from services.metrics.goals.pace import STATUSES
-from services.metrics.goals.programme import GOALS, Kind
+from services.metrics.goals.programme import Kind
 from services.metrics.goals.schemas import FIRST_YEAR, LAST_YEAR, CountsByName, Number, UnitResponse
 from services.metrics.trends.schemas import WaveResponse
 
 NOT_REPORTED = "not_reported"
+CHAPTERS = ("members", "activities", "education", "panel", "organisation")
 
 
 @dataclass(frozen=True, kw_only=True)
 class SnapshotRequest:
     id: NewId = field(default_factory=new_id)
-    unit: UnitCode = "SE"
+    unit: UnitCode = ROOT
     year: Annotated[int, Count(FIRST_YEAR, LAST_YEAR)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class SnapshotsQuery(Paging):
-    unit: UnitCode = "SE"
+    unit: UnitCode = ROOT
 
 
 @dataclass(frozen=True, kw_only=True)
 class ReportGoal:
-    """A goal's result. `wave` is the latest wave of the panel, for a goal that it measures.
+    """A goal as the programme had it, and its result. A frozen report outlives the programme.
 
+    `part_names` has the programme's names for the keys of `split`.
+    `wave` is the latest wave of the panel, for a goal that it measures.
     `parts_exceed_target` is true if the units one level down were given more than `target` in all.
     """
 
-    key: Annotated[str, Word(*GOALS)]
+    key: str
+    name: Texts
+    meaning: Texts
+    counts: str
+    main: bool
+    chapter: Annotated[str, Word(*CHAPTERS)]
     kind: Annotated[str, Word(*(kind.value for kind in Kind))]
     value: Number
     target: Number
@@ -48,18 +57,16 @@ class ReportGoal:
     baseline: Number
     status: Annotated[str, Word(*STATUSES, NOT_REPORTED)]
     split: CountsByName
+    part_names: dict[str, Texts]
     wave: WaveResponse | None
     parts_exceed_target: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
 class KeyFigures:
-    """The figures that the report follows over time and by unit. Null means not reported."""
+    """The values of the report's `key_figures`, by goal. Null means not reported."""
 
-    members_total: Number
-    members_recruited: Number
-    conversations: Number
-    local_activities: Number
+    values: dict[str, Number]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -82,8 +89,8 @@ class ReportCoverage:
     branches: int
     anything: int
     conversations: int
-    local_activities: int
-    courses_completed: int
+    activities: int
+    courses: int
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -117,16 +124,21 @@ class Report(UnitResponse):
 
     `has_data` is false if nothing was recorded in the year. `lagging` is true if events may have
     been waiting to be counted. Units belong where they were on the day `as_of`.
+
+    `has_panel` is true if the programme has goals that the panel measures, in any kind of unit.
+    `key_figures` lists the goals that the report follows over time and by unit.
     """
 
     year: int
     as_of: date
     has_data: bool
+    has_panel: bool
     lagging: bool
     coverage: ReportCoverage
     moves: list[ReportMove]
     goals: list[ReportGoal]
     figures: dict[str, Number]
+    key_figures: list[str]
     years: list[ReportPeriod]
     months: list[ReportPeriod]
     units: list[ReportUnit]

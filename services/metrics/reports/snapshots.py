@@ -63,10 +63,10 @@ def redact_snapshot(snapshot: Snapshot, caller: Caller, tree: Tree) -> schemas.S
     With the checksum of the full snapshot, the caller could find the removed values by brute force.
     """
     path = tree.path(snapshot.unit)
-    if leavers.may_read(caller, leavers.GOAL_KEY, path):
+    if leavers.may_read(caller, leavers.COUNTER, path):
         return from_attributes(schemas.SnapshotResponse, snapshot)
     content = orjson.loads(snapshot.content)
-    content["goals"] = [g for g in content["goals"] if leavers.may_read(caller, g["key"], path)]
+    content["goals"] = [g for g in content["goals"] if leavers.may_read(caller, g["counts"], path)]
     body = orjson.dumps(content, option=orjson.OPT_SORT_KEYS)
     return from_attributes(
         schemas.SnapshotResponse, snapshot, checksum=sha256(body).hexdigest(), content=body.decode()

@@ -16,8 +16,8 @@ from services.metrics.reports import schemas
 
 REPORTED_MEASURES = {
     "conversations": "conversations.",
-    "local_activities": "activities.",
-    "courses_completed": "courses.",
+    "activities": "activities.",
+    "courses": "courses.",
 }
 
 
@@ -91,7 +91,7 @@ def commitments(reader: GoalReader, unit: str) -> list[schemas.ReportCommitment]
 
 def parts_exceed_target(reader: GoalReader, unit: str, goal: Goal) -> bool:
     """A lowered target or a moved unit can leave the units below with too much."""
-    if not goal.divisible:
+    if not goal.is_divisible:
         return False
     below = reader.tree.children(unit)
     remainder = reader.targets([unit, *below], goal).remainder(goal, unit, below)

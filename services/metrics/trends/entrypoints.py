@@ -6,12 +6,13 @@ from infra import clock
 from infra.formats import csv
 from infra.http import Raw, route
 from infra.organisation.tree import Tree
+from infra.programme.vocabulary import PANEL_MEASURES
 from infra.service import Service
 from services.metrics.goals import leavers
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.leavers import ANY_UNIT
 from services.metrics.goals.pace import requested_period
-from services.metrics.goals.programme import get_goal
+from services.metrics.goals.programme import Goal, get_goal
 from services.metrics.trends import schemas
 from services.metrics.trends.panel_waves import panel_waves
 from services.metrics.trends.series import goal_series, series_table
@@ -46,15 +47,24 @@ class TrendEntrypoints(Service):
         goal = get_goal(key)
         return panel_waves(session, tree, goal, query.unit)
 
+    @route("GET", "/panel-results", "metrics:read", checks_itself=ANY_UNIT)
+    def list_panel_results(
+        self, session: Session, tree: Tree, query: schemas.WavesQuery
+    ) -> schemas.PanelResultsResponse:
+        """The results per wave of every measure of the member panel, with or without a goal."""
+        goals = [Goal(key=each, name={}, counts=f"panel.{each}") for each in PANEL_MEASURES]
+        items = [panel_waves(session, tree, goal, query.unit) for goal in goals]
+        return schemas.PanelResultsResponse(items=items)
+
     @route("GET", "/weak-units", "metrics:read", checks_itself=ANY_UNIT)
     def list_units_behind_target(
         self, session: Session, tree: Tree, query: schemas.WeakUnitsQuery
     ) -> schemas.WeakUnitsResponse:
         """The units that are furthest behind on a goal. Units without members are left out."""
         goal, period = get_goal(query.goal), requested_period(query.year)
-        with_peers = leavers.may_compare(self.caller, goal.key)
+        with_peers = leavers.may_compare(self.caller, goal.counts)
         reader = GoalReader(session, tree, period)
-        leavers.check_read(self.caller, goal.key, tree.path(query.unit))
+        leavers.check_read(self.caller, goal.counts, tree.path(query.unit))
         return units_behind_target(reader, goal, query, with_peers=with_peers)
 
     def _series(
@@ -63,5 +73,5 @@ class TrendEntrypoints(Service):
         goal, today = get_goal(key), clock.today()
         last = query.last or max(today, query.first or today)
         span = (query.first or date(last.year, 1, 1), last, query.step)
-        leavers.check_read(self.caller, key, tree.path(query.unit))
+        leavers.check_read(self.caller, goal.counts, tree.path(query.unit))
         return goal_series(session, tree, goal, query.unit, span, today)

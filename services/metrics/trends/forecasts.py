@@ -10,7 +10,7 @@ from statistics import fmean, variance
 from sqlalchemy.orm import Session
 
 from services.metrics.goals.pace import Period, elapsed_days
-from services.metrics.goals.programme import SUMS, Goal, is_election_year
+from services.metrics.goals.programme import SUMS, Goal
 from services.metrics.trends.series import ByDay, values_by_day
 
 YEARS_BACK = 8  # two terms of office
@@ -98,9 +98,9 @@ def _earlier_shares(goal: Goal, amounts: ByDay, year: int, part: float) -> list[
     shares = []
     for earlier, counts in sorted(by_year.items()):
         total = sum(counts.values())
-        # Conversations peak before elections, so election years are compared only with each other.
-        is_similar = is_election_year(earlier) == is_election_year(year)
-        if earlier < year and total > 0 and (is_similar or goal.key != "conversations"):
+        # Years without a target are unusual, such as election years, so they are compared apart.
+        is_similar = (earlier in goal.years_without_target) == (year in goal.years_without_target)
+        if earlier < year and total > 0 and is_similar:
             days = round(part * elapsed_days(earlier, date(earlier, 12, 31))[1])
             last = date(earlier, 1, 1) + timedelta(days=days - 1)
             shares.append(sum(count for day, count in counts.items() if day <= last) / total)

@@ -31,12 +31,12 @@ def panel_waves(session: Session, tree: Tree, goal: Goal, unit: str) -> WavesRes
         raise invalid("unit", "Use the party or a district.")
     own = aliased(PanelCount)
     is_published = and_(
-        own.wave_id == PanelCount.wave_id, own.goal == goal.key, own.unit == unit, own.shown
+        own.wave_id == PanelCount.wave_id, own.goal == goal.part, own.unit == unit, own.shown
     )
     query = (
         select(PanelCount.wave_id, PanelCount.closed_on, own.answers, own.good)
         .outerjoin(own, is_published)
-        .where(PanelCount.unit == ROOT, PanelCount.goal == goal.key)
+        .where(PanelCount.unit == ROOT, PanelCount.goal == goal.part)
         .order_by(PanelCount.closed_on, PanelCount.wave_id)
     )
     waves = []

@@ -8,6 +8,7 @@ from uuid import UUID
 
 from marshmallow import ValidationError
 
+from infra.organisation.tree import ROOT
 from infra.validation.fields import Day, QueryCount, UnitCode, Word
 from services.metrics.goals import schemas
 from services.metrics.goals.programme import GOALS
@@ -29,7 +30,7 @@ SeriesDay = partial(Day, FIRST_DAY, validate=_check_last_day)
 
 @dataclass(frozen=True, kw_only=True)
 class SeriesQuery:
-    unit: UnitCode = "SE"
+    unit: UnitCode = ROOT
     """The unit's code. Its figures include the units below it."""
     first: Annotated[date | None, SeriesDay(data_key="from")] = None
     """The first day. It defaults to 1 January of the last day's year."""
@@ -114,7 +115,7 @@ class WeakUnitsResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class WavesQuery:
-    unit: UnitCode = "SE"
+    unit: UnitCode = ROOT
     """The code of the party or of a district."""
 
 
@@ -149,3 +150,10 @@ class WavesResponse:
     """The unit's name."""
     waves: list[WaveResponse]
     """The closed waves, oldest first."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class PanelResultsResponse:
+    """One item for each of the panel's measures, with the measure as its `key`."""
+
+    items: list[WavesResponse]

@@ -10,10 +10,10 @@ from sqlalchemy.orm import Session
 
 from infra.errors import invalid
 from infra.organisation.tree import Tree
-from services.metrics.counting.counters import STOCKS, DayCounter, YearCounter
-from services.metrics.counting.queries import ratio
+from services.metrics.counting.counters import DayCounter, YearCounter
+from services.metrics.counting.queries import matches, ratio
 from services.metrics.goals.pace import expected_value
-from services.metrics.goals.programme import Goal, Kind, matches
+from services.metrics.goals.programme import Goal, Kind
 from services.metrics.goals.targets.models import effective_targets
 from services.metrics.trends.schemas import PointResponse, SeriesResponse
 
@@ -120,7 +120,7 @@ def _matching(session: Session, unit: str, names: Collection[str]) -> list[str]:
     Querying by full name instead of by prefix lets the database use its index.
     """
     query = select(YearCounter.measure).where(YearCounter.unit == unit).distinct()
-    return [measure for measure in session.scalars(query) if matches(measure, tuple(names))]
+    return [measure for measure in session.scalars(query) if matches(measure, names)]
 
 
 @dataclass(frozen=True)
@@ -134,9 +134,8 @@ class StepReader:
         if goal.kind is Kind.STOCK:
             return [StepValues(value) for value in self._stock(*goal.measures)]
         if goal.kind is Kind.SHARE:
-            (name,) = goal.measures
-            read = self._stock if f"{name}.due" in STOCKS else self._sums
-            pairs = zip(read(f"{name}.due"), read(f"{name}.on_time"), strict=True)
+            read = self._stock if goal.stocks else self._sums
+            pairs = zip(read(f"{goal.part}.due"), read(f"{goal.part}.on_time"), strict=True)
             return [
                 StepValues(ratio(on_time or 0, due or 0), due=due, on_time=on_time)
                 for due, on_time in pairs

@@ -62,6 +62,7 @@ EXAMPLES = {
     "metrics GET /goals/{key}/waves": Example(
         path={"key": lambda _: "voice_matters"}, query={"unit": "SE"}
     ),
+    "metrics GET /panel-results": Example(query={"unit": "SE"}),
     "metrics POST /rebuild": Example(lambda _: {"id": str(uuid4())}, replay="exclusive"),
     "metrics POST /snapshots": Example(_snapshot, conflict={"year": 2021}),
     "metrics GET /snapshots/{snapshot_id}": Example(

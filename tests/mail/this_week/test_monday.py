@@ -1,7 +1,8 @@
 """Monday's mail, against a real mail server and scripted facts."""
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
+from typing import get_args
 
 import pytest
 from sqlalchemy.orm import Session
@@ -10,6 +11,7 @@ from infra import clock
 from infra.correspondence import weeks
 from infra.correspondence.recipients import Recipient
 from infra.errors import Unavailable
+from infra.programme.current import PROGRAMME
 from samtal.begin_epoch import begin_epoch
 from services.mail.automatic.use_cases import is_monday_mail_due, queue_monday_mail
 from services.mail.choices.preferences import save_choices
@@ -135,8 +137,12 @@ def test_monday_mail_formats_every_kind_of_thing(language) -> None:
         "2026": Thing(kind="plan_meeting", day=DAY, may_act=True),
         PHRASES[language].posts["union_leader"]: Thing(kind="fill_post", post="union_leader"),
     }
-    for value, key in enumerate(("members_recruited", "conversations", "local_activities"), 61):
-        goal = weeks.GoalPace(key=key, value=value, target=90, expected=80)
-        things[str(value)] = Thing(kind="catch_up", count=3, goal=goal, may_act=True)
+    goal = weeks.GoalPace(
+        key="conversations", counts="conversations", value=61, target=90, expected=80
+    )
+    behind = Thing(kind="catch_up", count=3, goal=goal, may_act=True)
+    facts = ("61", "90", "3", PROGRAMME.goals[goal.key].name[language], "unit=1280")
+    for fact, remedy in zip(facts, get_args(weeks.Remedy), strict=True):
+        things[fact] = replace(behind, remedy=remedy)
     for fact, thing in things.items():
         assert fact in format_things([thing], PHRASES[language], "https://party.example", "1280")

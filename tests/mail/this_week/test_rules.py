@@ -3,7 +3,16 @@ from typing import Any, get_args
 
 import pytest
 
-from infra.correspondence.weeks import Calendar, GoalPace, Group, NearestSeats, PeopleFacts, Seats
+from infra.correspondence.weeks import (
+    Calendar,
+    GoalPace,
+    Group,
+    NearestSeats,
+    PeopleFacts,
+    Remedy,
+    Seats,
+)
+from infra.programme.current import PROGRAMME
 from services.access.posts.scopes import SCOPES_OF_POSTS
 from services.mail.this_week import rules
 from services.mail.this_week.rules import Facts, Kind, Thing, sort_for_posts, things_to_do
@@ -81,8 +90,8 @@ def test_branch_without_members_leaves_nothing_undone() -> None:
 @pytest.mark.parametrize(("today", "per_week"), [(TODAY, 5), (date(2026, 12, 31), 60)])
 def test_goal_furthest_behind_gets_a_weekly_number(today: date, per_week: int) -> None:
     goals = [
-        GoalPace(key="conversations", value=800, target=1300, expected=1000),
-        GoalPace(key="members_recruited", value=30, target=90, expected=67),
+        GoalPace(key="talks", counts="conversations", value=800, target=1300, expected=1000),
+        GoalPace(key="joins", counts="recruited", value=30, target=90, expected=67),
     ]
     [thing] = things_to_do(Facts(today=today, goals=goals))
     assert (thing.goal, thing.count) == (goals[1], per_week)
@@ -90,8 +99,21 @@ def test_goal_furthest_behind_gets_a_weekly_number(today: date, per_week: int) -
 
 @pytest.mark.parametrize(("value", "expected"), [(90, 100), (0, 0)])
 def test_goal_near_expected_value_needs_no_catch_up(value: int, expected: int) -> None:
-    goal = GoalPace(key="conversations", value=value, target=200, expected=expected)
+    goal = GoalPace(key="talks", counts="conversations", value=value, target=200, expected=expected)
     assert kinds(goals=[goal]) == []
+
+
+@pytest.mark.parametrize(
+    ("counts", "remedy"),
+    [
+        ("conversations.door", "knock"),
+        ("conversations.phone", "talk"),
+        ("courses.academy", "teach"),
+    ],
+)
+def test_remedy_follows_from_the_goals_counter(counts: str, remedy: str) -> None:
+    goal = GoalPace(key="new", counts=counts, value=1, target=20, expected=10)
+    assert [thing.remedy for thing in things_to_do(Facts(today=TODAY, goals=[goal]))] == [remedy]
 
 
 def test_own_things_come_first() -> None:
@@ -110,14 +132,16 @@ def test_buttons_go_to_the_posts_with_their_scope() -> None:
         return {post for post, scopes in SCOPES_OF_POSTS.items() if scope in scopes}
 
     needed = {
-        "membership:welcome": ("call_newcomers", "call_prospects", "members_recruited"),
-        "training:write": ("invite_to_course", "plan_course", "offer_course"),
+        "membership:welcome": ("call_newcomers", "call_prospects", "call"),
+        "training:write": ("invite_to_course", "plan_course", "offer_course", "teach"),
         "membership:appoint": ("fill_post",),
-        "campaign:write": ("plan_meeting", "conversations", "local_activities"),
+        "campaign:meetings": ("plan_meeting", "plan"),
+        "campaign:write": ("knock", "talk"),
         "metrics:targets": ("support_branches",),
     }
-    able = {name: set(posts) for name, posts in rules.POSTS_OF_KINDS.items()}
-    assert {*able, "catch_up"} == set(get_args(Kind))
-    assert able | {name: set(posts) for name, posts in rules.POSTS_OF_GOALS.items()} == {
-        name: posts_with(scope) for scope, names in needed.items() for name in names
+    able = {
+        name: {post for post in SCOPES_OF_POSTS if PROGRAMME.areas_of(post) & set(areas)}
+        for name, areas in rules.AREAS_OF_ACTIONS.items()
     }
+    assert {*able, "catch_up"} == {*get_args(Kind), *get_args(Remedy)}
+    assert able == {name: posts_with(scope) for scope, names in needed.items() for name in names}

@@ -5,10 +5,12 @@ from tempfile import TemporaryDirectory
 from typing import Any
 from uuid import UUID, uuid4
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
 from infra.organisation import units
+from services.metrics.counting import queries
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.schemas import Board, GoalResponse
@@ -125,6 +127,27 @@ def test_activity_goal_is_met_by_exceeding_previous_year(metrics: Metrics) -> No
     assert (result.value, result.status, result.split) == (2, "met", {"theme_meeting": 2})
     shown = {"participants": 8, "guests": 4, "decision_meetings": 1}
     assert full_board(metrics, "north").counters.items() >= shown.items()
+
+
+def test_changed_decides_flag_applies_to_history_without_rebuild(
+    metrics: Metrics, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    key = uuid4()
+    hold_activities(metrics, activity(key, 1, kind="decision_meeting"))
+    assert goal(metrics, "north").value == 0
+
+    monkeypatch.setattr(queries, "OF_DECISION_MEETINGS", frozenset())
+    assert goal(metrics, "north").value == 1
+    assert full_board(metrics, "north").counters["participants"] == 4
+
+    metrics.feeds["campaign"].publish("activity_cancelled", activity(key, 2))
+    metrics.deliver()
+    assert goal(metrics, "north").value == 0
+
+
+def test_decision_meetings_do_not_raise_next_years_target(metrics: Metrics) -> None:
+    hold_activities(metrics, *(activity(uuid4(), 1, kind=k, held_on="2025-03-01") for k in KINDS))
+    assert goal(metrics, "north").target == 2
 
 
 def test_previous_year_without_activities_gives_no_target(metrics: Metrics) -> None:

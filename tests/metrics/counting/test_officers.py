@@ -8,6 +8,7 @@ from uuid import UUID, uuid4
 from hypothesis import given
 from hypothesis import strategies as st
 
+from infra.programme.vocabulary import LEVELS
 from services.metrics.counting.intervals import interval_steps
 from services.metrics.rebuilds.use_cases import Rebuilds
 from tests.conftest import System
@@ -16,6 +17,7 @@ from tests.metrics.factories import (
     TODAY,
     UNITS,
     SampleEvent,
+    added_goals,
     assignment_ended,
     assignment_started,
     board,
@@ -26,6 +28,7 @@ from tests.metrics.factories import (
     expected_totals,
     fetch_goal,
     handler_call,
+    new_goal,
     organisations,
     registered,
 )
@@ -151,15 +154,14 @@ def histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[SampleEvent], li
 def recount(events: list[SampleEvent], day: date) -> dict[tuple[str, str], int]:
     """Return how many units should have an officer on the given day.
 
-    The result is keyed by (unit, goal). Each count includes the unit's sub-units.
+    The result is keyed by (unit, measure). Each count includes the unit's sub-units.
     """
     payloads = [data for _, data in events]
     ends = {data["assignment_id"]: data["ended_on"] for data in payloads if "ended_on" in data}
     having = {
-        (data["unit"], ROLES[data["role"]][0])
+        (data["unit"], f"posts.{data['role']}.{UNITS[data['unit']][0]}")
         for data in payloads
         if "started_on" in data
-        and UNITS[data["unit"]][0] in ROLES[data["role"]][1]
         and data["started_on"] <= str(day) < ends.get(data["assignment_id"], "9999")
     }
     return expected_totals(events, dict.fromkeys(having, 1), day)
@@ -171,11 +173,11 @@ def test_officers_are_counted_correctly_despite_shuffled_and_duplicate_events(
     history: tuple[list[SampleEvent], list[SampleEvent], list[int]], batch: int, day: date
 ) -> None:
     events, order, duplicates = history
-    with TemporaryDirectory() as folder:
+    goals = [new_goal(f"posts.{post}", levels=list(LEVELS)) for post in ROLES]
+    with TemporaryDirectory() as folder, added_goals(*goals):
         metrics = create_empty_metrics(folder)
         deliver_in_batches(metrics, order, duplicates, batch)
-        measures = tuple(key for key, _ in ROLES.values())
-        assert counted(metrics, measures, day) == recount(events, day)
+        assert counted(metrics, ("posts.",), day) == recount(events, day)
         metrics.database.close()
 
 

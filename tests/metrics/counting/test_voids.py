@@ -44,7 +44,7 @@ def test_corrected_end_date_replaces_voided_one(metrics: Metrics, order: int) ->
     ]
     deliver(metrics, *list(permutations(facts))[order])
 
-    days = [counted(metrics, ("welcome_officers",), day) for day in (DAYS[2], DAYS[3])]
+    days = [counted(metrics, ("posts.welcome_officer.",), day) for day in (DAYS[2], DAYS[3])]
     assert [bool(each) for each in days] == [True, False]
 
 
@@ -53,7 +53,7 @@ def test_voided_assignment_does_not_count_as_first_task(metrics: Metrics) -> Non
     start[1].update(first=True, days_since_joined=5)
     deliver(metrics, revised(start, 1, "assignment_voided"), start)
 
-    assert counted(metrics, ("welcome_officers", "first_task"), DAYS[5]) == {}
+    assert counted(metrics, ("posts.", "first_task"), DAYS[5]) == {}
 
 
 @pytest.mark.parametrize("order", range(6))

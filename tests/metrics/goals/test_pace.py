@@ -6,7 +6,7 @@ import pytest
 
 from infra.organisation.tree import Tree
 from services.metrics.goals.pace import elapsed_days, pace_of_goal
-from services.metrics.goals.programme import GOALS, is_election_year, leaving_ceiling, party_target
+from services.metrics.goals.programme import GOALS, leaving_ceiling
 from services.metrics.goals.targets.models import EffectiveTargets
 
 RECRUITED = GOALS["members_recruited"]
@@ -115,15 +115,9 @@ def test_elapsed_days_includes_today(year: int, today: date, days: tuple[int, in
 
 
 def test_election_year_has_no_conversation_target() -> None:
-    conversations = GOALS["conversations"]
-    assert [year for year in range(2017, 2031) if is_election_year(year)] == [
-        2018,
-        2022,
-        2026,
-        2030,
-    ]
-    assert party_target(conversations, 2025) == 200_000
-    assert party_target(conversations, 2026) is None
+    for year, target in {2025: 200_000, 2026: None}.items():
+        targets = EffectiveTargets(Tree(()), year, [], [], {}, {})
+        assert targets.target(GOALS["conversations"], "SE") == target
 
 
 def test_district_has_no_default_recruitment_target() -> None:

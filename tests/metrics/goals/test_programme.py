@@ -1,8 +1,48 @@
-from services.metrics.goals.programme import GOALS, Goal, Kind
+"""Tests that goals follow from the programme's list, and the counters do not."""
+
+from datetime import date
+from typing import Any
+from unittest.mock import patch
+from uuid import uuid4
+
+import pytest
+
+from infra.errors import Invalid
+from infra.organisation.units import load_tree
+from infra.programme.checks import counters_of
+from infra.programme.current import PROGRAMME
+from services.metrics.counting.panel_answers import PanelCount
+from services.metrics.goals import statuses
+from services.metrics.goals.board import GoalReader
+from services.metrics.goals.pace import Period
+from services.metrics.goals.programme import GOALS, Kind
+from services.metrics.goals.targets.queries import list_changes, list_targets
+from services.metrics.goals.targets.schemas import ChangesQuery
+from services.metrics.goals.targets.use_cases import set_target
+from services.metrics.reports.follow_up import write_report
+from services.metrics.trends.series import goal_series
+from tests.metrics.factories import (
+    TODAY,
+    added_goals,
+    assignment_started,
+    board,
+    deliver,
+    increment,
+    new_goal,
+)
+from tests.metrics.feeds import Metrics
+
+LAST_YEAR = date(2025, 3, 1)
+
+
+def count(metrics: Metrics, amounts: dict[str, int], day: date = LAST_YEAR) -> None:
+    with metrics.database.transaction() as session:
+        for measure, amount in amounts.items():
+            increment(session, "1001", measure, day, amount)
 
 
 def test_goal_breakdown_includes_only_its_own_measures() -> None:
-    goal = Goal("study_circles", Kind.FLOW, ("activities.study_circle",))
+    goal = new_goal("activities.study_circle")
     measures = {"activities.social": 12, "activities.study_circle": 3}
     assert (goal.value(measures), goal.split(measures)) == (3, {"study_circle": 3})
 
@@ -10,3 +50,95 @@ def test_goal_breakdown_includes_only_its_own_measures() -> None:
 def test_deaths_are_listed_but_not_counted_as_leavers() -> None:
     goal, measures = GOALS["members_left"], {"left.unpaid": 2, "left.death": 1}
     assert (goal.value(measures), goal.split(measures)) == (2, {"death": 1, "unpaid": 2})
+
+
+def test_added_goals_show_history_from_existing_counters(metrics: Metrics) -> None:
+    count(metrics, {"conversations.workplace": 5, "conversations.door": 7, "recruited.digital": 2})
+    count(metrics, {"activities.annual_meeting": 1, "courses.academy": 3, "guests.social": 4})
+    for unit in ("1001", "1001-c"):
+        deliver(metrics, assignment_started(uuid4(), unit, "union_committee", LAST_YEAR))
+    expected = {
+        "conversations.workplace": 5,
+        "recruited.digital": 2,
+        "activities.annual_meeting": 1,
+        "courses.academy": 3,
+        "guests": 4,
+    }
+    clubs = new_goal("posts.union_committee", "clubs", levels=["club"])
+    with added_goals(clubs, new_goal("conversations", "twin"), *map(new_goal, expected)):
+        goals = board(metrics, "north", 2025)
+    assert {key: goals[key].value for key in expected} == expected
+    assert (goals["clubs"].value, goals["clubs"].target) == (1, 1)
+    assert goals["twin"].value == goals["conversations"].value == 12
+
+
+def test_every_counter_has_board_series_and_report(metrics: Metrics) -> None:
+    count(metrics, {"members": 3}, TODAY)
+    goals = [
+        new_goal(each, main=True, levels=["branch"] if each.startswith("posts.") else [])
+        for each in counters_of(PROGRAMME)
+    ]
+    with added_goals(*goals), metrics.database.read_only() as session:
+        tree = load_tree(session)
+        report = write_report(session, tree, "SE", Period(2026, TODAY))
+        for goal in goals:
+            if goal.kind is not Kind.PANEL:
+                goal_series(session, tree, goal, "SE", (TODAY, TODAY, "day"), TODAY)
+    assert {goal.key for goal in report.goals} >= set(counters_of(PROGRAMME))
+    assert "left" not in report.key_figures
+
+
+def test_goal_is_on_board_only_in_its_years(metrics: Metrics) -> None:
+    goal = new_goal("conversations.phone", "calls", target=9, first_year=2026, last_year=2027)
+    count(metrics, {"conversations.phone": 5})
+    with added_goals(goal):
+        years = [year for year in range(2025, 2029) if "calls" in board(metrics, "SE", year)]
+    assert years == [2026, 2027]
+    with metrics.database.read_only() as session:
+        span = (LAST_YEAR, LAST_YEAR, "day")
+        (point,) = goal_series(session, load_tree(session), goal, "SE", span, TODAY).points
+    assert (point.value, point.expected) == (5, None)
+    with pytest.raises(Invalid):
+        goal.check_followed("party", 2028)
+
+
+@pytest.mark.parametrize(
+    ("counts", "decisions", "unit", "target"),
+    [
+        ("members", {"must_grow": True}, "north", 7),
+        ("left", {"target": 40.0, "baseline": 100}, "SE", 40),
+        ("left", {"baseline": 100}, "SE", 80),
+        ("obligations.welcome_call", {"target": 0.9}, "1001", 0.9),
+        ("panel.voice_matters", {}, "SE", 0.25),
+        ("posts.treasurer", {"levels": ["district", "branch"]}, "north", 3),
+    ],
+)
+def test_default_target_is_absent_in_year_without_target(
+    metrics: Metrics, counts: str, decisions: dict[str, Any], unit: str, target: float
+) -> None:
+    count(metrics, {"members": 7}, date(2020, 1, 1))
+    with metrics.database.transaction() as session:
+        for day in (LAST_YEAR, date(2025, 9, 1)):
+            wave = {"goal": "voice_matters", "wave_id": uuid4(), "closed_on": day}
+            session.add(PanelCount(unit="SE", answers=40, good=10, shown=True, **wave))
+    with added_goals(new_goal(counts, "new", years_without_target=[2025], **decisions)):
+        without, usual = (board(metrics, unit, year)["new"] for year in (2025, 2026))
+    assert (without.target, without.status, usual.target) == (None, "no_target", target)
+
+
+def test_removed_goal_leaves_no_targets_changes_or_statuses(metrics: Metrics) -> None:
+    count(metrics, {"members": 3})
+    with metrics.database.transaction() as session:
+        tree = load_tree(session)
+        for key in ("members_total", "conversations"):
+            set_target(session, GOALS[key], 2026, "north", 5, local=False, by="anna")
+        statuses.publish_changes(session, statuses.find_changes(session, tree, ["north"], TODAY))
+    kept = {"conversations": GOALS["conversations"]}
+    with patch.dict(GOALS, kept, clear=True), metrics.database.read_only() as session:
+        reader = GoalReader(session, tree, Period(2026, TODAY))
+        changes = list_changes(reader, ChangesQuery(unit="north")).items
+        assert [each.goal for each in changes] == ["conversations"]
+        assert [each.key for each in list_targets(reader, "north")] == ["conversations"]
+        assert statuses.find_changes(session, tree, ["north"], TODAY) == []
+        counts = reader.member_counts("north", None).children
+    assert [(each.unit, each.members) for each in counts] == [("1001", 3), ("1002", 0)]

@@ -47,8 +47,13 @@ def test_unreported_figures_are_null_and_never_missed(metrics: Metrics) -> None:
     assert results["members_recruited"] == (0, "missed")
     assert results["digital_introduction_offered"] == (None, "no_target")
     assert report.figures["guests"] is None
-    assert [month.local_activities for month in report.months] == [None, None, 2, *[None] * 9]
-    assert [(unit.unit, unit.local_activities) for unit in report.units] == [
+    assert [month.values["local_activities"] for month in report.months] == [
+        None,
+        None,
+        2,
+        *[None] * 9,
+    ]
+    assert [(unit.unit, unit.values["local_activities"]) for unit in report.units] == [
         ("1001", 2),
         ("1002", None),
     ]
@@ -76,8 +81,8 @@ def test_coverage_counts_each_open_branch_once(metrics: Metrics) -> None:
         "branches": 2,
         "anything": 1,
         "conversations": 1,
-        "local_activities": 1,
-        "courses_completed": 0,
+        "activities": 1,
+        "courses": 0,
     }
     assert report_of(metrics, "SE", 2026).coverage.branches == 1
 
@@ -96,7 +101,9 @@ def test_imported_register_gives_earlier_years_no_report(metrics: Metrics) -> No
     assert (empty.has_data, empty.years, empty.months) == (False, [], [])
     assert {(goal.value, goal.status) for goal in empty.goals} == {(None, "not_reported")}
     this_year = report_of(metrics, "1001", 2026)
-    assert [(year.last_day, year.members_total) for year in this_year.years] == [(TODAY, 7)]
+    assert [(year.last_day, year.values["members_total"]) for year in this_year.years] == [
+        (TODAY, 7)
+    ]
     assert len(this_year.months) == TODAY.month
     assert not report_of(metrics, "1001", 2027).has_data
     assert not report_of(metrics, "south", 2026).has_data

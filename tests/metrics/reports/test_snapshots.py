@@ -3,6 +3,7 @@
 import json
 from hashlib import sha256
 from typing import Any
+from unittest.mock import patch
 from uuid import uuid4
 
 import pytest
@@ -10,13 +11,17 @@ from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 
 from infra.clock import today
+from infra.formats.json import dumps
 from infra.organisation.units import load_tree
+from infra.security.caller import Caller
+from infra.validation.schema import dump
 from services.metrics.goals.pace import Period
+from services.metrics.goals.programme import GOALS
 from services.metrics.reports.follow_up import write_report
-from services.metrics.reports.schemas import SnapshotRequest
-from services.metrics.reports.snapshots import get_snapshot, store_snapshot
+from services.metrics.reports.schemas import SnapshotRequest, SnapshotResponse
+from services.metrics.reports.snapshots import get_snapshot, redact_snapshot, store_snapshot
 from tests.conftest import System
-from tests.metrics.factories import TODAY, fetch_goal, increment
+from tests.metrics.factories import TODAY, fetch_goal, increment, new_goal
 from tests.metrics.feeds import Metrics
 
 
@@ -52,7 +57,7 @@ def test_snapshot_is_unaffected_by_later_events(system: System) -> None:
     assert post_snapshot(system, 200, id=first["id"]) == first
     assert system.call("GET", "metrics", f"/snapshots/{first['id']}").json() == first
     second = post_snapshot(system)
-    values = [each["content"]["years"][-1]["conversations"] for each in (first, second)]
+    values = [each["content"]["years"][-1]["values"]["conversations"] for each in (first, second)]
     assert values == [before, after] == [before, before + 7]
     listed = system.call("GET", "metrics", "/snapshots?unit=1280").json()["items"]
     assert [each["id"] for each in listed[:2]] == [second["id"], first["id"]]
@@ -91,6 +96,33 @@ def test_database_rejects_changes_to_snapshots(metrics: Metrics, postgresql: Met
                 other.execute(text(statement))
         with database.read_only() as session:
             stored = json.loads(get_snapshot(session, request.id).content)
-        assert stored["months"][-1]["conversations"] == 3
+        assert stored["months"][-1]["values"]["conversations"] == 3
     with pytest.raises(DBAPIError, match="never changed"), database.transaction() as session:
         session.execute(text("TRUNCATE snapshot"))
+
+
+def test_snapshot_keeps_its_goals_after_programme_changes(metrics: Metrics) -> None:
+    request = SnapshotRequest(year=TODAY.year)
+    with metrics.database.transaction() as session:
+        increment(session, "1001", "activities.social", TODAY, 3)
+        tree = load_tree(session)
+        report = write_report(session, tree, "SE", Period(TODAY.year, TODAY))
+        store_snapshot(session, request, report, "somebody")
+
+    def read(caller: Caller) -> Any:
+        with metrics.database.read_only() as session:
+            response = redact_snapshot(get_snapshot(session, request.id), caller, tree)
+        return json.loads(dumps(dump(SnapshotResponse, response)))
+
+    readers = [Caller("anna", frozenset({"metrics:read"}), unit, 0) for unit in ("SE", "1001")]
+    before = [read(caller) for caller in readers]
+    with patch.dict(GOALS, {"conversations": new_goal("guests", "conversations")}, clear=True):
+        party, branch = after = [read(caller) for caller in readers]
+    assert after == before
+    goals = {goal["key"]: goal for goal in party["content"]["goals"]}
+    kept = goals["local_activities"]
+    assert kept["name"] == {"sv": "Lokala aktiviteter", "en": "Local activities"}
+    assert kept["meaning"]["en"].startswith("Activities held this year")
+    assert (kept["main"], kept["chapter"]) == (True, "activities")
+    assert kept["part_names"] == {"social": {"sv": "Social aktivitet", "en": "Social activity"}}
+    assert goals.keys() - {goal["key"] for goal in branch["content"]["goals"]} == {"members_left"}

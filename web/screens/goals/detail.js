@@ -10,10 +10,12 @@ import {
   figure,
   formatValue,
   goalBar,
+  isOffer,
   isShare,
   isSum,
   meaningOf,
   nameOf,
+  partName,
   statusTag,
 } from "../../subjects/goals/goal_card.js";
 import { poll } from "../../subjects/goals/live_board.js";
@@ -44,8 +46,7 @@ function figures(goal, outlook) {
   const format = (/** @type {number | null | undefined} */ value) => (value ? formatValue(goal, value) : null);
   const [low, high] = [format(outlook?.forecast_low), format(outlook?.forecast_high)];
   const { due, on_time = 0, took_part = 0 } = goal.split;
-  const isOffer = goal.key.endsWith("_offered");
-  const onTime = t(goal.key === "members_welcomed" ? "goals.called_on_time" : "goals.offered_on_time");
+  const onTime = t(isOffer(goal) ? "goals.offered_on_time" : "goals.called_on_time");
   return facts([
     [t("goals.expected"), isSum(goal) && goal.expected !== goal.target ? format(goal.expected) : null],
     [t("goals.rate_needed"), format(goal.rate_needed)],
@@ -55,7 +56,7 @@ function figures(goal, outlook) {
     [onTime, due && t("goals.part_of", { part: formatNumber(on_time), whole: formatNumber(due) })],
     [
       t("courses.took_part"),
-      isOffer && due ? t("goals.part_of", { part: formatNumber(took_part), whole: formatNumber(due) }) : null,
+      isOffer(goal) && due ? t("goals.part_of", { part: formatNumber(took_part), whole: formatNumber(due) }) : null,
     ],
   ]);
 }
@@ -68,13 +69,15 @@ function split(goal) {
   const highest = Math.max(...parts.map(([, count]) => count));
   const lines = parts
     .sort(([, a], [, b]) => b - a)
-    .map(([key, count]) => html`<span>${nameOf(key)}</span>${bar(count / highest)}<b>${formatNumber(count)}</b>`);
+    .map(
+      ([key, count]) => html`<span>${partName(goal, key)}</span>${bar(count / highest)}<b>${formatNumber(count)}</b>`,
+    );
   return card({ title: t("goals.split") }, html`<div class="goal-parts">${lines}</div>`);
 }
 
 /** What the unit itself has still to do. @param {Subject} subject */
 function openCommitments({ goal, request, load }) {
-  if (goal.key !== "commitments_fulfilled") return () => nothing;
+  if (goal.counts !== "commitments") return () => nothing;
   const open = load(() => get("/metrics/commitments/open", { query: request.query }));
   return () =>
     part(open, ({ commitments }) => {
@@ -132,5 +135,5 @@ export function goalDetail(board, goal) {
 const summary = (goal, outlook) => html`
   <section class="card goal-card" data-goal=${goal.key}>
     <div class="heading">${figure(goal, { isLarge: true })}${statusTag(goal)}</div>
-    ${goalBar(goal)}<p class="soft">${meaningOf(goal.key)}</p>${figures(goal, outlook)}
+    ${goalBar(goal)}${meaningOf(goal.key) ? html`<p class="soft">${meaningOf(goal.key)}</p>` : nothing}${figures(goal, outlook)}
   </section>`;

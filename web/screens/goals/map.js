@@ -67,10 +67,10 @@ function viewBoxOf(paths) {
 
 /** Returns the shapes, and zooms in on the unit's own branch or on its district's. @param {Subject["board"]} board */
 async function readMap(board) {
-  /** @type {[{width: number, height: number, paths: Record<string, string>}, Metrics["BreakdownResponse"]]} */
+  /** @type {[{width: number, height: number, paths: Record<string, string>}, Metrics["MemberCountsResponse"]]} */
   const [country, branches] = await Promise.all([
     send(new URL("../../map.json", import.meta.url).href),
-    get("/metrics/goals/{key}/breakdown", { path: { key: "members_total" }, query: { unit: PARTY, level: "branch" } }),
+    get("/metrics/member-counts", { query: { unit: PARTY, level: "branch" } }),
   ]);
   const districts = new Map(branches.children.map(({ unit, parent }) => [unit, parent]));
   const all = Object.entries(country.paths).map(([code, path]) => ({ code, path, district: districts.get(code) }));

@@ -11,7 +11,16 @@ import { button, card, deadEnd, page, yearMenu } from "../../parts/layout.js";
 import { part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
 import { pickUnit } from "../../parts/pickers.js";
-import { goalAddress, goalRows, MAIN_GOALS, mainGoals, meaningOf, nameOf } from "../../subjects/goals/goal_card.js";
+import {
+  counterOf,
+  definitionOf,
+  goalAddress,
+  goalRows,
+  isOffer,
+  labelOf,
+  mainGoals,
+  nameOf,
+} from "../../subjects/goals/goal_card.js";
 import { lagNotice, loadBoard, updateControl } from "../../subjects/goals/live_board.js";
 import { targetsAddress } from "../../subjects/goals/target_links.js";
 import { t } from "../../texts/app/index.js";
@@ -21,17 +30,18 @@ import { goalDetail } from "./detail.js";
 const GROUPS = /** @type {const} */ (["members", "learning", "officers", "local", "panel"]);
 
 /** @param {Metrics["GoalResponse"]} goal */
-function groupOf({ key, kind }) {
-  if (kind === "panel") return "panel";
-  if (key.startsWith("members_")) return "members";
-  if (key.endsWith("_offered")) return "learning";
-  return /_(officers|leaders)$/.test(key) ? "officers" : "local";
+function groupOf(goal) {
+  const counter = counterOf(goal) ?? "";
+  if (counter === "panel") return "panel";
+  if (counter === "courses" || isOffer(goal)) return "learning";
+  if (["members", "recruited", "left", "prospects", "mentorships", "obligations"].includes(counter)) return "members";
+  return counter === "posts" ? "officers" : "local";
 }
 
 /** @param {Board} board */
 function otherGoals(board) {
   const cards = GROUPS.map((group) => {
-    const goals = board.goals.filter((goal) => !MAIN_GOALS.includes(goal.key) && groupOf(goal) === group);
+    const goals = board.goals.filter((goal) => !goal.main && groupOf(goal) === group);
     return goals.length ? card({ title: t(`goals.group.${group}`) }, goalRows(board, goals)) : nothing;
   });
   return html`<div class="goal-groups">${cards}</div>`;
@@ -41,8 +51,8 @@ function otherGoals(board) {
 function otherFigures(board) {
   const figures = Object.entries(board.counters).flatMap(([key, value]) =>
     value
-      ? html`<details data-figure=${key}><summary>${icon("chevron-right")}${nameOf(key)} <b>${formatNumber(value)}</b></summary>
-          <p class="soft">${meaningOf(key)}</p></details>`
+      ? html`<details data-figure=${key}><summary>${icon("chevron-right")}${labelOf(key)} <b>${formatNumber(value)}</b></summary>
+          <p class="soft">${definitionOf(key)}</p></details>`
       : [],
   );
   if (!figures.length) return nothing;

@@ -1,8 +1,6 @@
 /** The checklist for the party's first day. Each step is read from the data, so nobody ticks anything. */
 
 /** @import { Context } from "../../types.js" */
-/** @import { Board } from "../../subjects/goals/goal_card.js" */
-/** @import { Resource } from "../../parts/loading.js" */
 import { get } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
 import { loadStyles } from "../../parts/drawing.js";
@@ -19,7 +17,7 @@ await loadStyles(new URL("first_day.css", import.meta.url));
 /** @typedef {{key: "name" | "register" | "chairs" | "targets", isDone: boolean, action: Parameters<typeof button>[1]}} Step */
 
 /** @param {number} year */
-const readTargets = async (year) => (await get("/metrics/targets", { query: { unit: PARTY, year } })).items;
+const readTargets = (year) => get("/metrics/targets", { query: { unit: PARTY, year } });
 
 async function readProgress() {
   const [chairs, ...years] = await Promise.all([
@@ -29,17 +27,15 @@ async function readProgress() {
     // Otherwise the list would return on New Year's Day.
     readTargets(thisYear() - 1),
   ]);
-  const hasTargets = years.flat().some((each) => each.target_from === "set");
-  return { hasChair: chairs.items.length > 0, hasTargets };
+  const hasTargets = years.flatMap(({ items }) => items).some((each) => each.target_from === "set");
+  return { hasChair: chairs.items.length > 0, hasTargets, members: years[0].register.members };
 }
 
 /**
  * @param {Awaited<ReturnType<typeof readProgress>>} progress
- * @param {Board} board
  * @returns {Step[]}
  */
-function stepsOf({ hasChair, hasTargets }, board) {
-  const members = board.goals.find((goal) => goal.key === "members_total")?.value ?? 0;
+function stepsOf({ hasChair, hasTargets, members }) {
   return [
     { key: "name", isDone: organisation.name !== null, action: "/settings" },
     // `samtal setup` has registered the chair.
@@ -70,11 +66,10 @@ function checklist(steps) {
 /**
  * Returns the function that draws the checklist. Only the party's chair sees it, and only until it is done.
  * @param {Context} context
- * @param {Resource<Board>} board
  */
-export function firstDay({ session, unit }, board) {
+export function firstDay({ session, unit }) {
   const isPartyChair = session.unit.code === PARTY && session.scopes.includes("access:settings");
   if (!isPartyChair || unit.code !== PARTY) return () => nothing;
   const progress = load(readProgress);
-  return () => (progress.value && board.value ? checklist(stepsOf(progress.value, board.value)) : nothing);
+  return () => (progress.value ? checklist(stepsOf(progress.value)) : nothing);
 }

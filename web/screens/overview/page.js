@@ -1,4 +1,4 @@
-/** The overview: the first day's checklist, the three main goals, the week, the coming meetings and the year. */
+/** The overview: the first day's checklist, the main goals, the week, the coming meetings and the year. */
 
 /** @import { Context, Screen } from "../../types.js" */
 import { get } from "../../api/client.js";
@@ -61,7 +61,7 @@ export default function overview(context) {
   const week = weekCard(context);
   const meetings = coming(context);
   const year = yearCards(context);
-  const checklist = firstDay(context, board);
+  const checklist = firstDay(context);
   return () =>
     page(
       { title: t("overview.title"), subtitle: capitalise(formatLongDay(today())), actions: searchButton(context) },

@@ -5,16 +5,15 @@ import { loadStyles } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
 import { bar, tag } from "../../parts/layout.js";
 import { isTextKey, t } from "../../texts/app/index.js";
-import { formatNumber, formatShare, thisYear } from "../../texts/formats.js";
+import { capitalise, formatNumber, formatShare, thisYear } from "../../texts/formats.js";
+import { translate } from "../../texts/language.js";
+import { programme } from "../../texts/programme.js";
 
 await loadStyles(new URL("goals.css", import.meta.url));
 
 /** @typedef {Metrics["BoardResponse"]} Board */
 /** @typedef {Metrics["GoalResponse"]} Goal */
 /** @typedef {Pick<Goal, "value" | "target" | "status"> & {expected?: number | null}} Result */
-
-/** The programme's three goals. */
-export const MAIN_GOALS = ["members_recruited", "conversations", "local_activities"];
 
 const COLOURS = /** @type {const} */ ({
   met: "success",
@@ -28,16 +27,41 @@ const COLOURS = /** @type {const} */ ({
 
 export const STATES = /** @type {(keyof typeof COLOURS)[]} */ (Object.keys(COLOURS));
 
-/** The name of a goal, a figure or a part of one. A party's own kind of activity has only its key. @param {string} key */
-export function nameOf(key) {
+/** A page that is open while a goal is added has only its key. @param {string} key */
+export const nameOf = (key) => translate(programme.goals[key]?.name) || key.replaceAll("_", " ");
+
+/** What a goal counts, if the programme says so. @param {string} key */
+export const meaningOf = (key) => translate(programme.goals[key]?.meaning);
+
+/** A goal's counter without its part. @param {{counts: string}} goal */
+export const counterOf = ({ counts }) => counts.split(".")[0];
+
+/** Whether a goal is about offering a course that members are owed. @param {{counts: string}} goal */
+export const isOffer = (goal) => counterOf(goal) === "obligations" && goal.counts !== "obligations.welcome_call";
+
+/** The name of a figure without a target, or of an arena, a source or a reason for leaving. @param {string} key */
+export function labelOf(key) {
   const name = `goals.name.${key}`;
   return isTextKey(name) ? t(name) : key.replaceAll("_", " ");
 }
 
-/** What a goal or a figure counts. @param {string} key */
-export function meaningOf(key) {
+/** What a figure without a target counts. @param {string} key */
+export function definitionOf(key) {
   const meaning = `goals.meaning.${key}`;
   return isTextKey(meaning) ? t(meaning) : "";
+}
+
+/**
+ * The name of one of the parts that a goal is made up of. A kind that has left the programme has only its key.
+ * @param {{counts: string}} goal
+ * @param {string} key
+ */
+export function partName(goal, key) {
+  const counter = counterOf(goal) ?? "";
+  if (counter === "posts") return capitalise(translate(programme.levels[key]?.other));
+  if (!["courses", "activities", "participants", "guests"].includes(counter)) return labelOf(key);
+  const name = counter === "courses" ? programme.course_kinds[key] : programme.meeting_kinds[key]?.name;
+  return translate(name) || key.replaceAll("_", " ");
 }
 
 /** Whether the value, and with it the expected value, grows from day to day. @param {Pick<Goal, "kind">} goal */
@@ -77,8 +101,8 @@ export function figure(goal, { isLarge = false } = {}) {
 }
 
 /** Mail makes offering easy, so a goal about offers also shows the share who took part. @param {Goal} goal */
-function tookPart({ key, split: { due, took_part = 0 } }) {
-  if (!(key.endsWith("_offered") && due)) return nothing;
+function tookPart({ counts, split: { due, took_part = 0 } }) {
+  if (!(isOffer({ counts }) && due)) return nothing;
   return html`<small class="soft took-part">${t("goals.took_part", { share: formatShare(took_part / due) })}</small>`;
 }
 
@@ -119,10 +143,10 @@ export const goalCard = (board, goal) => html`
     <small class="soft">${footnote(goal)}</small>
   </section>`;
 
-/** The cards of the programme's three goals. @param {Board} board */
+/** The cards of the programme's main goals. @param {Board} board */
 export const mainGoals = (board) => html`
   <div class="columns main-goals">
-    ${board.goals.filter((goal) => MAIN_GOALS.includes(goal.key)).map((goal) => goalCard(board, goal))}
+    ${board.goals.filter((goal) => goal.main).map((goal) => goalCard(board, goal))}
   </div>`;
 
 /**

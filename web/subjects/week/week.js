@@ -11,6 +11,7 @@ import { load, part } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { formatDate, formatDay, thisYear, today } from "../../texts/formats.js";
 import { postName } from "../../texts/posts.js";
+import { nameOf } from "../goals/goal_card.js";
 
 /** @typedef {Mail["Thing"]} Thing */
 /** @typedef {{label: string, action: string | (() => unknown)}} Action */
@@ -37,14 +38,10 @@ const dayText = (day) =>
   day.startsWith(String(thisYear())) ? formatDate(day, { day: "numeric", month: "long" }) : formatDay(day);
 
 /** @param {Thing} thing */
-const goalOf = ({ goal }) =>
-  goal?.key === "members_recruited" || goal?.key === "conversations" ? goal.key : "local_activities";
-
-/** @param {Thing} thing */
 export function titleOf(thing) {
-  const { kind, count = 0 } = thing;
-  if (kind === "catch_up") return t(`week.behind.${goalOf(thing)}`);
-  if (kind === "fill_post") return t("week.fill_post", { post: postName(thing.post ?? "") });
+  const { kind, count = 0, goal, post } = thing;
+  if (kind === "catch_up") return t("week.behind", { goal: nameOf(goal?.key ?? "") });
+  if (kind === "fill_post") return t("week.fill_post", { post: postName(post ?? "") });
   if (kind === "invite_to_course" || kind === "plan_course") return t("week.offer_course", { count });
   return t(`week.${kind}`, { count });
 }
@@ -71,6 +68,7 @@ function reasonOf(thing) {
 /** @type {(thing: Thing, unit: Unit) => Action} */
 function actionOf(thing, unit) {
   const plan = { label: t("week.do.choose_day"), action: async () => (await actions()).planMeeting(unit) };
+  const teach = { label: t("week.do.add_session"), action: async () => (await actions()).planSession(unit) };
   /** @type {(path: string, list?: string) => Action} */
   const open = (path, list) => ({ label: t("week.do.open"), action: addressOf(path, { list }) });
   switch (thing.kind) {
@@ -81,7 +79,7 @@ function actionOf(thing, unit) {
     case "invite_to_course":
       return { label: t("week.do.invite"), action: async () => (await actions()).inviteOwed(unit) };
     case "plan_course":
-      return { label: t("week.do.add_session"), action: async () => (await actions()).planSession(unit) };
+      return teach;
     case "offer_course":
       return open("/courses");
     case "fill_post":
@@ -92,10 +90,12 @@ function actionOf(thing, unit) {
       return { label: t("week.do.which"), action: addressOf("/units", { list: "undone" }) };
     default:
       return {
-        members_recruited: { label: t("week.do.call"), action: addressOf("/calls") },
-        conversations: { label: t("week.do.knock"), action: addressOf("/doors") },
-        local_activities: plan,
-      }[goalOf(thing)];
+        call: { label: t("week.do.call"), action: addressOf("/calls") },
+        knock: { label: t("week.do.knock"), action: addressOf("/doors") },
+        talk: { label: t("week.do.report"), action: addressOf("/doors/reports") },
+        plan,
+        teach,
+      }[thing.remedy ?? "plan"];
   }
 }
 

@@ -33,7 +33,7 @@ def give_target(
     """
     use_cases.check_value(goal, value, "target")
     use_cases.lock_targets(reader.session)
-    if goal.divisible and not force:
+    if goal.is_divisible and not force:
         _check_remainder(reader, goal, unit, value)
     year = reader.period.year
     return use_cases.set_target(reader.session, goal, year, unit, value, local=False, by=by)
@@ -51,8 +51,9 @@ def withdraw_target(
 
 def get_breakdown(reader: GoalReader, goal: Goal, unit: str) -> schemas.BreakDownResponse:
     """Return a unit's target and the parts that its child units have now."""
-    if not goal.divisible:
+    if not goal.is_divisible:
         raise Conflict("This goal's target cannot be divided: it holds for each unit by itself.")
+    goal.check_followed(reader.tree.check_known(unit).kind, reader.period.year)
     below = reader.tree.children(unit)
     targets, members = reader.targets([unit, *below], goal), queries.count_members(reader, below)
     children = [

@@ -20,7 +20,6 @@ from services.metrics.goals.programme import (
     Goal,
     Kind,
     leaving_ceiling,
-    party_target,
 )
 
 
@@ -108,35 +107,32 @@ class EffectiveTargets:
 
     def target(self, goal: Goal, unit: str) -> float | None:
         """Return the unit's assigned target, or the goal's default if none is assigned."""
-        assigned = self.assigned(goal, unit)
-        if assigned is not None:
-            return assigned
-        if goal.unit_target is not None:
-            return goal.unit_target
-        if goal.kind in FROM_BASELINE:
-            baseline = self.baseline(goal, unit)
-            if baseline is None or goal.kind is Kind.PANEL:
-                return baseline
-            return leaving_ceiling(baseline)
-        if goal.unit_kinds:
-            open_units, per_unit = self._tree.open_kinds(unit), goal.per_unit or {}
-            counts = [open_units.get(k, 0) * per_unit.get(k, 1) for k in goal.unit_kinds]
-            return sum(counts) or None
-        if goal.must_grow:
-            return self._year_before.get(goal.key, {}).get(unit) or None
-        return party_target(goal, self._year) if unit == ROOT else None
+        return self._target(goal, unit)[0]
 
     def origin(self, goal: Goal, unit: str) -> str | None:
         """Return the target's origin (one of ORIGINS), or None if there is no target."""
-        if self.assigned(goal, unit) is not None:
-            return "set"
-        if self.target(goal, unit) is None:
-            return None
+        target, origin = self._target(goal, unit)
+        return None if target is None else origin
+
+    def _target(self, goal: Goal, unit: str) -> tuple[float | None, str]:
+        if not goal.applies_in(self._year):
+            return None, PROGRAMME
+        assigned = self.assigned(goal, unit)
+        if assigned is not None or self._year in goal.years_without_target:
+            return assigned, "set"
+        decided = goal.target if unit == ROOT and not goal.is_share else goal.unit_target
+        if decided is not None:
+            return as_number(decided), PROGRAMME
         if goal.kind in FROM_BASELINE:
-            return "baseline"
-        if goal.unit_kinds:
-            return "units"
-        return "year_before" if goal.must_grow else PROGRAMME
+            baseline = self.baseline(goal, unit)
+            if baseline is None or goal.kind is Kind.PANEL:
+                return baseline, "baseline"
+            return leaving_ceiling(baseline), "baseline"
+        if goal.per_unit:
+            open_units = self._tree.open_kinds(unit)
+            counts = [open_units.get(kind, 0) * each for kind, each in goal.per_unit.items()]
+            return sum(counts) or None, "units"
+        return self._year_before.get(goal.key, {}).get(unit) or None, "year_before"
 
     def baseline(self, goal: Goal, unit: str) -> float | None:
         """Return the goal's baseline, which is its value before the programme began.
@@ -153,8 +149,8 @@ class EffectiveTargets:
         if row is not None:
             return as_number(row.value), row.source
         if unit == ROOT and goal.baseline is not None:
-            return goal.baseline, PROGRAMME
-        share = self._first_shares.get((unit, goal.key))
+            return as_number(goal.baseline), PROGRAMME
+        share = self._first_shares.get((unit, goal.part)) if goal.kind is Kind.PANEL else None
         return (None, None) if share is None else (as_number(share), "first_wave")
 
     def remainder(self, goal: Goal, unit: str, below: Iterable[str]) -> float | None:

@@ -9,7 +9,7 @@ from infra.database.paging import page
 from infra.validation.schema import from_attributes
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
-from services.metrics.goals.programme import goals_of
+from services.metrics.goals.programme import GOALS, goals_of
 from services.metrics.goals.targets import schemas
 from services.metrics.goals.targets.models import TargetChange
 
@@ -18,9 +18,9 @@ def list_targets(reader: GoalReader, unit: str) -> list[schemas.ListedTarget]:
     below = reader.tree.children(unit)
     targets = reader.targets([unit, *below])
     listed = []
-    for goal in goals_of(reader.tree.check_known(unit).kind):
+    for goal in goals_of(reader.tree.check_known(unit).kind, reader.period.year):
         target = targets.target(goal, unit)
-        remainder = targets.remainder(goal, unit, below) if goal.divisible else None
+        remainder = targets.remainder(goal, unit, below) if goal.is_divisible else None
         item = schemas.ListedTarget(
             key=goal.key,
             kind=goal.kind.value,
@@ -29,7 +29,7 @@ def list_targets(reader: GoalReader, unit: str) -> list[schemas.ListedTarget]:
             local_target=targets.local(goal, unit),
             baseline=targets.baseline(goal, unit),
             baseline_source=targets.source(goal, unit),
-            divisible=goal.divisible,
+            divisible=goal.is_divisible,
             broken_down=None if target is None or remainder is None else target - remainder,
             remainder=remainder,
         )
@@ -55,15 +55,17 @@ def describe_register(reader: GoalReader, unit: str) -> schemas.RegisterResponse
 
 
 def list_changes(reader: GoalReader, query: schemas.ChangesQuery) -> schemas.HistoryResponse:
-    """Return a page of the changes of baselines and of the year's targets, newest first."""
+    """Return a page of the changes of baselines and of the year's targets, newest first.
+
+    The changes of a goal that has left the programme are kept, but not listed.
+    """
     tree = reader.tree
     units = [query.unit, *(tree.children(query.unit) if query.children else ())]
     statement = select(TargetChange).where(
         TargetChange.unit.in_(units),
+        TargetChange.goal.in_([query.goal] if query.goal else GOALS),
         or_(TargetChange.year == reader.period.year, TargetChange.year.is_(None)),
     )
-    if query.goal:
-        statement = statement.where(TargetChange.goal == query.goal)
     changes = page(reader.session, statement, [TargetChange.number], query)
     items = [
         from_attributes(schemas.ChangeResponse, change, name=tree.check_known(change.unit).name)

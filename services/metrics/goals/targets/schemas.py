@@ -7,6 +7,7 @@ from typing import Annotated
 from marshmallow import ValidationError, fields
 from marshmallow.validate import Length
 
+from infra.organisation.tree import ROOT
 from infra.validation.fields import QueryCount, QueryFlag, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from services.metrics.goals.programme import GOALS, Kind
@@ -88,7 +89,7 @@ class ChangesQuery(UnitPageQuery):
 class BaselineRequest:
     value: Amount
     source: str
-    unit: UnitCode = "SE"
+    unit: UnitCode = ROOT
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -127,7 +128,7 @@ class BreakDownResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class ChangeResponse(UnitResponse):
-    """A change. `changed_by` is `chair:<unit of the post>:<session>`, or another system's name."""
+    """A change. `changed_by` is `officer:<unit of the post>:<session>`, or a system's name."""
 
     number: int
     goal: str

@@ -8,13 +8,13 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import advisory_lock
 from infra.errors import invalid
+from infra.programme.checks import MAX_TARGET
 from services.metrics.goals.pace import as_number
 from services.metrics.goals.programme import SHARES, Goal
 from services.metrics.goals.targets.models import Baseline, Target, TargetChange
 from services.metrics.goals.targets.schemas import BaselineRequest, BaselineResponse, TargetResponse
 
 TARGETS_LOCK = 20190831
-MAX_VALUE = 1_000_000_000
 
 
 def lock_targets(session: Session) -> None:
@@ -122,5 +122,5 @@ def check_value(goal: Goal, value: float, field: str) -> None:
     if goal.kind in SHARES:
         if not 0 <= value <= 1:
             raise invalid(field, "Must be a share, from 0 to 1.")
-    elif not (0 <= value <= MAX_VALUE and float(value).is_integer()):
-        raise invalid(field, f"Must be a whole number from 0 to {MAX_VALUE}.")
+    elif not (0 <= value <= MAX_TARGET and float(value).is_integer()):
+        raise invalid(field, f"Must be a whole number from 0 to {MAX_TARGET}.")

@@ -89,7 +89,7 @@ def upgrade() -> None:
     op.create_table(
         "day_counter",
         sa.Column("unit", sa.String(64), primary_key=True),
-        sa.Column("measure", sa.String(60), primary_key=True),
+        sa.Column("measure", sa.String(80), primary_key=True),
         sa.Column("day", sa.Date, primary_key=True),
         sa.Column("value", sa.BigInteger, nullable=False),
         sa.Column("own", sa.BigInteger, nullable=False),
@@ -186,7 +186,7 @@ def upgrade() -> None:
     op.create_table(
         "year_counter",
         sa.Column("unit", sa.String(64), primary_key=True),
-        sa.Column("measure", sa.String(60), primary_key=True),
+        sa.Column("measure", sa.String(80), primary_key=True),
         sa.Column("year", sa.Integer, primary_key=True),
         sa.Column("value", sa.BigInteger, nullable=False),
     )

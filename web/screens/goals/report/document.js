@@ -6,11 +6,22 @@ import { loadStyles } from "../../../parts/drawing.js";
 import { html, nothing } from "../../../parts/html.js";
 import { bar, tag } from "../../../parts/layout.js";
 import { mark, organisation } from "../../../parts/organisation.js";
-import { formatValue, MAIN_GOALS, nameOf } from "../../../subjects/goals/goal_card.js";
+import { formatValue } from "../../../subjects/goals/goal_card.js";
 import { t } from "../../../texts/app/index.js";
 import { capitalise, compareTexts, formatDate, formatDay, formatInstant } from "../../../texts/formats.js";
-import { translate } from "../../../texts/language.js";
-import { figureTable, goalTable, keyFigureTable, notReported, partOf, result, split, status, table } from "./tables.js";
+import {
+  figureTable,
+  goalTable,
+  keyFigures,
+  keyFigureTable,
+  notReported,
+  partOf,
+  result,
+  split,
+  status,
+  table,
+  textOf,
+} from "./tables.js";
 
 await loadStyles(new URL("report.css", import.meta.url));
 
@@ -20,14 +31,14 @@ const { colorScheme } = dataset;
 addEventListener("beforeprint", () => Object.assign(dataset, { colorScheme: "light" }));
 addEventListener("afterprint", () => Object.assign(dataset, { colorScheme }));
 
-/** The goals and figures of each chapter. */
-const CHAPTERS = {
-  members: `members_recruited members_total members_left members_welcomed young_recruited union_active_recruited
-    union_officials_recruited prospects prospects_asked prospects_joined mentorships days_to_first_task`,
-  activities: `conversations local_activities conference_attendance participants guests decision_meetings volunteers
-    workplaces_reached policy_inputs_received policy_inputs_answered`,
-  education: "member_education_offered digital_introduction_offered leader_education_offered courses_completed",
-  organisation: "welcome_officers programme_officers union_leaders commitments_fulfilled",
+/** The figures without a target in each chapter. A goal says itself where it belongs. */
+const FIGURES = {
+  members: `young_recruited union_active_recruited union_officials_recruited prospects prospects_asked prospects_joined
+    mentorships days_to_first_task`,
+  activities: `participants guests decision_meetings volunteers workplaces_reached policy_inputs_received
+    policy_inputs_answered`,
+  education: "courses_completed",
+  organisation: "",
 };
 
 /**
@@ -41,28 +52,27 @@ const isOver = ({ as_of }) => as_of.endsWith("-12-31");
 
 /** @param {Goal} goal */
 const headline = (goal) => html`<div data-goal=${goal.key}>
-  <b>${nameOf(goal.key)}</b>
+  <b>${textOf(goal.name)}</b>
   <p><span class="large">${result(goal)}</span>
     ${goal.target ? t("goals.of_target", { target: formatValue(goal, goal.target) }) : nothing}</p>
   ${goal.target && goal.value ? bar(goal.value / goal.target) : nothing}${status(goal)}</div>`;
 
 /** @param {Report} report */
-function coverage({ coverage: { branches, anything, conversations, local_activities, courses_completed } }) {
+function coverage({ coverage: { branches, anything, ...kinds } }) {
   if (branches < 2) return nothing;
-  const kinds = { conversations, activities: local_activities, courses: courses_completed };
   return html`<li><b>${t("report.coverage", { part: anything, whole: branches })}</b>
     ${anything ? t("report.coverage_kinds", kinds) : nothing}</li>`;
 }
 
 /** What a reader must know before trusting the numbers. @param {Report} report */
 function notes(report) {
-  const imported = report.goals.find(({ key }) => key === "members_recruited")?.split.import;
+  const imported = report.goals.find(({ counts }) => counts === "recruited")?.split.import;
   const texts = [
     t("report.about_missing"),
     !isOver(report) && t("report.unfinished", { day: formatDay(report.as_of) }),
     report.lagging && t("report.lagging"),
     imported && t("report.imported", { count: imported }),
-    ...report.goals.map((goal) => goal.parts_exceed_target && t("report.parts_exceed", { goal: nameOf(goal.key) })),
+    ...report.goals.map((goal) => goal.parts_exceed_target && t("report.parts_exceed", { goal: textOf(goal.name) })),
     ...report.moves.map(({ name, moved_on, old_parent, new_parent }) =>
       t("report.moved", { name, day: formatDay(moved_on), from: old_parent, to: new_parent }),
     ),
@@ -72,35 +82,42 @@ function notes(report) {
 }
 
 /** @param {Report} report */
-function trends({ years, months }) {
+function trends(report) {
+  const { years, months, key_figures } = report;
+  if (!key_figures.length) return nothing;
   const year = (/** @type {string} */ day) =>
     day.endsWith("-12-31") ? day.slice(0, 4) : t("report.year_so_far", { year: day.slice(0, 4) });
   const byYear = keyFigureTable(
+    report,
     t("goals.year"),
     years.map((row) => [year(row.last_day), row]),
     { hasBars: true },
   );
   const byMonth = keyFigureTable(
+    report,
     t("report.month"),
     months.map((row) => [capitalise(formatDate(row.last_day, { month: "long" })), row]),
     { hasBars: true },
   );
-  const about = html`<p class="soft">${t("report.about_trends")}</p>`;
+  const hasMembers = keyFigures(report).some(({ counts }) => counts === "members");
+  const about = hasMembers ? html`<p class="soft">${t("report.about_trends")}</p>` : nothing;
   return section(t("goals.over_time"), html`${about}${years.length > 1 ? byYear : nothing}${byMonth}`);
 }
 
 /**
  * @param {Report} report
- * @param {keyof typeof CHAPTERS} name
+ * @param {keyof typeof FIGURES} name
  */
 function chapter(report, name) {
-  const keys = CHAPTERS[name].split(/\s+/);
-  const goals = report.goals.filter(({ key }) => keys.includes(key));
+  const keys = FIGURES[name].split(/\s+/).filter((key) => key in report.figures);
+  const goals = report.goals.filter((goal) => goal.chapter === name);
+  if (!goals.length && !keys.length) return nothing;
   return section(t(`report.chapter.${name}`), html`${goalTable(goals)}${goals.map(split)}${figureTable(report, keys)}`);
 }
 
 /** @param {Report} report */
 function panel(report) {
+  if (!report.has_panel) return nothing;
   const goals = report.goals.filter(({ kind }) => kind === "panel");
   const wave = goals[0]?.wave;
   const about = wave ? t("report.about_panel", { day: formatDay(wave.closed_on) }) : t("report.no_wave");
@@ -121,7 +138,7 @@ function commitments({ commitments }) {
   const used = new Set(commitments.flatMap(({ levels }) => levels.map(({ level }) => level)));
   const levels = /** @type {const} */ (["party", "district", "branch"]).filter((level) => used.has(level));
   const rows = commitments.map((each) => [
-    capitalise(translate(each.undertaking)),
+    capitalise(textOf(each.undertaking)),
     ...levels.map((name) => fulfilment(each.levels.find(({ level }) => level === name))),
   ]);
   const labels = [t("report.commitment"), ...levels.map((level) => t(`report.level.${level}`))];
@@ -130,10 +147,11 @@ function commitments({ commitments }) {
 }
 
 /** @param {Report} report */
-function unitsBelow({ units }) {
-  if (!units.length) return nothing;
-  const sorted = units.toSorted((a, b) => compareTexts(a.name, b.name));
+function unitsBelow(report) {
+  if (!report.units.length || !report.key_figures.length) return nothing;
+  const sorted = report.units.toSorted((a, b) => compareTexts(a.name, b.name));
   const list = keyFigureTable(
+    report,
     t("goals.unit"),
     sorted.map((row) => [row.name, row]),
   );
@@ -142,7 +160,7 @@ function unitsBelow({ units }) {
 
 /** @param {Report} report */
 const body = (report) => html`
-  <div class="headlines">${report.goals.filter(({ key }) => MAIN_GOALS.includes(key)).map(headline)}</div>
+  <div class="headlines">${report.goals.filter(({ main }) => main).map(headline)}</div>
   ${notes(report)}${trends(report)}${chapter(report, "members")}${chapter(report, "activities")}
   ${chapter(report, "education")}${panel(report)}${chapter(report, "organisation")}${commitments(report)}
   ${unitsBelow(report)}`;

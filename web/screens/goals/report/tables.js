@@ -3,14 +3,16 @@
 import { html, nothing } from "../../../parts/html.js";
 import { bar } from "../../../parts/layout.js";
 /** @import { Content } from "../../../types.js" */
-import { formatValue, meaningOf, nameOf, statusTag } from "../../../subjects/goals/goal_card.js";
+import { definitionOf, formatValue, isOffer, labelOf, statusTag } from "../../../subjects/goals/goal_card.js";
 import { t } from "../../../texts/app/index.js";
 import { formatNumber, formatShare } from "../../../texts/formats.js";
+import { translate } from "../../../texts/language.js";
 
 /** @typedef {Metrics["Report"]} Report */
 /** @typedef {Metrics["ReportGoal"]} Goal */
 
-const KEY_FIGURES = /** @type {const} */ (["members_total", "members_recruited", "conversations", "local_activities"]);
+/** One of the report's own texts. A frozen report may lack a language that the programme got later. @param {Record<string, string>} texts */
+export const textOf = (texts) => translate(texts) || (Object.values(texts)[0] ?? "");
 
 /** @param {string} text */
 export const soft = (text) => html`<span class="soft">${text}</span>`;
@@ -42,8 +44,8 @@ export function table(labels, rows, look = "") {
     <tbody>${rows.map(cells)}</tbody></table>`;
 }
 
-/** A name with its definition. @param {string} key */
-export const defined = (key, meaning = meaningOf(key)) => html`<b>${nameOf(key)}</b><small>${meaning}</small>`;
+/** @type {(name: string, meaning: string) => Content} */
+const defined = (name, meaning) => html`<b>${name}</b>${meaning ? html`<small>${meaning}</small>` : nothing}`;
 
 /** @param {Goal} goal */
 export function result(goal) {
@@ -53,13 +55,13 @@ export function result(goal) {
 }
 
 /** What a share is a share of. @param {Goal} goal */
-function base({ key, value, wave, split: { due, on_time = 0, took_part } }) {
+function base({ counts, value, wave, split: { due, on_time = 0, took_part } }) {
   if (wave?.answers) {
     const interval = `${formatShare(wave.low ?? 0)}–${formatShare(wave.high ?? 1)}`;
     return html`<small>${t("report.answers", { count: wave.answers })}</small><small>${interval}</small>`;
   }
   if (!due) return nothing;
-  const share = took_part && key.endsWith("_offered") ? formatShare(took_part / due) : null;
+  const share = took_part && isOffer({ counts }) ? formatShare(took_part / due) : null;
   return html`<small>${value === null ? t("report.due", { count: due }) : partOf(on_time, due)}</small>
     ${share ? html`<small>${t("goals.took_part", { share })}</small>` : nothing}`;
 }
@@ -81,7 +83,7 @@ export const goalTable = (goals) =>
   table(
     [t("report.measure"), t("goals.value"), t("goals.target"), t("report.baseline"), t("goals.status")],
     goals.map((goal) => [
-      defined(goal.key),
+      defined(textOf(goal.name), textOf(goal.meaning)),
       html`${result(goal)}${base(goal)}`,
       target(goal),
       formatValue(goal, goal.baseline),
@@ -102,35 +104,50 @@ export const figureTable = ({ figures }, keys) =>
       const value = figures[key];
       if (value === undefined) return [];
       // A small group is suppressed, which is not the same as not reported.
-      return [[defined(key), value === null && key.endsWith("_recruited") ? soft(t("report.too_few")) : count(value)]];
+      return [
+        [
+          defined(labelOf(key), definitionOf(key)),
+          value === null && key.endsWith("_recruited") ? soft(t("report.too_few")) : count(value),
+        ],
+      ];
     }),
     "figures",
   );
 
+/** The goals that the report follows over time and by unit. @param {Report} report */
+export const keyFigures = ({ key_figures, goals }) =>
+  key_figures.flatMap((key) => goals.filter((goal) => goal.key === key));
+
 /**
- * The four key figures by year, month or unit.
+ * The key figures by year, month or unit.
+ * @param {Report} report
  * @param {string} label
- * @param {[Content, Pick<Metrics["ReportUnit"], typeof KEY_FIGURES[number]>][]} rows
+ * @param {[Content, Pick<Metrics["ReportUnit"], "values">][]} rows
  */
-export function keyFigureTable(label, rows, { hasBars = false } = {}) {
-  const columns = KEY_FIGURES.map((key) => ({ key, highest: Math.max(1, ...rows.map(([, row]) => row[key] ?? 0)) }));
-  const cell = (/** @type {number | null} */ value, /** @type {number} */ highest) =>
-    hasBars && value !== null
-      ? html`<span class="with-bar">${count(value)}${bar(value / highest)}</span>`
-      : count(value);
+export function keyFigureTable(report, label, rows, { hasBars = false } = {}) {
+  const goals = keyFigures(report);
+  /** @type {(goal: Goal, value: number | null) => Content} */
+  const cell = (goal, value) => {
+    if (value === null) return notReported();
+    if (!hasBars) return formatValue(goal, value);
+    const highest = Math.max(1, ...rows.map(([, { values }]) => values[goal.key] ?? 0));
+    return html`<span class="with-bar">${formatValue(goal, value)}${bar(value / highest)}</span>`;
+  };
   return table(
-    [label, ...KEY_FIGURES.map(nameOf)],
-    rows.map(([name, row]) => [name, ...columns.map(({ key, highest }) => cell(row[key], highest))]),
+    [label, ...goals.map((goal) => textOf(goal.name))],
+    rows.map(([name, { values }]) => [name, ...goals.map((goal) => cell(goal, values[goal.key] ?? null))]),
     hasBars ? "key-figures over-time" : "key-figures",
   );
 }
 
-/** What a goal's value is made up of, as one sentence. @param {Goal} goal */
-export function split({ key, kind, split }) {
-  const parts = Object.entries(split).filter(([name]) => name !== "in_person");
-  if (!parts.length || !["flow", "ceiling"].includes(kind)) return nothing;
+/** What a goal's value is made up of, as one sentence. A goal that counts one part needs none. @param {Goal} goal */
+export function split({ name, counts, kind, split, part_names }) {
+  const parts = Object.entries(split).filter(([key]) => key !== "in_person");
+  if (!parts.length || counts.includes(".") || !["flow", "ceiling"].includes(kind)) return nothing;
   const texts = parts
     .sort(([, a], [, b]) => b - a)
-    .map(([name, value]) => `${nameOf(name).toLowerCase()}\u00a0${formatNumber(value)}`);
-  return html`<p class="split-up"><b>${nameOf(key)}:</b> ${texts.join(" · ")}</p>`;
+    .map(
+      ([key, value]) => `${(textOf(part_names[key] ?? {}) || labelOf(key)).toLowerCase()}\u00a0${formatNumber(value)}`,
+    );
+  return html`<p class="split-up"><b>${textOf(name)}:</b> ${texts.join(" · ")}</p>`;
 }

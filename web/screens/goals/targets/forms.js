@@ -9,13 +9,17 @@ import { html, nothing } from "../../../parts/html.js";
 import { formatValue, isShare, meaningOf, nameOf } from "../../../subjects/goals/goal_card.js";
 import { t } from "../../../texts/app/index.js";
 import { formatNumber } from "../../../texts/formats.js";
+import { programme } from "../../../texts/programme.js";
 
 /** @typedef {Metrics["ListedTarget"]} Target */
 /** @typedef {{canEdit: boolean, canAssign: boolean, hasLocal: boolean, isOwn: boolean}} Rights */
 /** @typedef {{apply: () => Promise<unknown>, undo: () => Promise<unknown>}} Change */
 
-export const YEARLY_GOALS = ["members_recruited", "members_total", "conversations", "local_activities"];
 export const MAX_TARGET = 1_000_000_000;
+
+/** Whether a goal's target is decided each year. @param {Target} goal */
+export const isYearly = ({ key, divisible }) =>
+  divisible || programme.goals[key]?.must_grow || programme.goals[key]?.main;
 
 /** @param {Target} goal */
 const hasOwnBaseline = ({ baseline_source }) => ![null, "programme", "first_wave"].includes(baseline_source);
@@ -119,8 +123,17 @@ async function applyAll(changes) {
 /** Says what applies besides the unit's own target. @param {Target} goal */
 const givenHint = (goal) => (goal.target ? t("targets.given", { target: formatValue(goal, goal.target) }) : null);
 
-/** @param {Target} goal */
-const electionHint = (goal) => (goal.key === "conversations" && goal.target === null ? t("targets.election") : null);
+/**
+ * Says what applies if the party's field is left empty.
+ * @param {View} view
+ * @param {Target} goal
+ */
+function defaultHint({ year }, { key, divisible, target }) {
+  const decided = programme.goals[key];
+  if (decided?.years_without_target.includes(year)) return target === null ? t("targets.year_without") : null;
+  if (decided?.must_grow) return t("targets.grows");
+  return divisible ? null : t("targets.default");
+}
 
 /**
  * Sets the party's targets for a year, or another unit's local ones.
@@ -129,20 +142,28 @@ const electionHint = (goal) => (goal.key === "conversations" && goal.target === 
  * @param {boolean} local
  */
 export function editYear(view, all, local) {
-  const goals = all.filter((goal) => YEARLY_GOALS.includes(goal.key));
+  const goals = all.filter((goal) => isYearly(goal) && (goal.kind !== "ceiling" || programme.goals[goal.key]?.main));
   /** @param {Target} goal */
   const fieldOf = (goal) => ({
     name: goal.key,
     label: nameOf(goal.key),
-    // The number of activities follows the year before, also while that year goes on.
-    value: local ? goal.local_target : goal.divisible ? goal.target : assigned(goal),
-    hint: local ? givenHint(goal) : goal.divisible ? electionHint(goal) : t("targets.grows"),
+    // A target that follows from something else, such as the year before, goes on following it.
+    value: local
+      ? goal.local_target
+      : goal.target_from === "programme" && goal.divisible
+        ? goal.target
+        : assigned(goal),
+    hint: local ? givenHint(goal) : defaultHint(view, goal),
   });
   return openForm({
     title: t(local ? "targets.set_local" : "targets.set", view),
     fields: (fields) => goals.map((goal) => amountField(fields, goal, fieldOf(goal))),
     save: (values) =>
-      applyAll(goals.flatMap((goal) => changeTarget(view, goal, fromField(values, goal.key, goal, null), local))),
+      applyAll(
+        goals.flatMap((goal) =>
+          changeTarget(view, goal, fromField(values, goal.key, goal, fieldOf(goal).value), local),
+        ),
+      ),
   });
 }
 
@@ -170,7 +191,7 @@ export function editGoal(view, goal, { canAssign, hasLocal }) {
   const local = { name: "local", label: t("goals.local_target"), value: goal.local_target, hint: givenHint(goal) };
   return openForm({
     title: `${nameOf(goal.key)}, ${view.year}`,
-    fields: (fields) => html`<p class="soft">${meaningOf(goal.key)}</p>
+    fields: (fields) => html`${meaningOf(goal.key) ? html`<p class="soft">${meaningOf(goal.key)}</p>` : nothing}
       ${canAssign ? amountField(fields, goal, target) : nothing}
       ${hasLocal ? amountField(fields, goal, local) : nothing}
       ${canAssign ? baselineFields(fields, goal) : nothing}`,

@@ -17,8 +17,8 @@ import { formatInstant } from "../../../texts/formats.js";
 
 /** @param {Change} change */
 function author({ changed_by }) {
-  const [post, unit] = changed_by.split(":");
-  if (post !== "chair" || !unit) return html`${t("log.system")}<small class="detail">${changed_by}</small>`;
+  const [kind, unit] = changed_by.split(":");
+  if (kind !== "officer" || !unit) return html`${t("log.system")}<small class="detail">${changed_by}</small>`;
   return unit === PARTY ? t("targets.party_chair") : t("targets.chair", { unit: unitName(unit) });
 }
 

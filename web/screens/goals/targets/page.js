@@ -15,15 +15,12 @@ import { targetsAddress } from "../../../subjects/goals/target_links.js";
 import { t } from "../../../texts/app/index.js";
 import { thisYear } from "../../../texts/formats.js";
 import { breakdownCard, remainderTag } from "./breakdown.js";
-import { editGoal, editYear, sourceOf, YEARLY_GOALS } from "./forms.js";
+import { editGoal, editYear, isYearly, sourceOf } from "./forms.js";
 import { historyCard } from "./history.js";
 
 await loadStyles(new URL("targets.css", import.meta.url));
 
 /** @typedef {Metrics["TargetsResponse"]} Targets */
-
-/** @param {Target} goal */
-const isYearly = (goal) => goal.divisible || YEARLY_GOALS.includes(goal.key);
 
 /**
  * @param {Target} goal
@@ -115,7 +112,7 @@ function goalCards(view, rights) {
     const rest = items.filter((goal) => !isYearly(goal));
     return html`
       ${card({}, html`${tabs(t("goals.year"), years)}<p class="soft">${about}</p>${yearly.view(items.filter(isYearly))}`)}
-      <details class="card other-targets"><summary>${t("targets.others")}</summary>${others.view(rest)}</details>`;
+      ${rest.length ? html`<details class="card other-targets"><summary>${t("targets.others")}</summary>${others.view(rest)}</details>` : nothing}`;
   };
 }
 
@@ -133,7 +130,7 @@ export default function targetsScreen(context) {
 
   function yearButton() {
     const { value } = targets;
-    if (!(value && rights.canEdit && rights.isOwn)) return nothing;
+    if (!(value?.items.some(isYearly) && rights.canEdit && rights.isOwn)) return nothing;
     const label = t(rights.hasLocal ? "targets.set_local" : "targets.set", view);
     return button(label, () => editYear(view, value.items, rights.hasLocal), { variant: "primary", icon: "target" });
   }

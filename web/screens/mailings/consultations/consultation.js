@@ -35,10 +35,10 @@ async function readConsultation(id, chosen, top) {
   const [results, counts, below] = await Promise.all([
     get("/campaign/consultations/{consultation_id}/results", { path, query: { unit } }),
     get("/membership/member-list/counts", { query: { unit } }).catch(() => null),
-    get("/metrics/goals/{key}/breakdown", { path: { key: "members_total" }, query: { unit } }).catch(() => null),
+    get("/metrics/member-counts", { query: { unit } }).catch(() => null),
   ]);
   const isOwn = [asker.code, ...asker.ancestors].includes(top.code);
-  const members = new Map(below?.children.map((child) => [child.unit, child.value]));
+  const members = new Map(below?.children.map((child) => [child.unit, child.members]));
   const children = results.children.map((child) => {
     const count = members.get(child.unit);
     return { ...child, turnout: count ? Math.min((child.answers ?? 0) / count, 1) : null };

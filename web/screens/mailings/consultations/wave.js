@@ -14,6 +14,7 @@ import { describeChange, formatValue, goalAddress } from "../../../subjects/goal
 import { poll } from "../../../subjects/goals/live_board.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, formatNumber, formatShare } from "../../../texts/formats.js";
+import { programme } from "../../../texts/programme.js";
 import { statusOf } from "./panel.js";
 import { statusTag } from "./sections.js";
 
@@ -22,7 +23,7 @@ const MIN_ANSWERS = 10;
 const MAX_DRAW_SIZE = 10_000;
 const USUAL_DRAW_SIZE = 2000;
 
-/** Each question, and the goal that it measures. */
+/** Each question, and its measure. */
 const QUESTIONS = /** @type {const} */ ([
   ["participated", "local_participation"],
   ["rewarding", "rewarding_conversation"],
@@ -33,18 +34,19 @@ const QUESTIONS = /** @type {const} */ ([
 ]);
 
 /** Returns each question's result, which is undefined until it is counted. @param {string} id @param {Unit} unit */
-const readResults = (id, unit) =>
-  Promise.all(
-    QUESTIONS.map(async ([question, key]) => {
-      const { waves } = await get("/metrics/goals/{key}/waves", { path: { key }, query: { unit: unit.code } });
-      return { question, key, result: waves.find((wave) => wave.wave_id === id) };
-    }),
-  );
+async function readResults(id, unit) {
+  const { items } = await get("/metrics/panel-results", { query: { unit: unit.code } });
+  return QUESTIONS.map(([question, measure]) => {
+    const result = items.find(({ key }) => key === measure)?.waves.find((wave) => wave.wave_id === id);
+    const [key] = Object.entries(programme.goals).find(([, goal]) => goal.counts === `panel.${measure}`) ?? [];
+    return { question, key, result };
+  });
+}
 
 /** @typedef {Awaited<ReturnType<typeof readResults>>} Results */
 
 /**
- * The questions are read one by one, and the answers arrive one by one. Only a district's result can stay suppressed.
+ * The answers arrive one by one. Only a district's result can stay suppressed.
  * @type {(results: Results, unit: Unit) => boolean}
  */
 const isCounted = (results, unit) =>
@@ -123,8 +125,9 @@ function resultEntry({ question, key, result }, unit) {
     return html`<li><span>${text}</span><b>–</b><small class="soft">${t("goals.too_few_answers")}</small></li>`;
   const format = (/** @type {number | null} */ share) => formatValue({ kind: "panel" }, share);
   const address = goalAddress({ unit: unit.code, year: Number(result.closed_on.slice(0, 4)) }, key);
+  const title = key ? html`<a href=${address}>${text}</a>` : html`<span>${text}</span>`;
   const details = [`${t("goals.interval")} ${format(result.low)}–${format(result.high)}`, describeChange(result)];
-  return html`<li><a href=${address}>${text}</a><b class="nowrap">${format(result.share)}</b>${bar(result.share)}
+  return html`<li>${title}<b class="nowrap">${format(result.share)}</b>${bar(result.share)}
     <small class="soft">${details.filter(Boolean).join(" · ")}</small></li>`;
 }
 

@@ -6,12 +6,14 @@ from datetime import date
 from importlib.resources import files
 from urllib.parse import quote
 
+from infra.correspondence.languages import LANGUAGES
 from infra.programme.current import PROGRAMME
 from services.mail.texts.phrases import Phrases
 from services.mail.this_week.rules import Thing
 
 MAX_THINGS = 3
-TEXTS = tomllib.loads((files("services.mail.texts") / "data/monday_mail.toml").read_text("utf-8"))
+FOLDER = files("services.mail.texts") / "data/monday_mail"
+TEXTS = {each: tomllib.loads((FOLDER / f"{each}.toml").read_text("utf-8")) for each in LANGUAGES}
 
 PAGES = {
     "call_newcomers": "/calls?list=newcomers&",

@@ -130,6 +130,7 @@ export function templatesCard() {
     return lists.flatMap((list) => list.items);
   });
   const chooser = new Fields();
+  /** @type {{kind: string, language: string}} */
   const chosen = { kind: "welcome", language: pageLanguage };
   /** An editor keeps its draft until its stored version changes. @type {Map<string, Editor>} */
   const editors = new Map();

@@ -26,6 +26,7 @@ x-samtal: &samtal
   user: "10001:10001"
   init: true
   tmpfs: [/tmp]
+  volumes: [&programmes "./programmes:/app/programmes:ro"]
   # Longer than a service gives the requests it has in hand.
   stop_grace_period: 30s
   deploy:
@@ -34,6 +35,8 @@ x-samtal: &samtal
 
 x-settings: &settings
   SAMTAL_HOME: /tmp/samtal
+  # The name of a folder in ./programmes: docs/operating/configure.md#the-programme
+  SAMTAL_PROGRAMME: ${SAMTAL_PROGRAMME:-sweden}
   SAMTAL_DATABASE_URL_FILE: /run/secrets/database_url
   SAMTAL_TOKEN_JWKS: /run/secrets/token_jwks.json
   SAMTAL_REVOKED_SUBJECTS: ${SAMTAL_REVOKED_SUBJECTS:-}
@@ -133,25 +136,25 @@ services:
     attach: true
     build: {context: ., dockerfile: infra/deploy/Dockerfile}
     # It waits for the database itself: sooner ready than after a health check, and Compose gives up
-    # when it fails once.
+    # when it fails once. It refuses a programme that does not fit the data, and then no service starts.
     command: [samtal, migrate, --wait, "300"]
     # The operator's other commands run here too: docker compose run --rm --no-deps migrate samtal …
     restart: on-failure:5
     depends_on:
       postgres: {condition: service_started}
 
-  # Loads the reference organisation, unless there is one already, and says that all is ready.
-  organisation:
-    <<: [*operator, *samtal]
+  # Says that all is ready.
+  ready:
+    <<: *samtal
     attach: true
     command:
       - sh
       - -c
       - >-
-        samtal import units --first services/membership/organisation/data/organisation.csv
-        && echo "Samtal is ready at $$SAMTAL_PUBLIC_ADDRESS. To appoint the first chair, run:"
+        echo "Samtal is ready at $$SAMTAL_PUBLIC_ADDRESS. To appoint the first chair, run:"
         && echo "docker compose run --rm --no-deps migrate samtal setup"
-    restart: on-failure:5
+    environment: *settings
+    restart: "no"
     depends_on:
       membership: {condition: service_healthy}
       campaign: {condition: service_healthy}
@@ -231,7 +234,7 @@ services:
       SAMTAL_MAIL_FROM: ${SAMTAL_MAIL_FROM:-}
       SAMTAL_MAIL_RATE: ${SAMTAL_MAIL_RATE:-100}
       SAMTAL_BOUNCE_ADDRESS: ${SAMTAL_BOUNCE_ADDRESS:-}
-    volumes: ["mailbox:/var/lib/samtal"]
+    volumes: [*programmes, "mailbox:/var/lib/samtal"]
     depends_on: *needs
 
   access:
@@ -278,7 +281,7 @@ services:
       SAMTAL_DATA_KEY_FILE: /run/secrets/data_key
     depends_on:
       # `docker compose up --wait` fails when a container ends, unless another one waits for its end.
-      organisation: {condition: service_completed_successfully}
+      ready: {condition: service_completed_successfully}
 
   gateway:
     <<: *careful

@@ -1,6 +1,5 @@
 """Starts RabbitMQ, PostgreSQL and one process per service, and reads the goal board."""
 
-import csv
 import subprocess
 import time
 from collections.abc import Iterator, Mapping, Sequence
@@ -10,16 +9,16 @@ from functools import partial
 from pathlib import Path
 
 from infra.config import SERVICES
+from infra.programme.current import PROGRAMME
 from tests.servers import PostgresServer, RabbitServer, free_ports, postgres, rabbitmq
 from tests.support import process
-from tests.support.process import ORGANISATION, PROJECT, Running, eventually
+from tests.support.process import PROJECT, Running, eventually
 
 PEERS = PROJECT / "bench/peer"
 POSTGRES_SETTINGS = {"shared_buffers": "256MB"}
 """The same settings as in docker-compose.yml."""
 
-with ORGANISATION.open(encoding="utf-8") as file:
-    DISTRICT_OF = {row["municipality_code"]: row["district_code"] for row in csv.DictReader(file)}
+DISTRICT_OF = {unit.code: unit.parent or "" for unit in PROGRAMME.units if unit.kind == "branch"}
 BRANCHES = list(DISTRICT_OF)
 PARENTS = {"SE": None, **dict.fromkeys(DISTRICT_OF.values(), "SE"), **DISTRICT_OF}
 
@@ -130,6 +129,5 @@ def start_system(
         stack.callback(system.close)
         process.samtal(["migrate"], home, system.env)
         system.start(*services)
-        process.samtal(["import", "units", str(ORGANISATION)], home, system.env)
         system.wait_for_consumers()
         yield system

@@ -1160,6 +1160,23 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  membership.unit_merged.v1:
+    address: unit_merged
+    title: membership.unit_merged.v1
+    description: Exchange `membership.events`, routing key `unit_merged`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.unit_merged.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   membership.unit_registered.v1:
     address: unit_registered
     title: membership.unit_registered.v1
@@ -2304,6 +2321,19 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  membership.publishes.membership.unit_merged.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.unit_merged.v1'
+    messages:
+    - $ref: '#/channels/membership.unit_merged.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   membership.publishes.membership.unit_registered.v1:
     action: send
     channel:
@@ -3427,6 +3457,24 @@ operations:
     tags:
     - name: training
     description: Reads `code`, `name`, `kind`, `parent`, `population`, `open`, `version`, `valid_from`.
+  campaign.hand_over_unit.membership.unit_merged.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.unit_merged.v1'
+    messages:
+    - $ref: '#/channels/membership.unit_merged.v1/messages/event'
+    tags:
+    - name: campaign
+    description: Reads `code`, `into`, `merged_on`.
+  training.hand_over_courses.membership.unit_merged.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.unit_merged.v1'
+    messages:
+    - $ref: '#/channels/membership.unit_merged.v1/messages/event'
+    tags:
+    - name: training
+    description: Reads `code`, `into`, `merged_on`.
   access.copy_units.membership.unit_registered.v1:
     action: receive
     channel:
@@ -6259,6 +6307,43 @@ components:
             open: false
             version: 1
             valid_from: '2026-05-01'
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.unit_merged.v1:
+      name: membership.unit_merged.v1
+      title: unit_merged
+      summary: A unit was closed, and the unit `into` takes over what it has planned from `merged_on`.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.unit_merged.v1
+            dataschema:
+              const: urn:samtal:membership.unit_merged.v1
+            data:
+              $ref: '#/components/schemas/membership.unit_merged.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.unit_merged.v1
+          subject: unit/1280
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.unit_merged.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            code: '1280'
+            into: '1280'
+            merged_on: '2026-05-01'
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.unit_registered.v1:
@@ -9419,6 +9504,42 @@ components:
       - open
       - version
       - valid_from
+    membership.unit_merged.v1:
+      title: membership.unit_merged.v1
+      description: A unit was closed, and the unit `into` takes over what it has planned from `merged_on`.
+        The closing, each child unit's move and each member's transfer have their own events.
+      x-subject: unit/{code}
+      type: object
+      properties:
+        code:
+          type: string
+          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
+          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
+          examples:
+          - '1280'
+          - SE
+          - stockholms-lan
+          - 1280-rosengard
+        into:
+          type: string
+          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
+          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
+          examples:
+          - '1280'
+          - SE
+          - stockholms-lan
+          - 1280-rosengard
+        merged_on:
+          type: string
+          format: date
+      required:
+      - code
+      - into
+      - merged_on
     membership.unit_registered.v1:
       title: membership.unit_registered.v1
       description: A unit was added to the organisation. `valid_from` is its first day.

@@ -13,6 +13,7 @@ from infra.config import Config
 from infra.context import Context
 from infra.database import Database
 from infra.errors import DeclarationConflict
+from infra.programme.faults import ProgrammeError
 from infra.security.auth import Tokens
 
 SETTINGS_KEY = "SAMTAL_SETTINGS"
@@ -92,7 +93,7 @@ def spawn_thread(container: Any, function: Callable[[], Any]) -> Any:
         context.begin(Context(service=container.service_name))
         try:
             function()
-        except DeclarationConflict:
+        except (DeclarationConflict, ProgrammeError):
             # Let `container.wait` raise the error. If it is raised here, eventlet prints it too.
             eventlet.spawn(container.kill, sys.exc_info())
 

@@ -1,6 +1,7 @@
 import time
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from contextlib import contextmanager
+from importlib import import_module
 
 import click
 from sqlalchemy.exc import OperationalError, SQLAlchemyError
@@ -8,26 +9,63 @@ from sqlalchemy.exc import OperationalError, SQLAlchemyError
 from infra import config
 from infra.config import SERVICES, Config
 from infra.database import Database, migrate
+from infra.programme.current import PROGRAMME
+from infra.programme.faults import ProgrammeError
+from infra.programme.model import Programme
 
 RETRY_SECONDS = 0.5
+
+DATA_CHECKS = {
+    "membership": "services.membership.organisation.programme_changes",
+    "training": "services.training.courses.programme_changes",
+}
+"""The module with `find_faults`, for each service whose data can rule out a programme."""
 
 
 @click.command("migrate")
 @click.option("--service", multiple=True, type=click.Choice(SERVICES), help="Only this service.")
 @click.option("--wait", type=click.IntRange(0), default=0, help="Seconds to wait for a database.")
 def command(service: tuple[str, ...], wait: int) -> None:
-    """Upgrade the databases to the current schema. Concurrent runs are safe."""
+    """Upgrade the databases to the current schema. Concurrent runs are safe.
+
+    If the programme does not fit the stored data, nothing changes, and the exit status is 2.
+    """
     settings = config.load()
     settings.home.mkdir(parents=True, exist_ok=True)
     deadline = time.monotonic() + wait
-    for name in service or SERVICES:
+    names = service or SERVICES
+    for name in names:
         with open_database(settings, name) as database:
             _await_answer(database, name, deadline)
+    check_data(settings, PROGRAMME, names)
+    for name in names:
+        with open_database(settings, name) as database:
             with database.read_only() as session:
                 is_current = migrate.is_ready(session.connection(), name)
             if not is_current:
                 migrate.upgrade(database.engine, name)
         click.echo(f"{name}: {'is current' if is_current else 'migrated'}")
+
+
+def check_data(
+    settings: Config, programme: Programme, services: Collection[str] = SERVICES
+) -> bool:
+    """Raise ProgrammeError unless the programme fits these services' data. Changes nothing.
+
+    Returns whether there was a migrated database to check.
+    """
+    faults, is_checked = [], False
+    for name, module in DATA_CHECKS.items():
+        is_missing = settings.embedded and not (settings.home / f"{name}.db").exists()
+        if name not in services or is_missing:
+            continue
+        with open_database(settings, name) as database, database.read_only() as session:
+            if migrate.is_ready(session.connection(), name):
+                faults += import_module(module).find_faults(session, programme)
+                is_checked = True
+    if faults:
+        raise ProgrammeError(programme.folder, faults)
+    return is_checked
 
 
 def _await_answer(database: Database, service: str, deadline: float) -> None:

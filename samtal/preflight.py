@@ -1,4 +1,4 @@
-"""Checks before the services start: free disk space, write access, schemas, free ports."""
+"""Checks before the services start: free disk space, write access, schemas, programme, ports."""
 
 import os
 import shutil
@@ -11,6 +11,8 @@ from sqlalchemy.exc import DatabaseError
 from infra.config import Config
 from infra.database import migrate
 from infra.errors import ConfigError
+from infra.programme.current import PROGRAMME
+from samtal.migrate import check_data
 
 MIN_FREE_MB = 100
 
@@ -28,6 +30,7 @@ def check(config: Config, services: Sequence[str]) -> None:
     if config.embedded:
         check_home(config)
         _check_schemas(config, services)
+        check_data(config, PROGRAMME)
     _check_ports(config, services)
 
 

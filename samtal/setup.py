@@ -140,8 +140,6 @@ def _is_meant(client: Client, namesake: Json, name: str) -> bool:
 
 def _choose_branch(client: Client, text: str | None) -> str:
     units = list(client.pages("membership", "/units"))
-    if not units:
-        raise click.ClickException("There are no branches yet. Load them: samtal import units FILE")
     names, kinds = UnitNames(units, HOME_KINDS), {unit["code"]: unit["kind"] for unit in units}
 
     def code_of(text: str) -> str:

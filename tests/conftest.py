@@ -14,7 +14,7 @@ from hypothesis import HealthCheck, settings
 from infra.config import SERVICES
 from infra.observability import outages
 from tests.servers import PostgresServer, RabbitServer, free_ports, managed, postgres
-from tests.support import fork_server, process
+from tests.support import fork_server
 from tests.support.process import Running, eventually
 
 # A slow machine must not fail a test. In CI, Hypothesis turns its deadlines off by itself.
@@ -135,11 +135,6 @@ def real(
         for each in running.values():
             each.wait_ready()
         system = System(running, "real")
-        fork_server.samtal(
-            ["import", "units", str(process.ORGANISATION)],
-            home,
-            {**env, **running["membership"].env},
-        )
         system.settle()
         yield system
 

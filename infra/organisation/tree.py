@@ -81,6 +81,13 @@ class Tree:
             codes.extend(self.subtree(child))
         return codes
 
+    def population(self, code: str) -> int | None:
+        """Return the unit's population, or else the sum of its open children's, if all have one."""
+        if (own := self._nodes[code].population) is not None:
+            return own
+        parts = [self.population(child) for child in self.children(code) if self._nodes[child].open]
+        return sum(filter(None, parts)) if parts and None not in parts else None
+
     def branch_units(self, code: str) -> list[str]:
         """Return the unit's branch and the units below it, or only the unit if it has no branch."""
         for above in self.path(code):

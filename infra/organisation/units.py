@@ -40,6 +40,15 @@ class UnitData:
     valid_from: date
 
 
+@dataclass(frozen=True, kw_only=True)
+class UnitMergeData:
+    """The fields of `unit_merged`."""
+
+    code: UnitCode
+    into: UnitCode
+    merged_on: date
+
+
 class Unit(Base):
     """The latest version of a unit, valid from the day `valid_from`."""
 

@@ -145,7 +145,10 @@ def _levels(programme: Programme) -> Iterator[Fault]:
 def _units(programme: Programme) -> Iterator[Fault]:
     if sum(unit.kind == "party" for unit in programme.units) != 1:
         yield Fault("kind", "Give exactly one unit the kind party.", UNITS_FILE)
+    if not any(unit.kind == "branch" for unit in programme.units):
+        yield Fault("kind", "Members belong to branches. Add a unit of that kind.", UNITS_FILE)
     kinds = {unit.code: unit.kind for unit in programme.units}
+    merged = {unit.code for unit in programme.units if unit.merged_into}
     codes = set()
     for unit in programme.units:
         parent_kind = PARENT_LEVEL.get(unit.kind)
@@ -160,6 +163,13 @@ def _units(programme: Programme) -> Iterator[Fault]:
         elif kinds.get(unit.parent or "") != parent_kind:
             message = f"The unit needs a parent. Write the code of a {parent_kind} in this file."
             yield Fault(f"{unit.code}.parent", message, UNITS_FILE)
+        elif unit.parent in merged and not unit.merged_into:
+            message = f'"{unit.parent}" is merged. Write the code of its successor.'
+            yield Fault(f"{unit.code}.parent", message, UNITS_FILE)
+        into = unit.merged_into
+        if into and (kinds.get(into) != unit.kind or into in merged):
+            message = f"Write the code of another {unit.kind} in this file, which is not merged."
+            yield Fault(f"{unit.code}.merged_into", message, UNITS_FILE)
 
 
 def _posts(programme: Programme) -> Iterator[Fault]:

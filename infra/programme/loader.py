@@ -1,8 +1,11 @@
 """Reads a programme's folder."""
 
 import csv
+import hashlib
 import io
 import tomllib
+from collections.abc import Iterator
+from itertools import zip_longest
 from pathlib import Path
 from typing import Any, TypeVar
 
@@ -27,6 +30,7 @@ from infra.validation.schema import schema_of
 SHIPPED = Path(__file__).parents[2] / "programmes"
 DEFAULT = "sweden"
 OPTIONAL_FILES = {TEMPLATES_FILE: Templates, GUIDES_FILE: Guides, COURSES_FILE: Courses}
+DIGESTED = (".toml", ".csv", ".json", ".geojson")
 
 Loaded = TypeVar("Loaded")
 
@@ -51,7 +55,7 @@ def load_programme(folder: Path) -> Programme:
         for file, cls in OPTIONAL_FILES.items():
             if (folder / file).exists():
                 parts |= vars(_load(folder, file, cls, _read_toml(folder, file)))
-    programme = Programme(**parts, folder=folder, units=_read_units(folder))
+    programme = Programme(**parts, folder=folder, digest=_digest(folder), units=_read_units(folder))
     if faults := find_faults(programme):
         raise ProgrammeError(folder, faults)
     return programme
@@ -74,18 +78,50 @@ def _languages(folder: Path, contents: dict[str, Any]) -> list[str]:
 
 
 def _read_units(folder: Path) -> list[Unit]:
-    units = []
-    faults: list[Fault] = []
-    rows = csv.DictReader(io.StringIO(_read(folder, UNITS_FILE)), restkey="(no heading)")
-    for row in rows:
-        cells = {column: str(cell).strip() for column, cell in row.items() if cell}
-        try:
-            units.append(_load(folder, UNITS_FILE, Unit, cells, f"row {rows.line_num}"))
-        except ProgrammeError as error:
-            faults += error.faults
+    text = _read(folder, UNITS_FILE)
+    # Excel separates by semicolons in many countries, and then writes decimal commas.
+    delimiter = ";" if ";" in text.partition("\n")[0] else ","
+    rows = csv.reader(io.StringIO(text), delimiter=delimiter)
+    columns = [heading.strip() for heading in next(rows, [])]
+    units, faults = [], list(_check_columns(columns))
+    for row in () if faults else rows:
+        key = f"row {rows.line_num}"
+        pairs = list(zip_longest(columns, map(str.strip, row), fillvalue=""))
+        cells = {
+            column: cell.replace(",", ".") if column in ("latitude", "longitude") else cell
+            for column, cell in pairs
+            if cell
+        }
+        if "" in cells:
+            message = f'A cell has no heading. Put a name with "{delimiter}" in quotes.'
+            faults.append(Fault(key, message, UNITS_FILE))
+        elif cells:
+            try:
+                units.append(_load(folder, UNITS_FILE, Unit, cells, key))
+            except ProgrammeError as error:
+                faults += error.faults
     if faults:
         raise ProgrammeError(folder, faults[:20])
     return units
+
+
+def _check_columns(columns: list[str]) -> Iterator[Fault]:
+    known = schema_of(Unit).fields
+    for column in filter(None, columns):
+        if column not in known:
+            yield Fault("row 1", unknown("column", column, known), UNITS_FILE)
+    if not {"code", "name", "kind", "parent"} <= set(columns):
+        yield Fault("row 1", "Begin the file with the headings code,name,kind,parent.", UNITS_FILE)
+
+
+def _digest(folder: Path) -> str:
+    digest = hashlib.sha256()
+    for path in sorted(folder.rglob("*")):
+        name = path.relative_to(folder)
+        is_hidden = any(part.startswith(".") for part in name.parts)
+        if path.suffix in DIGESTED and not is_hidden and path.is_file():
+            digest.update(f"{name.as_posix()}\0{_read(folder, str(name))}\0".encode())
+    return digest.hexdigest()[:12]
 
 
 def _load(folder: Path, file: str, cls: type[Loaded], values: Any, key: str = "") -> Loaded:
@@ -111,5 +147,5 @@ def _read(folder: Path, file: str) -> str:
     except OSError as error:
         message = f"{error.strerror}. Add the file, and let Samtal read it."
     except UnicodeDecodeError:
-        message = "Is not UTF-8. Save it with that encoding."
+        message = "Is not UTF-8. Save it with that encoding, which Excel calls CSV UTF-8."
     raise ProgrammeError(folder, [Fault("", message, file)])

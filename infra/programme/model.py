@@ -216,7 +216,7 @@ class Unit:
     """A row of `units.csv`."""
 
     code: UnitCode
-    name: str
+    name: Annotated[str, Text(1, 200)]
     kind: LevelKey
     parent: UnitCode | None = None
     population: Annotated[int | None, fields.Integer(), validate.Range(0, 1_000_000_000)] = None
@@ -224,6 +224,8 @@ class Unit:
     """The main town. With its coordinates, it shows how far members are from a course."""
     latitude: Annotated[float, validate.Range(-90, 90)] | None = None
     longitude: Annotated[float, validate.Range(-180, 180)] | None = None
+    merged_into: UnitCode | None = None
+    """The unit that has taken over this one's members and child units."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -278,6 +280,8 @@ class Courses:
 @dataclass(frozen=True, kw_only=True)
 class Programme(Decisions, Templates, Guides, Courses):
     folder: Path
+    digest: str
+    """Differs between folders whose files differ."""
     units: Sequence[Unit]
 
     @property

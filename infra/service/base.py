@@ -16,6 +16,7 @@ from infra.events.lag_report import Lag
 from infra.events.subscription import BATCH_SIZE
 from infra.http import Raw, Route, not_found, openapi, route
 from infra.organisation.tree import ROOT
+from infra.programme.current import PROGRAMME
 from infra.security.caller import Caller
 from infra.service import gauges
 from infra.service.conflicts import check_overrides, check_routes
@@ -95,7 +96,7 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
 
     @classmethod
     def prepare(cls, database: Database) -> None:
-        """Prepare the database of an embedded service, before its first use."""
+        """Apply the programme to the database, at each start. Can raise ProgrammeError."""
 
     @classmethod
     def check_settings(cls, settings: Config, session: Session) -> None:
@@ -137,7 +138,7 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
             units = len(self.units.tree(session))
         if is_loading or (self.settings.embedded and units == 0):
             raise Unavailable("The organisation is not loaded yet. Try again in a few seconds.")
-        return Readiness(units=units, demo=self.settings.plays_demo)
+        return Readiness(units=units, demo=self.settings.plays_demo, programme=PROGRAMME.digest)
 
     @route("GET", "/prometheus", None, polled=True)
     def get_prometheus_metrics(self) -> Raw:

@@ -1,5 +1,6 @@
 """The nameko dependency providers that every service uses."""
 
+import time
 from contextlib import suppress
 from typing import Any
 
@@ -18,6 +19,8 @@ from infra.security.auth import Tokens
 from infra.security.caller import Caller
 from infra.service.subscribe import SubscriptionRunner
 from infra.workers import Resources, spawn_thread
+
+PREPARE_RETRY_SECONDS = 1.0
 
 
 class Provider(DependencyProvider):
@@ -39,23 +42,44 @@ class TokensProvider(Provider):
 class DatabaseProvider(Provider):
     """Provides the service's own database."""
 
+    _is_migrated = False
+
     def setup(self) -> None:
         """Raise ConfigError if the settings are incompatible with the stored data.
 
-        In embedded mode, also migrate the database and prepare it for its first use.
+        In embedded mode, migrate the database first.
         """
-        settings, database = self.resources.settings, self.resources.database
-        if settings.embedded:
+        database = self.resources.database
+        if self.resources.settings.embedded:
             migrate.upgrade(database.engine, database.service)
         try:
             # If the database is not ready yet, the check is left to the readiness probe.
             with suppress(*DATABASE_ERRORS), database.read_only() as session:
                 if migrate.is_ready(session.connection(), database.service):
-                    self.container.service_cls.check_settings(settings, session)
+                    self.container.service_cls.check_settings(self.resources.settings, session)
+                    self._is_migrated = True
         except Unavailable as error:
             raise ConfigError(error.detail) from error
-        if settings.embedded:
+        self._is_prepared = self._is_migrated and self._prepare()
+
+    def start(self) -> None:
+        if not self._is_prepared:
+            spawn_thread(self.container, self._prepare_when_ready)
+
+    def _prepare(self) -> bool:
+        """Return False if the database is unavailable or not migrated."""
+        database = self.resources.database
+        with suppress(Unavailable, *DATABASE_ERRORS):
+            with database.read_only() as session:
+                if not migrate.is_ready(session.connection(), database.service):
+                    return False
             self.container.service_cls.prepare(database)
+            return True
+        return False
+
+    def _prepare_when_ready(self) -> None:
+        while not self._prepare():
+            time.sleep(PREPARE_RETRY_SECONDS)
 
     def get_dependency(self, worker_ctx: Any) -> Database:
         return self.resources.database

@@ -18,6 +18,8 @@ class Readiness:
     status: Literal["ready"] = "ready"
     units: int
     demo: bool
+    programme: str
+    """A digest of the programme's files, as the service read them at its start."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -26,6 +26,7 @@ from infra.config import Config  # noqa: E402
 from infra.database import psycopg_eventlet  # noqa: E402
 from infra.errors import DeclarationConflict  # noqa: E402
 from infra.observability import logging, outages, telemetry, tracing  # noqa: E402
+from infra.programme.faults import ProgrammeError  # noqa: E402
 from infra.service import Service  # noqa: E402
 from infra.workers import container_config  # noqa: E402
 
@@ -65,6 +66,7 @@ class Runner:
         ]
         self._stop = eventlet.Event()
         self._failed = False
+        self._programme_error: ProgrammeError | None = None
         self.refusals: list[str] = []
         """The error messages of services that stopped because of a queue or exchange conflict."""
 
@@ -87,6 +89,8 @@ class Runner:
         self._shut_down()
         for thread in threads:
             thread.kill()
+        if self._programme_error:
+            raise self._programme_error
         return 1 if self._failed else 0
 
     def _start(self, container: ServiceContainer) -> None:
@@ -105,6 +109,10 @@ class Runner:
             container.wait()
         except DeclarationConflict as error:
             self._remove(container, str(error))
+        except ProgrammeError as error:
+            # The database was unavailable at the start, so the check came late.
+            self._programme_error = error
+            self._request_stop()
         except Exception:
             # Exit so that the supervisor restarts the process. Otherwise it would still look
             # healthy.

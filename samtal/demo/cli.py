@@ -49,8 +49,10 @@ def command(scale: float | None, seed: int | None, exits: bool) -> None:
     covers every unit and runs even if no data was added. The exit status is 1 if a number differs,
     or if a request was refused.
 
-    The demo works only in embedded mode, and refuses a folder that contains real data.
+    The demo plays only the Swedish programme, and only in embedded mode. It refuses a folder that
+    contains real data.
     """
+    separation.check_programme()
     settings = config.load()
     separation.check_embedded(settings)
     client = Client(settings, SCOPES, DEMO_CALLER)

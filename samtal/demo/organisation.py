@@ -2,7 +2,6 @@
 
 from collections import Counter
 from collections.abc import Iterator, Mapping
-from dataclasses import asdict
 from datetime import date, timedelta
 from itertools import product
 
@@ -36,11 +35,13 @@ ENDED_AFTER_DAYS = 30
 
 
 def units(plan: Plan) -> Iterator[Fact]:
-    """Close the reference organisation's branches where the party has none, and add its own."""
+    """Close the programme's branches where the party has none, and add its own."""
     codes = {branch.code for branch in plan.branches}
-    edition = [asdict(unit) for unit in plan.units if unit.kind != "branch" or unit.code in codes]
+    closing = {"on": plan.started_on, "open": False}
     steps: list[Step] = [
-        Request("membership", "/units/editions", {"national": False, "units": edition})
+        Request("membership", f"/units/{unit.code}", closing, "PATCH")
+        for unit in plan.units
+        if unit.kind == "branch" and unit.code not in codes
     ]
     for code, (name, _) in ASSOCIATIONS.items():
         body = {"code": code, "name": name, "kind": "association", "parent": plan.demo.code}

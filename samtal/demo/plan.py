@@ -11,9 +11,10 @@ from uuid import UUID, uuid5
 
 from infra.organisation.apportion import apportion
 from infra.organisation.tree import ROOT
+from infra.programme.current import PROGRAMME
+from infra.programme.model import Unit
 from samtal.demo.profiles import FEATURED, OTHERS, Profile
 from services.access.sign_in.demo_roles import DEMO_BRANCH
-from services.membership.organisation.organisation_file import EditionUnit, reference_units
 
 NAMESPACE = UUID("3d0c5e9a-2d0f-5c4b-9a6e-6a1f0a7c8e55")
 MEMBERS = 95_000
@@ -85,8 +86,8 @@ class Plan:
         return Random(":".join(map(str, (self.seed, *about))))
 
     @cached_property
-    def units(self) -> list[EditionUnit]:
-        return reference_units()
+    def units(self) -> list[Unit]:
+        return list(PROGRAMME.units)
 
     @cached_property
     def branches(self) -> list[Branch]:
@@ -167,7 +168,7 @@ def election_day(year: int) -> date:
     return first + timedelta(days=(6 - first.weekday()) % 7 + 7)
 
 
-def _in_order_of_founding(units: list[EditionUnit]) -> list[EditionUnit]:
+def _in_order_of_founding(units: list[Unit]) -> list[Unit]:
     """Return the featured branches, the largest of each other district, and the rest by size."""
     branches = [unit for unit in units if unit.kind == "branch"]
     branches.sort(key=lambda unit: -(unit.population or 0))

@@ -10,8 +10,19 @@ from shlex import quote
 import click
 
 from infra.config import Config
+from infra.errors import ConfigError
 from infra.organisation.tree import ROOT
+from infra.programme.current import PROGRAMME
+from infra.programme.loader import DEFAULT, SHIPPED
 from samtal.client import Client, Refused, Unreachable
+
+
+def check_programme() -> None:
+    if PROGRAMME.folder.resolve() != (SHIPPED / DEFAULT).resolve():
+        raise ConfigError(
+            "the demo only plays the Swedish programme. Unset SAMTAL_PROGRAMME to see it. To start "
+            "your own programme with an empty installation, use `samtal run`."
+        )
 
 
 def check_embedded(settings: Config) -> None:

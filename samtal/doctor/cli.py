@@ -10,7 +10,16 @@ from infra.config import SERVICES, Config
 from infra.errors import ConfigError
 from samtal.backup import last_backup
 from samtal.client import Client
-from samtal.doctor import broker, data_key, database, first_start, key_location, mail, webhooks
+from samtal.doctor import (
+    broker,
+    data_key,
+    database,
+    first_start,
+    key_location,
+    mail,
+    programme,
+    webhooks,
+)
 from samtal.doctor.finding import Finding, check
 from samtal.doctor.gateway import check_gateway
 from samtal.doctor.machine import check_clock, check_disk
@@ -57,6 +66,7 @@ def findings(settings: Config) -> Iterator[Finding]:
         if client.is_up(service):
             running.append(service)
             yield check(f"{service} ready", _check_ready, client, service)
+    yield from programme.findings(client, running)
     if "access" in running:
         yield check("gateway", check_gateway, settings, running)
         yield check("public address", check_address, client)

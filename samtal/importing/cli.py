@@ -1,7 +1,6 @@
 """The `samtal import` commands."""
 
 import sys
-from pathlib import Path
 from typing import Any
 from uuid import UUID
 
@@ -18,12 +17,10 @@ from infra.validation.schema import schema_of
 from samtal.client import Client, Json
 from samtal.data_key import exposure
 from samtal.demo.separation import check_not_demo
-from samtal.importing import organisation
 from samtal.importing.columns import choose_columns, chosen_columns, column_notes, read_columns
 from samtal.importing.importer import Importer
 from samtal.importing.options import (
     TableOptions,
-    file_options,
     table_options,
     unit_option,
 )
@@ -58,22 +55,6 @@ def command() -> None:
     registers. The command names everything in the file that it does not import.
     Importing a file again changes nothing.
     """
-
-
-@command.command("units")
-@file_options
-@click.option("--first", is_flag=True, help="Do nothing if there is an organisation already.")
-def units(file: Path, first: bool, **layout: Any) -> None:
-    """Load the party's units from an organisation file. A file with errors changes nothing."""
-    client = _client(["membership:read", "membership:appoint"])
-    if first and client.get("membership", "/units", limit=1)["items"]:
-        click.echo("There is an organisation already. Nothing was loaded.")
-        return
-    table = organisation.read_table(file, Layout(**layout))
-    _print(table.notes + column_notes(organisation.columns_of(table)))
-    response = organisation.load(client, table)
-    counts = ", ".join(f"{name} {n}" for name, n in response.items() if isinstance(n, int))
-    click.echo(f"The organisation was loaded from {file.name}. {counts}".strip())
 
 
 @command.command("members")

@@ -118,7 +118,6 @@ def real(tmp_path: Path) -> Iterator[Site]:
             each.wait_ready()
         subscribe(broker.uri)
         env |= running["membership"].env
-        fork_server.samtal(["import", "units", str(process.ORGANISATION)], home, env)
         (tmp_path / "gateway").mkdir()
         gateway_url, _ = stack.enter_context(gateway(tmp_path / "gateway", services=ports))
 

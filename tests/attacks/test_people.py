@@ -65,6 +65,7 @@ ONLY = {
     "access POST /invitations": {CHAIR},
     "membership GET /audit": {CHAIR},
     "membership PATCH /units/{code}": {CHAIR},
+    "membership POST /units/{code}/merge": {CHAIR},
     "membership PUT /units/{code}/harassment-contacts": {CHAIR},
     "membership POST /members/batch": {REGISTRAR, CHAIR},
     "membership POST /imports": {REGISTRAR, CHAIR},

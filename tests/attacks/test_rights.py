@@ -99,7 +99,6 @@ FROM_THE_ROOT = {
     "GET /events.jsonl",
     "GET /rebuild",
     "POST /rebuild",
-    "POST /units/editions",
     "GET /joining/rule",
     "PUT /joining/rule",
     "POST /vocabulary",

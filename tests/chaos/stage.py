@@ -213,8 +213,6 @@ def stage(home: Path, disk: Disk | None = None, mutation: str | None = None) -> 
         # The first start also starts the fork server, which parallel ones would each do.
         found.start(SERVICES[0], probe="ready")
         found.start(*SERVICES[1:], probe="ready")
-        organisation = ["import", "units", str(process.ORGANISATION)]
-        in_process.samtal(organisation, home, found.running["membership"].env)
         found.settle()
         # Wait until the queues are on disk. Killing a node earlier would lose them permanently.
         found.broker.settle()

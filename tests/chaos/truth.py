@@ -1,6 +1,5 @@
 """Tracks the expected counter values and compares them with the actual ones."""
 
-import csv
 import threading
 from collections import Counter
 from collections.abc import Callable, Sequence
@@ -8,7 +7,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from tests.support.process import ORGANISATION
+from infra.programme.current import PROGRAMME
 
 YEARS = (2025, 2026)
 SPLIT = {
@@ -24,13 +23,12 @@ Key = tuple[str, str, int]
 
 
 def organisation() -> dict[str, tuple[str, ...]]:
-    """Map each unit code in the organisation file to (unit, parent, ..., root)."""
+    """Map each unit code in the programme to (unit, parent, ..., root)."""
     above: dict[str, tuple[str, ...]] = {"SE": ("SE",)}
-    with ORGANISATION.open(encoding="utf-8", newline="") as rows:
-        for row in csv.DictReader(rows):
-            district = row["district_code"]
-            above[district] = (district, "SE")
-            above[row["municipality_code"]] = (row["municipality_code"], district, "SE")
+    for unit in PROGRAMME.units:
+        if unit.kind == "branch" and unit.parent:
+            above[unit.parent] = (unit.parent, "SE")
+            above[unit.code] = (unit.code, unit.parent, "SE")
     return above
 
 

@@ -33,6 +33,7 @@ CLONED = (
     "pyproject.toml",
     "requirements.lock",
     "infra",
+    "programmes",
     "samtal",
     "scripts",
     "services",

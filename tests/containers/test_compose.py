@@ -17,7 +17,7 @@ pytestmark = pytest.mark.timeout(1800)
 
 
 def test_first_start_prints_address_and_setup_command(stack: Stack) -> None:
-    output = stack.compose("logs", "--no-color", "--no-log-prefix", "organisation")
+    output = stack.compose("logs", "--no-color", "--no-log-prefix", "ready")
     assert "Samtal is ready at http://localhost:8080" in output
     command = output.strip().splitlines()[-1].partition(" samtal ")[2].split()
     chair = ("--name", "Åsa Öberg", "--email", "asa.oberg@example.org", "--branch", "Lund")
@@ -33,7 +33,7 @@ def test_first_start_prints_address_and_setup_command(stack: Stack) -> None:
 def test_only_setup_containers_print_logs_to_terminal(stack: Stack) -> None:
     services = stack.config()["services"]
     shown = {name for name, service in services.items() if service.get("attach", True)}
-    assert shown == {"migrate", "organisation"}
+    assert shown == {"migrate", "ready"}
 
 
 def test_every_service_is_restarted_after_a_crash(stack: Stack) -> None:

@@ -34,7 +34,7 @@ def test_data_survives_compose_down_and_up(stack: Stack, caller: Caller) -> None
     stack.compose("down")
     stack.up()
     assert caller.counted() == total
-    assert "already" in stack.compose("logs", "organisation")
+    assert "Samtal is ready" in stack.compose("logs", "ready")
 
 
 def test_backup_is_restored_by_the_guide(stack: Stack, caller: Caller, tmp_path: Path) -> None:

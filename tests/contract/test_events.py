@@ -181,6 +181,7 @@ VISITS: Body = {
 EVENTS: dict[str, Body] = {
     "membership.unit_registered.v1": UNIT,
     "membership.unit_changed.v1": UNIT,
+    "membership.unit_merged.v1": {"code": "unit", "into": "unit", "merged_on": "day"},
     "membership.member_joined.v1": {
         "member_id": "id",
         "unit": "unit",
@@ -480,6 +481,7 @@ def drive(given: Given) -> None:
     offer = given.training.offer(member_id=newcomer)
     for name, path in (
         ("membership PATCH /units/{code}", {"code": given.membership.unit()}),
+        ("membership POST /units/{code}/merge", {"code": given.membership.unit()}),
         ("membership POST /members/{member_id}/transfer", {"member_id": member}),
         ("membership POST /members/{member_id}/leave", {"member_id": member}),
         ("membership POST /members/{member_id}/merge", {"member_id": member}),

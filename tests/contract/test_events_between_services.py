@@ -54,6 +54,7 @@ def test_subscriptions_are_discovered_in_every_service() -> None:
         "course_offer_bounced",
         "unit_registered",
         "unit_changed",
+        "unit_merged",
     }
     assert ("metrics", "obligation_cancelled") in found
     assert ("membership", "obligation_met") in found

@@ -98,8 +98,8 @@ def test_upgrade_guide_covers_every_samtal_container() -> None:
     compose = yaml.safe_load((PROJECT / "docker-compose.yml").read_text("utf-8"))
     services = compose["services"].items()
     ours = {name for name, each in services if each["image"].startswith("samtal:")}
-    # The `organisation` container does nothing once the organisation is loaded.
-    assert {name for name in ours if name not in listing} == {"organisation"}
+    # The `ready` container only prints the address.
+    assert {name for name in ours if name not in listing} == {"ready"}
 
 
 def test_documentation_site_builds_without_warnings(tmp_path: Path) -> None:

@@ -21,7 +21,7 @@ from tests.samtal.broker_admin import manage, virtual_host
 from tests.servers import PostgresServer, RabbitServer, free_ports, postgres
 from tests.servers.process import folder_for
 from tests.support import fork_server
-from tests.support.process import ORGANISATION, Running, eventually
+from tests.support.process import Running, eventually
 
 VHOST = "restore"
 PUBLISHERS = ("membership", "campaign")
@@ -154,7 +154,6 @@ def live(
     services handle before the recovery point.
     """
     with installation.running(server) as system:
-        installation.samtal("import", "units", str(ORGANISATION))
         system.settle()
         server.back_up(folder / "base")
         report_and_register(system, 10, members[0], "kept")

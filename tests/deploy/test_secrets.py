@@ -30,8 +30,8 @@ from tests.support.process import PROJECT
 
 COMPOSE = yaml.safe_load((PROJECT / "docker-compose.yml").read_text(encoding="utf-8"))["services"]
 DATABASES = (*SERVICES, "webhooks")
-WITH_DATA_KEY = {"membership", "campaign", "mail", "webhooks", "migrate", "organisation"}
-WITH_SIGNING_KEY = {"access", "migrate", "organisation"}
+WITH_DATA_KEY = {"membership", "campaign", "mail", "webhooks", "migrate"}
+WITH_SIGNING_KEY = {"access", "migrate"}
 HBA = f"host all {SUPERUSER} all trust\nhost all all all scram-sha-256"
 
 
@@ -177,7 +177,7 @@ def test_deleted_secret_is_regenerated_with_its_derived_files(folder: Path) -> N
     assert second["campaign_amqp_uri"] == first["campaign_amqp_uri"]
 
 
-@pytest.mark.parametrize("name", [*DATABASES, "migrate", "organisation"])
+@pytest.mark.parametrize("name", [*DATABASES, "migrate"])
 def test_container_receives_only_keys_it_needs(
     folder: Path, name: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:

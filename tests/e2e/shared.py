@@ -15,7 +15,7 @@ from tests.samtal import in_process
 from tests.servers import PostgresServer, RabbitServer, free_ports, postgres, rabbitmq
 from tests.support import fork_server
 from tests.support.databases import is_published
-from tests.support.process import ORGANISATION, Running, eventually
+from tests.support.process import Running, eventually
 
 
 class Platform:
@@ -169,8 +169,6 @@ def started_platform(home: Path) -> Iterator[Platform]:
         try:
             in_process.samtal(["migrate"], home, platform.env)
             platform.start(*SERVICES)
-            organisation = ["import", "units", str(ORGANISATION)]
-            in_process.samtal(organisation, home, platform.running["membership"].env)
             platform.settle()
             yield platform
         finally:

@@ -18,7 +18,7 @@ from tests.membership.client import PURPOSE, Client
 from tests.samtal import in_process
 from tests.samtal.broker_admin import manage
 from tests.servers import PostgresServer, RabbitServer, free_ports
-from tests.support import fork_server, process
+from tests.support import fork_server
 from tests.support.databases import copied_for_all
 from tests.support.process import eventually
 from tests.support.rpc import PlainCaller, payload, stock_proxy
@@ -108,8 +108,6 @@ def restricted(
     restricted.load()
     try:
         restricted.start(*SERVICES)
-        organisation = ["import", "units", str(process.ORGANISATION)]
-        in_process.samtal(organisation, home, restricted.system.running["membership"].env)
         restricted.system.settle()
         yield restricted
     finally:

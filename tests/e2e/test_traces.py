@@ -19,7 +19,6 @@ from infra.errors import ConfigError
 from infra.observability import tracing
 from tests.conftest import System
 from tests.e2e import scripted
-from tests.samtal import in_process
 from tests.samtal.broker_admin import virtual_host
 from tests.servers import PostgresServer, RabbitServer, free_ports
 from tests.support import fork_server, process
@@ -80,10 +79,6 @@ def real_traced(
 
 def register_club(system: System) -> None:
     """Register a unit in a traced request and wait until all services have stored it."""
-    membership = system.running["membership"]
-    if system.mode == "real":
-        organisation = ["import", "units", str(process.ORGANISATION)]
-        in_process.samtal(organisation, membership.log.parent, membership.env)
     system.settle()
     before = units(system, "membership")
     response = requests.post(

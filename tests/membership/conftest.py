@@ -13,15 +13,13 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.security.encryption import Cipher
 from services.membership.member_record.vault import BlindIndex, Vault
-from services.membership.organisation.organisation_file import reference_units
-from services.membership.organisation.units import load_edition
 from tests.membership.client import Client
-from tests.membership.factories.members import clear_published, small_edition
+from tests.membership.factories.members import apply_units, clear_published, small_edition
 from tests.servers import PostgresServer
 from tests.support.databases import copied, new_database
 
 RESET_TABLES = (
-    "member, unit, outbox, prospect, prospect_ask, journey, journey_owed, "
+    "member, unit, applied_programme, outbox, prospect, prospect_ask, journey, journey_owed, "
     "panel_drawn, panel_draw, panel_used_token, panel_tally, panel_wave"
 )
 
@@ -40,7 +38,7 @@ def national(tmp_path_factory: pytest.TempPathFactory) -> Path:
     file = tmp_path_factory.mktemp("national") / "membership.db"
     db = new_database(f"sqlite:///{file}", "membership")
     with db.transaction() as session:
-        load_edition(session, reference_units(), national=True)
+        apply_units(session)
         clear_published(session)
     db.close()
     return file
@@ -64,7 +62,7 @@ def session(database: Database) -> Iterator[Session]:
 def small_database(empty: Database) -> Database:
     """A database with the small unit tree and an empty outbox."""
     with empty.transaction() as session:
-        load_edition(session, small_edition(), national=False)
+        apply_units(session, small_edition())
         clear_published(session)
     return empty
 
@@ -84,7 +82,7 @@ def small_postgresql(module_postgresql: Database) -> Database:
         session.execute(text(f"TRUNCATE {RESET_TABLES} CASCADE"))
         session.execute(text("UPDATE counting SET run = 0"))
         session.execute(text("UPDATE counting SET counted_on = NULL, begun_at = NULL"))
-        load_edition(session, small_edition(), national=False)
+        apply_units(session, small_edition())
         clear_published(session)
     return module_postgresql
 
@@ -95,7 +93,7 @@ def postgresql(databases: PostgresServer) -> Iterator[Database]:
     url = copied(databases, f"membership_{uuid4().hex}", "membership")
     db = new_database(url, "membership")
     with db.transaction() as session:
-        load_edition(session, reference_units(), national=True)
+        apply_units(session)
         clear_published(session)
     yield db
     db.close()

@@ -40,7 +40,7 @@ from services.membership.member_record.events import LEAVE_REASONS, SOURCES
 from services.membership.member_record.member import HOME_KINDS, Member
 from services.membership.member_record.permissions import reaches_all
 from services.membership.member_record.vault import BlindIndex, Vault
-from services.membership.organisation.units import UnitPatch, change_unit, load_edition, lock_tree
+from services.membership.organisation.units import UnitPatch, change_unit, lock_tree
 from services.membership.posts.assignments import (
     AssignmentRequest,
     start_assignment,
@@ -66,7 +66,7 @@ from services.membership.register.merges import merge_members, void_merge
 from services.membership.welcome.calls import MemberCallRequest, record_call, void_call
 from services.metrics.counting.counters import YearCounter
 from tests.membership.concurrency import locked
-from tests.membership.factories.members import edition_unit, join_request
+from tests.membership.factories.members import apply_units, edition_unit, join_request
 from tests.metrics.feeds import Metrics
 from tests.support.example_counts import examples
 
@@ -226,7 +226,7 @@ class Register(RuleBasedStateMachine):
             if row.parent is not None:
                 self.count.parents[row.code] = [(BEGINNING, row.parent)]
         with self.transaction() as session:
-            load_edition(session, edition, national=False)
+            apply_units(session, edition)
 
     @rule(data=st.data())
     def join(self, data: st.DataObject) -> None:

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterator
-from dataclasses import asdict
 from datetime import timedelta
 from typing import Any
 from uuid import uuid4
@@ -10,7 +9,6 @@ from uuid import uuid4
 import pytest
 
 from infra import clock
-from services.membership.organisation.organisation_file import reference_units
 from tests.membership.client import Client
 from tests.membership.factories.members import Row
 from tests.support import people
@@ -402,22 +400,6 @@ def test_invalid_change_to_unit_returns_field_errors(
     answer = membership.send("PATCH", "/units/1280", body)
 
     assert (answer.status_code, set(answer.json()["errors"])) == (422, fields)
-
-
-@pytest.mark.usefixtures("nothing_happens")
-def test_invalid_organisation_file_is_rejected_entirely(membership: Client) -> None:
-    units = [asdict(unit) for unit in reference_units()]
-    without = [row for row in units if row["code"] != "1280"]
-    many = [{"code": f"u{number}", "name": "U", "kind": "branch"} for number in range(5001)]
-    nested = [{**units[0], "name": 7}]
-
-    refused = [
-        membership.post("/units/editions", {"units": edition})
-        for edition in (without, many, nested, "all", [7], [])
-    ]
-
-    assert [status for status, _ in refused] == [422] * 6
-    assert set(refused[2][1]["errors"]) == {"units.0.name"}
 
 
 @pytest.mark.long

@@ -109,21 +109,6 @@ def test_members_without_id_are_matched_by_personal_number(
     assert "19800101" not in events
 
 
-def test_reimporting_reference_units_changes_nothing(running: Running) -> None:
-    output = operate(running, "import", "units", process.ORGANISATION).stdout
-    assert "unchanged 322" in output
-    assert "Columns without a field are not imported: “county_code”, “county_name”." in output
-
-
-def test_unit_import_fails_if_branch_is_missing(running: Running, tmp_path: Path) -> None:
-    lines = process.ORGANISATION.read_text(encoding="utf-8").splitlines()
-    path = tmp_path / "units.csv"
-    path.write_text("\n".join(lines[:-1]), encoding="utf-8")
-    result = operate(running, "import", "units", str(path), ok=False)
-    assert "289" in result.stderr
-    assert running.call("GET", "membership", "/health/ready").json()["units"] == 322
-
-
 def test_goals_are_printed_as_counts_or_percentages() -> None:
     cases = ((12000, "flow"), (2.5, "flow"), (0.935, "share"), (None, "panel"))
     assert [format_number(*case) for case in cases] == ["12,000", "2.5", "93.5%", "-"]

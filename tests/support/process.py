@@ -22,7 +22,6 @@ from tests.servers import free_ports
 TOKEN_KEY = "a key for tests alone, of more than 32 bytes"
 DATA_KEY = "dGVzdHMgYWxvbmUgdXNlIHRoaXMga2V5LCAzMiBieXQ="
 PROJECT = Path(__file__).resolve().parents[2]
-ORGANISATION = PROJECT / "services/membership/organisation/data/organisation.csv"
 TIMEOUT_SECONDS = 120.0
 """The timeout for polling, requests and shutdowns. It is long to allow for busy machines."""
 

@@ -1,6 +1,5 @@
 """Browsers for the web application, and ways to sign in."""
 
-import csv
 import os
 import re
 from collections.abc import Callable, Iterator
@@ -21,11 +20,11 @@ from playwright.sync_api import (
     sync_playwright,
 )
 
+from infra.programme.current import PROGRAMME
 from tests.access.client import Device, Member, ok, signed_in
 from tests.access.conftest import device, new_link  # noqa: F401
 from tests.conftest import System
 from tests.support.browser import OPTIONS, installed
-from tests.support.process import ORGANISATION
 
 POLICY_VIOLATION = re.compile(".*Content Security Policy.*")
 WCAG = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]
@@ -173,8 +172,7 @@ def sign_in(
     page: Page, system: System, role: str = "chair", unit: str = "1280", **details: Any
 ) -> Member:
     """Sign the browser in as a new member with a post, without the start page. See `signed_in`."""
-    with ORGANISATION.open(encoding="utf-8") as file:
-        branches = {row["district_code"]: row["municipality_code"] for row in csv.DictReader(file)}
+    branches = {unit.parent: unit.code for unit in PROGRAMME.units if unit.kind == "branch"}
     home = details.pop("home", {**branches, "SE": "1280", "skane": "1280"}.get(unit))
     person = signed_in(system, role, unit, home, **details)
     share_cookies(page, person)

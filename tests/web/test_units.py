@@ -77,3 +77,34 @@ def test_branch_chair_creates_renames_and_closes_association(page: Page, embedde
     page.get_by_role("button", name="Lägg ner: Östra").click()
     page.get_by_role("dialog").get_by_role("button", name="Lägg ner").click()
     expect(page.get_by_text("Det finns inga föreningar här än")).to_be_visible()
+
+
+def test_party_chair_adds_renames_moves_and_merges_branch(page: Page, embedded: System) -> None:
+    def choose(opener: str, other: str) -> None:
+        page.get_by_role("button", name=opener).click()
+        page.get_by_label("Sök på namn").fill(other)
+        page.get_by_role("button", name=other, exact=True).click()
+
+    sign_in(page, embedded, unit="SE")
+    page.goto("/units/gotland")
+    page.get_by_role("button", name="Skapa arbetarekommun").click()
+    page.get_by_label("Namn", exact=True).fill("Fårö")
+    page.get_by_role("button", name="Spara").click()
+    page.get_by_role("link", name="Fårö").click()
+    page.get_by_role("button", name="Byt namn").click()
+    page.get_by_label("Namn", exact=True).fill("Norra Fårö")
+    page.get_by_role("button", name="Spara").click()
+    expect(page.get_by_role("heading", level=1)).to_have_text("Norra Fårö")
+    code = page.url.rpartition("/")[2].partition("?")[0]
+    assert code.startswith("faro-")
+    member = join(embedded, code)
+
+    choose("Flytta", "Kalmar län")
+    page.get_by_role("dialog").get_by_role("button", name="Flytta").click()
+    expect(page.get_by_role("listitem").filter(has_text="Flytta")).to_contain_text("Kalmar län")
+
+    choose("Slå ihop", "Borgholm")
+    expect(page.get_by_role("dialog")).to_contain_text("Det går inte att ångra")
+    page.get_by_role("dialog").get_by_role("button", name="Slå ihop").click()
+    expect(page.locator(".notice")).to_contain_text("Norra Fårö har gått upp i Borgholm")
+    assert embedded.call("GET", "membership", f"/members/{member}").json()["unit"] == "0885"

@@ -8,6 +8,8 @@ items:
     metadata: {name: samtal}
     data:
       SAMTAL_HOME: /tmp/samtal
+      # The name of a folder in the image's programmes/: docs/operating/configure.md#the-programme
+      SAMTAL_PROGRAMME: sweden
       SAMTAL_DATABASE_URL_FILE: /run/secrets/database_url
       SAMTAL_TOKEN_JWKS: /run/secrets/token_jwks.json
       # The address of your Ingress. Passkeys are bound to its host name.

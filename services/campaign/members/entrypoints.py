@@ -5,6 +5,7 @@ from sqlalchemy.orm import Session
 from infra.events.event import Event
 from infra.organisation.departures import LeftData, MemberData
 from infra.organisation.merges import MergeData
+from infra.organisation.units import UnitMergeData
 from infra.privacy.schemas import History, PersonExport, PersonRequest
 from infra.privacy.sections import read_sections
 from infra.rpc.internal import internal
@@ -23,6 +24,7 @@ from services.campaign.members.changes import (
     merge_members,
 )
 from services.campaign.members.privacy import SECTIONS, history_of
+from services.campaign.members.unit_merges import hand_over
 from services.campaign.yearly_plan.calendars import revoke_keys_of
 
 
@@ -67,6 +69,11 @@ class MemberEntrypoints(KeyRevocations):
     @subscribe("membership.member_transferred.v1")
     def store_transfers(self, session: Session, events: list[Event[TransferredData]]) -> None:
         store_units(session, events, lambda data: (data.on, data.to_unit))
+
+    @subscribe("membership.unit_merged.v1")
+    def hand_over_unit(self, session: Session, events: list[Event[UnitMergeData]]) -> None:
+        for event in events:
+            hand_over(session, event.data)
 
     @subscribe("membership.member_erased.v1")
     def forget_members(self, session: Session, events: list[Event[ErasedData]]) -> None:

@@ -273,7 +273,8 @@ def _delete_requests(
 ) -> None:
     remaining = [each for each in requests if each not in deleted]
     if not remaining and not prospect.confirmed:
-        event = from_attributes(ProspectWithdrawn, prospect, prospect_id=prospect.id)
+        unit = prospect.counted_in or prospect.unit
+        event = from_attributes(ProspectWithdrawn, prospect, prospect_id=prospect.id, unit=unit)
         outbox.append(session, event)
         withdraw_prospect(session, prospect.id)
         return

@@ -1,11 +1,9 @@
 """The member: the table, each field's rules, and the requests and responses with those fields."""
 
-import csv
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from hashlib import sha256
-from pathlib import Path
 from typing import Annotated, Any, TypeVar, cast
 from uuid import UUID
 
@@ -36,15 +34,7 @@ from services.membership.member_record.formats import (
 from services.membership.member_record.permissions import CARING_SCOPES
 from services.membership.member_record.vault import PersonalData, UnionData
 
-_SIDE_FILE = Path(__file__).parents[1] / "organisation" / "data" / "side_organisations.csv"
-SIDE_ORGANISATIONS = {
-    row["code"]: row["name"] for row in csv.DictReader(_SIDE_FILE.read_text("utf-8").splitlines())
-}
-"""The names of the party's affiliated organisations, by unit code.
-
-These units are missing from the organisation file, so the loader adds them.
-"""
-
+SIDE_ORGANISATIONS = [unit.code for unit in PROGRAMME.units if unit.kind == "side_organisation"]
 
 STATUSES = ("member", "left", "erased", "merged")
 HOME_KINDS = ("branch", "association", "club")
@@ -169,7 +159,7 @@ class Member(Base):
     def check_home(self, tree: Tree) -> None:
         """Raise Conflict if the member's unit is closed. Call this before restoring a member."""
         if not tree.check_known(self.unit).open:
-            raise Conflict("The member's unit has closed. Reopen the unit first.")
+            raise Conflict("The member's unit has closed. Let the person rejoin in an open unit.")
 
     def check_leave_day(self, left_on: date) -> None:
         self._check_day("left_on", left_on)

@@ -7,9 +7,10 @@ from infra.database import Database
 from infra.database.paging import Page
 from infra.events import outbox
 from infra.events.event import Event
-from infra.http import MAX_BODY, Created, route
-from infra.organisation.tree import ROOT, Tree
+from infra.http import Created, route
+from infra.organisation.tree import Tree
 from infra.organisation.units import Unit
+from infra.programme.current import PROGRAMME
 from infra.service import subscribe
 from infra.service.job import job
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
@@ -28,7 +29,8 @@ from services.membership.organisation.commitments import (
     has_changes,
     publish_commitments,
 )
-from services.membership.organisation.organisation_file import reference_units
+from services.membership.organisation.merges import UnitMergeRequest, merge_on_request
+from services.membership.organisation.programme_changes import apply_programme
 from services.membership.organisation.support import FollowUp, get_support_need, list_support_needs
 from services.membership.organisation.units import get_unit
 
@@ -36,13 +38,11 @@ from services.membership.organisation.units import get_unit
 class OrganisationEntrypoints(EntrypointsBase):
     @classmethod
     def prepare(cls, database: Database) -> None:
-        """Load the bundled national organisation file if the database has no units."""
         with database.transaction() as session:
-            if len(units.lock_tree(session)) == 0:
-                units.load_edition(session, reference_units(), national=True)
-                # Add the events to the feed now, because the other services must read them to
-                # become ready.
-                outbox.sequence(session)
+            apply_programme(session, PROGRAMME)
+            # Add the events to the feed now, because the other services must read them to become
+            # ready.
+            outbox.sequence(session)
 
     @route("GET", "/units", "membership:read", response=units.UnitResponse, public=True)
     def list_units(self, session: Session, query: units.UnitsQuery) -> Page[Unit]:
@@ -85,16 +85,22 @@ class OrganisationEntrypoints(EntrypointsBase):
         unit, _ = units.change_unit(session, tree, code, body)
         return unit
 
-    @route("POST", "/units/editions", "membership:appoint", max_body=MAX_BODY)
-    def load_unit_edition(
-        self, session: Session, body: units.EditionRequest
-    ) -> units.EditionResponse:
-        """Replace the whole organisation with a new list of units.
+    @route(
+        "POST",
+        "/units/<code>/merge",
+        "membership:appoint",
+        response=units.UnitResponse,
+        checks_itself=("unit",),
+    )
+    def merge_unit(self, session: Session, code: str, body: UnitMergeRequest) -> Unit:
+        """Merge a unit into another of its kind, from today. This cannot be undone.
 
-        If the list is invalid, nothing is changed.
+        Its members, prospects and child units move, and its posts end. Earlier counts stay.
         """
-        self.caller.must_reach(self.units.tree(session), ROOT)
-        return units.load_edition(session, body.units, body.national)
+        tree = units.lock_tree(session)
+        self.caller.must_reach(tree, units.get_unit(session, code).code)
+        self.caller.must_reach(tree, tree.check_known(body.into, "into").code)
+        return merge_on_request(session, tree, code, body.into)
 
     @route("GET", "/commitments", "membership:read")
     def list_commitments(

@@ -1,13 +1,11 @@
 """The units and their history. Membership owns them, and the other services copy them."""
 
-import re
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Annotated
 
 from marshmallow import ValidationError, validate
-from marshmallow.validate import Length
 from sqlalchemy import ForeignKey, Select, String, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
@@ -16,26 +14,23 @@ from infra.chunks import in_chunks
 from infra.database import Base, insert_ignore
 from infra.database.paging import Page, page
 from infra.database.queries import matches
-from infra.errors import Conflict, Invalid, NotFound, invalid
+from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
 from infra.organisation.tree import KINDS, ROOT, Tree, check_open_unit
 from infra.organisation.unit_history import Place, resolve_places
 from infra.organisation.units import TreeVersion, Unit, changed, load_tree
+from infra.programme import model
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import PARENT_LEVEL
 from infra.validation.date_checks import check_not_before, check_not_future
 from infra.validation.fields import Count, Flag, Text, UnitCode, Version, Word
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipFact
 from services.membership.member_record.member import Member
-from services.membership.organisation.organisation_file import (
-    MAX_POPULATION,
-    PARENT_KIND,
-    EditionUnit,
-    check_organisation,
-)
 from services.membership.posts.assignments import end_assignments_of_unit
 
-MAX_UNITS = 5000
+MAX_POPULATION = 1_000_000_000
 
 UnitName = Annotated[str, Text(1, 200, metadata={"examples": ["Malmö"]})]
 UnitKind = Annotated[str, Word(*KINDS)]
@@ -47,14 +42,7 @@ FIRST_DAY = date(1900, 1, 1)
 The date is far in the past, so that these units are valid on the date of any event.
 """
 
-
-MUNICIPALITY_CODE = re.compile(r"[0-9]{4}\Z")
-
-EDITION_FIELDS = ("name", "kind", "parent", "population")
-CLOSED_WHEN_MISSING = ("district", "branch")
-"""Units of these kinds are closed if a newly loaded organisation file omits them."""
-
-
+UNIT_FIELDS = ("name", "kind", "parent", "population")
 UNITS_PER_PART = 100
 
 
@@ -67,24 +55,24 @@ class UnitVersion(Base):
     version: Mapped[int] = mapped_column(primary_key=True)
     parent: Mapped[str | None] = mapped_column(String(64))
     valid_from: Mapped[date]
+    merged_into: Mapped[str | None] = mapped_column(String(64))
 
 
 @dataclass(frozen=True, kw_only=True)
-class EditionRequest:
-    national: bool = True
-    units: Annotated[list[EditionUnit], Length(max=MAX_UNITS)]
+class UnitFields:
+    code: UnitCode
+    name: str
+    """The unit's name."""
+    kind: UnitKind
+    """The unit's level in the organisation."""
+    parent: UnitCode | None = None
+    """The code of the unit above."""
+    population: Population | None = None
+    """The number of inhabitants in the unit's area."""
 
 
 @dataclass(frozen=True, kw_only=True)
-class EditionResponse:
-    registered: int
-    changed: int
-    closed: int
-    unchanged: int
-
-
-@dataclass(frozen=True, kw_only=True)
-class UnitRequest(EditionUnit):
+class UnitRequest(UnitFields):
     parent: UnitCode
     """The code of the unit above."""
     on: date | None = None
@@ -110,7 +98,7 @@ class UnitPatch:
 
 
 @dataclass(frozen=True, kw_only=True)
-class UnitResponse(EditionUnit):
+class UnitResponse(UnitFields):
     open: bool
     """False if the unit is closed."""
     version: int
@@ -156,53 +144,6 @@ def lock_tree(session: Session) -> Tree:
     return load_tree(session)
 
 
-def load_edition(session: Session, units: Sequence[EditionUnit], national: bool) -> EditionResponse:
-    """Update the unit tree to match `units`, and return the number of changes by kind.
-
-    Raises Conflict if a unit to be closed still has members or open sub-units.
-    """
-    check_organisation(units, national=national)
-    tree = lock_tree(session)
-    known = {
-        unit.code: unit
-        for codes in in_chunks((node.code for node in tree), UNITS_PER_PART)
-        for unit in session.scalars(select(Unit).where(Unit.code.in_(codes)))
-    }
-    _check_kinds(units, known)
-    today = clock.today() if known else FIRST_DAY
-    # Parents first, since subscribers apply the events in this order.
-    ordered = sorted(units, key=lambda unit: (KINDS.index(unit.kind), unit.code))
-    new = [unit for unit in ordered if unit.code not in known]
-    for part in in_chunks(new, UNITS_PER_PART):
-        _insert(session, part, today)
-    updated = [unit for unit in ordered if unit.code in known and _differs(known[unit.code], unit)]
-    for part in in_chunks(updated, UNITS_PER_PART):
-        for request in part:
-            values = {name: getattr(request, name) for name in EDITION_FIELDS}
-            _update(known[request.code], today, open=True, **values)
-        _publish_changes(session, [known[request.code] for request in part])
-    closed = _close_missing(session, tree, known, {unit.code for unit in units}, today)
-    _publish_changes(session, closed)
-    if new or updated or closed:
-        changed(session)
-    return EditionResponse(
-        registered=len(new),
-        changed=len(updated),
-        closed=len(closed),
-        unchanged=len(units) - len(new) - len(updated),
-    )
-
-
-def _check_kinds(units: Sequence[EditionUnit], known: Mapping[str, Unit]) -> None:
-    errors = {
-        f"units.{index}.kind": ["The unit exists with another kind."]
-        for index, unit in enumerate(units)
-        if unit.code in known and known[unit.code].kind != unit.kind
-    }
-    if errors:
-        raise Invalid("The edition is wrong. Nothing was changed.", errors)
-
-
 def register_unit(session: Session, tree: Tree, request: UnitRequest) -> tuple[Unit, bool]:
     """Add a unit. Returns the unit and whether it is new.
 
@@ -214,11 +155,9 @@ def register_unit(session: Session, tree: Tree, request: UnitRequest) -> tuple[U
             raise Conflict("Another unit has this code. Choose another.")
         return known, False
     if request.kind == "party":
-        raise invalid("kind", "Only an edition can add the party.")
-    if request.kind != "branch" and MUNICIPALITY_CODE.match(request.code):
-        raise invalid(
-            "code", "Four digits are the code of a municipality's branch. Choose another code."
-        )
+        raise invalid("kind", "The party exists already. Use another kind.")
+    if request.kind not in PROGRAMME.levels:
+        raise invalid("kind", "The programme has no such level. Use another kind.")
     prefix = f"{request.parent}-"
     is_unit_scoped = context.current().unit not in (None, ROOT)
     if request.kind != "branch" and is_unit_scoped and not request.code.startswith(prefix):
@@ -227,9 +166,8 @@ def register_unit(session: Session, tree: Tree, request: UnitRequest) -> tuple[U
         raise invalid("code", f"Begin the code with `{prefix}`, the code of the unit above.")
     day = request.on or clock.today()
     check_not_future("on", day)
-    check_open_unit(tree, request.parent, [PARENT_KIND[request.kind]], "parent")
-    _insert(session, [request], day)
-    changed(session)
+    check_open_unit(tree, request.parent, [PARENT_LEVEL[request.kind]], "parent")
+    insert_units(session, [request], day)
     return get_unit(session, request.code), True
 
 
@@ -262,14 +200,13 @@ def change_unit(session: Session, tree: Tree, code: str, request: UnitPatch) -> 
         check_not_before("on", on, history[-1].valid_from, "the unit's latest move")
         if unit.parent is None:
             raise Conflict("The party cannot be closed.")
-        _check_empty(session, tree, {unit.code})
+        _check_empty(session, tree, unit.code)
     latest = on if closing else max(on, unit.valid_from)
     for valid_from, parent in moves or [Place(latest, unit.parent)]:
-        _update(unit, valid_from, name=name, parent=parent, open=unit.open and not closing)
-        _publish_changes(session, [unit])
+        is_open = unit.open and not closing
+        update_unit(session, unit, valid_from, name=name, parent=parent, open=is_open)
     if closing:
         end_assignments_of_unit(session, unit.code, on)
-    changed(session)
     return unit, True
 
 
@@ -292,19 +229,13 @@ def _check_move(tree: Tree, unit: Unit, parent: str) -> None:
         raise invalid("parent", "The party has no parent.")
     if tree.within(parent, unit.code):
         raise invalid("parent", "The unit would be below itself. Use another parent.")
-    check_open_unit(tree, parent, [PARENT_KIND[unit.kind]], "parent")
+    check_open_unit(tree, parent, [PARENT_LEVEL[unit.kind]], "parent")
 
 
-def _check_empty(
-    session: Session, tree: Tree, codes: Collection[str], listed: Collection[str] = ()
-) -> None:
-    """Raise Conflict if any of these units has members or open child units.
-
-    Child units whose codes are in the `listed` argument are ignored.
-    """
-    children = [tree.get(child) for code in codes for child in tree.children(code)]
-    units = sum(1 for node in children if node and node.open and node.code not in listed)
-    query = select(func.count()).where(Member.unit.in_(codes), Member.status == "member")
+def _check_empty(session: Session, tree: Tree, code: str) -> None:
+    """Raise Conflict if the unit has members or open child units."""
+    units = sum(tree.check_known(child).open for child in tree.children(code))
+    query = select(func.count()).where(Member.unit == code, Member.status == "member")
     members = session.scalar(query) or 0
     if members or units:
         conflict = Conflict(
@@ -315,50 +246,40 @@ def _check_empty(
         raise conflict
 
 
-def _close_missing(
-    session: Session, tree: Tree, known: dict[str, Unit], listed: set[str], day: date
-) -> list[Unit]:
-    """Close the open districts and branches that are missing from the given unit codes."""
-    missing = [
-        unit
-        for code, unit in sorted(known.items())
-        if unit.open and unit.kind in CLOSED_WHEN_MISSING and code not in listed
-    ]
-    codes = {unit.code for unit in missing}
-    if codes:
-        _check_empty(session, tree, codes, codes | listed)
-    for unit in missing:
-        _update(unit, day, open=False)
-        end_assignments_of_unit(session, unit.code, day)
-    return missing
-
-
-def _differs(unit: Unit, request: EditionUnit) -> bool:
-    same = all(getattr(unit, name) == getattr(request, name) for name in EDITION_FIELDS)
+def _differs(unit: Unit, request: UnitRequest) -> bool:
+    same = all(getattr(unit, name) == getattr(request, name) for name in UNIT_FIELDS)
     return not (same and unit.open)
 
 
-def _insert(session: Session, requests: Sequence[EditionUnit], day: date) -> None:
-    units = []
-    for request in requests:
-        values = {name: getattr(request, name) for name in EDITION_FIELDS}
-        units.append(Unit(code=request.code, **values, open=True, version=1, valid_from=day))
-    session.add_all(units)
-    session.flush()
-    store_versions(session, units)
-    outbox.append(session, *(from_attributes(UnitRegistered, unit) for unit in units))
+def insert_units(session: Session, new: Sequence[UnitRequest | model.Unit], day: date) -> None:
+    """Store and publish new units. The tree must be locked."""
+    for part in in_chunks(new, UNITS_PER_PART):
+        units = []
+        for each in part:
+            values = {name: getattr(each, name) for name in UNIT_FIELDS}
+            units.append(Unit(code=each.code, **values, open=True, version=1, valid_from=day))
+        session.add_all(units)
+        session.flush()
+        store_versions(session, units)
+        outbox.append(session, *(from_attributes(UnitRegistered, unit) for unit in units))
+        changed(session)
 
 
-def _publish_changes(session: Session, units: Sequence[Unit]) -> None:
-    store_versions(session, units)
-    outbox.append(session, *(from_attributes(UnitChanged, unit) for unit in units))
-
-
-def _update(unit: Unit, day: date, **values: object) -> None:
+def update_unit(session: Session, unit: Unit, day: date, **values: object) -> None:
+    """Store and publish the unit's next version. The tree must be locked."""
     for name, value in values.items():
         setattr(unit, name, value)
     unit.version += 1
     unit.valid_from = day
+    store_versions(session, [unit])
+    outbox.append(session, from_attributes(UnitChanged, unit))
+    changed(session)
+
+
+def close_unit(session: Session, unit: Unit, day: date) -> None:
+    """Close an empty unit, and end its posts and tasks. The tree must be locked."""
+    update_unit(session, unit, day, open=False)
+    end_assignments_of_unit(session, unit.code, day)
 
 
 def store_versions(session: Session, units: Iterable[Unit]) -> None:

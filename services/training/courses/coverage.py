@@ -1,13 +1,11 @@
 """The courses that each branch can attend nearby or remotely."""
 
-import csv
 from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import cache
 from math import asin, cos, radians, sin, sqrt
-from pathlib import Path
 from typing import Annotated
 from uuid import UUID
 
@@ -19,6 +17,7 @@ from infra.database.paging import Page, page
 from infra.database.queries import matches
 from infra.organisation.tree import Tree
 from infra.organisation.units import Unit
+from infra.programme.current import PROGRAMME
 from infra.validation.fields import QueryCount, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
@@ -144,7 +143,6 @@ def _is_branch(tree: Tree, code: str) -> bool:
     return node is not None and node.open and node.kind == "branch"
 
 
-CENTRES = Path(__file__).parent / "data" / "centres.csv"
 EARTH_RADIUS_KM = 6371.0
 
 Point = tuple[float, float]
@@ -154,7 +152,7 @@ Point = tuple[float, float]
 def municipalities_within(code: str, max_km: float) -> list[tuple[int, str]]:
     """Return (km, code) for each municipality within `max_km`, nearest first.
 
-    The list includes the given municipality, at 0 km. An unknown code returns `[(0, code)]`.
+    The list includes the given municipality, at 0 km, and only that if it has no coordinates.
     """
     start = _centres().get(code)
     if start is None:
@@ -165,14 +163,11 @@ def municipalities_within(code: str, max_km: float) -> list[tuple[int, str]]:
 
 @cache
 def _centres() -> dict[str, Point]:
-    with CENTRES.open(encoding="utf-8", newline="") as file:
-        return {
-            row["municipality_code"]: (
-                radians(float(row["latitude"])),
-                radians(float(row["longitude"])),
-            )
-            for row in csv.DictReader(file)
-        }
+    return {
+        unit.code: (radians(unit.latitude), radians(unit.longitude))
+        for unit in PROGRAMME.units
+        if unit.kind == "branch" and unit.latitude is not None and unit.longitude is not None
+    }
 
 
 def _distance_km(start: Point, end: Point) -> float:

@@ -5,17 +5,23 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database import Database
 from infra.database.paging import Page
 from infra.database.queries import get_row, rows_by_id
+from infra.events.event import Event
 from infra.formats.ical import CONTENT_TYPE, render
 from infra.http import Created, Raw, route
 from infra.organisation.tree import Tree
+from infra.organisation.units import UnitMergeData
+from infra.programme.current import PROGRAMME
+from infra.programme.faults import ProgrammeError
 from infra.security.caller import Caller
-from infra.service import Service
+from infra.service import Service, subscribe
 from infra.validation.schema import from_attributes
 from services.training.courses import catalogue, sessions, study_plans
 from services.training.courses.coverage import CoverageQuery, CoverageResponse, find_coverage
 from services.training.courses.models import Course, CourseSession
+from services.training.courses.programme_changes import find_faults, hand_over_courses
 from services.training.courses.sessions import calendar_entry
 from services.training.enrolments.queries import count_participants
 from services.training.enrolments.reviews import SUPPRESSED, grade_of_session, grades_of_courses
@@ -31,6 +37,17 @@ VisibleSession = Annotated[CourseSession, check_visible]
 
 
 class CourseEntrypoints(Service):
+    @classmethod
+    def prepare(cls, database: Database) -> None:
+        with database.read_only() as session:
+            if faults := find_faults(session, PROGRAMME):
+                raise ProgrammeError(PROGRAMME.folder, faults)
+
+    @subscribe("membership.unit_merged.v1")
+    def hand_over_courses(self, session: Session, events: list[Event[UnitMergeData]]) -> None:
+        for event in events:
+            hand_over_courses(session, event.data)
+
     @route("POST", "/courses", "training:write")
     def create_course(
         self, session: Session, tree: Tree, body: catalogue.CourseRequest

@@ -99,6 +99,11 @@ class Obligation(Base):
     id: Mapped[UUID] = mapped_column(primary_key=True)
     member_id: Mapped[UUID]
     unit: Mapped[str] = mapped_column(String(64))
+    counted_in: Mapped[str | None] = mapped_column(String(64))
+    """The unit at the end of the year when it was due, if the member has moved since.
+
+    Events name this unit, so that a transfer or a merge changes no count of an earlier year.
+    """
     opened_in: Mapped[str] = mapped_column(String(64))
     kind: Mapped[str] = mapped_column(String(40))
     opened_on: Mapped[date]
@@ -129,7 +134,7 @@ class Obligation(Base):
         which the member's events arrived.
         """
         days_before = (self.offered_on, self.completed_on)
-        place_before = (self.unit, self.opened_on)
+        place_before = (self.unit, self.counted_in, self.opened_on)
         self._update_place(member)
         self.offered_on = self._first_offer(member)
         self.completed_on = min(self._days(member, member.completion_days), default=None)
@@ -140,7 +145,7 @@ class Obligation(Base):
             return None
         if (self.offered_on, self.completed_on) != days_before:
             return self._change_status(status)
-        if (self.unit, self.opened_on) != place_before:
+        if (self.unit, self.counted_in, self.opened_on) != place_before:
             self.version += 1
             return ObligationMoved
         return None
@@ -155,7 +160,8 @@ class Obligation(Base):
 
     def event(self, event_cls: type[ObligationFact]) -> ObligationFact:
         """Build an event from the obligation's current values."""
-        return from_attributes(event_cls, self, obligation_id=self.id)
+        unit = self.counted_in or self.unit
+        return from_attributes(event_cls, self, obligation_id=self.id, unit=unit)
 
     def _change_status(self, status: str) -> type[ObligationFact]:
         self.status = status
@@ -201,10 +207,12 @@ class Obligation(Base):
             if member.office is not None:
                 self.unit, self.opened_on = member.office.unit, member.office.since
             return
-        self.unit = self.opened_in
+        self.unit, self.counted_in = self.opened_in, None
         end = self._membership_end(member)
         for transfer in member.transfers:
             if self.opened_on <= transfer.moved_on <= end:
+                if self.due_on and self.due_on.year < transfer.moved_on.year:
+                    self.counted_in = self.counted_in or self.unit
                 self.unit = transfer.to_unit
 
 

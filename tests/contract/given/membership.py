@@ -3,13 +3,11 @@
 from __future__ import annotations
 
 from base64 import b64encode
-from dataclasses import asdict
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 from uuid import UUID, uuid4
 
 from infra.security.caller import Person
-from services.membership.organisation.organisation_file import reference_units
 from tests.access.client import ok
 from tests.contract.given.base import Example, Factory, PathValues, empty
 from tests.contract.given.values import (
@@ -231,10 +229,6 @@ def _unit(given: Given) -> Body:
 
 def _word(_: Given) -> Body:
     return {"kind": "interest", "word": uuid4().hex, "label": "Ett nytt ord"}
-
-
-def _edition(_: Given) -> Body:
-    return {"national": True, "units": [asdict(unit) for unit in reference_units()]}
 
 
 def _member(given: Given) -> Body:
@@ -684,7 +678,9 @@ EXAMPLES = {
     ),
     "membership POST /tasks/{task_id}/withdraw": Example(empty, replay="harmless"),
     "membership POST /units": Example(_unit, conflict={"name": "Ett annat"}),
-    "membership POST /units/editions": Example(_edition, replay="harmless"),
+    "membership POST /units/{code}/merge": Example(
+        lambda given: {"into": given.home}, replay="harmless"
+    ),
     "membership PATCH /units/{code}": Example(
         lambda given: {
             "on": str(RECENT),

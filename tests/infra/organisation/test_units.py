@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 
 from infra.database import Database, repeatable_read
 from infra.organisation import units
-from infra.organisation.tree import Tree
+from infra.organisation.tree import Node, Tree
 from infra.organisation.units import Unit, Units
 
 DAY = date(2026, 1, 1)
@@ -103,3 +103,18 @@ def test_stale_tree_from_old_transaction_is_not_cached(database: Database) -> No
         assert len(known.tree(old)) == 1
     with database.read_only() as session:
         assert len(known.tree(session)) == 2
+
+
+def test_empty_population_is_sum_of_open_children() -> None:
+    rows = [
+        ("all", "party", None, None, True),
+        ("east", "district", "all", None, True),
+        ("a", "branch", "east", 5, True),
+        ("b", "branch", "east", 7, True),
+        ("closed", "branch", "east", 100, False),
+        ("west", "district", "all", None, True),
+        ("c", "branch", "west", None, True),
+    ]
+    tree = Tree(Node(row[0], *row, date.min) for row in rows)
+
+    assert [tree.population(code) for code in ("east", "west", "all")] == [12, None, None]

@@ -15,7 +15,7 @@ from samtal.broker_definitions import own_users
 from tests.chaos.proxy import Network, Proxy
 from tests.conftest import migrate, own_databases
 from tests.servers import PostgresServer, RabbitServer
-from tests.support import fork_server, process
+from tests.support import fork_server
 from tests.support.process import Running, eventually
 from tests.support.rpc import PlainCaller
 
@@ -62,8 +62,6 @@ def callee(
         found = Callee(home, env, broker, network, network.proxy(broker.nodes[0].port))
         found.start()
         try:
-            organisation = ["import", "units", str(process.ORGANISATION)]
-            fork_server.samtal(organisation, home, found.membership.env)
             queue = f"{broker.api}/api/queues/{VHOST}/rpc-membership"
             eventually(lambda: requests.get(queue, timeout=60).ok, "membership takes calls")
             yield found

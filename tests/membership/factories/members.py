@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
 from uuid import UUID, uuid4
@@ -16,9 +17,11 @@ from infra.database import Database
 from infra.database.idempotent_create import Outcome
 from infra.database.queries import get_row
 from infra.events.outbox import OutboxRow
+from infra.programme.current import PROGRAMME
+from infra.programme.model import Unit as ListedUnit
 from services.membership.member_record.member import Member, MemberRequest
 from services.membership.member_record.vault import Vault
-from services.membership.organisation.organisation_file import EditionUnit
+from services.membership.organisation.programme_changes import apply_programme
 from services.membership.organisation.units import UnitRequest, lock_tree
 from services.membership.register.joins import join, join_all
 from services.membership.register.memberships import (
@@ -148,11 +151,16 @@ def personal_number_of(day: str) -> str:
     return digits + luhn.calc_check_digit(digits[2:])
 
 
-def edition_unit(code: str, kind: str, parent: str | None, name: str = "") -> EditionUnit:
-    """Build one unit entry of an organisation file."""
-    return EditionUnit(
+def edition_unit(code: str, kind: str, parent: str | None, name: str = "") -> ListedUnit:
+    """Build a row of `units.csv`."""
+    return ListedUnit(
         code=code, name=name or code.title(), kind=kind, parent=parent, population=None
     )
+
+
+def apply_units(session: Session, units: Sequence[ListedUnit] = PROGRAMME.units) -> None:
+    """Apply the default programme with these units."""
+    apply_programme(session, replace(PROGRAMME, units=units))
 
 
 def unit_request(code: str, kind: str, parent: str, on: date | None = None) -> UnitRequest:
@@ -160,7 +168,7 @@ def unit_request(code: str, kind: str, parent: str, on: date | None = None) -> U
     return UnitRequest(code=code, name=code, kind=kind, parent=parent, population=None, on=on)
 
 
-def small_edition() -> list[EditionUnit]:
+def small_edition() -> list[ListedUnit]:
     """Return a small unit tree for tests.
 
     It has the party, two districts, three branches, an association and a side organisation.

@@ -29,13 +29,14 @@ from services.membership.member_record.identities import (
 from services.membership.member_record.member import Member, MemberRequest, personal_part
 from services.membership.member_record.permissions import reaches_all
 from services.membership.member_record.vault import BlindIndex, PersonalData, Vault
-from services.membership.organisation.units import load_edition, lock_tree
+from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
 from services.membership.register import joins as members_joins
 from services.membership.register.memberships import LeaveRequest, end_membership
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import (
     Row,
+    apply_units,
     count_members,
     join_request,
     leave,
@@ -230,7 +231,7 @@ def shared(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
     folder = tmp_path_factory.mktemp("marks")
     made = new_database(f"sqlite:///{folder}/membership.db", "membership")
     with made.transaction() as session:
-        load_edition(session, small_edition(), national=False)
+        apply_units(session, small_edition())
     yield made
     made.close()
 

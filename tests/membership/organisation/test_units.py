@@ -1,7 +1,5 @@
-"""Tests changing the unit tree, from an organisation file or one unit at a time."""
+"""Tests changing the unit tree, one unit at a time."""
 
-from collections import Counter
-from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
 
@@ -13,16 +11,14 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import TreeVersion, Unit, VersionCache, load_tree
+from infra.programme.current import PROGRAMME
 from services.membership.member_record.member import SIDE_ORGANISATIONS, Member
 from services.membership.member_record.vault import Vault
-from services.membership.organisation.organisation_file import EditionUnit, reference_units
 from services.membership.organisation.units import (
-    EditionResponse,
     UnitPatch,
     UnitRequest,
     change_unit,
     get_unit,
-    load_edition,
     lock_tree,
     register_unit,
 )
@@ -31,24 +27,17 @@ from services.membership.register.memberships import LeaveRequest, end_membershi
 from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import assignment_request, create_assignment
 from tests.membership.factories.members import (
+    apply_units,
     clear_outbox,
     clear_published,
     create_member,
     edition_unit,
     published_events,
     seed_member,
-    small_edition,
     unit_request,
 )
-from tests.support.switches import count_switches
 
 DAY = date(2025, 3, 1)
-
-
-def load(database: Database, edition: list[EditionUnit]) -> EditionResponse:
-    """Load an organisation file without requiring all districts and branches."""
-    with database.transaction() as session:
-        return load_edition(session, edition, national=False)
 
 
 def create_unit(database: Database, **request: Any) -> tuple[Unit, bool]:
@@ -75,128 +64,6 @@ def tree_version(database: Database) -> int:
         return session.scalars(select(TreeVersion.version)).one()
 
 
-def test_initially_loaded_units_are_valid_from_1900(empty: Database) -> None:
-    with empty.transaction() as session:
-        counts = load_edition(session, reference_units(), national=True)
-
-    facts = published_events(empty)
-    assert counts == EditionResponse(registered=322, changed=0, closed=0, unchanged=0)
-    assert {name for name, _ in facts} == {"unit_registered"}
-    assert facts[0][1] == {
-        "code": "SE",
-        "name": "Partiet",
-        "kind": "party",
-        "population": 10_587_710,
-        "open": True,
-        "version": 1,
-        "valid_from": "1900-01-01",
-    }
-
-
-def test_parents_are_published_before_their_children(empty: Database) -> None:
-    load(empty, small_edition()[::-1])
-
-    codes = [data["code"] for _, data in published_events(empty)]
-    parents = {row.code: row.parent for row in small_edition()}
-    for place, code in enumerate(codes):
-        assert parents[code] is None or parents[code] in codes[:place]
-
-
-def test_loading_same_organisation_file_twice_changes_nothing(database: Database) -> None:
-    before = tree_version(database)
-
-    with database.transaction() as session:
-        counts = load_edition(session, reference_units(), national=True)
-
-    assert counts == EditionResponse(registered=0, changed=0, closed=0, unchanged=322)
-    assert published_events(database) == []
-    assert tree_version(database) == before
-
-
-def test_updated_organisation_file_publishes_events_only_for_changed_units(
-    small_database: Database,
-) -> None:
-    edition = small_edition()
-    edition[3] = replace(edition[3], name="Nytt namn")
-    edition[5] = replace(edition[5], parent="norr")
-    edition.append(edition_unit("0004", "branch", "syd"))
-
-    counts = load(small_database, edition)
-
-    facts = {data["code"]: (name, data) for name, data in published_events(small_database)}
-    today = clock.today().isoformat()
-    assert counts == EditionResponse(registered=1, changed=2, closed=0, unchanged=6)
-    assert Counter(name for name, _ in facts.values()) == {"unit_changed": 2, "unit_registered": 1}
-    assert facts["0001"][1]["name"] == "Nytt namn"
-    assert facts["0003"][1]["parent"] == "norr"
-    assert {data["valid_from"] for _, data in facts.values()} == {today}
-    assert facts["0001"][1]["version"] == 2
-
-
-def test_omission_from_organisation_file_closes_branches_but_not_associations(
-    small_database: Database,
-) -> None:
-    edition = [row for row in small_edition() if row.code not in ("0003", "0001-by", "ssu")]
-
-    counts = load(small_database, edition)
-
-    assert counts == EditionResponse(registered=0, changed=0, closed=1, unchanged=5)
-    assert [
-        (name, data["code"], data["open"]) for name, data in published_events(small_database)
-    ] == [("unit_changed", "0003", False)]
-    assert stored_unit(small_database, "0001-by").open
-    assert stored_unit(small_database, "ssu").open
-
-
-def test_closed_unit_reopens_when_listed_in_organisation_file(small_database: Database) -> None:
-    change(small_database, "0003", open=False)
-
-    assert load(small_database, small_edition()).changed == 1
-    assert stored_unit(small_database, "0003").open
-
-
-@pytest.mark.parametrize("left_out", ["0001", "0002"])
-def test_organisation_file_cannot_close_non_empty_unit(
-    small_database: Database, vault: Vault, left_out: str
-) -> None:
-    create_member(small_database, vault, unit="0002")
-    with small_database.transaction() as session:
-        clear_published(session)
-    edition = [row for row in small_edition() if row.code not in (left_out, "0001-by")]
-    edition[1] = replace(edition[1], name="Not this either")
-
-    with pytest.raises(Conflict, match=r"1 members, 0|0 members, 1"):
-        load(small_database, edition)
-
-    assert stored_unit(small_database, left_out).open
-    assert stored_unit(small_database, "norr").version == 1
-    assert published_events(small_database) == []
-
-
-def test_organisation_file_can_close_district_after_moving_its_branches(
-    small_database: Database,
-) -> None:
-    edition = [
-        replace(row, parent="norr") if row.code == "0003" else row
-        for row in small_edition()
-        if row.code != "syd"
-    ]
-
-    assert load(small_database, edition) == EditionResponse(
-        registered=0, changed=1, closed=1, unchanged=6
-    )
-
-
-def test_organisation_file_cannot_change_unit_kind(small_database: Database) -> None:
-    edition = [row for row in small_edition() if row.code != "0001-by"]
-    edition.append(edition_unit("0001-by", "club", "0001"))
-
-    with pytest.raises(Invalid) as refused:
-        load(small_database, edition)
-
-    assert set(refused.value.errors) == {"units.7.kind"}
-
-
 def test_registering_unit_is_idempotent(small_database: Database) -> None:
     request = {"code": "0002-by", "name": "Byn", "kind": "association", "parent": "0002"}
 
@@ -217,9 +84,12 @@ def test_registering_unit_is_idempotent(small_database: Database) -> None:
     ]
 
 
-def test_association_cannot_use_municipality_code(small_database: Database) -> None:
-    with pytest.raises(Invalid, match="municipality"):
-        create_unit(small_database, code="0199", name="Byn", kind="association", parent="0002")
+def test_level_that_programme_lacks_is_refused(
+    small_database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.delitem(PROGRAMME.levels, "club")
+    with pytest.raises(Invalid, match="no such level"):
+        create_unit(small_database, code="0002-by", name="Byn", kind="club", parent="0002")
 
 
 def test_unit_registration_can_be_backdated(small_database: Database) -> None:
@@ -441,7 +311,8 @@ def test_empty_unit_can_be_closed(small_database: Database, vault: Vault) -> Non
 
 
 def test_party_cannot_be_closed(empty: Database) -> None:
-    load(empty, [edition_unit("SE", "party", None)])
+    with empty.transaction() as session:
+        apply_units(session, [edition_unit("SE", "party", None)])
 
     with pytest.raises(Conflict):
         change(empty, "SE", open=False)
@@ -495,15 +366,3 @@ def test_closing_unit_ends_its_assignments(database: Database, vault: Vault) -> 
     with database.read_only() as session:
         assert get_row(session, Assignment, ended.id).ended_on == clock.today()
         assert get_row(session, Assignment, kept.id).ended_on is None
-
-
-def test_loading_large_organisation_file_yields_to_other_requests(small_database: Database) -> None:
-    new = [edition_unit(f"f-{n}", "association", "0001") for n in range(201)]
-    renamed = [replace(each, name="Nyare") for each in new]
-    with count_switches() as switches:
-        assert load(small_database, [*small_edition(), *new]).registered == 201
-        assert switches.call_count == 2
-        assert load(small_database, [*small_edition(), *renamed]).changed == 201
-        # The second load yields twice more, because it also reads the stored units in three chunks.
-        assert switches.call_count == 2 + 2 + 2
-    assert {stored_unit(small_database, each.code).name for each in new} == {"Nyare"}

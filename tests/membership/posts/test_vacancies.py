@@ -7,13 +7,13 @@ import pytest
 from infra.database import Database
 from infra.organisation.units import load_tree
 from services.membership.member_record.vault import Vault
-from services.membership.organisation.units import UnitPatch, change_unit, load_edition, lock_tree
+from services.membership.organisation.units import UnitPatch, change_unit, lock_tree
 from services.membership.posts.assignments import end_assignment
 from services.membership.posts.models import Assignment
 from services.membership.posts.vacancies import vacancies_of_units
 from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import assignment_request, create_assignment
-from tests.membership.factories.members import edition_unit, seed_member, small_edition
+from tests.membership.factories.members import apply_units, edition_unit, seed_member, small_edition
 
 
 @pytest.fixture
@@ -21,7 +21,7 @@ def small_with_club(empty: Database) -> Database:
     """A database with the small test organisation and one club."""
     with empty.transaction() as session:
         edition = [*small_edition(), edition_unit("0001-ssu", "club", "0001")]
-        load_edition(session, edition, national=False)
+        apply_units(session, edition)
     return empty
 
 

@@ -17,10 +17,8 @@ from services.membership.member_record.member import Member
 from services.membership.member_record.vault import PersonalData, Vault
 from services.membership.member_record.vocabulary import WordRequest, add_word
 from services.membership.organisation.units import (
-    EditionResponse,
     UnitPatch,
     change_unit,
-    load_edition,
     lock_tree,
 )
 from services.membership.register import joins as members_joins
@@ -41,6 +39,7 @@ from services.membership.register.memberships import (
 from services.membership.register.merges import merge_members
 from tests.membership.concurrency import locked, locked_tree
 from tests.membership.factories.members import (
+    apply_units,
     edition_unit,
     join_request,
     published_events,
@@ -225,15 +224,14 @@ def test_vocabulary_word_is_stored_once_when_added_concurrently(small_postgresql
     assert not new
 
 
-def test_concurrent_organisation_imports_apply_changes_once(small_postgresql: Database) -> None:
+def test_replicas_that_start_together_apply_units_once(small_postgresql: Database) -> None:
     edition = [*small_edition(), edition_unit("0004", "branch", "syd")]
 
-    def load(session: Session) -> EditionResponse:
-        return load_edition(session, edition, national=False)
+    def load(session: Session) -> None:
+        apply_units(session, edition)
 
-    counts = during(small_postgresql, load, load).result()
+    during(small_postgresql, load, load).result()
 
-    assert counts == EditionResponse(registered=0, changed=0, closed=0, unchanged=9)
     assert len(published_events(small_postgresql)) == 1
 
 

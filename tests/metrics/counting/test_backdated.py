@@ -12,21 +12,26 @@ import orjson
 import pytest
 from sqlalchemy import delete, select
 
+from infra import clock
 from infra.database import Database
 from infra.errors import Invalid
 from infra.events.outbox import OutboxRow
 from infra.organisation.units import load_tree
+from infra.security.encryption import Cipher
+from services.membership.member_record.vault import BlindIndex, Vault
+from services.membership.organisation.merges import merge_on_request
 from services.membership.organisation.units import (
     UnitPatch,
     change_unit,
     get_unit,
-    load_edition,
     lock_tree,
 )
 from services.metrics.counting.queries import values_in_year
-from tests.membership.factories.members import edition_unit, small_edition
+from tests.membership.factories.members import apply_units, edition_unit, small_edition
+from tests.membership.factories.officers import officer
 from tests.metrics.feeds import Metrics, rows
 from tests.support.databases import new_database
+from tests.support.process import DATA_KEY
 
 CODES = ("SE", "norr", "syd", "mitt", "0001", "0002", "0003", "0001-by")
 DISTRICTS = ("norr", "syd", "mitt")
@@ -46,7 +51,7 @@ class Story:
         self.facts: list[tuple[str, str, date]] = []
         edition = [*small_edition(), edition_unit("mitt", "district", "SE")]
         with self.membership.transaction() as session:
-            load_edition(session, edition, national=False)
+            apply_units(session, edition)
         self._publish()
 
     def change(self, code: str, on: date, **request: Any) -> None:
@@ -68,6 +73,11 @@ class Story:
             if later is not None and known[later] == parent:
                 del known[later]
             known[on] = parent
+
+    def merge(self, code: str, into: str) -> None:
+        with self.membership.transaction() as session:
+            merge_on_request(session, lock_tree(session), code, into)
+        self._publish()
 
     def happen(self, code: str, day: date) -> None:
         """Record one new member, their welcome call and one conversation in the unit."""
@@ -195,3 +205,24 @@ def test_unit_closure_cannot_be_dated_before_latest_move(story: Story) -> None:
     tree.check_active_on("0003", date(2024, 5, 31))
     with pytest.raises(Invalid):
         tree.check_active_on("0003", date(2024, 6, 1))
+
+
+@pytest.mark.parametrize(("code", "into"), [("0001", "0003"), ("norr", "syd")])
+def test_merge_changes_no_counter_of_past_years(story: Story, code: str, into: str) -> None:
+    vault = Vault(Cipher([DATA_KEY]), BlindIndex(b"a key for tests"))
+    for unit in (*BRANCHES, "0001-by"):
+        story.happen(unit, date(2024, 5, 1))
+        officer(story.membership, vault, "welcome_officer", unit, unit, joined_on=date(2023, 5, 1))
+    story.change("SE", clock.today(), name="Deliver the members")
+
+    def members_now() -> list[int]:
+        with story.metrics.database.read_only() as session:
+            values = values_in_year(session, (code, into, "SE"), clock.today().year)
+        return [values[unit]["members"] for unit in (code, into, "SE")]
+
+    before, (_, successor, party) = story.counted(), members_now()
+    story.merge(code, into)
+
+    assert story.counted() == before
+    assert before[code, "conversations.door", 2024] > 0
+    assert members_now()[1:] == [successor + (3 if code == "0001" else 6), party]

@@ -24,15 +24,14 @@ from services.membership.member_record.identities import Erased
 from services.membership.member_record.member import Member
 from services.membership.member_record.permissions import reaches_all
 from services.membership.member_record.vault import BlindIndex, Vault
-from services.membership.organisation.organisation_file import reference_units
-from services.membership.organisation.units import load_edition, lock_tree
+from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.take_out import take_out
 from services.membership.register.admissions import approve
 from services.membership.register.joins import join
 from services.membership.register.memberships import LeaveRequest, end_membership
 from services.membership.register.merges import merge_members
-from tests.membership.factories.members import join_request
+from tests.membership.factories.members import apply_units, join_request
 from tests.samtal.backup.installation import BRANCH, CIPHER, Installation
 from tests.support.databases import copy_empty_file
 
@@ -62,7 +61,7 @@ def samtal(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Installation:
     for service in SERVICES:
         copy_empty_file(service, samtal.home / f"{service}.db")
     with transaction(samtal, "membership") as session:
-        load_edition(session, reference_units(), national=True)
+        apply_units(session)
         for each in (STAYS, ERASED, DUPLICATE):
             join(session, lock_tree(session), join_request(id=each), VAULT)
     with transaction(samtal, "access") as session:

@@ -33,7 +33,7 @@ from tests.servers import PostgresServer, RabbitServer, free_ports
 from tests.servers.postgres import install_clients
 from tests.servers.smtp import SmtpServer
 from tests.support import fork_server
-from tests.support.process import DATA_KEY, ORGANISATION, eventually
+from tests.support.process import DATA_KEY, eventually
 
 pytestmark = pytest.mark.long
 VHOST = "backup"
@@ -185,7 +185,6 @@ def test_real_backup_under_load_restores_everything(
     samtal, path = real_installation, tmp_path / "night.backup"
     samtal.samtal("migrate")
     with samtal.running() as system:
-        samtal.samtal("import", "units", ORGANISATION)
         system.settle()
         prospect = add_prospect(system)
         printed = samtal.samtal("subscriber", "add", "archive", "--events", LOGGED)

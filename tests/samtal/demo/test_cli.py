@@ -22,7 +22,7 @@ from samtal.demo import voice
 from services.access.sign_in.demo_roles import DEMO_ROLES
 from tests.servers import free_ports
 from tests.support import fork_server, process
-from tests.support.process import ORGANISATION, TIMEOUT_SECONDS, Running, eventually
+from tests.support.process import TIMEOUT_SECONDS, Running, eventually
 
 pytestmark = pytest.mark.long
 
@@ -100,12 +100,12 @@ def test_demo_fails_if_board_differs(played: Running) -> None:
 
 
 def test_real_data_cannot_enter_demo(played: Running, tmp_path: Path) -> None:
-    home, units = home_of(played), ["import", "units", str(ORGANISATION)]
-    for command in (["setup"], units):
+    home, members = home_of(played), ["import", "members", __file__]
+    for command in (["setup"], members):
         result = fork_server.samtal(command, home, played.env, ok=False)
         assert f"export SAMTAL_HOME={home}-real" in result.stderr
     elsewhere = {**played.env, "SAMTAL_HOME": str(tmp_path)}
-    assert "has the demo" in fork_server.samtal(units, tmp_path, elsewhere, ok=False).stderr
+    assert "has the demo" in fork_server.samtal(members, tmp_path, elsewhere, ok=False).stderr
 
 
 def test_demo_mailbox_has_mailing_and_welcome(played: Running) -> None:

@@ -25,7 +25,7 @@ TEXT_FIELDS = {
     *("title", "name", "text", "description", "question", "options", "subject", "place"),
     *("address", "worked", "improve", "workplace"),
 }
-PEOPLE = ("/members/batch", "/prospects", "/interest", "/units/editions")
+PEOPLE = ("/members/batch", "/prospects", "/interest")
 
 
 def plan_of(today: date, scale: float = DEFAULT_SCALE) -> Plan:

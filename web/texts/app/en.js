@@ -2187,6 +2187,32 @@ export default {
   "recipients.two": "Choose two different people who are members.",
   "recipients.who": "Recipients",
 
+  "reorganise.created": "{name} is created.",
+  "reorganise.merge": "Merge",
+  "reorganise.merge_about": "Another unit takes over the members, and this one closes.",
+  "reorganise.merge_consequence":
+    "{name} closes today. Its members, the curious, the units below it and its coming meetings and courses move to {other}. Its posts, tasks and mentorships end, and its board meetings are cancelled. Areas for door-knocking do not move. Earlier figures stay as they are. This cannot be undone.",
+  "reorganise.merge_forbidden":
+    "One of the members holds a post that you cannot appoint. Ask the leadership of {party.the} to merge the units.",
+  "reorganise.merge_into": "Which unit takes over {name}?",
+  "reorganise.merge_title": "Merge {name} into {other}?",
+  "reorganise.merged": "{name} is merged into {other}.",
+  "reorganise.merger": "Merge into another unit",
+  "reorganise.move": "Move",
+  "reorganise.move_consequence":
+    "From today, {name} counts in {other}, whose officers see its members. The officers of its present {district.one} no longer do. Earlier figures stay as they are.",
+  "reorganise.move_title": "Move {name} to {other}?",
+  "reorganise.move_to": "Where does {name} move?",
+  "reorganise.moved": "{name} now belongs to {other}.",
+  "reorganise.name": "Name",
+  "reorganise.name_taken": "Another unit has this name. Choose another.",
+  "reorganise.new_branch": "New {branch.one}",
+  "reorganise.new_district": "New {district.one}",
+  "reorganise.population_hint": "It is needed to divide targets by population.",
+  "reorganise.renamed": "The unit is renamed.",
+  "reorganise.search": "Search by name",
+  "reorganise.title": "Change the unit",
+
   "report.about_commitments":
     "How many units have fulfilled each commitment. An empty cell means that it does not apply at that level. Units below {branch.a} count as local units.",
   "report.about_missing":

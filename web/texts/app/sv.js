@@ -2172,6 +2172,32 @@ export default {
   "recipients.two": "Välj två olika personer som är medlemmar.",
   "recipients.who": "Mottagare",
 
+  "reorganise.created": "{name} har skapats.",
+  "reorganise.merge": "Slå ihop",
+  "reorganise.merge_about": "En annan enhet tar över medlemmarna, och den här läggs ner.",
+  "reorganise.merge_consequence":
+    "{name} läggs ner i dag. Medlemmar, intresserade, underliggande enheter och kommande möten och kurser flyttas till {other}. Enhetens uppdrag och mentorskap avslutas, och dess styrelsemöten ställs in. Områden för dörrknackning följer inte med. Tidigare siffror ändras inte. Det går inte att ångra.",
+  "reorganise.merge_forbidden":
+    "En av medlemmarna har ett uppdrag som du inte kan tillsätta. Be ledningen för {party.the} att slå ihop enheterna.",
+  "reorganise.merge_into": "Vilken enhet tar över {name}?",
+  "reorganise.merge_title": "Slå ihop {name} med {other}?",
+  "reorganise.merged": "{name} har gått upp i {other}.",
+  "reorganise.merger": "Sammanslagning",
+  "reorganise.move": "Flytta",
+  "reorganise.move_consequence":
+    "Från i dag räknas {name} till {other}, vars ansvariga ser medlemmarna. De ansvariga i nuvarande {district.one} gör det inte längre. Tidigare siffror ändras inte.",
+  "reorganise.move_title": "Flytta {name} till {other}?",
+  "reorganise.move_to": "Vart ska {name} flyttas?",
+  "reorganise.moved": "{name} hör nu till {other}.",
+  "reorganise.name": "Namn",
+  "reorganise.name_taken": "En annan enhet har det namnet. Välj ett annat.",
+  "reorganise.new_branch": "Skapa {branch.one}",
+  "reorganise.new_district": "Skapa {district.one}",
+  "reorganise.population_hint": "Behövs för att fördela mål efter invånare.",
+  "reorganise.renamed": "Enheten har bytt namn.",
+  "reorganise.search": "Sök på namn",
+  "reorganise.title": "Ändra enheten",
+
   "report.about_commitments":
     "Så många enheter har uppfyllt varje åtagande. En tom ruta betyder att åtagandet inte gäller den nivån. Enheter under {branch.a} räknas som lokala enheter.",
   "report.about_missing":

@@ -12,7 +12,7 @@ from infra.tables.fields import types_of
 from infra.validation.fields import UnitCode, Word
 from infra.validation.schema import first_errors, provided_fields, schema_of
 from services.membership.member_record.events import LEAVE_REASONS, SOURCES
-from services.membership.member_record.member import MemberPatch, MemberRequest
+from services.membership.member_record.member import SIDE_ORGANISATIONS, MemberPatch, MemberRequest
 
 POST_FIELDS = ("posts", "post_unit", "post_started_on")
 
@@ -60,6 +60,7 @@ class RegisterRow(MemberPatch):
 
 IS_USED = {
     "personal_number": PROGRAMME.country.personal_number is not None,
+    "affiliations": bool(SIDE_ORGANISATIONS),
     "union": PROGRAMME.features.trade_unions,
     "language": len(PROGRAMME.languages) > 1,
 }

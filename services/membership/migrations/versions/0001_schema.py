@@ -508,6 +508,7 @@ def upgrade() -> None:
         "prospect",
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("counted_in", sa.String(64)),
         sa.Column("status", sa.String(10), nullable=False),
         sa.Column("source", sa.String(20), nullable=False),
         sa.Column("registered_on", sa.Date, nullable=False),
@@ -639,11 +640,19 @@ def upgrade() -> None:
     op.create_index("transfer_once", "transfer", ["member_id", "to_unit", "on"], unique=True)
     op.create_index("transfer_by_day", "transfer", ["on"])
     op.create_table(
+        "applied_programme",
+        sa.Column("id", sa.Integer, primary_key=True),
+        sa.Column("units", sa.JSON, nullable=False),
+        sa.Column("posts", sa.JSON, nullable=False),
+        sa.Column("country", sa.JSON, nullable=False),
+    )
+    op.create_table(
         "unit_version",
         sa.Column("unit", sa.String(64), sa.ForeignKey("unit.code"), primary_key=True),
         sa.Column("version", sa.Integer, primary_key=True),
         sa.Column("parent", sa.String(64)),
         sa.Column("valid_from", sa.Date, nullable=False),
+        sa.Column("merged_into", sa.String(64)),
     )
     vocabulary_word = op.create_table(
         "vocabulary_word",

@@ -62,7 +62,7 @@ def get_breakdown(reader: GoalReader, goal: Goal, unit: str) -> schemas.BreakDow
             name=node.name,
             open=node.open,
             members=members[node.code],
-            population=node.population,
+            population=reader.tree.population(node.code),
             target=targets.assigned(goal, node.code),
             local_target=targets.local(goal, node.code),
         )

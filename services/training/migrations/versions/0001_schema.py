@@ -125,6 +125,7 @@ def upgrade() -> None:
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("member_id", sa.Uuid, nullable=False),
         sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("counted_in", sa.String(64)),
         sa.Column("kind", sa.String(40), nullable=False),
         sa.Column("opened_on", sa.Date, nullable=False),
         sa.Column("previous_left_on", sa.Date),

@@ -5,9 +5,9 @@ from dataclasses import asdict
 import pytest
 
 from infra.organisation.tree import KINDS
+from infra.programme.current import PROGRAMME
 from services.membership.importing.files.unit_names import UnitNames
 from services.membership.member_record.member import HOME_KINDS
-from services.membership.organisation.organisation_file import reference_units
 
 
 def association(code: str, name: str, *, is_open: bool = True) -> dict[str, object]:
@@ -15,7 +15,7 @@ def association(code: str, name: str, *, is_open: bool = True) -> dict[str, obje
 
 
 UNITS = [
-    *({**asdict(unit), "open": True} for unit in reference_units()),
+    *({**asdict(unit), "open": True} for unit in PROGRAMME.units),
     association("1280-rosengard", "Rosengårds S-förening"),
     association("1280-old", "Rosengårds S-förening", is_open=False),
     association("1280-centrum", "Centrum"),

@@ -11,15 +11,30 @@ import { button } from "../../../parts/layout.js";
 import { askAndAct } from "../../../parts/notice.js";
 import { t } from "../../../texts/app/index.js";
 import { today } from "../../../texts/formats.js";
+import { programme } from "../../../texts/programme.js";
 
 /** @typedef {Membership["NeedResponse"]} Association */
 
-/** @type {(code: string, changes: {name?: string, open?: false}) => Promise<unknown>} */
-const change = (code, changes) =>
+export const hasAssociations = "association" in programme.levels;
+
+/** @type {(code: string, changes: {name?: string, parent?: string, open?: false}) => Promise<unknown>} */
+export const change = (code, changes) =>
   patch("/membership/units/{code}", { path: { code }, body: { on: today(), ...changes } });
 
 /**
- * Asks for a name that no other open unit in the branch has, since lists and imports tell them apart by name.
+ * Raises Invalid if another of these open units has the name, since lists and imports tell them apart by name.
+ * @param {{parent: string} | {kind: Access["PlacedUnit"]["kind"]}} query
+ * @param {string} code
+ * @param {string} name
+ * @param {string} sentence
+ */
+export async function checkNameIsFree(query, code, name, sentence) {
+  const units = await getAll("/membership/units", { query });
+  if (units.some((each) => each.open && each.code !== code && each.name.toLowerCase() === name.toLowerCase()))
+    throw new Invalid({ name: sentence });
+}
+
+/**
  * @param {{title: string, branch: string, code: string, name?: string}} association
  * @param {(name: string) => Promise<import("../../../parts/notice.js").Outcome>} save
  */
@@ -29,9 +44,7 @@ const askForName = ({ title, branch, code, name }, save) =>
     fields: (fields) => fields.input("name", t("associations.name"), { value: name, maxLength: 200 }),
     save: async (values) => {
       const chosen = values.text("name");
-      const units = await getAll("/membership/units", { query: { parent: branch } });
-      if (units.some((each) => each.open && each.code !== code && each.name.toLowerCase() === chosen.toLowerCase()))
-        throw new Invalid({ name: t("associations.name_taken") });
+      await checkNameIsFree({ parent: branch }, code, chosen, t("associations.name_taken"));
       return save(chosen);
     },
   });

@@ -8,8 +8,9 @@ import { part } from "../../../parts/loading.js";
 import { breakDownButton } from "../../../subjects/goals/target_links.js";
 import { t } from "../../../texts/app/index.js";
 import { agreementList } from "./agreements.js";
-import { createButton } from "./associations.js";
+import { hasAssociations } from "./associations.js";
 import { loadNeeds, needTable } from "./needs.js";
+import { addButton } from "./reorganise.js";
 import { loadUndone, undoneNotice } from "./undone.js";
 
 const LISTS = /** @type {const} */ (["all", "support", "undone", "agreements"]);
@@ -26,7 +27,7 @@ export default function units({ session, unit, query }) {
     agreements: undefined,
   });
   const isBranch = unit.kind === "branch";
-  const none = isBranch ? "associations.none" : "units.none";
+  const none = isBranch && hasAssociations ? "associations.none" : "units.none";
   const table = needTable(
     t(list === "all" ? none : list === "undone" ? "units.nothing_undone" : "units.all_well"),
     unit,
@@ -54,7 +55,7 @@ export default function units({ session, unit, query }) {
       {
         title: t("units.title"),
         subtitle: list === "agreements" ? unit.name : t("units.about", { unit: unit.name }),
-        actions: html`${needs.value?.length ? breakDown() : nothing}${isBranch ? createButton(unit.code, "primary") : nothing}`,
+        actions: html`${needs.value?.length ? breakDown() : nothing}${addButton(unit, "primary")}`,
       },
       card({}, html`${tabs(t("units.title"), entries())}${content()}`),
     );

@@ -15,8 +15,8 @@ import { formatNumber } from "../../../texts/formats.js";
 import { POSTS, postTitle } from "../../../texts/posts.js";
 import { storedText } from "../../../texts/stored/index.js";
 import { addAgreement, agreementList } from "./agreements.js";
-import { createButton } from "./associations.js";
 import { formatChange, lastActive, loadNeeds, needTable, reasons, unitAddress } from "./needs.js";
+import { addButton, reorganiseCard } from "./reorganise.js";
 import { loadUndone, undoneCard, undoneNotice } from "./undone.js";
 
 const PURPOSE = storedText("purpose.support");
@@ -63,7 +63,7 @@ const wayBack = ({ ancestors: [parent, ...higher], parent_name }, chosen) =>
     ? { label: parent_name, address: unitAddress(parent) }
     : { label: t("units.title"), address: addressOf("/units") };
 
-/** Loads the units below, and returns the function that draws them. A branch can get its first here. @param {string} code */
+/** Loads the units below, and returns the function that draws them. A unit can get its first here. @param {string} code */
 function belowCard(code) {
   const below = loadNeeds(code);
   const undone = loadUndone(code);
@@ -71,10 +71,10 @@ function belowCard(code) {
   /** @type {ReturnType<typeof needTable> | undefined} */
   let table;
   return (/** @type {Access["PlacedUnit"]} */ shown) => {
-    const isBranch = shown.kind === "branch";
-    if (!isBranch && below.value?.length === 0) return nothing;
-    table ??= needTable(t("associations.none"), shown, undone);
-    const actions = html`${below.value?.length ? breakDown() : nothing}${isBranch ? createButton(code, "secondary") : nothing}`;
+    const add = addButton(shown, "secondary");
+    if (add === nothing && !below.value?.length) return nothing;
+    table ??= needTable(t(shown.kind === "branch" ? "associations.none" : "units.none"), shown, undone);
+    const actions = html`${below.value?.length ? breakDown() : nothing}${add}`;
     return card(
       { title: t("units.below"), actions },
       part(below, (all) => html`${undoneNotice(undone)}${table?.view(all)}`),
@@ -105,7 +105,8 @@ function details(code, session) {
     </div>
     ${undone()}
     ${card({ title: t("units.list.agreements") }, agreements())}
-    ${unitsBelow(shown)}`;
+    ${unitsBelow(shown)}
+    ${reorganiseCard(shown, session.unit.code)}`;
 }
 
 /** @type {Screen} */

@@ -1,0 +1,31 @@
+"""Gives a merged unit's coming meetings and its workplaces to its successor.
+
+Areas, campaigns and consultations stay with the closed unit, since their results count there.
+"""
+
+from sqlalchemy import select, update
+from sqlalchemy.orm import Session
+
+from infra.organisation.units import UnitMergeData
+from infra.programme.current import PROGRAMME
+from services.campaign.conversations.workplaces import Workplace
+from services.campaign.meetings.models import Activity
+from services.campaign.meetings.use_cases import cancel_activity, publish_activity
+
+
+def hand_over(session: Session, merge: UnitMergeData) -> None:
+    session.execute(update(Workplace).where(Workplace.unit == merge.code).values(unit=merge.into))
+    Activity.before_lock(session)
+    coming = select(Activity).where(
+        Activity.unit == merge.code,
+        Activity.status == "planned",
+        Activity.held_on >= merge.merged_on,
+    )
+    for activity in session.scalars(coming.order_by(Activity.id).with_for_update()).all():
+        kind = PROGRAMME.meeting_kinds.get(activity.kind)
+        if kind is not None and kind.board_only:
+            # That board has ended, and the successor's must not read its agenda.
+            cancel_activity(session, activity, "other")
+        else:
+            activity.unit, activity.areas, activity.campaign_id = merge.into, [], None
+            publish_activity(session, activity)

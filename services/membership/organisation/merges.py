@@ -1,0 +1,130 @@
+"""Merges a unit into another. Everything takes effect today, so earlier counts stay as they are."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from sqlalchemy import exists, func, select, update
+from sqlalchemy.orm import Session
+
+from infra import clock, context
+from infra.chunks import in_chunks
+from infra.errors import Conflict, invalid
+from infra.events import outbox
+from infra.organisation.tree import Tree, check_open_unit
+from infra.organisation.units import Unit, load_tree
+from infra.validation.fields import UnitCode
+from infra.validation.schema import from_attributes
+from services.membership.events import MembershipFact
+from services.membership.joining.applications import Application
+from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
+from services.membership.member_record.events import MemberTransferred
+from services.membership.member_record.member import Member, Transfer
+from services.membership.organisation.units import (
+    MAX_POPULATION,
+    UnitVersion,
+    close_unit,
+    get_unit,
+    update_unit,
+)
+from services.membership.posts.assignments import end_assignments, lock_open_assignments
+from services.membership.posts.holders import IS_HOLDER, check_may_change
+from services.membership.posts.mentorships import Mentorship, end_mentorships
+from services.membership.posts.models import Assignment
+
+MEMBERS_PER_PART = 500
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnitMergeRequest:
+    into: UnitCode
+    """The code of the unit that takes over. It must be open, and of the same kind."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnitMerged(MembershipFact, subject="unit/{code}"):
+    """A unit was closed, and the unit `into` takes over what it has planned from `merged_on`.
+
+    The closing, each child unit's move and each member's transfer have their own events.
+    """
+
+    code: UnitCode
+    into: UnitCode
+    merged_on: date
+
+
+def merge_on_request(session: Session, tree: Tree, code: str, into: str) -> Unit:
+    """Merge a unit, and add its population to its successor's. The tree must be locked."""
+    unit = get_unit(session, code)
+    if unit.kind in ("party", "side_organisation"):
+        raise Conflict("A unit of this kind cannot be merged.")
+    if session.get_one(UnitVersion, (code, unit.version)).merged_into == into:
+        return unit
+    if not unit.open:
+        raise Conflict("The unit is closed.")
+    if into == code:
+        raise invalid("into", "This is the unit itself. Use another one.")
+    check_open_unit(tree, into, [unit.kind], "into")
+    if person := context.current().person:
+        person.require_confirmation()
+    merge_unit(session, unit, into)
+    successor = get_unit(session, into)
+    if unit.population and successor.population:
+        population = min(successor.population + unit.population, MAX_POPULATION)
+        update_unit(session, successor, clock.today(), population=population)
+    return unit
+
+
+def merge_unit(session: Session, unit: Unit, into: str) -> None:
+    """Move the unit's open child units, members and prospects to `into`, and close it.
+
+    Its posts, tasks and mentorships end, so that nobody gains a right. The tree must be locked.
+    """
+    today, tree = clock.today(), load_tree(session)
+    members = _lock_members(session, unit.code)
+    # Before any post ends, since that would make its holder an ordinary member.
+    holders = _lock_members(session, unit.code, only_holders=True)
+    for holder in holders:
+        check_may_change(session, holder)
+    for child in tree.children(unit.code):
+        if tree.check_known(child).open:
+            update_unit(session, get_unit(session, child), today, parent=into)
+    for part in in_chunks(members, MEMBERS_PER_PART):
+        _transfer(session, tree, part, into, today)
+    for holder in holders:
+        held = lock_open_assignments(session, holder.id)
+        end_assignments(session, [each for each in held if not tree.within(into, each.unit)], today)
+    mentorships = select(Mentorship).filter_by(unit=unit.code, ended_on=None)
+    locked = mentorships.order_by(Mentorship.id).with_for_update()
+    end_mentorships(session, session.scalars(locked).all(), today)
+    _move_prospects(session, unit.code, into)
+    close_unit(session, unit, today)
+    session.get_one(UnitVersion, (unit.code, unit.version)).merged_into = into
+    outbox.append(session, UnitMerged(code=unit.code, into=into, merged_on=today))
+
+
+def _lock_members(session: Session, unit: str, *, only_holders: bool = False) -> Sequence[Member]:
+    query = select(Member).where(Member.unit == unit, Member.is_current())
+    if only_holders:
+        is_open = Assignment.ended_on.is_(None)
+        query = query.where(IS_HOLDER | exists().where(Assignment.member_id == Member.id, is_open))
+    return session.scalars(query.order_by(Member.id).with_for_update()).all()
+
+
+def _transfer(session: Session, tree: Tree, members: Sequence[Member], into: str, on: date) -> None:
+    # A member who has been to `into` and back today has that row, which is unique.
+    recorded = set(session.scalars(select(Transfer.member_id).filter_by(to_unit=into, on=on)))
+    events = []
+    for member in members:
+        move = Transfer(member_id=member.id, from_unit=member.unit, to_unit=into, on=on)
+        member.move(tree, into, on)
+        if member.id not in recorded:
+            session.add(move)
+        events.append(from_attributes(MemberTransferred, move, revision=member.revision))
+    outbox.append(session, *events)
+
+
+def _move_prospects(session: Session, code: str, into: str) -> None:
+    waiting = update(Prospect).where(Prospect.unit == code, Prospect.status.in_(OPEN_STATUSES))
+    session.execute(waiting.values(unit=into, counted_in=func.coalesce(Prospect.counted_in, code)))
+    session.execute(update(Application).where(Application.unit == code).values(unit=into))

@@ -1,0 +1,206 @@
+"""Applies a programme to the stored organisation, or finds why it does not fit.
+
+Only what changed in `units.csv` since it was last applied counts, so that a restart undoes nothing
+that was changed in the browser.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import asdict, dataclass, field
+from typing import Any
+
+from sqlalchemy import JSON, func, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base
+from infra.organisation.tree import KINDS, Tree
+from infra.organisation.units import load_tree
+from infra.programme.faults import UNITS_FILE, Fault, ProgrammeError
+from infra.programme.model import Programme
+from infra.programme.model import Unit as ListedUnit
+from infra.programme.vocabulary import LEADERSHIP
+from services.membership.member_record.member import Member
+from services.membership.organisation.merges import merge_unit
+from services.membership.organisation.units import (
+    FIRST_DAY,
+    close_unit,
+    get_unit,
+    insert_units,
+    lock_tree,
+    update_unit,
+)
+from services.membership.posts.models import Assignment
+
+UNIT_FIELDS = ("name", "parent", "population")
+START_AGAIN = "or start an empty installation, with another SAMTAL_HOME or new databases."
+
+
+class AppliedProgramme(Base):
+    """A single row with the parts of the last applied programme that stored data depends on."""
+
+    __tablename__ = "applied_programme"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    units: Mapped[dict[str, dict[str, Any]]] = mapped_column(JSON)
+    """The rows of `units.csv`, by code."""
+    posts: Mapped[dict[str, list[str]]] = mapped_column(JSON)
+    """The areas of each post."""
+    country: Mapped[dict[str, Any]] = mapped_column(JSON)
+
+
+@dataclass
+class UnitChanges:
+    """What a list of units changes. Parents come first, since subscribers apply them in order."""
+
+    new: list[ListedUnit] = field(default_factory=list)
+    updates: dict[str, dict[str, Any]] = field(default_factory=dict)
+    """The new values of each changed unit."""
+    merges: dict[str, str] = field(default_factory=dict)
+    """The successor of each merged unit."""
+    removed: list[str] = field(default_factory=list)
+
+
+def apply_programme(session: Session, programme: Programme) -> None:
+    """Bring the units in line with the programme. Raises ProgrammeError if it does not fit."""
+    tree = lock_tree(session)
+    if faults := find_faults(session, programme):
+        raise ProgrammeError(programme.folder, faults)
+    applied = _read_applied(session)
+    changes = _compare(tree, applied, programme.units)
+    day = clock.today() if len(tree) else FIRST_DAY
+    insert_units(session, changes.new, day)
+    for code, values in changes.updates.items():
+        update_unit(session, get_unit(session, code), day, **values)
+    for code, into in changes.merges.items():
+        merge_unit(session, get_unit(session, code), into)
+    for code in changes.removed:
+        close_unit(session, get_unit(session, code), day)
+    applied.units = {unit.code: asdict(unit) for unit in programme.units}
+    applied.posts = {key: sorted(programme.areas_of(key)) for key in programme.posts}
+    applied.country = asdict(programme.country)
+    session.add(applied)
+
+
+def find_faults(session: Session, programme: Programme) -> list[Fault]:
+    """Return the reasons why the programme cannot replace the one that was last applied."""
+    tree, applied = load_tree(session), _read_applied(session)
+    root = next((node.code for node in tree if node.kind == "party"), programme.root.code)
+    if root != programme.root.code:
+        message = f'The data belongs to the party "{root}". Use that code, {START_AGAIN}'
+        return [Fault(f"{programme.root.code}.code", message, UNITS_FILE)]
+    return [
+        *_unit_faults(session, tree, programme, _compare(tree, applied, programme.units)),
+        *_post_faults(session, applied, programme),
+        *_country_faults(session, applied, programme),
+    ]
+
+
+def _read_applied(session: Session) -> AppliedProgramme:
+    empty = AppliedProgramme(id=1, units={}, posts={}, country={})
+    return session.get(AppliedProgramme, 1) or empty
+
+
+def _compare(tree: Tree, applied: AppliedProgramme, units: Sequence[ListedUnit]) -> UnitChanges:
+    changes = UnitChanges()
+    for unit in sorted(units, key=lambda unit: (KINDS.index(unit.kind), unit.code)):
+        node, before = tree.get(unit.code), applied.units.get(unit.code)
+        if unit.merged_into is not None:
+            if node is not None and node.open:
+                changes.merges[unit.code] = unit.merged_into
+        elif node is None:
+            changes.new.append(unit)
+        else:
+            # A row that is new, or no longer merged, replaces the whole unit and reopens it.
+            is_new = before is None or before["merged_into"] is not None
+            values: dict[str, Any] = {name: getattr(unit, name) for name in UNIT_FIELDS}
+            if is_new:
+                values["open"] = True
+            elif before is not None:
+                values = {k: v for k, v in values.items() if node.open and v != before[k]}
+            if values := {k: v for k, v in values.items() if v != getattr(node, k)}:
+                changes.updates[unit.code] = values
+    missing = applied.units.keys() - {unit.code for unit in units}
+    changes.removed = [code for code in sorted(missing) if (node := tree.get(code)) and node.open]
+    return changes
+
+
+def _open_parents(tree: Tree, changes: UnitChanges) -> dict[str, str | None]:
+    """Return the parent of each unit that is open after the changes."""
+    parents = {node.code: node.parent for node in tree if node.open}
+    parents |= {unit.code: unit.parent for unit in changes.new}
+    for code, values in changes.updates.items():
+        parents[code] = values.get("parent", tree.check_known(code).parent)
+    return {
+        code: changes.merges.get(parent or "", parent)
+        for code, parent in parents.items()
+        if code not in changes.merges and code not in changes.removed
+    }
+
+
+def _unit_faults(
+    session: Session, tree: Tree, programme: Programme, changes: UnitChanges
+) -> Iterator[Fault]:
+    parents = _open_parents(tree, changes)
+    for unit in programme.units:
+        if (node := tree.get(unit.code)) and node.kind != unit.kind:
+            message = f"The unit exists as a {node.kind}. Keep that kind, or use a new code."
+            yield Fault(f"{unit.code}.kind", message, UNITS_FILE)
+        named = {"parent": parents.get(unit.code), "merged_into": changes.merges.get(unit.code)}
+        for column, code in named.items():
+            if code is not None and code not in parents and code not in changes.removed:
+                message = f'"{code}" has been closed or merged in the browser. Name an open unit.'
+                yield Fault(f"{unit.code}.{column}", message, UNITS_FILE)
+    for code in changes.removed:
+        members = session.scalar(
+            select(func.count()).where(Member.unit == code, Member.is_current())
+        )
+        children = list(parents.values()).count(code)
+        if members or children:
+            message = (
+                f"Is removed, but in use (members: {members}, open units below: {children}). Put "
+                "the row back. To merge the unit, write its successor in the column merged_into."
+            )
+            yield Fault(code, message, UNITS_FILE)
+    kinds = {node.kind for node in tree if node.code in parents}
+    for kind in sorted(kinds - programme.levels.keys()):
+        message = "Is removed, but has open units. Put it back, and close them first."
+        yield Fault(f"levels.{kind}", message)
+
+
+def _post_faults(
+    session: Session, applied: AppliedProgramme, programme: Programme
+) -> Iterator[Fault]:
+    held = select(Assignment.role, func.count()).filter_by(ended_on=None).group_by(Assignment.role)
+    removed = applied.posts.keys() - programme.posts.keys()
+    for post, holders in session.execute(held.where(Assignment.role.in_(removed))):
+        message = (
+            f"Is removed, but in use (holders: {holders}). Put it back, and end their posts in the "
+            "browser first. To rename a post, change its name and keep its key."
+        )
+        yield Fault(f"posts.{post}", message)
+    at_root = set(session.scalars(held.where(Assignment.unit == programme.root.code)))
+    if at_root.isdisjoint(programme.posts_with(LEADERSHIP)):
+        for post in sorted(at_root - removed):
+            if LEADERSHIP in applied.posts.get(post, ()):
+                message = (
+                    f'Nobody could appoint any more. Keep "{LEADERSHIP}" here, until somebody '
+                    "holds another post with it for the whole organisation."
+                )
+                yield Fault(f"posts.{post}.areas", message)
+
+
+def _country_faults(
+    session: Session, applied: AppliedProgramme, programme: Programme
+) -> Iterator[Fault]:
+    """Stored days depend on the time zone, and blind indexes on how numbers are normalised."""
+    members = select(Member.id).limit(1)
+    dependants = {
+        "code": members,
+        "time_zone": members,
+        "personal_number": members.where(Member.personal_number_mark.is_not(None)),
+    }
+    for key, query in dependants.items():
+        before = applied.country.get(key)
+        if before not in (None, getattr(programme.country, key)) and session.scalar(query):
+            message = f'The register was written with "{before}". Keep that, {START_AGAIN}'
+            yield Fault(f"country.{key}", message)

@@ -1,0 +1,18 @@
+from datetime import date
+
+from sqlalchemy.orm import Session
+
+from infra.organisation.units import UnitMergeData
+from services.campaign.members.unit_merges import hand_over
+from tests.campaign.factories.activities import make_activity, past_times
+
+
+def test_successor_gets_coming_meetings_except_board_meetings(session: Session) -> None:
+    coming, past = make_activity(session), make_activity(session, **past_times())
+    board = make_activity(session)
+    board.kind = "board_meeting"
+
+    hand_over(session, UnitMergeData(code="1280", into="1281", merged_on=date(2026, 6, 2)))
+
+    assert (coming.unit, coming.version, past.unit) == ("1281", 2, "1280")
+    assert (board.unit, board.status) == ("1280", "cancelled")

@@ -1,0 +1,113 @@
+"""Merging a unit into another."""
+
+from uuid import UUID
+
+import pytest
+from sqlalchemy import select
+
+from infra import clock
+from infra.database import Database
+from infra.errors import Conflict, Forbidden, Invalid
+from infra.organisation.units import load_tree
+from services.membership.member_record.vault import Vault
+from services.membership.organisation.merges import merge_on_request
+from services.membership.organisation.units import lock_tree
+from services.membership.posts.models import Assignment
+from tests.membership.factories.members import (
+    clear_outbox,
+    published_events,
+    seed_member,
+    stored_member,
+    transfer,
+)
+from tests.membership.factories.officers import acting, officer
+from tests.membership.factories.prospects import create_prospect, stored_prospect
+
+
+def merge(database: Database, code: str, into: str) -> None:
+    with database.transaction() as session:
+        merge_on_request(session, lock_tree(session), code, into)
+
+
+def holders(database: Database) -> set[UUID]:
+    with database.read_only() as session:
+        return set(session.scalars(select(Assignment.member_id).filter_by(ended_on=None)))
+
+
+def test_merge_moves_members_prospects_and_children(small_database: Database, vault: Vault) -> None:
+    member_id = seed_member(small_database, vault, unit="0001")
+    below_id = seed_member(small_database, vault, unit="0001-by")
+    prospect = create_prospect(small_database, vault, unit="0001")
+    clear_outbox(small_database)
+
+    merge(small_database, "0001", "0003")
+
+    assert stored_member(small_database, member_id).unit == "0003"
+    assert stored_member(small_database, below_id).unit == "0001-by"
+    moved = stored_prospect(small_database, prospect.id)
+    assert (moved.unit, moved.counted_in) == ("0003", "0001")
+    with small_database.read_only() as session:
+        tree = load_tree(session)
+    assert (tree.children("0003"), tree.check_known("0001").open) == (["0001-by"], False)
+    names = [name for name, _ in published_events(small_database)]
+    assert names == ["unit_changed", "member_transferred", "unit_changed", "unit_merged"]
+
+
+def test_merge_ends_posts_that_it_leaves_behind(small_database: Database, vault: Vault) -> None:
+    officer(small_database, vault, "chair", "0001", home="0001-by")
+    officer(small_database, vault, "chair", "norr", home="0001")
+    kept = {
+        officer(small_database, vault, "chair", "0001-by", home="0001-by"),
+        officer(small_database, vault, "registrar", "SE", home="0001"),
+    }
+
+    merge(small_database, "0001", "0003")
+
+    assert holders(small_database) == kept
+
+
+def test_district_chair_cannot_move_higher_holder(small_database: Database, vault: Vault) -> None:
+    chair = officer(small_database, vault, "chair", "norr", home="0002")
+    registrar = officer(small_database, vault, "registrar", "SE", home="0001")
+
+    with acting(chair, "norr", "chair", reach="norr"):
+        with pytest.raises(Forbidden):
+            merge(small_database, "0001", "0002")
+        assert stored_member(small_database, registrar).unit == "0001"
+        merge(small_database, "0002", "0001")
+
+
+def test_member_who_moved_today_is_merged_too(small_database: Database, vault: Vault) -> None:
+    member_id = seed_member(small_database, vault, unit="0001")
+    transfer(small_database, member_id, "0002", clock.today())
+    transfer(small_database, member_id, "0001", clock.today())
+
+    merge(small_database, "0001", "0002")
+
+    assert stored_member(small_database, member_id).unit == "0002"
+
+
+def test_successor_gets_population_once(database: Database) -> None:
+    with database.read_only() as session:
+        before = load_tree(session)
+
+    merge(database, "1281", "1280")
+    merge(database, "1281", "1280")
+
+    with database.read_only() as session:
+        after = load_tree(session).population("1280")
+    assert after == sum(before.population(code) or 0 for code in ("1280", "1281"))
+    with pytest.raises(Conflict):
+        merge(database, "1281", "1282")
+
+
+@pytest.mark.parametrize("into", ["0001", "syd", "0002", "nowhere"])
+def test_successor_must_be_another_open_unit_of_same_kind(
+    small_database: Database, into: str
+) -> None:
+    merge(small_database, "0002", "0003")
+
+    with pytest.raises(Invalid) as refused:
+        merge(small_database, "0001", into)
+
+    assert set(refused.value.errors) == {"into"}

@@ -1,0 +1,68 @@
+"""`samtal programme check`, and starting an installation with another programme.
+
+Each process reads its programme once, so these tests start real ones.
+"""
+
+import re
+from pathlib import Path
+
+import pytest
+
+from tests.support import process
+from tests.support.programmes import copy_programme, edit
+
+pytestmark = pytest.mark.long
+
+
+def refused(arguments: list[str], home: Path, programme: Path | str) -> str:
+    result = process.samtal(arguments, home, {"SAMTAL_PROGRAMME": str(programme)}, ok=False)
+    assert (result.returncode, "Traceback" in result.stderr) == (2, False), result.stderr
+    return result.stderr
+
+
+def test_check_works_beside_faulty_setting_and_creates_nothing(tmp_path: Path) -> None:
+    home = tmp_path / "var"
+    result = process.samtal(["programme", "check", "ireland"], home, {"SAMTAL_PROGRAMME": "no"})
+
+    assert "Fair Fares" in result.stdout
+    assert "only the files were checked" in result.stdout
+    assert not home.exists()
+
+
+@pytest.mark.parametrize("command", ["run", "migrate", "doctor", "programme check"])
+def test_faulty_programme_ends_command_with_status_2(tmp_path: Path, command: str) -> None:
+    folder = copy_programme("ireland", tmp_path)
+    edit(folder / "programme.toml", "Europe/Dublin", "Dublin")
+
+    assert "programme.toml: country.time_zone" in refused(command.split(), tmp_path, folder)
+
+
+def test_demo_plays_only_swedish_programme(tmp_path: Path) -> None:
+    assert "only plays the Swedish" in refused(["demo"], tmp_path, "ireland")
+
+
+def test_replaced_programme_is_refused_whole_or_applied(tmp_path: Path) -> None:
+    home, folder = tmp_path / "var", copy_programme("sweden", tmp_path)
+    services, env = ["membership", "training"], {"SAMTAL_PROGRAMME": str(folder)}
+    running = process.start(services, home)
+    try:
+        course = {"kind": "argument_training", "title": "Argument", "unit": "SE"}
+        assert running.call("POST", "training", "/courses", course).ok
+        edit(folder / "units.csv", "Malmö", "Stora Malmö")
+        doctor = process.samtal(["doctor"], home, {**running.env, **env}, ok=False)
+        assert re.search(r"not ok +programme .* in membership, training", doctor.stdout)
+    finally:
+        running.close()
+    edit(folder / "programme.toml", "\nargument_training = { sv", "\ndebating = { sv")
+
+    for command in (["run"], ["migrate"], ["programme", "check"]):
+        assert "course_kinds.argument_training: Is removed" in refused(command, home, folder)
+
+    edit(folder / "programme.toml", "\ndebating", "\nargument_training")
+    assert "fits the data" in process.samtal(["programme", "check"], home, env).stdout
+    running = process.start(services, home, env)
+    try:
+        unit = running.call("GET", "membership", "/units/1280").json()
+        assert (unit["name"], unit["version"]) == ("Stora Malmö", 2)
+    finally:
+        running.close()

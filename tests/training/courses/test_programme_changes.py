@@ -1,0 +1,28 @@
+from datetime import date, timedelta
+
+from sqlalchemy.orm import Session
+
+from infra.organisation.tree import Tree
+from infra.organisation.units import UnitMergeData
+from services.training.courses.programme_changes import hand_over_courses
+from tests.training import factories
+from tests.training.factories import EDUCATION, STARTS, deliver, joined, transferred
+
+
+def test_successor_gets_courses_and_coming_sessions(session: Session, tree: Tree) -> None:
+    course, day = factories.course(session, tree, unit="1280"), STARTS.date()
+    coming = factories.plan_day(session, tree, course, day)
+    earlier = factories.plan_day(session, tree, course, day - timedelta(days=1))
+
+    hand_over_courses(session, UnitMergeData(code="1280", into="1281", merged_on=day))
+
+    assert (course.unit, coming.unit, earlier.unit) == ("1281", "1281", "1280")
+
+
+def test_obligation_of_earlier_year_counts_in_old_unit(session: Session) -> None:
+    deliver(session, [joined(date(2025, 1, 10))])
+
+    deliver(session, [transferred(date(2026, 2, 1), "1281")])
+
+    assert factories.get_obligation(session, EDUCATION).unit == "1281"
+    assert {data["unit"] for _, data in factories.published(session, EDUCATION)} == {"1280"}

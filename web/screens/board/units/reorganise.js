@@ -1,0 +1,177 @@
+/** Districts and branches are added, renamed, moved and merged here. */
+
+import { getAll, post } from "../../../api/client.js";
+import { newId } from "../../../api/requests.js";
+import { getUnit } from "../../../api/session.js";
+import { addressOf } from "../../../parts/address.js";
+import { openForm } from "../../../parts/form.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, card, rows } from "../../../parts/layout.js";
+import { askAndAct, leaveFor } from "../../../parts/notice.js";
+import { pick } from "../../../parts/pickers.js";
+import { t } from "../../../texts/app/index.js";
+import { programme } from "../../../texts/programme.js";
+import { change, checkNameIsFree, createButton, hasAssociations } from "./associations.js";
+
+/** @typedef {Access["PlacedUnit"]} Placed */
+
+const POLL_MS = 200;
+const MAX_POLLS = 25;
+
+/**
+ * Waits until access has the unit's change, since the unit's page reads its heading there.
+ * @param {string} code
+ * @param {(unit: Placed) => boolean} isChanged
+ */
+async function waitForUnit(code, isChanged) {
+  for (let poll = 0; poll < MAX_POLLS; poll++) {
+    if (await getUnit(code).then(isChanged, () => false)) return;
+    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+  }
+}
+
+/** @type {(code: string, name: string) => Promise<void>} */
+const setName = (code, name) => change(code, { name }).then(() => waitForUnit(code, (unit) => unit.name === name));
+
+/** Returns a code that is readable in the unit's public address, and that no other unit has. @param {string} name */
+function codeOf(name) {
+  const words = name
+    .normalize("NFD")
+    .replace(/\p{M}/gu, "")
+    .toLowerCase()
+    .slice(0, 30)
+    .match(/[a-z0-9]+/g);
+  return [...(words ?? []), newId().slice(-4)].join("-");
+}
+
+/**
+ * @param {"district" | "branch"} kind
+ * @param {string} parent
+ */
+function create(kind, parent) {
+  /** The same name gets the same code, so that a second attempt is a replay. @type {Map<string, string>} */
+  const codes = new Map();
+  return openForm({
+    title: t(`reorganise.new_${kind}`),
+    fields: (fields) => html`
+      ${fields.input("name", t("reorganise.name"), { maxLength: 200 })}
+      ${fields.input("population", t("targets.population"), { type: "number", min: 0, isOptional: true, hint: t("reorganise.population_hint") })}`,
+    save: async (values) => {
+      const name = values.text("name");
+      const code = codes.get(name) ?? codeOf(name);
+      codes.set(name, code);
+      await checkNameIsFree({ kind }, code, name, t("reorganise.name_taken"));
+      const population = values.optional("population") ? values.number("population") : null;
+      await post("/membership/units", { body: { code, name, kind, parent, population } });
+      await waitForUnit(code, () => true);
+      return { done: t("reorganise.created", { name }), undo: () => change(code, { open: false }) };
+    },
+  });
+}
+
+/** @param {Placed} unit */
+const rename = ({ code, kind, name }) =>
+  openForm({
+    title: t("associations.rename"),
+    fields: (fields) => fields.input("name", t("reorganise.name"), { value: name, maxLength: 200 }),
+    save: async (values) => {
+      await checkNameIsFree({ kind }, code, values.text("name"), t("reorganise.name_taken"));
+      await setName(code, values.text("name"));
+      return { done: t("reorganise.renamed"), undo: () => setName(code, name) };
+    },
+  });
+
+/**
+ * Lets the user choose an open unit.
+ * @param {string} title
+ * @param {{kind: Placed["kind"], parent?: string}} query
+ * @param {string | undefined} except
+ */
+function pickOther(title, query, except) {
+  const units = getAll("/membership/units", { query });
+  return pick({
+    title,
+    label: t("reorganise.search"),
+    search: async (text) =>
+      (await units)
+        .filter((each) => each.open && each.code !== except && each.name.toLowerCase().includes(text.toLowerCase()))
+        .sort((first, second) => first.name.localeCompare(second.name)),
+    name: (each) => each.name,
+  });
+}
+
+/** @param {Placed} unit */
+async function move({ code, name, ancestors: [parent] }) {
+  const target = await pickOther(t("reorganise.move_to", { name }), { kind: "district" }, parent);
+  if (!target) return;
+  const names = { name, other: target.name };
+  await askAndAct(
+    {
+      title: t("reorganise.move_title", names),
+      consequence: t("reorganise.move_consequence", names),
+      action: t("reorganise.move"),
+      isDestructive: false,
+    },
+    async () => {
+      await change(code, { parent: target.code });
+      await waitForUnit(code, ({ ancestors }) => ancestors[0] === target.code);
+      return { done: t("reorganise.moved", names) };
+    },
+  );
+}
+
+/**
+ * @param {Placed} unit
+ * @param {string} top The unit of the user's post.
+ */
+async function merge({ code, kind, name }, top) {
+  const query = top === programme.root ? { kind } : { kind, parent: top };
+  const target = await pickOther(t("reorganise.merge_into", { name }), query, code);
+  if (!target) return;
+  const names = { name, other: target.name };
+  await askAndAct(
+    {
+      title: t("reorganise.merge_title", names),
+      consequence: t("reorganise.merge_consequence", names),
+      action: t("reorganise.merge"),
+    },
+    async () => {
+      await post("/membership/units/{code}/merge", { path: { code }, body: { into: target.code } });
+      return leaveFor(addressOf(`/units/${target.code}`), t("reorganise.merged", names));
+    },
+    (error) => (error.status === 403 ? t("reorganise.merge_forbidden") : undefined),
+  );
+}
+
+/**
+ * The button that adds a unit one level down, if the programme has such a level.
+ * @param {{code: string, kind: string}} parent
+ * @param {"primary" | "secondary"} variant The look of a branch's button. Adding a higher unit is rare.
+ */
+export function addButton({ code, kind }, variant) {
+  if (kind === "branch") return hasAssociations ? createButton(code, variant) : nothing;
+  if (kind !== "party" && kind !== "district") return nothing;
+  const level = kind === "party" ? "district" : "branch";
+  return button(t(`reorganise.new_${level}`), () => create(level, code), { icon: "plus" });
+}
+
+/**
+ * What the user can do with a district or a branch. A move or a merge needs a post above both units.
+ * @param {Placed} unit
+ * @param {string} top The unit of the user's post.
+ */
+export function reorganiseCard(unit, top) {
+  if (unit.kind !== "district" && unit.kind !== "branch") return nothing;
+  const entries = [
+    { title: t("reorganise.name"), about: unit.name, end: button(t("associations.rename"), () => rename(unit)) },
+  ];
+  if (unit.kind === "branch" && top === programme.root) {
+    const end = button(t("reorganise.move"), () => move(unit));
+    entries.push({ title: t("unit.district"), about: unit.parent_name ?? "", end });
+  }
+  if (unit.code !== top) {
+    const end = button(t("reorganise.merge"), () => merge(unit, top));
+    entries.push({ title: t("reorganise.merger"), about: t("reorganise.merge_about"), end });
+  }
+  return card({ title: t("reorganise.title") }, rows(entries));
+}

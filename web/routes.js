@@ -46,6 +46,13 @@ export const ROUTES = [
     screen: () => import("./screens/members/page.js"),
   },
   {
+    path: "/fees",
+    title: "fees.title",
+    scope: "membership:fees",
+    menu: { icon: "check", group: "people", isShortcut: true, unless: "membership:write" },
+    screen: () => import("./screens/members/fees.js"),
+  },
+  {
     path: "/members/duplicates",
     title: "duplicates.title",
     scope: "membership:personal",
@@ -345,8 +352,14 @@ export const ROUTES = [
   },
   {
     path: "/posts/nominations",
-    title: "posts.title",
-    scope: "membership:appoint",
+    title: "nominations.title",
+    scope: "membership:nominations",
+    menu: {
+      icon: "list-checks",
+      group: "organisation",
+      isShortcut: true,
+      unless: "membership:welcome",
+    },
     screen: () => import("./screens/board/nominations.js"),
   },
   {

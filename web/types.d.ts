@@ -56,6 +56,8 @@ export interface OfficerRoute extends Address {
     group?: "people" | "activity" | "organisation";
     /** Whether a phone has the entry in its bar, and not only under "More". */
     isShortcut?: boolean;
+    /** A session with this scope gets there from another entry, and so does without this one. */
+    unless?: string;
     /** Loads the number beside the entry. */
     count?: (unit: Unit) => Promise<number>;
   };

@@ -10,5 +10,3 @@ LEADERS = PROGRAMME.posts_with(LEADERSHIP)
 
 FIRST_LEADER = LEADERS[0]
 """The post that `samtal setup` gives."""
-
-CHAIR = FIRST_LEADER

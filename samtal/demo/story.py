@@ -71,6 +71,7 @@ def stages(plan: Plan) -> list[Stage]:
             "Meetings and doors",
             voice.consultations(plan, everybody),
             voice.policy_inputs(plan),
+            voice.nominations(plan, own),
             conversations.areas(plan),
             meetings.series(plan, own),
             meetings.conferences(plan),

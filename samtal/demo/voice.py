@@ -42,6 +42,10 @@ POLICY_INPUTS = (
 """Who gets the input, its topic, its origin and its text. The first one is answered."""
 
 ANSWER = "Tack! Förslaget är med i förslaget till kommunalt handlingsprogram."
+NOMINATIONS = (
+    ("Vice ordförande", "Har lett dörrknackningen hela hösten och får folk att komma tillbaka."),
+    ("Ledamot i styrelsen", "Känner många på sjukhuset och lyssnar mer än hen pratar."),
+)
 HARASSMENT = (
     "På de två senaste mötena har samma person avbrutit och hånat en ny medlem. "
     "Hon har slutat komma. Kan ni prata med styrelsen?"
@@ -99,6 +103,17 @@ def policy_inputs(plan: Plan) -> Iterator[Fact]:
             answer = {"text": ANSWER, "answered_on": plan.started_on}
             steps.append(Request("campaign", f"/policy-inputs/{body['id']}/answer", answer))
         yield Fact(plan.started_on, steps)
+
+
+def nominations(plan: Plan, members: list[Member]) -> Iterator[Fact]:
+    """Let some of the demo branch's active members nominate each other."""
+    active = [member for member in members if member.is_active][::-1]
+    for number, (post, reason) in enumerate(NOMINATIONS):
+        nominator, nominee = active[2 * number : 2 * number + 2]
+        texts = {"name": nominee.person["name"], "post": post, "reason": reason}
+        body = {"id": plan.id("nomination", number), "unit": plan.demo.code, **texts}
+        token = partial(_own_token, nominator.id)
+        yield Fact(plan.started_on, [Request("membership", "/me/nominees", body, token=token)])
 
 
 def harassment(plan: Plan, posts: list[Post]) -> Iterator[Fact]:

@@ -23,7 +23,8 @@ from tests.contract.given.values import Body
 
 WELCOME, PROGRAMME, STUDIES = "welcome_officer", "programme_officer", "study_organiser"
 UNION, REGISTRAR, CHAIR = "union_leader", "registrar", "chair"
-POSTS = {WELCOME, PROGRAMME, STUDIES, UNION, REGISTRAR, CHAIR}
+SECRETARY, TREASURER, COMMITTEE = "secretary", "treasurer", "nominating_committee"
+POSTS = {WELCOME, PROGRAMME, STUDIES, UNION, REGISTRAR, SECRETARY, TREASURER, COMMITTEE, CHAIR}
 
 WHO_HAS = {
     "me": {"member", *POSTS},
@@ -44,6 +45,10 @@ WHO_HAS = {
     "membership:personal": {REGISTRAR, CHAIR},
     "membership:erase": {REGISTRAR, CHAIR},
     "membership:appoint": {CHAIR},
+    "membership:fees": {TREASURER, REGISTRAR, CHAIR},
+    "membership:nominations": {COMMITTEE, CHAIR},
+    "campaign:calendar": {WELCOME, SECRETARY, PROGRAMME, UNION, CHAIR},
+    "campaign:meetings": {SECRETARY, PROGRAMME, UNION, CHAIR},
     "campaign:read": {WELCOME, PROGRAMME, UNION, CHAIR},
     "campaign:write": {PROGRAMME, UNION, CHAIR},
     "campaign:report": {"phone", PROGRAMME, UNION, CHAIR},
@@ -52,8 +57,8 @@ WHO_HAS = {
     "training:offer": {WELCOME, STUDIES, CHAIR},
     "access:invite": {PROGRAMME, UNION, CHAIR},
     "access:settings": {CHAIR},
-    "mail:invite": {WELCOME, PROGRAMME, STUDIES, CHAIR},
-    "mail:send": {PROGRAMME, CHAIR},
+    "mail:invite": {WELCOME, SECRETARY, PROGRAMME, STUDIES, CHAIR},
+    "mail:send": {SECRETARY, PROGRAMME, CHAIR},
     "mail:templates": {CHAIR},
 }
 """Who gets past each scope. Nobody who signs in has any other."""
@@ -81,7 +86,10 @@ ONLY = {
     "membership POST /members/{member_id}/merge": {REGISTRAR, CHAIR},
     "membership POST /members/search": {WELCOME, REGISTRAR, CHAIR},
     "membership GET /member-list.xlsx": {REGISTRAR, CHAIR},
-    "mail POST /mailings": {PROGRAMME, CHAIR},
+    "membership PUT /members/{member_id}/willingness": {WELCOME, REGISTRAR, CHAIR},
+    "campaign POST /consultations": {PROGRAMME, UNION, CHAIR},
+    "campaign POST /wheels": {PROGRAMME, UNION, CHAIR},
+    "mail POST /mailings": {SECRETARY, PROGRAMME, CHAIR},
 }
 """Who may use the most dangerous routes, whichever scopes those ask for."""
 

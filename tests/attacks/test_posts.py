@@ -87,7 +87,7 @@ def import_address(system: System, token: str, victim: Member) -> bool:
 def test_only_a_peer_can_take_over_a_district_chair(
     system: System, officer: Officers, attackers: list[Member], way: str
 ) -> None:
-    victim, peer = officer(CHAIR, DISTRICT), officer(CHAIR, DISTRICT)
+    victim, peer = officer(CHAIR, DISTRICT), officer("vice_chair", DISTRICT)
     accomplice = Member(system, BRANCH)
 
     def succeeds(token: str) -> bool:
@@ -105,7 +105,7 @@ def test_only_a_peer_can_take_over_a_district_chair(
     assert [succeeds(token) for token in tokens] == [False] * len(tokens)
     assert victim.session()["unit"] == DISTRICT
     assert ok(victim.call("GET", "membership", "/me"))["email"] == victim.email
-    peer.appoint(CHAIR, DISTRICT)
+    peer.appoint("vice_chair", DISTRICT)
     assert succeeds(token_of(peer))
 
 

@@ -18,6 +18,8 @@ from jsonschema import Draft202012Validator, FormatChecker
 
 from infra import clock, context
 from infra.config import SERVICES
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import TASK_ROLES
 from infra.security.caller import Person
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS
 from scripts.published import documents
@@ -48,23 +50,7 @@ SOURCES = ("digital", "recruiter", "conversation", "activity", "union", "import"
 TRAITS = ("young", "union_active", "union_official")
 SEGMENTS = (*TRAITS, *(f"{trait}_recruited" for trait in TRAITS))
 ARENAS = ("door", "workplace", "neighbourhood", "online", "member_activity", "own_network", "phone")
-ROLES = (
-    "elected_post",
-    "chair",
-    "registrar",
-    "study_organiser",
-    "welcome_officer",
-    "programme_officer",
-    "union_leader",
-    "union_committee",
-    "nominating_committee",
-    "mentor",
-    "activity_leader",
-    "volunteer_organisation",
-    "volunteer_campaign",
-    "volunteer_administration",
-    "local",
-)
+ROLES = ("elected_post", *PROGRAMME.posts, *TASK_ROLES)
 OWED = ("digital_introduction", "member_education", "leader_education")
 COURSES = (
     *OWED,

@@ -9,7 +9,7 @@ from tests.support.secret_mail import invitation_sent_to
 from tests.web.conftest import check, sign_in
 from tests.web.test_doors import click, row_of
 
-OWN, BELOW = "Ordförande och ansvariga", "Ordförande i enheterna under"
+OWN, BELOW = "Styrelsen", "Ordförande i enheterna under"
 
 
 def choose_member(page: Page, name: str) -> Locator:

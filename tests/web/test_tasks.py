@@ -90,12 +90,13 @@ def test_welcome_officer_pairs_mentor_and_mentee(page: Page, embedded: System) -
     expect(page.get_by_text("Ingen har en mentor just nu")).to_be_visible()
 
 
-def test_chair_records_election_candidate_and_committee(page: Page, embedded: System) -> None:
+def test_chair_records_election_and_candidate(page: Page, embedded: System) -> None:
     unit, dialog = "1782", page.get_by_role("dialog")
     chair = sign_in(page, embedded, "chair", unit)
     member = Member(embedded, unit, name="Karin Kassör", competences=["ekonomi"])
     page.goto("/posts")
     open_tab(page, "Valberedning")
+    open_tab(page, "Går ut inom ett år")
     choose(page, "Registrera val", member)
     dialog.get_by_role("textbox", name="Uppdrag").fill("Revisor")
     dialog.get_by_label("Mandatet går ut").fill(str(today() + timedelta(days=90)))
@@ -111,9 +112,9 @@ def test_chair_records_election_candidate_and_committee(page: Page, embedded: Sy
         expect(row_of(page, "Kandidater", each.name)).to_be_visible()
     page.get_by_role("link", name="Ekonomi (1)").click()
     expect(page.get_by_role("rowheader")).to_have_text([member.name])
-    open_tab(page, "Valberedare")
-    choose(page, "Ny valberedare", member)
-    expect(row_of(page, "Valberedare", member.name)).to_be_visible()
+    open_tab(page, "Ansvariga")
+    expect(row_of(page, "Styrelsen", member.name)).to_contain_text("Revisor")
+    open_tab(page, "Valberedning")
     open_tab(page, "Förtroendevalda 1")
     click(page, "Avsluta: Revisor")
     click(dialog, "Avsluta uppdraget")

@@ -44,7 +44,8 @@ function menuEntries(session, unit, current) {
   const screenLoaded = whenLoaded();
   return ROUTES.flatMap((route) => {
     if (!route.menu || !(route.scope === null ? IS_DEMO : canOpen(session, route))) return [];
-    const { count, ...menu } = route.menu;
+    const { count, unless, ...menu } = route.menu;
+    if (unless && session.scopes.includes(unless)) return [];
     const isCurrent = current.path === route.path || current.path.startsWith(`${route.path}/`);
     const badge = count && load(() => (isCurrent ? count(unit) : screenLoaded.then(() => count(unit))));
     return [{ ...menu, path: route.path, title: t(route.title), isCurrent, count: badge }];

@@ -101,3 +101,21 @@ export const pickMember = (title, { unit, purpose, none }) =>
     name: ({ contact }) => contact.name,
     about: ({ contact }) => contact.phone ?? contact.email,
   });
+
+/**
+ * As `pickMember`, for a post that sees no contact details. It searches for `name` until the user types.
+ * @param {string} title
+ * @param {{unit: string, purpose: string, name?: string}} options
+ */
+export const pickByName = (title, { unit, purpose, name = "" }) =>
+  pick({
+    title,
+    label: t("picker.name"),
+    search: async (text) => {
+      if ((text || name).length < 2) return null;
+      const { items } = await post("/membership/member-list/search", { body: { name: text || name, unit }, purpose });
+      return items.filter((member) => !member.left_on);
+    },
+    name: (member) => member.name,
+    about: (member) => t("picker.since", { unit: member.unit_name, year: member.joined_on.slice(0, 4) }),
+  });

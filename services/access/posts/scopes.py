@@ -25,7 +25,8 @@ SCOPES_OF_AREAS = {
     "campaigns": f"{_DOORS} membership:organise",
     "training": "training:read training:write mail:invite",
     "union": f"{_DOORS} membership:union",
-    "register": "membership:write membership:personal membership:erase membership:export",
+    "register": "membership:write membership:personal membership:erase membership:export "
+    "membership:fees",
     "nominations": "membership:nominations",
 }
 

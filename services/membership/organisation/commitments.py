@@ -25,7 +25,7 @@ from infra.organisation.tree import Tree
 from infra.organisation.units import Unit
 from infra.programme.current import PROGRAMME
 from infra.programme.texts import Texts
-from infra.programme.vocabulary import COMMITMENT_KEY
+from infra.programme.vocabulary import COMMITMENT_KEY, TASK_ROLES
 from infra.validation.date_checks import check_not_future
 from infra.validation.fields import QueryCount, UnitCode, Word
 from infra.validation.query_strings import UnitQuery
@@ -33,7 +33,6 @@ from infra.validation.schema import from_attributes
 from services.membership.commitment_queue import EVER, FactChange
 from services.membership.events import MembershipFact
 from services.membership.organisation.activity_counts import FactCount
-from services.membership.posts.events import TASK_ROLES
 from services.membership.posts.models import Assignment
 
 NOT_YEARLY = 0

@@ -105,7 +105,7 @@ class AssignmentResponse(AssignmentRequest):
 @dataclass(frozen=True, kw_only=True)
 class ListedAssignment(AssignmentResponse):
     contact: ContactResponse = UNSET
-    """Contact details. They need `X-Purpose` and the scope `membership:contacts`."""
+    """Needs `X-Purpose`. Without the scope `membership:contacts`, it has only the name."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -10,6 +10,7 @@ from infra.organisation.tree import Tree
 from services.membership.posts.assignments import AssignmentsQuery, select_assignments
 from services.membership.posts.mentorships import MentorshipsQuery, select_mentorships
 from services.membership.posts.nominations import NominationsQuery, select_ending_mandates
+from services.membership.posts.nominees import select_nominations
 from services.membership.posts.tasks import select_open_tasks
 from services.membership.posts.willingness import TaskConsent, select_willing
 
@@ -31,6 +32,7 @@ class TaskCounts:
     elected_posts: int
     ending_mandates: int
     candidates: int
+    nominees: int
 
 
 def count_lists(session: Session, tree: Tree, unit: str) -> TaskCounts:
@@ -49,5 +51,6 @@ def count_lists(session: Session, tree: Tree, unit: str) -> TaskCounts:
         mentorships=count(select_mentorships(tree, MentorshipsQuery(unit=unit, open=True))),
         elected_posts=assignments(role="elected_post", open=True),
         ending_mandates=count(select_ending_mandates(tree, NominationsQuery(unit=unit))),
+        nominees=count(select_nominations(unit)),
         candidates=count(select_willing(tree, unit).where(TaskConsent.posts)),
     )

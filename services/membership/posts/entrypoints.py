@@ -8,21 +8,27 @@ from infra.http import Created, route
 from infra.organisation.tree import Tree
 from infra.programme.vocabulary import TASK_ROLES
 from infra.security.caller import Caller
+from infra.service.job import job
 from infra.service.key_revocations import KeyRevocations
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
-from infra.validation.schema import from_attributes
+from infra.validation.schema import UNSET, from_attributes
 from services.membership.dependencies import EntrypointsBase
 from services.membership.member_record.member import Member
 from services.membership.member_record.permissions import (
     CONTACTS_SCOPE,
     NAMES_SCOPE,
     OptionalPurpose,
+    RequiredPurpose,
 )
+from services.membership.member_record.queries import get_own_member
+from services.membership.member_record.vault import Vault
+from services.membership.member_record.views import ContactResponse
 from services.membership.posts import (
     assignments,
     counts,
     mentorships,
     nominations,
+    nominees,
     tasks,
     willingness,
 )
@@ -31,6 +37,7 @@ from services.membership.posts.counts import count_lists
 from services.membership.posts.holders import APPOINT_SCOPE, check_still_holder
 from services.membership.posts.mentorships import Mentorship
 from services.membership.posts.models import Assignment
+from services.membership.posts.nominees import NOMINATIONS_SCOPE, Nomination, NominationResponse
 from services.membership.posts.tasks import LocalTask, list_open_tasks
 from services.membership.posts.willingness import TaskConsent, list_willing, set_consent
 from services.membership.register.segments import published_numbers
@@ -111,11 +118,16 @@ class PostEntrypoints(EntrypointsBase, KeyRevocations):
         headers: OptionalPurpose,
     ) -> Page[assignments.ListedAssignment]:
         """List the assignments of a unit and its descendants, latest start first."""
-        view = self.member_view(session, headers.purpose, CONTACTS_SCOPE)
+        view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         page = assignments.list_assignments(session, tree, query)
         contacts = view.contacts(
             [each.member_id for each in page.items], partial(self.caller.reaches, tree)
         )
+        if CONTACTS_SCOPE not in self.caller.scopes:
+            contacts = {
+                key: each and ContactResponse(name=each.name, phone=None, email=None)
+                for key, each in contacts.items()
+            }
         items = [
             from_attributes(assignments.ListedAssignment, each, contact=contacts[each.member_id])
             for each in page.items
@@ -233,11 +245,13 @@ class PostEntrypoints(EntrypointsBase, KeyRevocations):
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         page = list_willing(session, tree, query)
         ids = [each.member_id for each in page.items]
-        names = view.names(ids, partial(self.caller.reaches, tree))
-        items = [
-            from_attributes(willingness.WillingMember, each, name=names[each.member_id])
-            for each in page.items
-        ]
+        contacts = view.contacts(ids, partial(self.caller.reaches, tree))
+        items = []
+        for each in page.items:
+            contact = contacts[each.member_id]
+            is_shown = each.posts and NOMINATIONS_SCOPE in self.caller.scopes
+            details = {"name": contact and contact.name, "contact": contact if is_shown else UNSET}
+            items.append(from_attributes(willingness.WillingMember, each, **details))
         return Page(items, page.next)
 
     @route(
@@ -274,6 +288,60 @@ class PostEntrypoints(EntrypointsBase, KeyRevocations):
             candidates=nominations.candidates_by_competence(session, tree, query.unit),
             holders=published_numbers.office_holders(session, tree, query.unit),
         )
+
+    @route("GET", "/me/units", "me")
+    def list_my_units(self, session: Session, tree: Tree) -> Page[nominees.OwnUnit]:
+        """List the units in which the caller can nominate: their own, and those above it."""
+        units = map(tree.check_known, tree.path(get_own_member(session).unit))
+        return Page([from_attributes(nominees.OwnUnit, unit) for unit in units], None)
+
+    @route("POST", "/me/nominees", "me", response=NominationResponse, checks_itself=("unit",))
+    def nominate(
+        self, session: Session, tree: Tree, vault: Vault, body: nominees.NominationRequest
+    ) -> Created[Nomination]:
+        """Nominate somebody by name. The response never tells whether they are a member."""
+        member = get_own_member(session, lock=True)
+        return Created(*nominees.nominate(session, tree, vault, member, body))
+
+    @route("GET", "/nominees", NOMINATIONS_SCOPE)
+    def list_nominees(
+        self,
+        session: Session,
+        tree: Tree,
+        vault: Vault,
+        query: UnitPageQuery,
+        headers: RequiredPurpose,
+    ) -> Page[nominees.ListedNomination]:
+        """List the nominations for a unit's own elections, newest first. They last a year."""
+        view = self.member_view(session, headers.purpose, NOMINATIONS_SCOPE)
+        return nominees.list_nominations(view, tree, vault, query)
+
+    @route(
+        "POST",
+        "/nominees/<uuid:nomination_id>/match",
+        NOMINATIONS_SCOPE,
+        response=NominationResponse,
+    )
+    def match_nominee(
+        self, session: Session, tree: Tree, nomination: Nomination, body: nominees.MatchRequest
+    ) -> Nomination:
+        """Say which member somebody else's nomination names. That is final."""
+        nominees.match_nomination(session, tree, self.caller, nomination, body.member_id)
+        return nomination
+
+    @route("POST", "/nominees/<uuid:nomination_id>/discard", NOMINATIONS_SCOPE)
+    def discard_nominee(
+        self, session: Session, nomination: Nomination, body: nominees.DiscardRequest
+    ) -> NominationResponse:
+        """Delete a nomination."""
+        session.delete(nomination)
+        return NominationResponse(id=nomination.id)
+
+    @job(3600)
+    def delete_old_nominations(self) -> bool:
+        with self.database.transaction() as session:
+            nominees.delete_old_nominations(session)
+        return False
 
     def _check_appointer(self, role: str) -> None:
         self._check_role(role)

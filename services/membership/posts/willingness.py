@@ -21,6 +21,7 @@ from infra.validation.schema import UNSET, from_attributes
 from services.membership.member_record.formats import CONSENT_PERIOD
 from services.membership.member_record.member import Member
 from services.membership.member_record.vault import Vault
+from services.membership.member_record.views import ContactResponse
 from services.membership.member_record.vocabulary import VocabularyText, has_word
 from services.membership.posts.models import Assignment
 
@@ -71,7 +72,8 @@ class WillingMember:
     """A member who agreed to be considered for tasks, elected posts or both.
 
     `assignments` counts the roles and tasks that they hold in the listed units. The name requires
-    the `X-Purpose` header and the `membership:names` scope.
+    the `X-Purpose` header and the `membership:names` scope. `membership:nominations` adds the
+    `contact` of those who agreed to elected posts.
     """
 
     member_id: UUID
@@ -83,6 +85,7 @@ class WillingMember:
     competences: list[str]
     assignments: int
     name: str | None = UNSET
+    contact: ContactResponse = UNSET
 
 
 def set_consent(session: Session, member: Member, request: WillingnessRequest) -> TaskConsent:

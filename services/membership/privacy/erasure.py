@@ -31,6 +31,7 @@ from services.membership.panel.use_cases import erase_panel
 from services.membership.posts.assignments import erase_assignments
 from services.membership.posts.holders import check_may_change
 from services.membership.posts.mentorships import erase_mentorships
+from services.membership.posts.nominees import erase_nominations
 from services.membership.posts.report_recipients import remove_recipient
 from services.membership.posts.willingness import erase_consents
 from services.membership.privacy.references import erase_references
@@ -44,6 +45,7 @@ from services.membership.welcome.onboarding import erase_journey
 ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     erase_prospects,
     erase_identity_indexes,
+    erase_nominations,
     erase_name,
     erase_assignments,
     erase_mentorships,

@@ -38,6 +38,7 @@ from services.membership.member_record.vault import Vault
 from services.membership.panel.use_cases import export_panel
 from services.membership.posts.assignments import export_assignments
 from services.membership.posts.mentorships import export_mentorships
+from services.membership.posts.nominees import export_nominations
 from services.membership.posts.willingness import export_consents
 from services.membership.privacy.readers import export_accesses, is_by_officer
 from services.membership.privacy.references import SECTIONS
@@ -101,6 +102,7 @@ EXPORTS: Mapping[str, ExportRows] = {
     "assignments": export_assignments,
     "mentorships": export_mentorships,
     "willingness": export_consents,
+    "nominations": export_nominations,
     "union_contact": export_union_consent,
     "calls": export_calls,
     "journey": export_journey,
@@ -142,7 +144,7 @@ def export_member(
         rows[name] = [*earlier, *rows[name]]
     if not is_own:
         readings = [each for each in rows["access_log"] if is_by_officer(each)]
-        rows = by_day({**rows, "access_log": readings, "address_requests": []})
+        rows = by_day({**rows, "access_log": readings, "address_requests": [], "nominations": []})
     references = read_sections(session, SECTIONS, PersonRequest(ids=ids, is_own=is_own))
     return {"member": members[0], "merged": members[1:], **rows, "mentions": references}
 

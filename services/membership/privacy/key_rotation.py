@@ -18,6 +18,7 @@ from services.membership.member_record.member import Member
 from services.membership.member_record.officer_names import OfficerName
 from services.membership.member_record.vault import BlindKey, Vaults, WrongDataKey
 from services.membership.organisation.support import FollowUp
+from services.membership.posts.nominees import Nomination
 from services.membership.posts.report_recipients import HarassmentReport
 from services.membership.register.addresses import AddressChange, AddressRequest
 from services.membership.register.merges import MergeDetails
@@ -28,6 +29,7 @@ ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (
     Application.personal,
     FollowUp.text,
     HarassmentReport.content,
+    Nomination.content,
     MergeDetails.details,
     OfficerName.name,
     AddressChange.former,

@@ -59,6 +59,7 @@ from services.membership.posts.mentorships import (
     resume_mentorships,
 )
 from services.membership.posts.models import Assignment
+from services.membership.posts.nominees import Nomination, reassign_nominations
 from services.membership.posts.willingness import reassign_consents
 from services.membership.register.addresses import record_merge
 from services.membership.register.corrections import (
@@ -80,6 +81,8 @@ REFERENCES = {
     "mentors": Mentorship.mentor_id,
     "mentees": Mentorship.mentee_id,
     "calls": MemberCall.member_id,
+    "nominators": Nomination.nominator_id,
+    "nominees": Nomination.nominee_id,
 }
 """The foreign keys that a merge moves from the merged member to the target."""
 
@@ -92,6 +95,7 @@ REASSIGN_FUNCTIONS: tuple[Callable[[Session, UUID, UUID], None], ...] = (
     reassign_assignments,
     reassign_mentorships,
     reassign_consents,
+    reassign_nominations,
     reassign_calls,
     merge_journeys,
     merge_bounces,

@@ -54,6 +54,7 @@ class MembershipFactory(Factory):
         contacts = {"members": [self.given.member_id, self.mentor_id]}
         self.write("PUT", f"/units/{self.given.district}/harassment-contacts", contacts)
         self.mentorship()
+        self.nomination()
         self.wave()
 
     def unit(self) -> str:
@@ -195,6 +196,11 @@ class MembershipFactory(Factory):
         """Assign an elected role to `given.member_id` and return the assignment's id."""
         return str(self.write("POST", "/assignments", _assignment(self.given))["id"])
 
+    def nomination(self) -> str:
+        """Let a new member nominate somebody, and return the nomination's id."""
+        op = self.api.operation("membership POST /me/nominees")
+        return str(self.api.send(op, body=_own_nomination(self.given)).json()["id"])
+
     def mentorship(self) -> str:
         """Create a mentorship and return its id."""
         return str(self.write("POST", "/mentorships", _mentorship(self.given))["id"])
@@ -292,6 +298,19 @@ def _assignment(given: Given) -> Body:
         "started_on": str(RECENT),
         "mandate_until": str(TOMORROW),
     }
+
+
+def _nomination(given: Given) -> Body:
+    texts = {"name": "Kim Norr", "post": "Revisor", "reason": "Är noggrann."}
+    return {"id": str(uuid4()), "unit": given.home, **texts}
+
+
+def _own_nomination(given: Given) -> Body:
+    """Each request gets a new member, because of the daily limit."""
+    given.api.stand_ins["membership POST /me/nominees"] = Person(
+        UUID(given.membership.member()), uuid4()
+    )
+    return _nomination(given)
 
 
 def _mentorship(given: Given) -> Body:
@@ -405,6 +424,7 @@ IN_PATHS: PathValues = {
     "import_id": lambda given: given.membership.previewed_import,
     "member_id": lambda given: given.membership.member(),
     "mentorship_id": lambda given: given.membership.mentorship(),
+    "nomination_id": lambda given: given.membership.nomination(),
     "prospect_id": lambda given: given.membership.prospect(),
     "task_id": lambda given: given.membership.task(),
     "wave_id": lambda given: given.membership.wave(),
@@ -537,6 +557,14 @@ EXAMPLES = {
         lambda given: {"member_id": given.membership.mentor_id}, replay="harmless"
     ),
     "membership POST /me/leave": Example(_own_leave, replay="differs"),
+    "membership POST /me/nominees": Example(_own_nomination, conflict={"post": "Kassör"}),
+    "membership POST /nominees/{nomination_id}/discard": Example(empty, replay="differs"),
+    "membership POST /nominees/{nomination_id}/match": Example(
+        lambda given: {"member_id": given.membership.member()}, replay="harmless"
+    ),
+    "membership PUT /members/{member_id}/fee": Example(
+        lambda _: {"paid_until": str(TOMORROW)}, replay="harmless"
+    ),
     "membership POST /me/tasks": Example(
         lambda given: {"task_id": given.membership.task()}, replay="harmless"
     ),

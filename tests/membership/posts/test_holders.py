@@ -12,7 +12,11 @@ from infra.database import Database
 from infra.errors import Conflict, Forbidden
 from infra.organisation.units import load_tree
 from services.membership.member_record.vault import Vault
-from services.membership.posts.assignments import end_assignment, void_assignment
+from services.membership.posts.assignments import (
+    end_assignment,
+    export_assignments,
+    void_assignment,
+)
 from services.membership.posts.models import Assignment
 from services.membership.privacy.harassment import (
     HarassmentReportRequest,
@@ -178,6 +182,30 @@ def test_only_the_operator_removes_the_last_chair(do: Changes, name: str) -> Non
 
     with as_system("membership:appoint"):
         REMOVALS[name](do, first)
+
+
+def test_vice_chair_counts_as_the_last_chair(do: Changes) -> None:
+    chair, vice = (officer(do.database, do.vault, post, "SE") for post in ("chair", "vice_chair"))
+
+    with acting(vice, "SE", "vice_chair", reach="SE"):
+        end_post(do.database, chair)
+        with pytest.raises(Conflict, match="last chair"):
+            end_post(do.database, vice)
+
+
+def test_post_of_an_earlier_programme_is_exported_and_merged(do: Changes) -> None:
+    holder, target = officer(do.database, do.vault, "registrar", "1280"), do.join()
+    end_post(do.database, holder)
+    assignment_id = post_of(do.database, holder)
+    with do.database.transaction() as session:
+        locked(session, Assignment, assignment_id).role = "archivist"
+
+    do.merge(holder, target)
+
+    with do.database.read_only() as session:
+        [row] = export_assignments(session, do.vault, target)
+    assert row["role"] == "archivist"
+    void_post(do.database, target)
 
 
 def test_last_chair_moves_but_keeps_the_post(do: Changes) -> None:

@@ -80,7 +80,6 @@ def test_willing_members_are_filtered_paged_and_counted(membership: Client) -> N
     branch.assign(first, "activity_leader")
     ended = branch.assign(second, "local", title="Koka kaffe")
     branch.send("POST", f"/assignments/{ended}/end", {"ended_on": TODAY})
-    branch.assign(neither, "nominating_committee")
     branch.send("POST", "/tasks", {"unit": branch.unit, "title": "Dela flygblad"})
 
     def listed(query: str) -> list[tuple[str, int]]:
@@ -91,7 +90,7 @@ def test_willing_members_are_filtered_paged_and_counted(membership: Client) -> N
     cursor = membership.get("/willing-members?unit=1275&limit=1")["next"]
     for query in ("posts=true", "competence=ekonomi", f"member_id={first}", f"cursor={cursor}"):
         assert listed(query) == [("Först", 1)], query
-    ones = ("open_tasks", "held_tasks", "ended_tasks", "candidates", "committee")
+    ones = ("open_tasks", "held_tasks", "ended_tasks", "candidates")
     assert branch.counts("1275") == {"willing": 2, **dict.fromkeys(ones, 1)}
 
 

@@ -1,22 +1,24 @@
-/** `/posts/nominations`: mandates that end, who will stand, and who is elected today. */
+/** `/posts/nominations`: who is nominated, mandates that end, who will stand, and who is elected today. */
 
 /** @import { Screen } from "../../types.js" */
 /** @import { Resource } from "../../parts/loading.js" */
 /** @import { Column } from "../../parts/table.js" */
-/** @import { Place } from "../../subjects/posts/holders.js" */
+/** @import { Place, Seat } from "../../subjects/posts/holders.js" */
 /** @import { ListView } from "./sections.js" */
 import { get } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
 import { addressWith } from "../../parts/address.js";
 import { openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
-import { button, card, facts } from "../../parts/layout.js";
+import { button, card, facts, rows, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { dayCell, labelsOf, PURPOSES, personLink, readWords, shown, withUnit } from "../../subjects/posts/cells.js";
+import { isOnBoard, readOwnSeats, seatTitle } from "../../subjects/posts/holders.js";
 import { t } from "../../texts/app/index.js";
 import { formatNumber, formatShare, today } from "../../texts/formats.js";
 import { isInUse } from "../../texts/programme.js";
 import { chooseMember, endButton, start } from "./assignments.js";
+import { contactCell, nominees } from "./nominees.js";
 import { listsScreen, pagedList } from "./sections.js";
 import { addWilling, willingColumns } from "./willing.js";
 
@@ -29,21 +31,43 @@ const GROUPS = /** @type {const} */ (["women", "young", "union"]);
 
 /** @type {Screen} */
 export default function nominations(context) {
-  const { unit, query } = context;
+  const { session, unit, query } = context;
+  const canAppoint = session.scopes.includes("membership:appoint");
+  const board = canAppoint ? () => nothing : boardCard(unit);
   const summary = load(() => get("/membership/nominations", { query: { unit: unit.code, limit: 1 } }));
   const look = /** @type {const} */ ({ variant: "primary", icon: "plus" });
-  const elect = button(t("nominations.elect"), () => recordElection(unit), look);
-  const propose = button(t("tasks.add.posts"), () => addWilling(unit, "posts", purpose), look);
+  const elect = canAppoint && button(t("nominations.elect"), () => recordElection(unit), look);
+  const propose = canAppoint && button(t("tasks.add.posts"), () => addWilling(unit, "posts", purpose), look);
   return listsScreen(
     context,
     "nominations",
     [
-      { name: "ending_mandates", open: () => endingMandates(unit), actions: elect },
-      { name: "candidates", open: () => candidates(unit, query.get("competence"), summary), actions: propose },
-      { name: "elected_posts", open: () => electedPosts(unit), actions: elect },
+      { name: "nominees", open: () => nominees(context), actions: elect },
+      {
+        name: "candidates",
+        open: () => candidates(unit, query.get("competence"), summary, canAppoint),
+        actions: propose,
+      },
+      { name: "ending_mandates", open: () => endingMandates(unit, canAppoint), actions: elect },
+      { name: "elected_posts", open: () => electedPosts(unit, canAppoint), actions: elect },
     ],
-    () => card({ title: t("nominations.holders") }, part(summary, holderFacts)),
+    () => html`${board()}${card({ title: t("nominations.holders") }, part(summary, holderFacts))}`,
   );
+}
+
+/** @param {Place} unit */
+function boardCard(unit) {
+  const seats = load(async () => (await readOwnSeats(unit)).filter(isOnBoard));
+  /** @param {Seat} seat */
+  const row = (seat) => ({
+    title: seatTitle(seat),
+    end: seat.holder ? shown(seat.holder.contact?.name) : tag(t("posts.vacant")),
+  });
+  return () =>
+    card(
+      { title: t("posts.own") },
+      part(seats, (all) => rows(all.map(row))),
+    );
 }
 
 /** @param {Summary} summary */
@@ -60,30 +84,30 @@ function holderFacts({ holders }) {
 /** @param {Mandate} mandate */
 const nameOf = (mandate) => ("role" in mandate ? mandate.contact?.name : mandate.name);
 
-/** @type {(unit: Place) => Column<Mandate>[]} */
-const mandateColumns = (unit) => [
+/** @type {(unit: Place, canEnd: boolean) => Column<Mandate>[]} */
+const mandateColumns = (unit, canEnd) => [
   { label: t("posts.who"), cell: (each) => personLink(each.member_id, nameOf(each)) },
   { label: t("posts.post"), cell: (each) => withUnit(each.title, each.unit, unit) },
   { label: t("nominations.sphere"), cell: ({ sphere }) => sphere && t(`nominations.sphere.${sphere}`) },
   { label: t("nominations.until"), cell: (each) => dayCell(each.mandate_until) },
-  { cell: (each) => endButton({ ...each, role: "elected_post" }, nameOf(each)) },
+  { cell: (each) => canEnd && endButton({ ...each, role: "elected_post" }, nameOf(each)) },
 ];
 
-/** @param {Place} unit */
-const endingMandates = (unit) =>
+/** @type {(unit: Place, canEnd: boolean) => ListView} */
+const endingMandates = (unit, canEnd) =>
   pagedList(
     "ending_mandates",
     (paging) => get("/membership/nominations", { query: { unit: unit.code, ...paging }, purpose }),
-    mandateColumns(unit),
+    mandateColumns(unit, canEnd),
   );
 
-/** @param {Place} unit */
-function electedPosts(unit) {
-  const filter = { unit: unit.code, role: "elected_post", open: true };
+/** @type {(unit: Place, canEnd: boolean) => ListView} */
+function electedPosts(unit, canEnd) {
+  const filter = /** @type {const} */ ({ unit: unit.code, role: "elected_post", open: true });
   return pagedList(
     "elected_posts",
     (paging) => get("/membership/assignments", { query: { ...filter, ...paging }, purpose }),
-    mandateColumns(unit),
+    mandateColumns(unit, canEnd),
   );
 }
 
@@ -91,15 +115,18 @@ function electedPosts(unit) {
  * @param {Place} unit
  * @param {string | null} competence
  * @param {Resource<Summary>} summary
+ * @param {boolean} canChange
  * @returns {ListView}
  */
-function candidates(unit, competence, summary) {
+function candidates(unit, competence, summary, canChange) {
+  const columns = willingColumns(unit);
+  const contact = { label: t("nominees.contact"), cell: contactCell };
   const words = load(() => readWords("competence"));
   const filter = { unit: unit.code, posts: true, competence: competence ?? undefined };
   const list = pagedList(
     "candidates",
     (paging) => get("/membership/willing-members", { query: { ...filter, ...paging }, purpose }),
-    willingColumns(unit),
+    [...columns.filter(({ label }) => label), contact, ...columns.filter(({ label }) => !label && canChange)],
   );
   /** @type {(word: string | null, label: string) => unknown} */
   const link = (word, label) =>

@@ -13,11 +13,17 @@ import { load, part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
 import { appoint } from "../../subjects/posts/appoint.js";
 import { personLink } from "../../subjects/posts/cells.js";
-import { nameOf, readChairSeats, readOwnSeats, readStates } from "../../subjects/posts/holders.js";
+import {
+  isOnBoard,
+  nameOf,
+  readChairSeats,
+  readOwnSeats,
+  readStates,
+  seatTitle,
+} from "../../subjects/posts/holders.js";
 import { t } from "../../texts/app/index.js";
 import { formatDay, formatInstant } from "../../texts/formats.js";
 import { areasOf, FIRST_LEADER, postTitle } from "../../texts/posts.js";
-import { programme } from "../../texts/programme.js";
 import { endButton } from "./assignments.js";
 import { endPost, inviteAgain } from "./changes.js";
 import { sectionTabs } from "./sections.js";
@@ -38,13 +44,7 @@ const COLOURS = /** @type {const} */ ({
 export default (context) => (context.session.scopes.includes("membership:appoint") ? officers : tasks)(context);
 
 /** @param {Seat} seat */
-const titleOf = ({ role, holder }) => holder?.title ?? postTitle(role);
-
-/** @param {Seat} seat */
 const givesRights = ({ role }) => areasOf(role).length > 0;
-
-/** @param {Seat} seat */
-const isOnBoard = ({ role, holder }) => programme.posts[role]?.board ?? holder?.sphere === "party";
 
 /** @type {Screen} */
 function officers({ session, unit }) {
@@ -53,7 +53,7 @@ function officers({ session, unit }) {
   const states = load(() => readStates(unit.code));
   const transport = load(() => get("/mail/transport", {}));
   const columns = holderColumns(session, states);
-  const ownColumns = [{ label: t("posts.post"), cell: titleOf }, ...columns];
+  const ownColumns = [{ label: t("posts.post"), cell: seatTitle }, ...columns];
   const [boardTable, otherTable] = [seatTable(t("posts.own"), ownColumns), seatTable(t("posts.others"), ownColumns)];
   const chairTable = seatTable(t("posts.below"), [{ label: t("posts.unit"), cell: unitLink }, ...columns]);
   setInterval(() => {
@@ -150,10 +150,10 @@ function holderColumns(session, states) {
     return html`${tag(t(`posts.state.${state}`), COLOURS[state])}
       ${detail ? html`<small class="detail">${detail}</small>` : nothing}`;
   }
-  /** @param {Seat} seat */
+  /** @param {Seat} row */
   function buttons(row) {
     const { role, unit, holder } = row;
-    const seat = `${titleOf(row)}, ${unit.name}`;
+    const seat = `${seatTitle(row)}, ${unit.name}`;
     if (!holder) return button(t("posts.appoint"), () => appoint(unit, role), { variant: "tertiary", about: seat });
     if (!givesRights(row)) return endButton(holder, holder.contact?.name);
     const look = /** @type {const} */ ({ variant: "tertiary", about: `${nameOf(holder)}, ${seat}` });

@@ -5,7 +5,7 @@
 import { get } from "../../api/client.js";
 import { addressOf, addressWith } from "../../parts/address.js";
 import { loadStyles } from "../../parts/drawing.js";
-import { html } from "../../parts/html.js";
+import { html, nothing } from "../../parts/html.js";
 import { card, empty, page, tabs } from "../../parts/layout.js";
 import { load, loadPages, part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
@@ -20,7 +20,7 @@ const SECTIONS = /** @type {const} */ ([
   { name: "officers", path: "/posts", scope: "membership:appoint" },
   { name: "tasks", path: "/posts/tasks", scope: "membership:welcome" },
   { name: "mentors", path: "/posts/mentors", scope: "membership:welcome" },
-  { name: "nominations", path: "/posts/nominations", scope: "membership:appoint" },
+  { name: "nominations", path: "/posts/nominations", scope: "membership:nominations" },
 ]);
 
 /** @typedef {(typeof SECTIONS)[number]["name"]} Section */
@@ -64,6 +64,7 @@ export function pagedList(name, read, columns) {
 export function listsScreen({ session, unit, query }, section, lists, below) {
   const chosen = lists.find(({ name }) => name === query.get("list")) ?? lists[0];
   const view = chosen?.open();
+  const hasOtherTabs = session.scopes.includes("membership:welcome");
   const counts = load(() => get("/membership/tasks/counts", { query: { unit: unit.code } }));
   const entries = () =>
     lists.map(({ name }) => ({
@@ -74,8 +75,8 @@ export function listsScreen({ session, unit, query }, section, lists, below) {
     }));
   return () =>
     page(
-      { title: t("posts.title"), subtitle: unit.name, actions: chosen?.actions },
-      html`${sectionTabs(session, section)}
+      { title: t(hasOtherTabs ? "posts.title" : "nominations.title"), subtitle: unit.name, actions: chosen?.actions },
+      html`${hasOtherTabs ? sectionTabs(session, section) : nothing}
         ${card({}, html`${tabs(t(`posts.section.${section}`), entries())}${chosen && view?.(counts.value?.[chosen.name])}`)}
         ${below?.()}`,
     );

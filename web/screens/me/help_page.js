@@ -9,6 +9,7 @@ import { t } from "../../texts/app/index.js";
 import { columns } from "./cards.js";
 import { conversationsCard } from "./conversations.js";
 import { eveningCard } from "./evening.js";
+import { nominateCard } from "./nominate.js";
 import { proposalsCard } from "./proposals.js";
 import { tasksCard, willingnessCard } from "./tasks.js";
 import { unconfirmedNotice } from "./unconfirmed.js";
@@ -18,7 +19,7 @@ export default function help() {
   const own = load(() => get("/membership/me", {}));
   const willingness = willingnessCard();
   /** @type {Card[]} */
-  const first = [tasksCard(), willingness];
+  const first = [tasksCard(), willingness, nominateCard()];
   /** @type {Card[]} */
   const second = [eveningCard(), conversationsCard(), proposalsCard()];
   return () =>

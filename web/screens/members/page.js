@@ -102,7 +102,8 @@ function results(list, table, rows) {
 function heading(list) {
   const { within, interest, competence } = list.filters;
   const count = within || interest || competence ? undefined : list.counts.value?.all;
-  const forRegistrar = html`${button(t("members.to_duplicates"), addressOf("/members/duplicates"))}
+  const forRegistrar = html`${button(t("fees.title"), addressOf("/fees"))}
+    ${button(t("members.to_duplicates"), addressOf("/members/duplicates"))}
     ${button(t("members.to_import"), addressOf("/members/import"))}`;
   const add = button(t("members.new"), () => registerMember(list), { variant: "primary", icon: "plus" });
   return {

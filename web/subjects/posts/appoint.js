@@ -74,7 +74,7 @@ export function openAppointment(member, top, role) {
       <div aria-live="polite">${role ? html`<p class="letter">${describeRights(name, role, unit)}</p>` : nothing}</div>
       ${role && !areasOf(role).length ? nothing : part(address, addressFacts)}`,
     explain: (error) => explainRefusal(error, role),
-    save: async () => role && save({ id, member_id: member.id, role }, name, unit),
+    save: async () => (role ? save({ id, member_id: member.id, role }, name, unit) : undefined),
   });
 }
 

@@ -6,6 +6,7 @@ import { PARTY } from "../../api/session.js";
 import { t } from "../../texts/app/index.js";
 import { capitalise, compareTexts } from "../../texts/formats.js";
 import { FIRST_LEADER, isLeader, POSTS, postTitle } from "../../texts/posts.js";
+import { programme } from "../../texts/programme.js";
 import { storedText } from "../../texts/stored/index.js";
 
 /** @typedef {Membership["ListedAssignment"]} Holder */
@@ -13,6 +14,12 @@ import { storedText } from "../../texts/stored/index.js";
 /** @typedef {{role: string, unit: Place, holder?: Holder}} Seat A post in a unit. Without a holder, it is vacant. */
 
 export const PURPOSE = storedText("purpose.posts");
+
+/** @param {Seat} seat */
+export const seatTitle = ({ role, holder }) => holder?.title ?? postTitle(role);
+
+/** @param {Seat} seat */
+export const isOnBoard = ({ role, holder }) => programme.posts[role]?.board ?? holder?.sphere === "party";
 
 /** A member of another unit has no name here. @param {Holder} holder */
 export const nameOf = ({ contact }) => contact?.name ?? t("posts.hidden_name");

@@ -218,11 +218,15 @@ export default {
   "picker.hits": { one: "{count} match", other: "{count} matches" },
   "picker.more": "There are more. Type more of the name.",
   "picker.person": "Search by name, phone or email",
+  "picker.name": "Name",
+  "picker.since": "{unit}, member since {year}",
   "picker.unit": "Search for {district.a}, {branch.one} or other unit",
 
   "plan.title": "Yearly plan",
 
   "posts.title": "Posts",
+  "fees.title": "Fees",
+  "nominations.title": "Nominations",
 
   "report.title": "Follow-up report",
 

@@ -218,11 +218,15 @@ export default {
   "picker.hits": { one: "{count} träff", other: "{count} träffar" },
   "picker.more": "Det finns fler. Skriv mer av namnet.",
   "picker.person": "Sök på namn, telefon eller e-post",
+  "picker.name": "Namn",
+  "picker.since": "{unit}, medlem sedan {year}",
   "picker.unit": "Sök {district.one}, {branch.one} eller annan enhet",
 
   "plan.title": "Årsplan",
 
   "posts.title": "Uppdrag",
+  "fees.title": "Avgifter",
+  "nominations.title": "Valberedning",
 
   "report.title": "Uppföljning",
 

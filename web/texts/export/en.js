@@ -73,6 +73,7 @@ export default {
   "title.units": "Your unit",
   "title.union_contact": "Consent to contact about union work",
   "title.willingness": "Tasks that you want",
+  "title.nominations": "Nominations by you and of you",
   "title.written": "Mailings that you wrote",
 
   "label.affiliations": "Affiliations",

@@ -73,6 +73,7 @@ export default {
   "title.units": "Tillhörighet",
   "title.union_contact": "Samtycke till kontakt om fackligt arbete",
   "title.willingness": "Uppdrag du vill ha",
+  "title.nominations": "Nomineringar av dig och från dig",
   "title.written": "Utskick du har skrivit",
 
   "label.affiliations": "Anknytningar",

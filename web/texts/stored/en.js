@@ -8,6 +8,7 @@ export default {
   "purpose.duplicates": "Comparing possible duplicates",
   "purpose.export": "Export of a list of members",
   "purpose.fee_calls": "Calls about the membership fee",
+  "purpose.fees": "Membership fees",
   "purpose.follow_up": "Following up calls",
   "purpose.import": "Import of the register",
   "purpose.list": "List of members",

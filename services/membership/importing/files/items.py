@@ -193,8 +193,8 @@ def _identities(body: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     if "member_number" in body:
         yield "member_number", body["member_number"]
     unit = body.get("post_unit") or body.get("unit")
-    for key, post in PROGRAMME.posts.items():
-        if post.single and key in body.get("posts", ()) and unit and unit != ROOT:
+    for key in PROGRAMME.posts:
+        if PROGRAMME.posts[key].single and key in body.get("posts", ()) and unit and unit != ROOT:
             yield "posts", f"{key} {unit}"
     for name, normalise in CONTACT_FIELDS.items():
         if "name" in body and (value := _normalised(normalise, body.get(name))):

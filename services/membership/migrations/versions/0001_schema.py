@@ -669,6 +669,18 @@ def upgrade() -> None:
         sa.Column("consent_at", INSTANT, nullable=False),
     )
     op.create_table(
+        "nomination",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("made_on", sa.Date, nullable=False),
+        sa.Column("nominator_id", sa.Uuid, sa.ForeignKey("member.id"), nullable=False),
+        sa.Column("nominee_id", sa.Uuid, sa.ForeignKey("member.id")),
+        sa.Column("content", sa.LargeBinary, nullable=False),
+        sa.Column("digest", sa.LargeBinary, nullable=False),
+        sa.Column("first_name_mark", sa.LargeBinary, nullable=False),
+        sa.Column("last_name_mark", sa.LargeBinary, nullable=False),
+    )
+    op.create_table(
         "willingness",
         sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), primary_key=True),
         sa.Column("tasks", sa.Boolean, nullable=False),

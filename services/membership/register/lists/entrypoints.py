@@ -10,6 +10,7 @@ from infra.errors import Unavailable, invalid
 from infra.http import Raw, exports, route
 from infra.organisation.tree import Tree
 from infra.privacy.schemas import Seats, SeatsRequest
+from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
 from services.membership.dependencies import EntrypointsBase
 from services.membership.joining.prospects.models import Prospect
@@ -26,7 +27,8 @@ from services.membership.member_record.permissions import (
 from services.membership.member_record.vault import Vault
 from services.membership.member_record.views import contact_of
 from services.membership.posts.oversight import report_export
-from services.membership.register.lists import named_lists, profiles
+from services.membership.register.lists import fees, named_lists, profiles
+from services.membership.register.lists.fees import FEES_SCOPE
 from services.membership.register.lists.named_lists import describe_members
 from services.membership.register.lists.profiles import read_names
 from services.membership.register.lists.search import (
@@ -162,6 +164,35 @@ class ListEntrypoints(EntrypointsBase):
         """Read what the caller's scopes allow of a prospect. The access log records it."""
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         return profiles.describe_prospect_profile(view, vault, tree, self.caller, prospect)
+
+    @route("GET", "/fees", FEES_SCOPE)
+    def list_fees(
+        self, tree: Tree, vault: Vault, query: fees.FeesQuery, headers: RequiredPurpose
+    ) -> Page[fees.ListedFee]:
+        """List members with the day until which they have paid. The access log records each one."""
+        with self.database.read_only() as session:
+            page = fees.list_fees(session, tree, vault, query)
+        self._log_listed((each.id for each in page.items), headers.purpose, "list")
+        return page
+
+    @route("GET", "/fees/counts", FEES_SCOPE)
+    def get_fee_counts(self, session: Session, tree: Tree, query: UnitQuery) -> fees.FeeCounts:
+        """Count the members on each fee list. This reads no personal data."""
+        return fees.count_fees(session, tree, query.unit)
+
+    @route("PUT", "/members/<uuid:member_id>/fee", FEES_SCOPE)
+    def set_fee(
+        self,
+        session: Session,
+        vault: Vault,
+        member: Member,
+        body: fees.Fee,
+        headers: RequiredPurpose,
+    ) -> fees.Fee:
+        """Record a payment, which confirms the member. The access log records the change."""
+        fees.set_fee(session, vault, member, body)
+        self.member_view(session, headers.purpose, FEES_SCOPE).log([member.id], "patch")
+        return body
 
     def _log_listed(self, ids: Iterable[UUID], purpose: str, what: str) -> None:
         """Log in short transactions after the reading, so that decrypting blocks no writer."""

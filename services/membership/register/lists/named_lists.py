@@ -180,6 +180,16 @@ def count_lists(session: Session, tree: Tree, filters: MemberFilters) -> MemberL
 def list_ids(session: Session, tree: Tree, vault: Vault, query: MemberListQuery) -> Page[UUID]:
     """Return the ids on one page of a list, in order."""
     is_listed = passes_filters(session, tree, query) & is_on_list(query.member_list)
+    return page_of_ids(session, tree, vault, query, is_listed)
+
+
+def page_of_ids(
+    session: Session,
+    tree: Tree,
+    vault: Vault,
+    query: MemberListQuery,
+    is_listed: ColumnElement[bool],
+) -> Page[UUID]:
     if query.order == "name":
         return _page_by_name(session, tree, vault, query, is_listed)
     statement = select(Member.joined_on, Member.id).where(is_listed)

@@ -1,0 +1,114 @@
+"""The fee lists, and the recording of a payment. Neither shows more than a name and the days."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Literal
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, func, select, true
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database.paging import Page
+from infra.database.queries import is_within
+from infra.errors import Conflict
+from infra.organisation.tree import Tree
+from infra.validation.fields import UnitCode
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import from_attributes
+from services.membership.member_record.audit_log import record
+from services.membership.member_record.member import HOME_KINDS, Member, MemberPatch
+from services.membership.member_record.vault import Vault
+from services.membership.register.lists.named_lists import MemberListQuery, page_of_ids
+from services.membership.register.updates import update_member
+
+FEES_SCOPE = "membership:fees"
+
+
+@dataclass(frozen=True, kw_only=True)
+class FeesQuery(UnitPageQuery):
+    fee_list: Literal["unpaid", "unknown", "paid"] | None = None
+    member_id: UUID | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class FeeCounts:
+    """`unpaid` members have a fee that has run out. `unknown` ones have no recorded payment."""
+
+    unpaid: int
+    unknown: int
+    paid: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class Fee:
+    """The last day that is paid for, or null if no payment is recorded."""
+
+    paid_until: date | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ListedFee(Fee):
+    id: UUID
+    name: str
+    unit: UnitCode
+    joined_on: date
+    is_confirmed: bool
+
+
+def _lists() -> dict[str, ColumnElement[bool]]:
+    today = clock.today()
+    return {
+        "unpaid": Member.paid_until < today,
+        "unknown": Member.paid_until.is_(None),
+        "paid": Member.paid_until >= today,
+    }
+
+
+def _owes_fees(tree: Tree, unit: str) -> ColumnElement[bool]:
+    return is_within(Member.unit, tree, unit) & Member.is_current() & ~Member.has_code_name
+
+
+def count_fees(session: Session, tree: Tree, unit: str) -> FeeCounts:
+    counts = (func.count().filter(each).label(name) for name, each in _lists().items())
+    query = select(*counts).select_from(Member).where(_owes_fees(tree, unit))
+    return from_attributes(FeeCounts, session.execute(query).one())
+
+
+def list_fees(session: Session, tree: Tree, vault: Vault, query: FeesQuery) -> Page[ListedFee]:
+    """Return a page in order of name. Above a branch, the newest members come first."""
+    is_listed = _owes_fees(tree, query.unit) & _lists().get(query.fee_list or "", true())
+    if query.member_id:
+        is_listed &= Member.id == query.member_id
+    paging = MemberListQuery(
+        unit=query.unit,
+        limit=query.limit,
+        cursor=query.cursor,
+        order="name" if tree.check_known(query.unit).kind in HOME_KINDS else "joined",
+    )
+    ids = page_of_ids(session, tree, vault, paging, is_listed)
+    return Page(_describe(session, vault, ids.items), ids.next)
+
+
+def _describe(session: Session, vault: Vault, ids: Sequence[UUID]) -> list[ListedFee]:
+    members = session.scalars(select(Member).where(Member.id.in_(ids)))
+    return [
+        from_attributes(
+            ListedFee,
+            member,
+            name=vault.decrypt(member.personal).get("name") or "",
+            is_confirmed=member.confirmed_at is not None,
+        )
+        for member in sorted(members, key=lambda member: ids.index(member.id))
+    ]
+
+
+def set_fee(session: Session, vault: Vault, member: Member, fee: Fee) -> None:
+    """The member must be locked. A payment confirms them, and removing it does not undo that."""
+    if member.status != "member":
+        raise Conflict("The membership has ended. The person must join again first.")
+    was_confirmed = member.confirmed_at is not None
+    update_member(session, member, MemberPatch(paid_until=fee.paid_until), vault)
+    if member.confirmed_at is not None and not was_confirmed:
+        record(session, "member_confirmed", member.unit, [member.id])

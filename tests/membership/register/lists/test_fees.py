@@ -1,0 +1,78 @@
+from datetime import date, timedelta
+from uuid import UUID
+
+import pytest
+from sqlalchemy import select
+
+from infra import clock
+from infra.database import Database
+from infra.errors import Conflict
+from infra.organisation.units import load_tree
+from services.membership.member_record.audit_log import AuditEntry
+from services.membership.member_record.member import Member
+from services.membership.member_record.vault import Vault
+from services.membership.register.lists import fees
+from tests.membership.concurrency import locked
+from tests.membership.factories.changes import Changes
+
+
+@pytest.fixture
+def do(database: Database, vault: Vault) -> Changes:
+    return Changes(database, vault)
+
+
+def pay(do: Changes, member_id: UUID, day: date | None) -> None:
+    with do.database.transaction() as session:
+        fees.set_fee(
+            session, do.vault, locked(session, Member, member_id), fees.Fee(paid_until=day)
+        )
+
+
+def test_fee_lists_have_the_current_members_that_they_count(do: Changes) -> None:
+    today = clock.today()
+    do.join(name="Pia", paid_until=today)
+    for name in ("Ulf", "Ada"):
+        do.join(name=name, paid_until=today - timedelta(days=1))
+    do.join(name="Nils")
+    code_named = do.join()
+    do.leave(do.join())
+    with do.database.transaction() as session:
+        locked(session, Member, code_named).has_code_name = True
+
+    with do.database.read_only() as session:
+        tree = load_tree(session)
+        lists = [
+            fees.list_fees(session, tree, do.vault, fees.FeesQuery(unit="1280", fee_list=name))
+            for name in ("unpaid", "unknown", "paid")
+        ]
+        assert fees.count_fees(session, tree, "SE") == fees.FeeCounts(unpaid=2, unknown=1, paid=1)
+    assert [[each.name for each in page.items] for page in lists] == [
+        ["Ada", "Ulf"],
+        ["Nils"],
+        ["Pia"],
+    ]
+
+
+def test_payment_confirms_and_is_audited_once(do: Changes) -> None:
+    member = do.join()
+    with do.database.transaction() as session:
+        locked(session, Member, member).confirmed_at = None
+
+    for day, audit in (
+        (None, []),
+        (clock.today(), ["member_confirmed"]),
+        (None, ["member_confirmed"]),
+    ):
+        pay(do, member, day)
+        with do.database.read_only() as session:
+            stored = session.get_one(Member, member)
+            assert (stored.paid_until, bool(stored.confirmed_at)) == (day, bool(audit))
+            assert session.scalars(select(AuditEntry.kind)).all() == audit
+
+
+def test_former_member_gets_no_payment(do: Changes) -> None:
+    member = do.join()
+    do.leave(member)
+
+    with pytest.raises(Conflict, match="has ended"):
+        pay(do, member, clock.today())

@@ -1,0 +1,85 @@
+"""The treasurer, the secretary and the nominating committee at work."""
+
+from datetime import timedelta
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from infra.clock import today
+from tests.access.client import Member
+from tests.conftest import System
+from tests.web.conftest import check, sign_in, wait_until_loaded
+from tests.web.test_doors import click, row_of
+from tests.web.test_tasks import choose, open_tab
+
+
+@pytest.mark.parametrize(
+    ("post", "places"),
+    [
+        ("secretary", ["/members", "/mailings", "/meetings", "/guides"]),
+        ("treasurer", ["/members", "/fees", "/guides"]),
+        ("nominating_committee", ["/members", "/guides", "/posts/nominations"]),
+    ],
+)
+def test_no_place_in_the_menu_refuses_the_post(
+    page: Page, embedded: System, post: str, places: list[str]
+) -> None:
+    sign_in(page, embedded, post, "1763")
+    with_refusals: list[str] = []
+    page.on("response", lambda each: with_refusals.append(each.url) if each.status == 403 else None)
+
+    for place in ("/", *places):
+        page.goto(place)
+        wait_until_loaded(page)
+
+    links = page.locator("nav.menu a").all()
+    assert [link.get_attribute("href") for link in links] == ["/", "/goals", *places]
+    assert not with_refusals
+
+
+def test_treasurer_records_undoes_and_corrects_a_payment(page: Page, embedded: System) -> None:
+    unit, dialog = "1764", page.get_by_role("dialog")
+    member = Member(embedded, unit, name="Sune Sen", paid_until=str(today() - timedelta(days=9)))
+    sign_in(page, embedded, "treasurer", unit)
+    page.goto("/fees")
+    expect(row_of(page, "Har gått ut", member.name)).to_be_visible()
+    check(page)
+
+    click(page, f"Har betalat: {member.name}")
+    expect(page.get_by_text("Ingen har en avgift som har gått ut")).to_be_visible()
+    click(page, "Ångra")
+    expect(row_of(page, "Har gått ut", member.name)).to_be_visible()
+
+    choose(page, "Sök medlem", member)
+    dialog.get_by_label("Avgiften betald till").fill("2099-06-30")
+    click(dialog, "Spara")
+    open_tab(page, "Betald 1")
+    expect(row_of(page, "Betald", member.name)).to_contain_text("2099")
+
+
+def test_member_nominates_and_committee_finds_the_nominee(page: Page, embedded: System) -> None:
+    unit, dialog = "1765", page.get_by_role("dialog")
+    nominee = Member(embedded, unit, name="Nora Norén")
+    sign_in(page, embedded, "member", unit, name="Frida Förslag")
+    page.goto("/me/help")
+    click(page, "Nominera någon")
+    dialog.get_by_label("Vem?").fill("nora noren")
+    dialog.get_by_label("Uppdrag").fill("Revisor")
+    dialog.get_by_label("Varför?").fill("Hon är noggrann.")
+    expect(dialog.get_by_label("Enhet")).to_have_value(unit)
+    check(page)
+    click(dialog, "Skicka nomineringen")
+    expect(page.get_by_text("Nomineringen är skickad")).to_be_visible()
+
+    sign_in(page, embedded, "nominating_committee", unit)
+    page.goto("/posts/nominations")
+    row = row_of(page, "Nominerade", "Hon är noggrann.")
+    expect(row).to_contain_text("Frida Förslag")
+    click(page, "Hitta i registret")
+    click(dialog, nominee.name)
+    click(dialog, "Ja, visa uppgifterna")
+    expect(row).to_contain_text(nominee.email)
+    check(page)
+    click(page, "Ta bort")
+    click(dialog, "Ta bort")
+    expect(page.get_by_text("Ingen är nominerad än")).to_be_visible()

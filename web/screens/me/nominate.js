@@ -1,0 +1,41 @@
+/** Nominates somebody by name, without saying who is a member. */
+
+import { get, post } from "../../api/client.js";
+import { newId } from "../../api/requests.js";
+import { openForm } from "../../parts/form.js";
+import { html } from "../../parts/html.js";
+import { button, card } from "../../parts/layout.js";
+import { loadOnce, part } from "../../parts/loading.js";
+import { t } from "../../texts/app/index.js";
+
+/** Returns the member's own unit and those above it, as choices. */
+async function readUnits() {
+  const { items } = await get("/membership/me/units", {});
+  return items.map(({ code, name }) => ({ value: code, label: name }));
+}
+
+function nominate() {
+  const id = newId();
+  const units = loadOnce(readUnits);
+  return openForm({
+    title: t("nominate.action"),
+    submit: t("nominate.send"),
+    fields: (f) => html`
+      ${f.input("name", t("nominate.name"), { maxLength: 100, hint: t("nominate.name_hint") })}
+      ${f.input("post", t("posts.post"), { maxLength: 80, hint: t("nominate.post_hint") })}
+      ${part(units, (choices) => f.select("unit", t("posts.unit"), choices, { value: choices[0]?.value }))}
+      ${f.textarea("reason", t("nominate.reason"), { maxLength: 1000, isOptional: true })}
+      <p class="soft">${t("nominate.who_sees")}</p>`,
+    save: async (values) => {
+      const texts = { name: values.text("name"), post: values.text("post"), reason: values.text("reason") || null };
+      await post("/membership/me/nominees", { body: { id, unit: values.text("unit"), ...texts } });
+      return { done: t("nominate.sent") };
+    },
+  });
+}
+
+export const nominateCard = () => () =>
+  card(
+    { title: t("nominate.title"), actions: button(t("nominate.action"), nominate, { icon: "plus" }) },
+    html`<p class="soft">${t("nominate.about")}</p>`,
+  );

@@ -1,0 +1,133 @@
+/** `/fees`: who has paid, and who has not. */
+
+/** @import { Screen } from "../../types.js" */
+/** @import { Column } from "../../parts/table.js" */
+import { get, put } from "../../api/client.js";
+import { addressWith } from "../../parts/address.js";
+import { loadStyles } from "../../parts/drawing.js";
+import { openForm } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, empty, page, tabs, tag } from "../../parts/layout.js";
+import { load, loadPages, part } from "../../parts/loading.js";
+import { act } from "../../parts/notice.js";
+import { pickByName } from "../../parts/pickers.js";
+import { Table } from "../../parts/table.js";
+import { dayCell, withUnit } from "../../subjects/posts/cells.js";
+import { t } from "../../texts/app/index.js";
+import { addDays, formatDay, today } from "../../texts/formats.js";
+import { storedText } from "../../texts/stored/index.js";
+
+await loadStyles(new URL("list.css", import.meta.url));
+
+/** @typedef {Membership["ListedFee"]} Fee */
+
+const LISTS = /** @type {const} */ (["unpaid", "unknown", "paid"]);
+const purpose = storedText("purpose.fees");
+
+/** A payment in the last two months of a year is usually for the next. */
+let paidUntil = `${addDays(today(), 61).slice(0, 4)}-12-31`;
+
+/**
+ * @param {Fee} member
+ * @param {string | null} day
+ */
+async function save({ id, name, paid_until: before }, day) {
+  /** @param {string | null} paid_until */
+  const set = (paid_until) =>
+    put("/membership/members/{member_id}/fee", { path: { member_id: id }, body: { paid_until }, purpose });
+  await set(day);
+  const done = day ? t("fees.recorded", { name, day: formatDay(day) }) : t("fees.removed", { name });
+  return { done, undo: () => set(before), rowId: id };
+}
+
+/**
+ * @param {Fee} member
+ * @param {string | null} value
+ */
+function openFee(member, value) {
+  const { name, paid_until: before, joined_on: min } = member;
+  const field = { type: "date", value, min, isOptional: Boolean(before), invalid: t("person.paid_invalid") };
+  return openForm({
+    title: name,
+    fields: (f) => html`
+      <p>${before ? t("fees.now", { day: formatDay(before) }) : t("fees.now_unknown")}</p>
+      ${f.input("paid_until", t("person.paid_until"), field)}
+      ${member.is_confirmed ? nothing : html`<p class="ds-alert" data-color="info">${t("fees.confirms")}</p>`}`,
+    save: (values) => save(member, values.text("paid_until") || null),
+  });
+}
+
+/** A confirmation cannot be undone, so it takes the form. @param {Fee} member */
+const recordPayment = (member) =>
+  member.is_confirmed && paidUntil >= today() ? act(() => save(member, paidUntil)) : openFee(member, paidUntil);
+
+/** @param {string} unit */
+async function findMember(unit) {
+  const hit = await pickByName(t("fees.find"), { unit, purpose });
+  if (!hit) return;
+  await act(async () => {
+    const [member] = (await get("/membership/fees", { query: { unit, member_id: hit.id }, purpose })).items;
+    if (!member) return { done: t("fees.not_listed") };
+    openFee(member, paidUntil > (member.paid_until ?? "") ? paidUntil : member.paid_until);
+    return undefined;
+  });
+}
+
+/** @param {Event & {target: HTMLInputElement}} event */
+function chooseDay(event) {
+  paidUntil = event.target.value;
+}
+
+const dayField = () => html`<label class="ds-field fee-day"><span class="ds-label">${t("fees.day")}</span>
+  <input class="ds-input" type="date" min=${today()} .value=${paidUntil} @input=${chooseDay}></label>`;
+
+/** @type {Screen} */
+export default function fees({ unit, query }) {
+  const name = LISTS.find((each) => each === query.get("list")) ?? "unpaid";
+  const counts = load(() => get("/membership/fees/counts", { query: { unit: unit.code } }));
+  const rows = loadPages((cursor) =>
+    get("/membership/fees", { query: { unit: unit.code, fee_list: name, limit: 50, cursor }, purpose }),
+  );
+  /** @param {Fee} each */
+  const nameCell = (each) =>
+    withUnit(
+      html`${each.name} ${each.is_confirmed ? nothing : tag(t("fees.unconfirmed"), "warning")}`,
+      each.unit,
+      unit,
+    );
+  /** @param {Fee} each */
+  const action = (each) =>
+    name === "paid"
+      ? button(t("tasks.change"), () => openFee(each, each.paid_until), { variant: "tertiary", about: each.name })
+      : button(t("fees.has_paid"), () => recordPayment(each), { icon: "check", about: each.name });
+  /** @type {Column<Fee>[]} */
+  const columns = [
+    { label: t("posts.who"), cell: nameCell },
+    name === "unknown"
+      ? { label: t("fees.joined"), cell: (each) => dayCell(each.joined_on) }
+      : { label: t("person.paid_until"), cell: (each) => dayCell(each.paid_until) },
+    { cell: action },
+  ];
+  const table = new Table({
+    label: t(`fees.list.${name}`),
+    key: (each) => each.id,
+    columns,
+    empty: empty(t(`fees.empty.${name}`)),
+  });
+  const entries = () =>
+    LISTS.map((each) => ({
+      label: t(`fees.list.${each}`),
+      address: addressWith({ list: each === "unpaid" ? null : each }),
+      isCurrent: each === name,
+      count: counts.value?.[each],
+    }));
+  const actions = button(t("fees.find"), () => findMember(unit.code), { variant: "primary", icon: "search" });
+  const content = () => html`${tabs(t("members.lists"), entries())}
+    ${name !== "paid" && rows.value?.items.length ? dayField() : nothing}
+    ${part(rows, ({ items, more }) => table.view(items, { more, total: counts.value?.[name] }))}`;
+  return () =>
+    page(
+      { title: t("fees.title"), subtitle: unit.name, actions },
+      html`${card({}, content())}<p class="soft">${t("members.logged")}</p>`,
+    );
+}

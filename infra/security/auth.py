@@ -121,6 +121,8 @@ class Tokens:
             raise Unauthorized("The token is not valid.") from error
         if not all(isinstance(each, str) for each in (unit, scope, sources or "", resource or "")):
             raise Unauthorized("The token is not valid.")
+        if unit == "*" and subject.startswith("service:"):
+            unit = ROOT  # scripts/secrets does not know the programme.
         scopes = scope.split()
         return Caller(
             subject,

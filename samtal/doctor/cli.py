@@ -70,7 +70,7 @@ def findings(settings: Config) -> Iterator[Finding]:
     if "access" in running:
         yield check("gateway", check_gateway, settings, running)
         yield check("public address", check_address, client)
-        yield check("chair", check_chair, client)
+        yield check("leadership", check_chair, client)
         yield check("sign-in provider", check_provider, client)
     yield data_key.finding(settings)
     if settings.embedded:

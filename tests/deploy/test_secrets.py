@@ -213,6 +213,7 @@ def test_service_token_is_valid_for_one_year(folder: Path, monkeypatch: pytest.M
         caller = tokens.caller(f"Bearer {tokens.for_service(name)}")
         scopes = {"events:read", *CALLING_SCOPES.get(name, "").split()}
         assert (caller.subject, caller.scopes) == (f"service:{name}", scopes)
+        assert caller.unit == "SE"
         assert 364 * 86400 < caller.expires - time.time() <= 365 * 86400
 
 

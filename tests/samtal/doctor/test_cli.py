@@ -136,7 +136,7 @@ def test_certificate_is_verified_only_at_public_address(running: Running, tmp_pa
 
 @pytest.mark.long
 def test_missing_chair_and_address_without_passkeys_are_reported(running: Running) -> None:
-    assert says(running, "chair").endswith("Run: samtal setup")
+    assert says(running, "leadership").endswith("Run: samtal setup")
     line = says(running, "public address")
     assert line.startswith("not ok")
     assert "passkeys do not work at http://127.0.0.1:" in line

@@ -26,4 +26,5 @@ export default {
   "purpose.support": "Support for the unit",
   "purpose.tasks": "Volunteer tasks",
   "purpose.union": "Contact about union work",
+  "wheel.title": "Yearly plan",
 };

@@ -26,4 +26,5 @@ export default {
   "purpose.support": "Stöd till enheten",
   "purpose.tasks": "Ideella uppdrag",
   "purpose.union": "Kontakt om fackligt arbete",
+  "wheel.title": "Årshjul",
 };

@@ -10,6 +10,7 @@ import { load, part } from "../../../parts/loading.js";
 import { askAndAct } from "../../../parts/notice.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, thisYear } from "../../../texts/formats.js";
+import { storedText } from "../../../texts/stored/index.js";
 import { byStart, months, touchesYear } from "./entries.js";
 import { addEntry, changeEntry, setWithdrawn } from "./entry_forms.js";
 import { planPage, yearOf } from "./sections.js";
@@ -40,7 +41,7 @@ async function getWheels(year) {
  */
 function beginWheel(year, earlier) {
   // The id follows from the year, so that two people who begin at once make one wheel.
-  const named = { id: `5a3e71c2-9d04-4b6f-8e15-00000000${year}`, title: `Årshjul ${year}` };
+  const named = { id: `5a3e71c2-9d04-4b6f-8e15-00000000${year}`, title: `${storedText("wheel.title")} ${year}` };
   const title = t("wheel.begin_title", { year });
   const consequence = t("wheel.draft_about");
   return askAndAct({ title, consequence, action: t("wheel.begin"), isDestructive: false }, async () => {

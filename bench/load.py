@@ -12,7 +12,7 @@ import orjson
 
 from bench.system import BRANCHES
 from infra import clock
-from services.campaign.conversations.events import ARENAS
+from infra.programme.vocabulary import ARENAS
 
 CONTENT_LENGTH = re.compile(rb"content-length: *(\d+)", re.IGNORECASE)
 

@@ -2884,6 +2884,15 @@ operations:
     tags:
     - name: access
     description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `ended_on`.
+  campaign.follow_boards.membership.assignment_ended.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.assignment_ended.v1'
+    messages:
+    - $ref: '#/channels/membership.assignment_ended.v1/messages/event'
+    tags:
+    - name: campaign
+    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `ended_on`, `sphere`.
   metrics.count_assignments.membership.assignment_ended.v1:
     action: receive
     channel:
@@ -2911,6 +2920,15 @@ operations:
     tags:
     - name: access
     description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `imported`.
+  campaign.follow_boards.membership.assignment_started.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.assignment_started.v1'
+    messages:
+    - $ref: '#/channels/membership.assignment_started.v1/messages/event'
+    tags:
+    - name: campaign
+    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `sphere`.
   metrics.count_assignments.membership.assignment_started.v1:
     action: receive
     channel:
@@ -2939,6 +2957,15 @@ operations:
     tags:
     - name: access
     description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`.
+  campaign.follow_boards.membership.assignment_voided.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.assignment_voided.v1'
+    messages:
+    - $ref: '#/channels/membership.assignment_voided.v1/messages/event'
+    tags:
+    - name: campaign
+    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `sphere`.
   metrics.count_assignments.membership.assignment_voided.v1:
     action: receive
     channel:
@@ -5515,7 +5542,7 @@ components:
     membership.member_welcomed.v1:
       name: membership.member_welcomed.v1
       title: member_welcomed
-      summary: Somebody called a new member within a week of joining, with or without a reply.
+      summary: Somebody called a new member before the deadline, with or without a reply.
       contentType: application/json
       payload:
         allOf:
@@ -8824,9 +8851,9 @@ components:
       - 'on'
     membership.member_welcomed.v1:
       title: membership.member_welcomed.v1
-      description: Somebody called a new member within a week of joining, with or without a reply. `unit`
-        and `joined_on` are those of the join. Each join is welcomed at most once, and joins with the
-        source `import` never are.
+      description: Somebody called a new member before the deadline, with or without a reply. `unit` and
+        `joined_on` are those of the join. Each join is welcomed at most once, and joins with the source
+        `import` never are.
       x-subject: member/{member_id}
       type: object
       properties:

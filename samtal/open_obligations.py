@@ -23,7 +23,7 @@ def command() -> None:
 def open_obligations(kind: str, joined_before: datetime, unit: str) -> None:
     """Give existing members the training obligation that new members get.
 
-    The training is due a month from today. Members who already have the obligation are skipped.
+    The programme's deadline counts from today. Members who already have the obligation are skipped.
     """
     client = Client(config.load(), ["training:write"])
     body = {"unit": unit, "kind": kind, "joined_before": joined_before.date(), "most": BATCH_SIZE}

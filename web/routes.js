@@ -1,11 +1,11 @@
 /** Every screen: its address, who may open it, and its place in the menu. The menu has this order. */
 
-import { addresses } from "./texts/programme.js";
+import { addresses, programme } from "./texts/programme.js";
 
 /** @import { Route } from "./types.js" */
 
 /** @type {Route[]} */
-export const ROUTES = [
+const ALL_ROUTES = [
   {
     path: "/",
     title: "overview.title",
@@ -294,6 +294,7 @@ export const ROUTES = [
   },
   {
     path: "/plan/conference",
+    isAbsent: !programme.features.conference,
     title: "plan.title",
     scope: "membership:organise",
     screen: () => import("./screens/calendar/plan/conference.js"),
@@ -407,6 +408,7 @@ export const ROUTES = [
   },
   {
     path: "/me/introduction",
+    isAbsent: !programme.obligations.digital_introduction,
     title: "me.introduction",
     scope: "me",
     screen: () => import("./screens/me/introduction.js"),
@@ -444,3 +446,5 @@ export const ROUTES = [
     screen: () => import("./screens/public/unsubscribe/page.js"),
   },
 ];
+
+export const ROUTES = ALL_ROUTES.filter((route) => !route.isAbsent);

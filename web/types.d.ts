@@ -44,6 +44,8 @@ export type Screen<C = Context> = (context: C) => () => Content;
 interface Address {
   path: string;
   title: keyof typeof catalogue;
+  /** Whether the programme leaves the screen out. */
+  isAbsent?: boolean;
 }
 
 export interface OfficerRoute extends Address {

@@ -36,6 +36,7 @@ class OccasionDetails:
     ends_at: datetime | None
     is_cancelled: bool
     is_over: bool
+    board_only: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,7 +1,7 @@
 """Keyset pagination. A cursor holds the last row's key, so inserts don't shift pages."""
 
 from base64 import urlsafe_b64decode, urlsafe_b64encode
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any, Generic, TypeVar, TypeVarTuple
 
@@ -48,6 +48,16 @@ def page_of_rows(
     The selected columns must include the sort key.
     """
     return _cut(session.execute(_after(statement, key, paging, ascending)).all(), key, paging)
+
+
+def page_of_items(items: Iterable[Item], key: Key, paging: Paging) -> Page[Item]:
+    """Like an ascending `page`, but for a short list that is not all in the database."""
+
+    def values(item: Item) -> list[Any]:
+        return [getattr(item, str(column.key)) for column in key]
+
+    last = [] if paging.cursor is None else _decode(paging.cursor, key)
+    return _cut(sorted((each for each in items if values(each) > last), key=values), key, paging)
 
 
 def _after(

@@ -95,15 +95,7 @@ PANEL_MEASURES = (
     "influence_national",
 )
 
-GUIDED_TASKS = (
-    "mentor",
-    "activity_leader",
-    "volunteer_organisation",
-    "volunteer_campaign",
-    "volunteer_administration",
-    "local",
-    "elected_post",
-)
+GUIDED_TASKS = (*TASK_ROLES, ELECTED_POST)
 """The roles besides the programme's posts that can have a guide."""
 
 CAMPAIGN_METHODS = ("social_media", "listen", "petition", "mobilise", "door_knocking")

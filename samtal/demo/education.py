@@ -10,12 +10,12 @@ from samtal.demo.facts import BatchItem, Count, Fact, Request
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
 from samtal.demo.posts import ELECTED, Post
+from services.training.courses.catalogue import first_course_id
 from services.training.courses.models import INTRODUCTION_ID
 
 INTRODUCTION, EDUCATION = "digital_introduction", "member_education"
 LEADERS, SPEAKING = "leader_education", "argument_training"
 COURSES = {
-    EDUCATION: ("Medlemsutbildning", "Partiets idéer och historia, och hur du påverkar."),
     LEADERS: ("Ledarutbildning", "Att leda möten, fördela arbete och ta hand om nya."),
     SPEAKING: ("Våga ta samtalet", "Öva på att lyssna och svara, vid dörren och på jobbet."),
 }
@@ -31,14 +31,19 @@ OWN_SESSIONS = (
 
 def catalogue(plan: Plan) -> Iterator[Fact]:
     """Yield the courses, and how often each branch should hold them."""
+    steps = []
     for kind, (title, description) in COURSES.items():
-        course = {"id": plan.id("course", kind), "title": title, "description": description}
-        steps = [Request("training", "/courses", {**course, "kind": kind})]
-        if kind in PLANNED_IN_BRANCHES:
-            path = f"/study-plans/{plan.started_on.year}/{ROOT}/courses/{course['id']}"
-            body = {"sessions": PLANNED_IN_BRANCHES[kind], "level": "branch"}
-            steps.append(Request("training", path, body, "PUT"))
-        yield Fact(plan.started_on, steps)
+        course = {"id": _course_id(plan, kind), "title": title, "description": description}
+        steps.append(Request("training", "/courses", {**course, "kind": kind}))
+    for kind, count in PLANNED_IN_BRANCHES.items():
+        path = f"/study-plans/{plan.started_on.year}/{ROOT}/courses/{_course_id(plan, kind)}"
+        steps.append(Request("training", path, {"sessions": count, "level": "branch"}, "PUT"))
+    yield Fact(plan.started_on, steps)
+
+
+def _course_id(plan: Plan, kind: str) -> str:
+    """The programme has the member education from the start."""
+    return plan.id("course", kind) if kind in COURSES else str(first_course_id(kind))
 
 
 def sessions(plan: Plan) -> Iterator[Fact]:
@@ -47,7 +52,7 @@ def sessions(plan: Plan) -> Iterator[Fact]:
         planned_on = add_months(plan.first_day, months)
         day = _next_session(planned_on)
         for kind in (EDUCATION, LEADERS):
-            ids = {"id": plan.id("session", kind, day), "course_id": plan.id("course", kind)}
+            ids = {"id": plan.id("session", kind, day), "course_id": _course_id(plan, kind)}
             body = {**ids, "unit": ROOT, "starts_on": day, "mode": "remote"}
             yield Fact(planned_on, [Request("training", "/sessions", body)])
 
@@ -132,7 +137,7 @@ def own_sessions(plan: Plan, members: list[Member]) -> Iterator[Fact]:
         session_id = plan.id("own session", offset)
         body = {
             "id": session_id,
-            "course_id": plan.id("course", kind),
+            "course_id": _course_id(plan, kind),
             "unit": plan.demo.code,
             "starts_at": clock.rfc3339(starts_at),
             "ends_at": clock.rfc3339(starts_at + timedelta(hours=3)),

@@ -35,8 +35,9 @@ from infra.database import Database, migrate
 from infra.errors import Conflict
 from infra.events.outbox import OutboxRow
 from infra.organisation.units import load_tree
+from infra.programme.vocabulary import SOURCES
 from infra.security.encryption import Cipher
-from services.membership.member_record.events import LEAVE_REASONS, SOURCES
+from services.membership.member_record.events import LEAVE_REASONS
 from services.membership.member_record.member import HOME_KINDS, Member
 from services.membership.member_record.permissions import reaches_all
 from services.membership.member_record.vault import BlindIndex, Vault

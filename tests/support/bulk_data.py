@@ -15,7 +15,8 @@ from infra.database import Database
 from infra.events import outbox, partitions
 from infra.events.feed_table import FeedHead
 from infra.events.inbox import BLOCK_POSITIONS
-from services.campaign.conversations.events import ARENAS, ConversationLogged
+from infra.programme.vocabulary import ARENAS
+from services.campaign.conversations.events import ConversationLogged
 from tests.servers import PostgresServer
 
 A_DAY = 4384

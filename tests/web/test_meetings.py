@@ -148,6 +148,26 @@ def move_one_date_and_change_the_series(page: Page, dates: list[Any], wednesday:
 
 
 @pytest.mark.story(6)
+def test_board_meeting_is_offered_only_in_own_unit(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, unit="gavleborg")
+    page.goto("/meetings?unit=2104")
+    click(page, "Planera ett möte")
+    kinds = field(page, "Typ av möte")
+    expect(kinds).to_contain_text("Årsmöte")
+    expect(kinds).not_to_contain_text("Styrelsemöte")
+
+    page.goto("/meetings?unit=gavleborg")
+    click(page, "Planera ett möte")
+    kinds.select_option(label="Styrelsemöte")
+    expect(page.get_by_text("Bara styrelsen ser mötet.")).to_be_visible()
+    field(page, "Vad händer?").fill("Budget")
+    field(page, "Plats").fill("Expeditionen")
+    page.get_by_role("dialog").get_by_role("button", name="Spara").click()
+
+    expect(page.get_by_text("Bara styrelsen", exact=True)).to_be_visible()
+    expect(page.get_by_role("button", name="Bjud in medlemmar")).to_have_count(0)
+
+
 def test_programme_officer_plans_a_series_and_ticks_who_came(page: Page, embedded: System) -> None:
     unit = "2183"
     for name, interest in (("Amina", "skola"), ("Omar", "skola"), ("Maja", "trafik")):

@@ -57,7 +57,7 @@ def test_head_office_changes_a_guide_that_a_registrar_reads(
     sign_in(page, embedded, "programme_officer", "SE")
     page.goto("/guides?guide=registrar")
     press(page, "Ändra guiden")
-    page.get_by_label("Text på svenska").fill("- Rätta adresser varje vecka")
+    page.get_by_label("Text (Svenska)").fill("- Rätta adresser varje vecka")
     check(page)
     press(page, "Spara")
     expect(page.get_by_text("Guiden är sparad.")).to_be_visible()

@@ -8,8 +8,6 @@ import { language } from "../texts/language.js";
 export const IS_DEMO = document.querySelector("meta[name=demo]") !== null;
 
 const IS_TRANSLATED = IS_DEMO && language === "en";
-/** A word such as "campaign" can also be an enum value. Only in these fields is it a translation. */
-const WORD_FIELD = /^(topic|interest|competence|word)s?$/;
 
 /** @typedef {{english: Map<string, string>, stored: Map<string, string>}} Dictionary */
 
@@ -37,28 +35,24 @@ async function readDictionary() {
 /** Returns null if the files cannot be read. The next call then tries again. */
 const getDictionary = () => (dictionary ??= readDictionary().catch(() => (dictionary = null)));
 
-/** @type {(value: any, replace: (text: string, field: string) => string, field?: string) => any} */
-function mapTexts(value, replace, field = "") {
-  if (typeof value === "string") return replace(value, field);
-  if (Array.isArray(value)) return value.map((each) => mapTexts(each, replace, field));
+/** @type {(value: any, replace: (text: string) => string) => any} */
+function mapTexts(value, replace) {
+  if (typeof value === "string") return replace(value);
+  if (Array.isArray(value)) return value.map((each) => mapTexts(each, replace));
   if (value?.constructor !== Object) return value;
-  return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, mapTexts(each, replace, name)]));
+  return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, mapTexts(each, replace)]));
 }
 
 /** @type {<T>(response: T) => Promise<T>} */
 export async function toEnglish(response) {
   const texts = IS_TRANSLATED && (await getDictionary())?.english;
   if (!texts) return response;
-  /** A word's label is the word with a capital letter. @param {string} text */
-  const asLabel = (text) => texts.get(text.toLowerCase())?.replace(/^./, (letter) => letter.toUpperCase());
-  return mapTexts(response, (text, field) => texts.get(text) ?? ((field === "label" && asLabel(text)) || text));
+  return mapTexts(response, (text) => texts.get(text) ?? text);
 }
 
 /** @type {<T>(values: T) => Promise<T>} */
 export async function toStored(values) {
   const texts = IS_TRANSLATED && (await getDictionary())?.stored;
   if (!texts) return values;
-  return mapTexts(values, (text, field) =>
-    /^[a-z_]+$/.test(text) && !WORD_FIELD.test(field) ? text : (texts.get(text) ?? text),
-  );
+  return mapTexts(values, (text) => texts.get(text) ?? text);
 }

@@ -62,6 +62,10 @@ function sessionOf({ token, member_id: subject, method, posts, unit: code }) {
 /** The units in which the person has an open post. @param {Pick<Session, "posts">} session */
 export const openUnits = ({ posts }) => [...new Set(posts.filter((post) => post.is_open).map((post) => post.unit))];
 
+/** Whether the person acts in a post on the unit's own board. @param {string} unit */
+export const isOnBoard = (unit) =>
+  pinned?.unit === unit && pinned.posts.some((post) => post.unit === unit && programme.posts[post.role]?.board);
+
 /** The tab keeps its posts, and a new tab starts with the last ones chosen. @param {string} unit */
 export function rememberPost(unit) {
   for (const storage of [sessionStorage, localStorage]) storage.setItem("post", unit);

@@ -5,6 +5,7 @@ import { getAll } from "../api/client.js";
 import { html } from "../parts/html.js";
 import { countBars } from "../parts/layout.js";
 import { capitalise, compareTexts } from "../texts/formats.js";
+import { topicName } from "../texts/names.js";
 
 /** The topics that are offered. */
 export async function readTopics() {
@@ -12,14 +13,18 @@ export async function readTopics() {
   return topics.filter((topic) => !topic.alias_of && !topic.retired).map((topic) => topic.word);
 }
 
+/** Returns the choices of a menu, in the order of the reader's alphabet. @param {string[]} words */
+export const topicOptions = (words) =>
+  words.map((value) => ({ value, label: capitalise(topicName(value)) })).sort((a, b) => compareTexts(a.label, b.label));
+
 /**
  * Tick boxes, folded away since there are many.
  * @param {Fields} fields
  * @param {{summary: string, label: string, hint: string, invalid: string, words: string[], values: string[]}} options
  */
 export function topicChoices(fields, { summary, label, words, ...options }) {
-  const all = [...new Set([...words, ...options.values])].sort(compareTexts);
-  const choices = all.map((value) => ({ value, label: capitalise(value) }));
+  const all = [...new Set([...words, ...options.values])];
+  const choices = topicOptions(all);
   return html`<details class="topic-choices" ?open=${options.values.length > 0}><summary>${summary}</summary>
     ${fields.choices("topics", label, choices, { ...options, isOptional: true })}</details>`;
 }
@@ -46,6 +51,9 @@ export async function readTopicsOfYear(unit, year) {
 
 /** @param {{topic: string, conversations: number}[]} topics */
 export function topicBars(topics) {
-  const entries = topics.map(({ topic, conversations }) => ({ label: capitalise(topic), count: conversations }));
+  const entries = topics.map(({ topic, conversations }) => ({
+    label: capitalise(topicName(topic)),
+    count: conversations,
+  }));
   return countBars(entries, { isQuiet: true });
 }

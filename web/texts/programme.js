@@ -3,6 +3,8 @@
 /** @typedef {Mail["TemplateResponse"]["language"]} Language */
 /** @typedef {Record<string, string>} Translated A text by language. */
 /** @typedef {{name: Translated, areas: string[], board: boolean, expected_in: string[], single: boolean}} Post */
+/** @typedef {"decides" | "board_only" | "members_only" | "at_doors" | "at_workplace" | "signatures" | "conference"} MeetingRule */
+/** @typedef {{name: Translated} & Record<MeetingRule, boolean>} MeetingKind */
 
 /**
  * @typedef {object} Programme The volunteer's page has only the properties up to `posts`.
@@ -15,16 +17,16 @@
  * @property {Record<string, Record<string, Translated>>} levels The forms of each level's name.
  * @property {string} root The code of the whole organisation.
  * @property {boolean} has_commitments
+ * @property {Record<string, Translated>} topics
  * @property {Record<string, Post>} posts
  * @property {{prefix: string, example: string, max_digits: number, formats: {pattern: string, template: string}[]}} phones How the country writes its numbers.
  * @property {boolean} has_map
  * @property {Record<string, {within_days: number | null, within_months: number | null}>} obligations
  * @property {Record<string, {name: Translated, meaning: Translated | null, counts: string, main: boolean, must_grow: boolean, years_without_target: number[]}>} goals
- * @property {Record<string, {name: Translated, decides: boolean, board_only: boolean}>} meeting_kinds
+ * @property {Record<string, MeetingKind>} meeting_kinds
  * @property {Record<string, Translated>} course_kinds
  * @property {Record<string, Translated>} partners
  * @property {Record<string, Translated>} leader_groups
- * @property {Record<string, Translated>} topics
  * @property {Record<string, Translated>} competences
  */
 

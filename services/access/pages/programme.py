@@ -9,7 +9,7 @@ from infra.programme.current import PROGRAMME
 from infra.texts import ADDRESSES, CATALOGUES
 
 MAP = PROGRAMME.folder / "map.json"
-BASICS = ("languages", "country", "features", "levels")
+BASICS = ("languages", "country", "features", "levels", "topics")
 DETAILS = (
     "obligations",
     "goals",
@@ -17,7 +17,6 @@ DETAILS = (
     "course_kinds",
     "partners",
     "leader_groups",
-    "topics",
     "competences",
 )
 """What the volunteer's page does without, since it must stay small."""

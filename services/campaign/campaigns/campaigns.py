@@ -17,6 +17,7 @@ from infra.database.queries import is_related, matches
 from infra.errors import Conflict, invalid
 from infra.ids import new_id
 from infra.organisation.tree import Tree
+from infra.programme.vocabulary import CAMPAIGN_METHODS
 from infra.validation.date_checks import check_not_before, check_not_future
 from infra.validation.fields import Count, Day, NewId, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
@@ -24,7 +25,6 @@ from infra.validation.schema import UNSET, provided_fields
 from services.campaign.campaigns.topics import check_topics
 from services.campaign.fields import FIRST_DAY, ImpersonalText, Topics
 
-METHODS = ("social_media", "listen", "petition", "mobilise", "door_knocking")
 REQUEST_FIELDS = ("unit", "method", "starts_on", "name", "ends_on", "topics", "text")
 MAX_TARGET = 1_000_000_000
 MAX_TEXT_LENGTH = 2000
@@ -99,7 +99,7 @@ class CampaignRequest:
     id: NewId = field(default_factory=new_id)
     unit: UnitCode
     name: Annotated[str, ImpersonalText()]
-    method: Annotated[str, Word(*METHODS)]
+    method: Annotated[str, Word(*CAMPAIGN_METHODS)]
     starts_on: Annotated[date, Day(FIRST_DAY)]
     ends_on: Annotated[date | None, Day(FIRST_DAY)] = None
     topics: OwnTopics = field(default_factory=list)
@@ -121,7 +121,7 @@ class CampaignResponse(CampaignRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class CampaignsQuery(UnitPageQuery):
-    method: Annotated[str | None, Word(*METHODS)] = None
+    method: Annotated[str | None, Word(*CAMPAIGN_METHODS)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -164,7 +164,7 @@ def change_campaign(
         return
     if campaign.ended_on is not None:
         raise Conflict("The campaign has ended. Create a new one.")
-    check_topics(session, changes.get("topics", campaign.topics))
+    check_topics(session, changes.get("topics", []), kept=campaign.topics)
     ends_on = changes.get("ends_on", campaign.ends_on)
     _check_period(tree, campaign.unit, campaign.starts_on, ends_on)
     for name, value in changes.items():

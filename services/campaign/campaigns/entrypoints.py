@@ -22,7 +22,6 @@ from services.campaign.campaigns.campaigns import (
     set_campaign_goal,
 )
 from services.campaign.campaigns.guides import (
-    Guide,
     GuideRequest,
     GuideResponse,
     list_guides,
@@ -108,13 +107,13 @@ class CampaignEntrypoints(Service):
         self.authorise_unit(session, ROOT)
         return topics.retire_topic(session, word, retired=body.retired)
 
-    @route("GET", "/guides", "campaign:guides", response=GuideResponse)
-    def list_guides(self, session: Session, query: Paging) -> Page[Guide]:
+    @route("GET", "/guides", "campaign:guides")
+    def list_guides(self, session: Session, query: Paging) -> Page[GuideResponse]:
         """List the guides to roles and campaign methods."""
         return list_guides(session, query)
 
-    @route("PUT", "/guides/<word>", "campaign:write", response=GuideResponse)
-    def replace_guide(self, session: Session, word: str, body: GuideRequest) -> Guide:
+    @route("PUT", "/guides/<word>", "campaign:write")
+    def replace_guide(self, session: Session, word: str, body: GuideRequest) -> GuideResponse:
         """Replace a guide for the whole party."""
         self.authorise_unit(session, ROOT)
         return replace_guide(session, word, body)

@@ -1,61 +1,77 @@
-"""Guides that explain roles and campaign methods."""
+"""Guides that explain roles and campaign methods. The programme has their first texts."""
 
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Annotated
 
-from sqlalchemy import String, Text, select
+from sqlalchemy import JSON, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant
-from infra.database.paging import Page, page
-from infra.database.queries import get_row
+from infra.database import Base, Instant, upsert_all
+from infra.database.paging import Page, page_of_items
+from infra.errors import NotFound
+from infra.programme.content_checks import MAX_TEXT_LENGTH
+from infra.programme.current import PROGRAMME
+from infra.programme.texts import check_languages
 from infra.validation.query_strings import Paging
 from services.campaign.fields import ImpersonalText
 
-MAX_GUIDE_LENGTH = 10_000
-
 
 class Guide(Base):
+    """The party's own version of a guide. Without a row, the programme's applies."""
+
     __tablename__ = "guide"
 
     word: Mapped[str] = mapped_column(String(40), primary_key=True)
-    title: Mapped[str] = mapped_column(String(200))
-    text: Mapped[str] = mapped_column(Text)
-    title_en: Mapped[str] = mapped_column(String(200))
-    text_en: Mapped[str] = mapped_column(Text)
+    title: Mapped[dict[str, str]] = mapped_column(JSON)
+    text: Mapped[dict[str, str]] = mapped_column(JSON)
     changed_at: Mapped[datetime] = mapped_column(Instant)
 
 
 @dataclass(frozen=True, kw_only=True)
 class GuideRequest:
-    """A guide's title and text, in Swedish and in English."""
+    """A guide's title and text, each by language."""
 
-    title: Annotated[str, ImpersonalText()]
-    text: Annotated[str, ImpersonalText(high=MAX_GUIDE_LENGTH)]
-    title_en: Annotated[str, ImpersonalText()]
-    text_en: Annotated[str, ImpersonalText(high=MAX_GUIDE_LENGTH)]
+    title: Annotated[dict[str, Annotated[str, ImpersonalText()]], check_languages]
+    text: Annotated[
+        dict[str, Annotated[str, ImpersonalText(high=MAX_TEXT_LENGTH)]], check_languages
+    ]
 
 
 @dataclass(frozen=True, kw_only=True)
 class GuideResponse(GuideRequest):
     """A guide.
 
-    `word` identifies its subject: a member role or a campaign method.
+    `word` identifies its subject: a member role or a campaign method. `changed_at` is null while
+    the guide has the programme's text.
     """
 
     word: str
-    changed_at: datetime
+    changed_at: datetime | None
 
 
-def list_guides(session: Session, query: Paging) -> Page[Guide]:
-    return page(session, select(Guide), (Guide.word,), query, ascending=True)
+def list_guides(session: Session, query: Paging) -> Page[GuideResponse]:
+    changed = {guide.word: guide for guide in session.scalars(select(Guide))}
+    guides = [_describe(word, changed.get(word)) for word in PROGRAMME.guides]
+    return page_of_items(guides, (Guide.word,), query)
 
 
-def replace_guide(session: Session, word: str, request: GuideRequest) -> Guide:
-    guide = get_row(session, Guide, word, lock=True)
-    for name, value in vars(request).items():
-        setattr(guide, name, value)
-    guide.changed_at = clock.now()
-    return guide
+def replace_guide(session: Session, word: str, request: GuideRequest) -> GuideResponse:
+    if word not in PROGRAMME.guides:
+        raise NotFound("There is no such guide. `GET /guides` lists them.")
+    row = {**vars(request), "word": word, "changed_at": clock.now()}
+    upsert_all(session, Guide, [row], "title", "text", "changed_at")
+    return GuideResponse(**row)
+
+
+def _describe(word: str, changed: Guide | None) -> GuideResponse:
+    """A language that was added after the change gets the programme's text."""
+    first = PROGRAMME.guides[word]
+    own = changed or Guide(title={}, text={})
+    return GuideResponse(
+        word=word,
+        title={language: own.title.get(language, text) for language, text in first.title.items()},
+        text={language: own.text.get(language, text) for language, text in first.text.items()},
+        changed_at=own.changed_at,
+    )

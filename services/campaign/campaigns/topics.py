@@ -7,15 +7,15 @@ from typing import Annotated
 from weakref import WeakKeyDictionary
 
 from marshmallow.validate import Length
-from sqlalchemy import String, false, select
+from sqlalchemy import String, delete, false, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant, insert_ignore
-from infra.database.paging import Page, page
+from infra.database import Base, Instant, insert_ignore, upsert_all
+from infra.database.paging import Page, page_of_items
 from infra.errors import Invalid, NotFound
 from infra.events import outbox
-from infra.organisation.topics import ALIASES
+from infra.programme.current import PROGRAMME
 from infra.validation.fields import Text
 from infra.validation.query_strings import Paging
 from services.campaign.events import CampaignFact
@@ -24,21 +24,25 @@ from services.campaign.fields import MAX_TOPIC_LENGTH, TopicWord
 MAX_WORDS = 100
 SMALL = "[a-zß-öø-ÿ]"
 SMALL_WORDS = rf"^{SMALL}+(?:[ _-]{SMALL}+)*\Z"
+PROGRAMME_WORDS = frozenset({*PROGRAMME.topics, *PROGRAMME.topic_aliases})
 _cached_topics: WeakKeyDictionary[object, set[str]] = WeakKeyDictionary()
 
 
 class Topic(Base):
-    """A topic of one or more words. A `retired` one is not offered, but is still accepted."""
+    """A topic of one or more words. A `retired` one is not offered, but is still accepted.
+
+    One of the programme's topics has no `added_at`, and a row only if it has been retired.
+    """
 
     __tablename__ = "topic"
 
     word: Mapped[str] = mapped_column(String(50), primary_key=True)
-    added_at: Mapped[datetime] = mapped_column(Instant)
+    added_at: Mapped[datetime | None] = mapped_column(Instant)
     retired: Mapped[bool] = mapped_column(server_default=false())
 
     @property
     def alias_of(self) -> str | None:
-        return ALIASES.get(self.word)
+        return PROGRAMME.topic_aliases.get(self.word)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -57,8 +61,8 @@ class TopicResponse:
     """The topic, as reports name it."""
     alias_of: str | None
     """The topic that replaces this one, if it is outdated."""
-    added_at: datetime
-    """When it was added to the party's list."""
+    added_at: datetime | None
+    """When it was added to the party's list, or null if the programme has it."""
     retired: bool
     """Whether it is no longer offered. Reports may still have it."""
 
@@ -84,37 +88,52 @@ class TopicAdded(CampaignFact, subject="topic/{word}"):
 
 
 def list_topics(session: Session, query: Paging) -> Page[Topic]:
-    return page(session, select(Topic), (Topic.word,), query, ascending=True)
+    return page_of_items(_all_topics(session), (Topic.word,), query)
+
+
+def offered_topics(session: Session) -> list[str]:
+    return [each.word for each in _all_topics(session) if not each.retired and not each.alias_of]
+
+
+def _all_topics(session: Session) -> list[Topic]:
+    topics = {word: Topic(word=word, retired=False) for word in PROGRAMME_WORDS}
+    for topic in session.scalars(select(Topic).execution_options(populate_existing=True)):
+        if topic.added_at or topic.word in topics:
+            topics[topic.word] = topic
+    return [topics[word] for word in sorted(topics)]
 
 
 def add_topics(session: Session, words: Collection[str]) -> Sequence[Topic]:
     """Add the topics that do not exist yet. Return the rows of all the given topics."""
     now = clock.now()
-    rows = [{"word": word, "added_at": now} for word in set(words)]
+    others = set(words) - PROGRAMME_WORDS
+    # A topic that was retired and then removed from the programme has left a row.
+    session.execute(delete(Topic).where(Topic.word.in_(others), Topic.added_at.is_(None)))
+    rows = [{"word": word, "added_at": now} for word in others]
     new_words = insert_ignore(session, Topic, rows, "word")
     outbox.append(session, *(TopicAdded(word=word) for word in sorted(new_words)))
-    return session.scalars(select(Topic).where(Topic.word.in_(words)).order_by(Topic.word)).all()
+    return [topic for topic in _all_topics(session) if topic.word in words]
 
 
 def retire_topic(session: Session, word: str, *, retired: bool) -> Topic:
     if not known_topics(session, [word]):
         raise NotFound("The party's list has no such topic. `GET /topics` lists them.")
-    topic = session.get_one(Topic, word)
-    topic.retired = retired
-    return topic
+    upsert_all(session, Topic, [{"word": word, "retired": retired}], "retired")
+    return session.get_one(Topic, word, populate_existing=True)
 
 
 def known_topics(session: Session, words: Iterable[str]) -> Set[str]:
     """Return the items of `words` that are on the party's topic list."""
     topics = set(words)
-    cached = _cached_topics.setdefault(session.get_bind(), set())
+    cached = _cached_topics.setdefault(session.get_bind(), set(PROGRAMME_WORDS))
     if not topics <= cached:
-        cached.update(session.scalars(select(Topic.word)))
+        cached.update(session.scalars(select(Topic.word).where(Topic.added_at.is_not(None))))
     return topics & cached
 
 
-def check_topics(session: Session, words: Sequence[str]) -> None:
-    check_known_topics(known_topics(session, words), words)
+def check_topics(session: Session, words: Sequence[str], kept: Collection[str] = ()) -> None:
+    """`kept` are stored topics, which stay valid although the programme may have dropped them."""
+    check_known_topics({*known_topics(session, words), *kept}, words)
 
 
 def check_known_topics(known: Set[str], words: Sequence[str]) -> None:

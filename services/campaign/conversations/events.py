@@ -3,10 +3,10 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
+from infra.programme.vocabulary import ARENAS
 from infra.validation.fields import Count, UnitCode, Word
 from services.campaign.events import CampaignFact
 
-ARENAS = ("door", "workplace", "neighbourhood", "online", "member_activity", "own_network", "phone")
 MAX_COUNT = 500
 Arena = Annotated[str, Word(*ARENAS)]
 ConversationCount = Annotated[int, Count(1, MAX_COUNT)]

@@ -6,6 +6,7 @@ from uuid import UUID
 
 from infra.database.idempotent_create import Outcome
 from infra.ids import new_id
+from infra.programme.vocabulary import ARENAS
 from infra.validation.batch_results import BatchResponse, Result
 from infra.validation.fields import (
     Count,
@@ -16,7 +17,7 @@ from infra.validation.fields import (
 )
 from infra.validation.query_strings import DaysQuery, Paging, UnitQuery
 from infra.validation.schema import UNSET, from_attributes
-from services.campaign.conversations.events import ARENAS, MAX_COUNT
+from services.campaign.conversations.events import MAX_COUNT
 from services.campaign.conversations.models import VOID_REASONS, Conversation
 from services.campaign.fields import FIRST_DAY, ImpersonalText, Topics
 

@@ -13,8 +13,8 @@ from infra import clock
 from infra.database import increment_all
 from infra.database.paging import Page, page_of_rows
 from infra.database.queries import is_within
-from infra.organisation.topics import ALIASES
 from infra.organisation.tree import Tree
+from infra.programme.current import PROGRAMME
 from infra.validation.fields import Day
 from infra.validation.query_strings import DaysQuery, UnitPageQuery
 from services.campaign.conversations.models import Conversation, TopicCount
@@ -54,7 +54,7 @@ def count_topics(
     """
     counts: dict[tuple[UUID | None, str], TopicCount] = {}
     for report in reports:
-        for topic in {ALIASES.get(word, word) for word in topics[report.id]}:
+        for topic in {PROGRAMME.topic_aliases.get(word, word) for word in topics[report.id]}:
             key = (report.topic_group, topic)
             if key not in counts:
                 counts[key] = TopicCount(

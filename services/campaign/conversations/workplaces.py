@@ -121,7 +121,7 @@ def describe_workplace(
     query = (
         select(Activity)
         .where(_is_held_at(tree, workplace), is_within(Activity.unit, tree, unit))
-        .where(Activity.status != "cancelled")
+        .where(Activity.status != "cancelled", ~Activity.board_only)
         .order_by(Activity.starts_at.desc(), Activity.id)
     )
     activities = [from_attributes(WorkplaceActivity, each) for each in session.scalars(query)]

@@ -86,7 +86,7 @@ class DoorKnockingEntrypoints(Service):
         if body.unit is not None:
             return Created(*hand_out_area_of_unit(session, tree, body.unit, body))
         activity = session.get(Activity, body.activity_id)
-        if activity is None:
+        if activity is None or activity.board_only:
             raise invalid("activity_id", "There is no such activity.")
         self.caller.must_reach(tree, activity.unit)
         return Created(*hand_out_area_of_activity(session, tree, activity, body))

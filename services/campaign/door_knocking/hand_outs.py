@@ -13,7 +13,6 @@ from infra import clock
 from infra.database.idempotent_create import ID_IN_USE, is_of_caller
 from infra.database.queries import is_within
 from infra.errors import Conflict, invalid
-from infra.organisation.topics import ALIASES
 from infra.organisation.tree import Tree
 from infra.validation.fields import (
     Count,
@@ -39,7 +38,7 @@ from services.campaign.areas.schemas import (
     Entrances,
 )
 from services.campaign.areas.use_cases import lock_unit
-from services.campaign.campaigns.topics import Topic
+from services.campaign.campaigns.topics import known_topics, offered_topics
 from services.campaign.fields import ImpersonalText
 from services.campaign.meetings.models import Activity
 
@@ -209,13 +208,12 @@ def list_held_areas(
     )
     rows = session.execute(query).all()
     campaigns = campaigns_of(session, [row.AreaAssignment for row in rows])
-    topics = (
-        select(Topic.word).where(Topic.word.not_in(ALIASES), ~Topic.retired).order_by(Topic.word)
-    )
-    party_topics = session.scalars(topics).all()
+    party_topics = offered_topics(session)
     areas = []
     for assignment, name, households, entrances in rows:
         campaign = campaigns.get(assignment.campaign_id)
+        own_topics = campaign.topics if campaign else []
+        known = known_topics(session, own_topics)
         area = AreaSummary(assignment.area_id, assignment.unit, households, assignment.round)
         areas.append(
             from_attributes(
@@ -232,7 +230,7 @@ def list_held_areas(
                     MAX_DOORS if assignment.mode == "tally" else MAX_LISTED_HOUSEHOLDS,
                 ),
                 campaign=campaign and from_attributes(HeldCampaign, campaign),
-                topics=(campaign and campaign.topics) or party_topics,
+                topics=[word for word in own_topics if word in known] or party_topics,
             )
         )
     return areas

@@ -51,7 +51,7 @@ def record_attendance(session: Session, activity: Activity, request: AttendanceR
     the guest count.
     """
     if request.signatures is not None:
-        if activity.kind != "petition":
+        if not activity.rules.signatures:
             raise invalid("signatures", "Only a petition has signatures. Leave the field out.")
         activity.signatures = request.signatures
     if not {*request.members, *request.prospects}.isdisjoint(request.absent):
@@ -108,7 +108,7 @@ def void_attendance(session: Session, activity: Activity) -> None:
     outbox.append(session, from_attributes(ActivityReopened, activity, activity_id=activity.id))
     _publish_attendees(session, AttendanceVoided, activity, member_ids)
     activity.held_on = clock.day_of(activity.starts_at)
-    if activity.kind == "conference":
+    if activity.rules.conference:
         reserve_conference_year(session, activity.id, activity.held_on)
 
 

@@ -1,3 +1,4 @@
+from functools import partial
 from typing import Annotated
 from uuid import UUID
 
@@ -29,7 +30,6 @@ from infra.organisation.own_calendars import (
 )
 from infra.organisation.tree import ROOT, Tree
 from infra.rpc.internal import internal
-from infra.security.caller import Caller
 from infra.service import Service, subscribe
 from infra.service.key_revocations import check_may_create_key
 from infra.texts import TEXTS
@@ -55,6 +55,7 @@ from services.campaign.meetings.attendance import (
     record_attendance,
     void_attendance,
 )
+from services.campaign.meetings.boards import boards_of_caller
 from services.campaign.meetings.kinds import ActivityKindRequest, add_kind, list_kinds
 from services.campaign.meetings.models import Activity, ActivityKind, Signup
 from services.campaign.meetings.own_meetings import (
@@ -62,6 +63,12 @@ from services.campaign.meetings.own_meetings import (
     OwnMeeting,
     OwnSignup,
     OwnSignupRequest,
+)
+from services.campaign.meetings.permissions import (
+    OwnActivity,
+    check_may_plan,
+    check_open_or_reachable,
+    check_visible,
 )
 from services.campaign.meetings.queries import StageCounts, count_stages
 from services.campaign.meetings.schemas import (
@@ -91,16 +98,6 @@ from services.campaign.yearly_plan.queries import check_entry
 from services.campaign.yearly_plan.templates import check_template
 
 
-def check_visible(caller: Caller, tree: Tree, activity: Activity) -> None:
-    if not activity.open or activity.status == "held":
-        caller.must_reach(tree, activity.unit)
-
-
-def check_open_or_reachable(caller: Caller, tree: Tree, activity: Activity) -> None:
-    if not activity.open:
-        caller.must_reach(tree, activity.unit)
-
-
 class MeetingEntrypoints(Service):
     @route(
         "POST", "/activities", "campaign:meetings", response=schemas.ActivityResponse, public=True
@@ -109,6 +106,7 @@ class MeetingEntrypoints(Service):
         self, session: Session, tree: Tree, body: schemas.ActivityRequest
     ) -> Created[Activity]:
         """Plan an activity."""
+        check_may_plan(self.caller, body)
         activity, is_new = use_cases.plan_activity(session, tree, body)
         if is_new:
             check_entry(session, tree, body.entry_id, body.unit)
@@ -124,7 +122,7 @@ class MeetingEntrypoints(Service):
         `own` leaves out the units below. A planned activity is in the `stage` `upcoming` until it
         ends, and then `unreported`. The stages after `upcoming` are listed latest first.
         """
-        page = queries.list_activities(session, tree, query)
+        page = queries.list_activities(session, tree, query, boards_of_caller(self.caller))
         counts = count_signups(session, [activity.id for activity in page.items])
         items = [_listed(tree, activity, counts[activity.id]) for activity in page.items]
         return Page(items, page.next)
@@ -134,7 +132,7 @@ class MeetingEntrypoints(Service):
         self, session: Session, tree: Tree, query: schemas.OrganiserQuery
     ) -> Page[StageCounts]:
         """Count the activities of a unit and all units below it, by year and stage."""
-        return Page(count_stages(session, tree, query), None)
+        return Page(count_stages(session, tree, query, boards_of_caller(self.caller)), None)
 
     @route("GET", "/activities/open", None)
     def list_open_activities(
@@ -154,13 +152,15 @@ class MeetingEntrypoints(Service):
     @route("GET", "/activities.csv", "campaign:calendar", public=True)
     def export_activities(self, query: schemas.ActivitiesExportQuery) -> Raw:
         """Export the activities of a unit and all units below it as CSV."""
-        read = self.whole_list(queries.export_rows, schemas.ActivitiesQuery, query)
+        rows = partial(queries.export_rows, boards=boards_of_caller(self.caller))
+        read = self.whole_list(rows, schemas.ActivitiesQuery, query)
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 
     @route("GET", "/activities.xlsx", "campaign:calendar", public=True)
     def export_activity_workbook(self, query: schemas.ActivitiesExportQuery) -> Raw:
         """Export the activities of a unit and all units below it as an Excel file."""
-        read = self.whole_list(queries.export_rows, schemas.ActivitiesQuery, query)
+        rows = partial(queries.export_rows, boards=boards_of_caller(self.caller))
+        read = self.whole_list(rows, schemas.ActivitiesQuery, query)
         return exports.as_workbook(queries.EXPORT_COLUMNS, read)
 
     @route(
@@ -179,7 +179,7 @@ class MeetingEntrypoints(Service):
 
     @route("GET", "/activities/<uuid:activity_id>/summary", "campaign:calendar")
     def get_activity_summary(
-        self, session: Session, tree: Tree, activity: Activity
+        self, session: Session, tree: Tree, activity: OwnActivity
     ) -> schemas.ActivitySummary:
         """Show an activity to its organisers, with the numbers of sign-ups."""
         return from_attributes(
@@ -197,7 +197,7 @@ class MeetingEntrypoints(Service):
         public=True,
     )
     def change_activity(
-        self, session: Session, tree: Tree, activity: Activity, body: schemas.ActivityChange
+        self, session: Session, tree: Tree, activity: OwnActivity, body: schemas.ActivityChange
     ) -> Activity:
         """Change a planned activity."""
         use_cases.change_activity(session, tree, activity, body)
@@ -206,7 +206,7 @@ class MeetingEntrypoints(Service):
         return activity
 
     @route("GET", "/activities/<uuid:activity_id>/attendance", "campaign:calendar", public=True)
-    def get_attendance(self, session: Session, activity: Activity) -> Attendees:
+    def get_attendance(self, session: Session, activity: OwnActivity) -> Attendees:
         """Show which members and prospects attended an activity."""
         return get_attendees(session, activity)
 
@@ -218,7 +218,7 @@ class MeetingEntrypoints(Service):
         public=True,
     )
     def record_attendance(
-        self, session: Session, activity: Activity, body: schemas.AttendanceRequest
+        self, session: Session, activity: OwnActivity, body: schemas.AttendanceRequest
     ) -> Activity:
         """Record the attendance of an activity, which marks it as held."""
         record_attendance(session, activity, body)
@@ -232,7 +232,7 @@ class MeetingEntrypoints(Service):
         public=True,
     )
     def cancel_activity(
-        self, session: Session, activity: Activity, body: schemas.ActivityCancelRequest
+        self, session: Session, activity: OwnActivity, body: schemas.ActivityCancelRequest
     ) -> Activity:
         """Cancel an activity."""
         use_cases.cancel_activity(session, activity, body.reason)
@@ -245,7 +245,7 @@ class MeetingEntrypoints(Service):
         response=schemas.ActivityResponse,
     )
     def void_attendance(
-        self, session: Session, activity: Activity, body: schemas.ActivityUndoRequest
+        self, session: Session, activity: OwnActivity, body: schemas.ActivityUndoRequest
     ) -> Activity:
         """Delete an activity's attendance and evaluation. It no longer counts as held."""
         void_attendance(session, activity)
@@ -258,7 +258,7 @@ class MeetingEntrypoints(Service):
         response=schemas.ActivityResponse,
     )
     def restore_activity(
-        self, session: Session, activity: Activity, body: schemas.ActivityUndoRequest
+        self, session: Session, activity: OwnActivity, body: schemas.ActivityUndoRequest
     ) -> Activity:
         """Undo the cancellation of an activity. Its sign-ups are kept."""
         use_cases.restore_activity(session, activity)
@@ -271,7 +271,7 @@ class MeetingEntrypoints(Service):
         response=schemas.ActivityResponse,
     )
     def evaluate_activity(
-        self, session: Session, activity: Activity, body: schemas.ActivityEvaluationRequest
+        self, session: Session, activity: OwnActivity, body: schemas.ActivityEvaluationRequest
     ) -> Activity:
         """Store or replace the unit's evaluation of an activity that was held."""
         activity.evaluate(body.grade, body.worked, body.improve)
@@ -296,6 +296,7 @@ class MeetingEntrypoints(Service):
 
         `GET /activities?series_id=` lists all dates.
         """
+        check_may_plan(self.caller, body)
         activity, is_new = series.plan_series(session, tree, body)
         if is_new:
             check_entry(session, tree, body.entry_id, body.unit)
@@ -312,7 +313,7 @@ class MeetingEntrypoints(Service):
         self,
         session: Session,
         tree: Tree,
-        activity: Annotated[Activity, UNLOCKED],
+        activity: Annotated[OwnActivity, UNLOCKED],
         body: ActivityChange,
     ) -> Activity:
         """Change a planned activity and the later dates of its series.
@@ -332,7 +333,10 @@ class MeetingEntrypoints(Service):
         response=ActivityResponse,
     )
     def cancel_series(
-        self, session: Session, activity: Annotated[Activity, UNLOCKED], body: ActivityCancelRequest
+        self,
+        session: Session,
+        activity: Annotated[OwnActivity, UNLOCKED],
+        body: ActivityCancelRequest,
     ) -> Activity:
         """Cancel an activity and the later dates of its series."""
         series.cancel_series(session, activity, body.reason)
@@ -366,7 +370,7 @@ class MeetingEntrypoints(Service):
         response=SignupResponse,
     )
     def list_signups(
-        self, session: Session, activity: Activity, query: SignupsQuery
+        self, session: Session, activity: OwnActivity, query: SignupsQuery
     ) -> Page[Signup]:
         """List an activity's sign-ups in sign-up order."""
         return list_signups(session, activity, query)

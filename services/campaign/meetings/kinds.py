@@ -1,4 +1,4 @@
-"""The party-wide list of activity kinds."""
+"""The kinds of activity: the programme's, and those that head office has added."""
 
 from dataclasses import dataclass
 from typing import Annotated
@@ -7,8 +7,9 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database import insert_ignore
-from infra.database.paging import Page, page
+from infra.database.paging import Page, page_of_items
 from infra.errors import Conflict, invalid
+from infra.programme.current import PROGRAMME
 from infra.validation.query_strings import Paging
 from services.campaign.fields import ImpersonalText
 from services.campaign.meetings.models import ActivityKind
@@ -20,12 +21,14 @@ class ActivityKindRequest:
     word: KindWord
     """The value of an activity's `kind`."""
     label: Annotated[str, ImpersonalText(high=100)]
-    """The name that people see."""
+    """The name that people see, in the default language."""
 
 
 def add_kind(session: Session, request: ActivityKindRequest) -> tuple[ActivityKind, bool]:
-    is_new = bool(insert_ignore(session, ActivityKind, [vars(request)], "word"))
-    kind = session.get_one(ActivityKind, request.word)
+    kind, is_new = _programme_kinds().get(request.word), False
+    if kind is None:
+        is_new = bool(insert_ignore(session, ActivityKind, [vars(request)], "word"))
+        kind = session.get_one(ActivityKind, request.word)
     if kind.label != request.label:
         raise Conflict(
             "The list has this kind with another label. Use that label, or add another kind."
@@ -34,11 +37,19 @@ def add_kind(session: Session, request: ActivityKindRequest) -> tuple[ActivityKi
 
 
 def list_kinds(session: Session, query: Paging) -> Page[ActivityKind]:
-    return page(session, select(ActivityKind), (ActivityKind.word,), query, ascending=True)
+    added = {kind.word: kind for kind in session.scalars(select(ActivityKind))}
+    return page_of_items((added | _programme_kinds()).values(), (ActivityKind.word,), query)
+
+
+def _programme_kinds() -> dict[str, ActivityKind]:
+    return {
+        word: ActivityKind(word=word, label=kind.name[PROGRAMME.language])
+        for word, kind in PROGRAMME.meeting_kinds.items()
+    }
 
 
 def check_kind(session: Session, word: str) -> None:
-    if session.get(ActivityKind, word) is None:
+    if word not in PROGRAMME.meeting_kinds and session.get(ActivityKind, word) is None:
         raise invalid(
             "kind",
             "The party's list has no such kind of activity. `GET /activity-kinds` lists them.",

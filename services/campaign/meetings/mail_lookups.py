@@ -12,6 +12,7 @@ from infra.correspondence.weeks import Calendar, Calendars
 from infra.database.queries import is_within
 from infra.organisation.tree import Tree
 from infra.validation.schema import from_attributes
+from services.campaign.meetings.boards import is_hidden_from_member
 from services.campaign.meetings.models import Activity, Signup
 
 
@@ -30,7 +31,8 @@ def participants_of(session: Session, activity: Activity) -> Participants:
     ids: dict[str, list[UUID]] = {"signed_up": [], "waiting": []}
     query = select(Signup).where(Signup.activity_id == activity.id, Signup.status.in_(ids))
     for signup in session.scalars(query.order_by(Signup.number)):
-        if person_id := signup.member_id or signup.prospect_id:
+        person_id = signup.member_id or signup.prospect_id
+        if person_id and not is_hidden_from_member(session, activity, person_id):
             ids[signup.status].append(person_id)
     return Participants(seated=ids["signed_up"], waiting=ids["waiting"])
 
@@ -66,7 +68,9 @@ def calendars_of(session: Session, tree: Tree, unit: str) -> Calendars:
         Activity.unit,
         func.max(Activity.held_on).filter(~is_coming),
         func.min(Activity.held_on).filter(is_coming),
-    ).where(is_within(Activity.unit, tree, unit), Activity.status != "cancelled")
+    ).where(
+        is_within(Activity.unit, tree, unit), Activity.status != "cancelled", ~Activity.board_only
+    )
     rows = session.execute(query.group_by(Activity.unit))
     return Calendars(
         items=[Calendar(unit=code, last_on=last, next_on=coming) for code, last, coming in rows]

@@ -8,6 +8,8 @@ from infra import clock
 from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable
 from infra.errors import Conflict, invalid
+from infra.programme.current import PROGRAMME
+from infra.programme.model import MeetingKind
 from infra.validation.date_checks import check_not_future
 from services.campaign.known_members import lock_merges
 from services.campaign.meetings.events import (
@@ -17,8 +19,7 @@ from services.campaign.meetings.events import (
     ActivityPlanned,
 )
 
-LEADER_GROUPS = ("parliament", "municipal", "regional", "church", "branch")
-PARTNERS = ("lo", "other_union", "abf", "unga_ornar", "hyresgastforeningen")
+PLAIN_KIND = MeetingKind(name={})
 CANCEL_REASONS = ("too_few", "no_leader", "no_venue", "weather", "other", "mistake")
 EVENT_OF_STATUS = {"planned": ActivityPlanned, "held": ActivityHeld, "cancelled": ActivityCancelled}
 STATUSES = tuple(EVENT_OF_STATUS)
@@ -37,6 +38,8 @@ class Activity(Replayable):
     For door-knocking, `areas` lists the areas to assign to volunteers. `campaign_id` is the
     campaign that the visits count towards.
 
+    `board_only` is copied from the kind, so that a changed programme reveals no board meeting.
+
     The fields `grade`, `worked` and `improve` hold the unit's evaluation. `version` increases with
     each change. `digest` is a hash of the create request, used to detect replays.
     """
@@ -52,6 +55,7 @@ class Activity(Replayable):
     place: Mapped[str | None] = mapped_column(String(200))
     link: Mapped[str | None] = mapped_column(String(500))
     open: Mapped[bool]
+    board_only: Mapped[bool] = mapped_column(server_default=false())
     closed_reason: Mapped[str | None] = mapped_column(String(200))
     starts_at: Mapped[datetime] = mapped_column(Instant)
     ends_at: Mapped[datetime] = mapped_column(Instant)
@@ -61,7 +65,7 @@ class Activity(Replayable):
     template_id: Mapped[UUID | None]
     series_id: Mapped[UUID | None]
     series_every: Mapped[str | None] = mapped_column(String(20))
-    leader_group: Mapped[str | None] = mapped_column(String(20))
+    leader_group: Mapped[str | None] = mapped_column(String(40))
     partners: Mapped[list[str]] = mapped_column(JSON)
     other_partners: Mapped[list[str]] = mapped_column(JSON)
     areas: Mapped[list[str]] = mapped_column(JSON)
@@ -80,6 +84,11 @@ class Activity(Replayable):
     @classmethod
     def before_lock(cls, session: Session) -> None:
         lock_merges(session)
+
+    @property
+    def rules(self) -> MeetingKind:
+        """What the programme says about the kind. Added and removed kinds have no special rules."""
+        return PROGRAMME.meeting_kinds.get(self.kind, PLAIN_KIND)
 
     @property
     def leader(self) -> dict[str, str] | None:
@@ -129,6 +138,8 @@ class Activity(Replayable):
 
 
 class ActivityKind(Base):
+    """A kind that head office has added to those of the programme."""
+
     __tablename__ = "activity_kind"
 
     word: Mapped[str] = mapped_column(String(MAX_KIND_LENGTH), primary_key=True)

@@ -19,6 +19,7 @@ from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.known_members import SignedInMember
 from services.campaign.meetings import signups
+from services.campaign.meetings.boards import boards_of_member, is_seen_from
 from services.campaign.meetings.events import MODES
 from services.campaign.meetings.models import Activity, Signup
 from services.campaign.meetings.queries import get_activity
@@ -80,7 +81,10 @@ def sign_up(
     if session.get(Activity, request.activity_id) is None:
         raise NotFound(NO_MEETING)
     activity = get_activity(session, request.activity_id, lock=True)
-    if not activity.open and not (member.confirmed_at and activity.unit in units):
+    is_invited = member.confirmed_at is not None and activity.unit in units
+    if activity.board_only:
+        is_invited = activity.unit in boards_of_member(session, member.id)
+    if not activity.open and not is_invited:
         raise NotFound(NO_MEETING)
     earlier = select(Signup).where(Signup.activity_id == activity.id, is_own(member.id))
     if signup := session.scalars(earlier).first():
@@ -110,7 +114,8 @@ def list_meetings(
     """Return the upcoming activities of the member's units, and those they have signed up for.
 
     The open activities of the branch's associations count too. A cancelled activity stays listed
-    for those who had signed up. An unconfirmed member is offered only open activities.
+    for those who had signed up. An unconfirmed member is offered only open activities. A member of
+    a board also sees its meetings.
     """
     if member.unit is None:
         return Page([], None)
@@ -120,9 +125,14 @@ def list_meetings(
     )
     if member.confirmed_at is None:
         is_near &= Activity.open
+    boards = boards_of_member(session, member.id)
+    is_near |= Activity.board_only & (Activity.status == "planned")
     is_signed_up = Activity.id.in_(select(Signup.activity_id).where(is_own(member.id)))
     statement = select(Activity).where(
-        is_near | is_signed_up, Activity.status != "held", Activity.ends_at > clock.now()
+        is_near | is_signed_up,
+        is_seen_from(boards),
+        Activity.status != "held",
+        Activity.ends_at > clock.now(),
     )
     activities = page(session, statement, (Activity.starts_at, Activity.id), query, ascending=True)
     own = select(Signup).where(
@@ -169,6 +179,7 @@ def calendar_entries(session: Session, member_id: UUID) -> tuple[Occasion, ...]:
         .join(Signup, Signup.activity_id == Activity.id)
         .where(Signup.member_id == member_id, Signup.status == "signed_up")
         .where(Activity.starts_at >= clock.now() - HISTORY_PERIOD)
+        .where(is_seen_from(boards_of_member(session, member_id)))
         .order_by(Activity.starts_at, Activity.id)
     )
     return tuple(map(_calendar_entry, session.scalars(query)))

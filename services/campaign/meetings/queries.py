@@ -1,5 +1,6 @@
 """Finds and lists activities, and counts them by the stages that an officer works through."""
 
+from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -12,6 +13,7 @@ from infra import clock
 from infra.database.paging import Page, page
 from infra.database.queries import get_row, is_within, matches
 from infra.organisation.tree import Tree
+from services.campaign.meetings.boards import is_seen_from
 from services.campaign.meetings.models import Activity
 from services.campaign.meetings.schemas import ActivitiesQuery, OpenActivitiesQuery, OrganiserQuery
 
@@ -56,10 +58,16 @@ def get_activity(session: Session, activity_id: UUID, *, lock: bool = False) -> 
     return get_row(session, Activity, activity_id, lock=lock)
 
 
-def list_activities(session: Session, tree: Tree, query: ActivitiesQuery) -> Page[Activity]:
-    """Return the activities that match, earliest first. Past stages start with the latest."""
+def list_activities(
+    session: Session, tree: Tree, query: ActivitiesQuery, boards: Collection[str] = ()
+) -> Page[Activity]:
+    """Return the activities that match, earliest first. Past stages start with the latest.
+
+    `boards` are the units whose board meetings the caller sees.
+    """
     statement = select(Activity).where(
         is_organised_by(tree, query),
+        is_seen_from(boards),
         Activity.held_on.between(query.first_day or date.min, query.last_day or date.max),
         *matches(Activity, query, "kind", "status", "series_id"),
     )
@@ -88,9 +96,11 @@ def list_open_activities(
     return page(session, statement, (Activity.starts_at, Activity.id), query, ascending=True)
 
 
-def export_rows(session: Session, tree: Tree, query: ActivitiesQuery) -> Page[list[Any]]:
+def export_rows(
+    session: Session, tree: Tree, query: ActivitiesQuery, boards: Collection[str] = ()
+) -> Page[list[Any]]:
     """Return the same activities as `list_activities`, as rows of `EXPORT_COLUMNS`."""
-    activities = list_activities(session, tree, query)
+    activities = list_activities(session, tree, query, boards)
     rows = [[getattr(each, name) for name in EXPORT_COLUMNS] for each in activities.items]
     return Page(rows, activities.next)
 
@@ -120,11 +130,15 @@ def is_organised_by(tree: Tree, query: OrganiserQuery) -> ColumnElement[bool]:
     return Activity.unit == query.unit if query.own else is_within(Activity.unit, tree, query.unit)
 
 
-def count_stages(session: Session, tree: Tree, query: OrganiserQuery) -> list[StageCounts]:
+def count_stages(
+    session: Session, tree: Tree, query: OrganiserQuery, boards: Collection[str] = ()
+) -> list[StageCounts]:
     """Return the counts of each year that has activities, latest first."""
     year = extract("year", Activity.held_on)
     counts = {name: func.count().filter(each) for name, each in stage_conditions().items()}
-    statement = select(year, *counts.values()).where(is_organised_by(tree, query))
+    statement = select(year, *counts.values()).where(
+        is_organised_by(tree, query), is_seen_from(boards)
+    )
     return [
         StageCounts(year=int(row[0]), **dict(zip(counts, row[1:], strict=True)))
         for row in session.execute(statement.group_by(year).order_by(year.desc()))

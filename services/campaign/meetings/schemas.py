@@ -8,6 +8,7 @@ from marshmallow.validate import Length
 
 from infra.ids import new_id
 from infra.organisation.tree import ROOT
+from infra.programme.current import PROGRAMME
 from infra.validation.fields import (
     Count,
     Day,
@@ -23,7 +24,7 @@ from infra.validation.query_strings import DaysQuery, Paging, UnitQuery
 from infra.validation.schema import UNSET
 from services.campaign.fields import FIRST_DAY, FIRST_INSTANT, ImpersonalText
 from services.campaign.meetings.events import KIND_PATTERN, MAX_GUESTS, MAX_KIND_LENGTH, MODES
-from services.campaign.meetings.models import CANCEL_REASONS, LEADER_GROUPS, PARTNERS, STATUSES
+from services.campaign.meetings.models import CANCEL_REASONS, STATUSES
 
 MAX_MEMBERS = 1000
 MAX_PLACES = 100_000
@@ -58,12 +59,14 @@ Description = Annotated[str, ImpersonalText(high=5000)]
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityLeader:
-    group: Annotated[str, Word(*LEADER_GROUPS)]
+    group: Annotated[str, Word(*PROGRAMME.leader_groups)]
     """The group of elected representatives that the leader belongs to."""
 
 
 Partners = Annotated[
-    list[Annotated[str, Word(*PARTNERS)]], Length(max=len(PARTNERS)), check_distinct
+    list[Annotated[str, Word(*PROGRAMME.partners)]],
+    Length(max=len(PROGRAMME.partners)),
+    check_distinct,
 ]
 
 
@@ -77,7 +80,7 @@ Areas = Annotated[list[UUID], Length(max=MAX_AREAS), check_distinct]
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityRequest:
-    """A request to plan an activity. All but decision meetings are open by default."""
+    """A request to plan an activity. It is open by default, unless its kind is for members."""
 
     id: NewId = field(default_factory=new_id)
     unit: UnitCode
@@ -98,9 +101,9 @@ class ActivityRequest:
     ends_at: Time
     """When it ends, at most 14 days after the start."""
     open: bool | None = None
-    """Whether the public may come. Decision meetings are never open."""
+    """Whether the public may come. A kind that is for members is never open."""
     closed_reason: Annotated[str | None, ImpersonalText()] = None
-    """Why it is not open. Only a decision meeting needs no reason."""
+    """Why it is not open. A kind that is for members needs no reason."""
     limit: Annotated[int | None, Count(1, MAX_PLACES)] = None
     """The number of seats before the waiting list. If hybrid, only those in person count."""
     entry_id: UUID | None = None
@@ -109,13 +112,13 @@ class ActivityRequest:
     leader: ActivityLeader | None = None
     """Who leads the activity."""
     partners: Partners = field(default_factory=list)
-    """The organisations of the labour movement that take part."""
+    """The programme's partners that take part."""
     other_partners: OtherPartners = field(default_factory=list)
     """The names of other organisations that take part."""
     areas: Areas = field(default_factory=list)
-    """The ids of the areas that a `door_knocking` activity hands out."""
+    """The ids of the areas that a door-knocking activity hands out."""
     campaign_id: UUID | None = None
-    """The campaign in which the visits of a `door_knocking` activity count."""
+    """The campaign in which the visits of a door-knocking activity count."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -130,6 +133,8 @@ class ActivityResponse(ActivityRequest):
     held_on: date
     """The day it starts in local time, unless the attendance gave another day."""
     open: bool
+    board_only: bool
+    """Whether only the unit's board sees it."""
     status: Annotated[str, Word(*STATUSES)]
     """An activity is `held` once its attendance is recorded."""
     cancel_reason: str | None
@@ -238,9 +243,9 @@ class ActivityChange:
     ends_at: Time = UNSET
     """When it ends, at most 14 days after the start."""
     open: bool = UNSET
-    """Whether the public may come. Decision meetings are never open."""
+    """Whether the public may come. A kind that is for members is never open."""
     closed_reason: Annotated[str | None, ImpersonalText()] = UNSET
-    """Why it is not open. Only a decision meeting needs no reason."""
+    """Why it is not open. A kind that is for members needs no reason."""
     limit: Annotated[int | None, Count(1, MAX_PLACES)] = UNSET
     """The number of seats before the waiting list. If hybrid, only those in person count."""
     entry_id: UUID | None = UNSET
@@ -248,13 +253,13 @@ class ActivityChange:
     leader: ActivityLeader | None = UNSET
     """Who leads the activity."""
     partners: Partners = UNSET
-    """The organisations of the labour movement that take part."""
+    """The programme's partners that take part."""
     other_partners: OtherPartners = UNSET
     """The names of other organisations that take part."""
     areas: Areas = UNSET
-    """The ids of the areas that a `door_knocking` activity hands out."""
+    """The ids of the areas that a door-knocking activity hands out."""
     campaign_id: UUID | None = UNSET
-    """The campaign in which the visits of a `door_knocking` activity count."""
+    """The campaign in which the visits of a door-knocking activity count."""
 
 
 @dataclass(frozen=True, kw_only=True)

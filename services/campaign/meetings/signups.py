@@ -21,6 +21,7 @@ from infra.validation.fields import Count, NewId, Word
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.known_members import has_left, is_erased, resolve_known_members
+from services.campaign.meetings.boards import is_hidden_from_member
 from services.campaign.meetings.events import SeatAssigned, SignupRecorded
 from services.campaign.meetings.models import Activity, Signup
 from services.campaign.meetings.queries import get_activity
@@ -181,6 +182,8 @@ def _check_signup(session: Session, activity: Activity, signup: Signup) -> None:
         raise invalid("prospect_id", "The activity is for members only.")
     if signup.member_id is not None and has_left(session, signup.member_id):
         raise invalid("member_id", "The member has left the party. Only members can sign up.")
+    if signup.member_id is not None and is_hidden_from_member(session, activity, signup.member_id):
+        raise invalid("member_id", "The meeting is for the board. Choose one of its members.")
     is_same_person = Signup.member_id == signup.member_id
     if signup.member_id is None:
         is_same_person = Signup.prospect_id == signup.prospect_id

@@ -1,5 +1,6 @@
 """Plans, changes, cancels and restores activities."""
 
+from collections.abc import Set
 from datetime import UTC, date, timedelta
 from typing import Any
 from uuid import UUID
@@ -55,10 +56,11 @@ def plan_activity(
     series_id: UUID | None = None,
     series_every: str | None = None,
 ) -> tuple[Activity, bool]:
-    """Plan an activity. Activities other than decision meetings are public by default."""
+    """Plan an activity. It is public by default, unless its kind is for members."""
     activity = Activity(**_columns(request), status="planned", members=0, guests=0, version=1)
     if request.open is None:
-        activity.open = request.kind != "decision_meeting"
+        activity.open = not activity.rules.is_closed
+    activity.board_only = activity.rules.board_only
     activity.held_on = clock.day_of(request.starts_at)
     activity.series_id, activity.series_every = series_id, series_every
     activity.digest = digest(activity, (*REQUEST_FIELDS, "series_id"))
@@ -91,9 +93,8 @@ def change_activity(
     if not changes:
         return
     activity.check_planned()
-    _check_activity(session, tree, changed)
-    if "campaign_id" in changes:
-        _check_campaign(session, tree, changed)
+    changed.board_only = activity.board_only
+    _check_change(session, tree, changed, changes.keys())
     for name, value in changes.items():
         setattr(activity, name, value)
     update_signups(session, activity)
@@ -119,24 +120,36 @@ def _columns(request: ActivityChange | ActivityRequest) -> dict[str, Any]:
 
 
 def _check_new_activity(session: Session, tree: Tree, activity: Activity) -> None:
+    check_kind(session, activity.kind)
     _check_activity(session, tree, activity)
+    _check_openness(activity)
+    _check_kind_has_areas(activity)
     _check_campaign(session, tree, activity)
+
+
+def _check_change(session: Session, tree: Tree, changed: Activity, names: Set[str]) -> None:
+    """Unchanged values are not checked against the kind, whose rules the programme can change."""
+    _check_activity(session, tree, changed)
+    if names & {"open", "closed_reason"}:
+        _check_openness(changed)
+    if "areas" in names:
+        _check_kind_has_areas(changed)
+    if "campaign_id" in names:
+        _check_campaign(session, tree, changed)
 
 
 def _check_campaign(session: Session, tree: Tree, activity: Activity) -> None:
     if activity.campaign_id is None:
         return
-    if activity.kind != "door_knocking":
-        raise invalid("campaign_id", "Only door_knocking activities count in a campaign.")
+    if not activity.rules.at_doors:
+        raise invalid("campaign_id", "Only door-knocking activities count in a campaign.")
     check_campaign(session, tree, activity.campaign_id, activity.unit)
 
 
 def _check_activity(session: Session, tree: Tree, activity: Activity) -> None:
-    check_kind(session, activity.kind)
     _check_times(activity)
-    _check_openness(activity)
     _check_place_and_link(activity)
-    if activity.kind == "conference" and activity.unit != ROOT:
+    if activity.rules.conference and activity.unit != ROOT:
         raise invalid("unit", "Only the whole party has a conference.")
     tree.check_active_on(activity.unit, activity.held_on)
     if activity.areas:
@@ -154,12 +167,12 @@ def _check_times(activity: Activity) -> None:
 
 
 def _check_openness(activity: Activity) -> None:
-    is_decision_meeting = activity.kind == "decision_meeting"
-    if activity.open and is_decision_meeting:
-        raise invalid("open", "Decision meetings are for members only.")
+    is_for_members = activity.rules.is_closed or activity.board_only
+    if activity.open and is_for_members:
+        raise invalid("open", "This kind of meeting is for members only. Leave `open` out.")
     if activity.open and activity.closed_reason is not None:
         raise invalid("closed_reason", "The activity is open. Leave the reason out.")
-    if not (activity.open or is_decision_meeting or activity.closed_reason):
+    if not (activity.open or is_for_members or activity.closed_reason):
         raise invalid("closed_reason", "An activity that is not open needs a reason.")
 
 
@@ -173,9 +186,12 @@ def _check_place_and_link(activity: Activity) -> None:
         raise invalid("place", "A remote activity has no place. Leave it out.")
 
 
+def _check_kind_has_areas(activity: Activity) -> None:
+    if activity.areas and not activity.rules.at_doors:
+        raise invalid("areas", "Only door-knocking activities have areas.")
+
+
 def _check_areas(session: Session, tree: Tree, activity: Activity) -> None:
-    if activity.kind != "door_knocking":
-        raise invalid("areas", "Only door_knocking activities have areas.")
     query = select(Area.id).where(
         Area.id.in_([UUID(area_id) for area_id in activity.areas]),
         Area.unit.in_(tree.subtree(activity.unit)),
@@ -215,7 +231,7 @@ def publish_activity(session: Session, activity: Activity, *, corrected: bool = 
 
 def append_event(session: Session, activity: Activity, *, corrected: bool = False) -> None:
     """Append an event with the activity's current state to the outbox."""
-    if activity.kind == "conference":
+    if activity.rules.conference:
         held_on = None if activity.status == "cancelled" else activity.held_on
         reserve_conference_year(session, activity.id, held_on)
     event_cls = EVENT_OF_STATUS[activity.status]

@@ -28,6 +28,7 @@ from services.campaign.known_members import (
     with_merged_ids,
 )
 from services.campaign.meetings.attendance import erase_attendance, reassign_attendance
+from services.campaign.meetings.boards import erase_seats
 from services.campaign.meetings.own_meetings import MemberCalendar
 from services.campaign.members.signups import (
     erase_signups,
@@ -114,6 +115,7 @@ def erase_members(session: Session, member_ids: Collection[UUID]) -> None:
     with_duplicates = with_merged_ids(session, member_ids)
     erase_respondents(session, with_duplicates)
     erase_proposers(session, with_duplicates)
+    erase_seats(session, with_duplicates)
     erase_volunteers(session, member_ids)
     erase_signups(session, member_ids)
     replace_creators(session, member_ids, None)

@@ -12,6 +12,7 @@ from infra.rpc.internal import internal
 from infra.service import subscribe
 from infra.service.key_revocations import KeyRevocations, RevokedKeys
 from services.campaign.known_members import store_confirmations, store_units, void_merge
+from services.campaign.meetings.boards import EndedSeatData, SeatData, StartedSeatData, store_seats
 from services.campaign.meetings.own_meetings import MemberCalendar
 from services.campaign.members.changes import (
     ConfirmedData,
@@ -74,6 +75,12 @@ class MemberEntrypoints(KeyRevocations):
     def hand_over_unit(self, session: Session, events: list[Event[UnitMergeData]]) -> None:
         for event in events:
             hand_over(session, event.data)
+
+    @subscribe("membership.assignment_started.v1", StartedSeatData)
+    @subscribe("membership.assignment_ended.v1", EndedSeatData)
+    @subscribe("membership.assignment_voided.v1")
+    def follow_boards(self, session: Session, events: list[Event[SeatData]]) -> None:
+        store_seats(session, events)
 
     @subscribe("membership.member_erased.v1")
     def forget_members(self, session: Session, events: list[Event[ErasedData]]) -> None:

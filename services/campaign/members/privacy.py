@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from uuid import UUID
 
-from sqlalchemy import select, union
+from sqlalchemy import case, null, select, union
 from sqlalchemy.orm import Session
 
 from infra.privacy.schemas import HistoryEntry
@@ -15,12 +15,15 @@ from services.campaign.consultations.models import Consultation
 from services.campaign.conversations.models import Conversation, Participation
 from services.campaign.known_members import MemberConfirmation, MemberDeparture, MemberUnit
 from services.campaign.meetings.attendance import Attendance, ProspectAttendance
+from services.campaign.meetings.boards import BoardSeat
 from services.campaign.meetings.models import Activity, Signup
 from services.campaign.meetings.own_meetings import MemberCalendar
 from services.campaign.proposals.policy_inputs import PolicyInput
 from services.campaign.yearly_plan.calendars import CalendarKey
 
-_ACTIVITIES = select(Activity.held_on, Activity.title, Activity.unit)
+# Officers outside the board can export a member.
+_TITLE = case((Activity.board_only, null()), else_=Activity.title).label("title")
+_ACTIVITIES = select(Activity.held_on, _TITLE, Activity.unit)
 
 SECTIONS = {
     "signups": Section(
@@ -77,6 +80,10 @@ SECTIONS = {
     ),
     "own_calendar": Section(select(MemberCalendar.made_at), MemberCalendar.member_id),
     "units": Section(select(MemberUnit.since, MemberUnit.unit), MemberUnit.member_id),
+    "posts": Section(
+        select(BoardSeat.started_on, BoardSeat.ended_on, BoardSeat.role, BoardSeat.unit),
+        BoardSeat.member_id,
+    ),
     "confirmations": Section(select(MemberConfirmation.confirmed_at), MemberConfirmation.member_id),
     "departures": Section(select(MemberDeparture.left_on), MemberDeparture.member_id),
 }
@@ -93,7 +100,9 @@ def history_of(session: Session, ids: Collection[UUID]) -> list[HistoryEntry]:
     )
     kinds = dict.fromkeys(session.scalars(signed_up), "signed_up")
     kinds |= dict.fromkeys(session.scalars(came), "attended")
-    query = select(Activity).where(Activity.id.in_(kinds), Activity.status != "cancelled")
+    query = select(Activity).where(
+        Activity.id.in_(kinds), Activity.status != "cancelled", ~Activity.board_only
+    )
     return [
         HistoryEntry(
             on=each.held_on,

@@ -7,7 +7,6 @@ from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
 from infra.organisation.units import UnitMergeData
-from infra.programme.current import PROGRAMME
 from services.campaign.conversations.workplaces import Workplace
 from services.campaign.meetings.models import Activity
 from services.campaign.meetings.use_cases import cancel_activity, publish_activity
@@ -22,8 +21,7 @@ def hand_over(session: Session, merge: UnitMergeData) -> None:
         Activity.held_on >= merge.merged_on,
     )
     for activity in session.scalars(coming.order_by(Activity.id).with_for_update()).all():
-        kind = PROGRAMME.meeting_kinds.get(activity.kind)
-        if kind is not None and kind.board_only:
+        if activity.board_only:
             # That board has ended, and the successor's must not read its agenda.
             cancel_activity(session, activity, "other")
         else:

@@ -80,7 +80,7 @@ def attend_conference(
     party-wide token. The conference is then marked as held even if it has not ended.
     """
     activity = get_activity(session, activity_id, lock=True)
-    if activity.kind != "conference":
+    if not activity.rules.conference:
         raise NotFound("There is no such conference.")
     if activity.status == "cancelled":
         raise Conflict("The conference was cancelled.")
@@ -113,7 +113,7 @@ def conference_of_year(session: Session, tree: Tree, year: int, unit: str) -> Co
     year = min(year, date.max.year)
     query = select(Activity).join(ConferenceYear, ConferenceYear.activity_id == Activity.id)
     activity = session.scalars(query.where(ConferenceYear.year == year)).one_or_none()
-    if activity is None:
+    if activity is None or not activity.rules.conference:
         raise NotFound("There is no conference in that year.")
     day = activity.held_on
     present = session.scalars(

@@ -75,8 +75,8 @@ def _check_wheel(session: Session, tree: Tree, wheel: Wheel) -> None:
         raise invalid("ends_on", f"A term ends within {MAX_TERM_YEARS} years of its start.")
     _check_phases(wheel)
     if wheel.conference_id is not None:
-        kind = select(Activity.kind).where(Activity.id == wheel.conference_id)
-        if session.scalar(kind) != "conference":
+        conference = session.get(Activity, wheel.conference_id)
+        if conference is None or not conference.rules.conference:
             raise invalid("conference_id", "There is no such conference.")
 
 

@@ -66,6 +66,8 @@ def _check_occasion(
     lookups: Lookups, tree: Tree, caller: Caller, request: InvitationRequest
 ) -> Topic:
     occasion = lookups.occasion(SOURCES[request.kind], request.about_id)
+    if occasion.board_only:
+        raise invalid("about_id", "Only the board sees a board meeting. Choose another meeting.")
     if not occasion.open:
         caller.must_reach(tree, occasion.unit)
     if occasion.is_over or occasion.is_cancelled:

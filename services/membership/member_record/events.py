@@ -3,10 +3,10 @@ from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
+from infra.programme.vocabulary import SOURCES
 from infra.validation.fields import Count, UnitCode, Word
 from services.membership.events import MembershipFact
 
-SOURCES = ("digital", "recruiter", "conversation", "activity", "union", "import")
 LEAVE_REASONS = ("own_request", "unpaid", "death", "exclusion")
 Source = Annotated[str, Word(*SOURCES)]
 LeaveReason = Annotated[str, Word(*LEAVE_REASONS)]

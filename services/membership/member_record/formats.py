@@ -13,7 +13,7 @@ from marshmallow import ValidationError, validate
 from infra.country.personal_numbers import PERSONAL_NUMBERS
 from infra.country.phones import normalise_phone
 from infra.country.postal_codes import normalise_postal_code
-from infra.organisation.topics import ALIASES
+from infra.programme.current import PROGRAMME
 from infra.texts.sorting import PLAIN_LETTERS
 from infra.validation.fields import Text, check_distinct
 from infra.validation.text_fields import PatternText
@@ -46,8 +46,6 @@ CONSENT_PERIOD = validate.Range(
     datetime(9000, 1, 1, tzinfo=UTC),
     error="Use an instant between the years 1900 and 9000.",
 )
-
-REPLACED_WORDS = {**ALIASES, "mänskliga rättigheter": "mänskliga_rättigheter"}
 
 SEPARATORS = r"\s\u2010-\u2015\u2212\-"
 """Whitespace and dashes, including the Unicode dashes that word processors insert."""
@@ -184,7 +182,7 @@ PostalCode = Annotated[str, Text(high=12, post_load=normalise_postal_code)]
 
 def current_word(word: str) -> str:
     """Return the replacement for an obsolete vocabulary term, or the term itself."""
-    return REPLACED_WORDS.get(word, word)
+    return PROGRAMME.topic_aliases.get(word, word)
 
 
 VocabularyWords = Annotated[

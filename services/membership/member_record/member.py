@@ -19,10 +19,11 @@ from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.organisation.tree import Tree, check_open_unit
 from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import SOURCES
 from infra.validation.date_checks import check_not_before, check_not_future
 from infra.validation.fields import Text, UnitCode, Word, check_distinct
 from infra.validation.schema import UNSET, from_attributes, provided_fields
-from services.membership.member_record.events import LEAVE_REASONS, SOURCES, MemberConfirmed
+from services.membership.member_record.events import LEAVE_REASONS, MemberConfirmed
 from services.membership.member_record.formats import (
     CONSENT_PERIOD,
     Email,

@@ -13,9 +13,9 @@ from sqlalchemy import ColumnElement, Enum, String, cast, or_, select, true
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
 from infra.database import Base, insert_ignore
-from infra.database.paging import Page, page
-from infra.database.queries import matches
+from infra.database.paging import Page, page_of_items
 from infra.errors import Conflict, Invalid, invalid
+from infra.programme.current import PROGRAMME
 from infra.validation.fields import QueryFlag, Text, Word
 from infra.validation.query_strings import Paging
 from services.membership.member_record.formats import current_word
@@ -47,9 +47,18 @@ class WordKind(StrEnum):
 
 WORD_KINDS = tuple(kind.value for kind in WordKind)
 
+PROGRAMME_LABELS = {
+    (kind.value, word): names[PROGRAMME.language][0].upper() + names[PROGRAMME.language][1:]
+    for kind, words in zip(WordKind, (PROGRAMME.topics, PROGRAMME.competences), strict=True)
+    for word, names in words.items()
+}
+
 
 class VocabularyWord(Base):
-    """An interest or competence in the vocabulary. `label` is its display name."""
+    """An interest or competence in the vocabulary. `label` is its display name.
+
+    Only the words that were added to the programme's are stored.
+    """
 
     __tablename__ = "vocabulary_word"
 
@@ -113,8 +122,9 @@ class VocabularyQuery(Paging):
 def add_word(session: Session, request: WordRequest) -> tuple[VocabularyWord, bool]:
     label = request.label or request.word
     word = VocabularyWord(kind=request.kind, word=request.word, label=label)
-    new = bool(insert_ignore(session, VocabularyWord, [word], "word"))
-    stored = session.get_one(VocabularyWord, (request.kind, request.word))
+    is_known = (request.kind, request.word) in PROGRAMME_LABELS
+    new = not is_known and bool(insert_ignore(session, VocabularyWord, [word], "word"))
+    stored = _all_words(session)[request.kind, request.word]
     if stored.label != label:
         raise Conflict(
             "The vocabulary has this word with another label. Use that label, or add another word."
@@ -129,14 +139,24 @@ def add_interests(session: Session, words: Iterable[str]) -> None:
 
 
 def list_words(session: Session, query: VocabularyQuery) -> Page[VocabularyWord]:
-    statement = select(VocabularyWord).where(*matches(VocabularyWord, query, "kind"))
-    key = (VocabularyWord.kind, VocabularyWord.word)
-    return page(session, statement, key, query, ascending=True)
+    words = [word for word in _all_words(session).values() if query.kind in (None, word.kind)]
+    return page_of_items(words, (VocabularyWord.kind, VocabularyWord.word), query)
 
 
-def check_words(session: Session, request: object) -> None:
-    """Raise Invalid if `interests` or `competences` has a word outside the vocabulary."""
-    check_known_words(known_words(session, [request]), request)
+def _all_words(session: Session) -> dict[tuple[str, str], VocabularyWord]:
+    words = {(str(each.kind), each.word): each for each in session.scalars(select(VocabularyWord))}
+    for (kind, word), label in PROGRAMME_LABELS.items():
+        words[kind, word] = VocabularyWord(kind=WordKind(kind), word=word, label=label)
+    return words
+
+
+def check_words(session: Session, request: object, stored: object = None) -> None:
+    """Raise Invalid if `interests` or `competences` has a word outside the vocabulary.
+
+    The words of the `stored` record stay valid, although the programme may have dropped them.
+    """
+    kept = {word for field in KIND_OF_FIELD for word in _words(stored, field)}
+    check_known_words(known_words(session, [request]) | kept, request)
 
 
 def known_words(session: Session, requests: Iterable[object]) -> Words:
@@ -147,7 +167,7 @@ def known_words(session: Session, requests: Iterable[object]) -> Words:
     used = {
         word for request in requests for field in KIND_OF_FIELD for word in _words(request, field)
     }
-    cached = _cached.setdefault(session.get_bind(), set())
+    cached = _cached.setdefault(session.get_bind(), set(PROGRAMME_LABELS))
     if not used <= cached:
         words = session.execute(select(VocabularyWord.kind, VocabularyWord.word))
         cached.update((kind, word) for kind, word in words)
@@ -181,7 +201,9 @@ class WordsQuery(InterestQuery):
 
 
 def check_word(session: Session, kind: str, word: str | None) -> None:
-    if word is not None and session.get(VocabularyWord, (kind, word)) is None:
+    if word is None or (kind, word) in PROGRAMME_LABELS:
+        return
+    if session.get(VocabularyWord, (kind, word)) is None:
         message = "This word is not in the vocabulary. GET /vocabulary lists the words."
         raise invalid(kind, message)
 

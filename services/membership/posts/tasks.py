@@ -127,7 +127,7 @@ def change_task(session: Session, task: LocalTask, request: TaskPatch) -> None:
     changes = provided_fields(request)
     if any(getattr(task, name) != value for name, value in changes.items()):
         _check_not_held(session, task)
-        check_words(session, request)
+        check_words(session, request, task)
         for name, value in changes.items():
             setattr(task, name, value)
 

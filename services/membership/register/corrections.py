@@ -15,13 +15,13 @@ from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.events.event import Fact
 from infra.organisation.tree import Tree, check_open_unit
+from infra.programme.vocabulary import SOURCES
 from infra.validation.date_checks import check_not_before, check_not_future
 from infra.validation.fields import UnitCode, Word
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_record.events import (
     LEAVE_REASONS,
-    SOURCES,
     MemberJoined,
     MemberLeft,
     MemberMerged,

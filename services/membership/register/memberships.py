@@ -10,11 +10,11 @@ from sqlalchemy.orm import Session
 
 from infra.events import outbox
 from infra.organisation.tree import Tree
+from infra.programme.vocabulary import SOURCES
 from infra.validation.fields import UnitCode, Word
 from infra.validation.schema import from_attributes
 from services.membership.member_record.events import (
     LEAVE_REASONS,
-    SOURCES,
     MemberJoined,
     MemberLeft,
     MemberTransferred,

@@ -45,7 +45,7 @@ def update_member(
     if member.status not in ("member", "left"):
         raise Conflict("The member has been erased or merged.")
     member.check_no_code_name()
-    check_words(session, changes)
+    check_words(session, changes, member)
     check_personal_dates(changes)
     check_not_before(
         "paid_until", changes.paid_until or None, member.joined_on, "the member joined"

@@ -16,6 +16,7 @@ from sqlalchemy import (
     cast,
     exists,
     extract,
+    false,
     func,
     literal,
     or_,
@@ -29,6 +30,8 @@ from infra.database import Instant
 from infra.database.paging import Page, page_of_rows
 from infra.database.queries import is_within
 from infra.organisation.tree import Tree
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import SOURCES
 from infra.validation.fields import UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes
@@ -39,7 +42,6 @@ from services.membership.joining.prospects.queries import is_to_contact
 from services.membership.joining.prospects.schemas import Wish
 from services.membership.member_record.access_log import Acted
 from services.membership.member_record.contact_marks import has_bounced, refuses_calls
-from services.membership.member_record.events import SOURCES
 from services.membership.member_record.member import Member
 from services.membership.member_record.views import ContactResponse, MemberView, Names, contact_of
 from services.membership.posts.mentorships import Mentorship
@@ -56,6 +58,7 @@ from services.membership.welcome.calls import (
 from services.membership.welcome.onboarding import (
     NO_DUE_DAY,
     OWED_MONTHS,
+    STEPS,
     Journey,
     OwedTraining,
     Step,
@@ -67,7 +70,7 @@ ListName = Literal["prospects", "newcomers", "fees", "leaving", "done", "request
 
 FEE_NOTICE_DAYS = 30
 DONE_DAYS = 30
-WELCOME_DAYS = 30
+WELCOME_DAYS = max(30, 2 * WELCOME_WITHIN.days)
 """How long after joining a member is listed for the welcome call."""
 
 
@@ -144,7 +147,7 @@ class ProspectToCall:
 class MemberToCall:
     """`fee_due_on` is the day on which the fee expires, if that is past or within 30 days.
 
-    `welcome_due_on` is a week after joining, while a new member still waits for the welcome call.
+    `welcome_due_on` is the deadline, while a new member still waits for the welcome call.
     """
 
     joined_on: date
@@ -236,6 +239,8 @@ def last_fee_day() -> date:
 
 def awaits_welcome() -> ColumnElement[bool]:
     """SQL condition: the member joined lately, takes calls, and no call has reached them."""
+    if not WELCOME_WITHIN:
+        return false()
     since = clock.today() - timedelta(days=WELCOME_DAYS)
     return and_(
         Member.joined_on >= since,
@@ -332,10 +337,13 @@ def _awaits_offer() -> ColumnElement[bool]:
 
     Training reports what it owes a moment after the join. Until then, the member counts as waiting.
     """
+    kinds = STEPS.keys() & PROGRAMME.obligations.keys()
+    if not kinds:
+        return false()
     training = aliased(OwedTraining)
     owed = exists().where(training.member_id == Member.id)
     just_joined = and_(Member.joined_on == clock.today(), ~owed)
-    return or_(just_joined, owed.where(training.offered_on.is_(None)))
+    return or_(just_joined, owed.where(training.kind.in_(kinds), training.offered_on.is_(None)))
 
 
 def _done(members: ColumnElement[bool], prospects: ColumnElement[bool]) -> Statement:

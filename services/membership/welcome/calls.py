@@ -1,4 +1,4 @@
-"""Phone calls to members, and which joins were followed by a call within a week."""
+"""Phone calls to members, and which joins were followed by a call in time."""
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -30,6 +30,8 @@ from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.events import outbox
 from infra.ids import new_id
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import WELCOME_CALL
 from infra.validation.date_checks import check_not_before, check_not_future
 from infra.validation.fields import NewId, UnitCode, Word
 from infra.validation.schema import from_attributes
@@ -58,7 +60,9 @@ TALKED_ANSWERS = ("reached", "will_pay", "wants_to_leave")
 """The answers that complete a welcome call. After the others, the member is called again."""
 
 
-WELCOME_WITHIN = timedelta(days=7)
+_OBLIGATION = PROGRAMME.obligations.get(WELCOME_CALL)
+WELCOME_WITHIN = timedelta(days=_OBLIGATION.within_days or 0 if _OBLIGATION else 0)
+"""Zero if the programme promises no welcome call."""
 
 
 class MemberCall(Acted, Replayable):
@@ -105,7 +109,7 @@ class MemberCallResponse(MemberCallRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class MemberWelcomed(MembershipFact, subject="member/{member_id}"):
-    """Somebody called a new member within a week of joining, with or without a reply.
+    """Somebody called a new member before the deadline, with or without a reply.
 
     `unit` and `joined_on` are those of the join. Each join is welcomed at most once, and joins with
     the source `import` never are.
@@ -205,7 +209,7 @@ def publish_welcomes(session: Session, *members: Member) -> Iterator[None]:
 def _welcomes(session: Session, member: Member) -> list[MemberWelcomed]:
     calls = select(MemberCall.called_on).where(MemberCall.member_id == member.id)
     days = session.scalars(calls.where(~MemberCall.voided)).all()
-    if not days:
+    if not days or not WELCOME_WITHIN:
         return []
     query = select(PastMembership).where(PastMembership.member_id == member.id)
     joins = [

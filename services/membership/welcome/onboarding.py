@@ -13,6 +13,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 from infra import clock
 from infra.database import Base, increment_all, upsert_all
 from infra.events.event import Event
+from infra.programme.current import PROGRAMME
 from infra.validation.fields import Text, UnitCode, Version
 from infra.validation.schema import from_attributes
 from services.membership.joining.prospects.models import Prospect
@@ -157,7 +158,7 @@ class Steps:
 
 @dataclass(frozen=True, kw_only=True)
 class WelcomeCall:
-    """The step of calling a new member. `due_on` is a week after joining.
+    """The step of calling a new member. `due_on` is the programme's deadline.
 
     `called_on` is the day of the first call, and `completed_on` that of the first conversation.
     """
@@ -173,7 +174,7 @@ class JourneyResponse(Steps):
     unit: UnitCode
     asked_on: date | None
     joined_on: date
-    welcome_call: WelcomeCall
+    welcome_call: WelcomeCall | None
     first_task_on: date | None
 
 
@@ -186,7 +187,7 @@ def describe_journey(session: Session, member: Member) -> JourneyResponse:
         unit=member.unit,
         asked_on=asked_on,
         joined_on=member.joined_on,
-        welcome_call=_welcome_call(session, member),
+        welcome_call=_welcome_call(session, member) if WELCOME_WITHIN else None,
         first_task_on=first_assignment_day(session, member.id),
     )
 
@@ -242,7 +243,7 @@ def _step(journey: Journey, kind: str, obligation: Obligation | None) -> Step | 
         offered_on=obligation.offered_on if obligation else None,
         completed_on=getattr(journey, COMPLETION_COLUMNS[kind].key),
     )
-    return step if any(vars(step).values()) else None
+    return step if kind in PROGRAMME.obligations and any(vars(step).values()) else None
 
 
 def apply_obligations(session: Session, events: Iterable[Event[ObligationData]]) -> None:

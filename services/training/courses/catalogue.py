@@ -4,7 +4,7 @@ from collections.abc import Collection
 from dataclasses import dataclass, field
 from operator import attrgetter
 from typing import Annotated
-from uuid import UUID
+from uuid import UUID, uuid5
 
 from marshmallow import validate
 from marshmallow.validate import Length
@@ -19,6 +19,7 @@ from infra.database.queries import is_related, matches
 from infra.errors import invalid
 from infra.ids import new_id
 from infra.organisation.tree import ROOT, Tree
+from infra.programme.current import PROGRAMME
 from infra.security.cell_suppression import MIN_PEOPLE
 from infra.validation.fields import (
     Count,
@@ -30,7 +31,13 @@ from infra.validation.fields import (
 )
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, provided_fields
-from services.training.courses.models import COURSE_KINDS, Course, Link, Requirement
+from services.training.courses.models import (
+    COURSE_KINDS,
+    INTRODUCTION_ID,
+    Course,
+    Link,
+    Requirement,
+)
 from services.training.courses.sessions import open_always
 
 MAX_REQUIRED = 20
@@ -159,6 +166,27 @@ def create_course(session: Session, tree: Tree, request: CourseRequest) -> tuple
         _insert_requirements(session, course.id, request.required)
         open_always(session, course)
     return course, new
+
+
+def first_course_id(key: str) -> UUID:
+    return uuid5(INTRODUCTION_ID, key)
+
+
+def create_first_courses(session: Session) -> None:
+    """Create the programme's courses that do not exist yet. Changes to the others stay."""
+    courses = [
+        Course(
+            id=first_course_id(key),
+            kind=course.kind,
+            title=course.title[PROGRAMME.language],
+            description=course.description and course.description[PROGRAMME.language],
+            unit=ROOT,
+            always_open=False,
+            version=1,
+        )
+        for key, course in PROGRAMME.courses.items()
+    ]
+    insert_ignore(session, Course, courses)
 
 
 def change_course(session: Session, course: Course, change: CourseChange) -> None:

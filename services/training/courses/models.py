@@ -12,19 +12,12 @@ from infra import clock
 from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable
 from infra.errors import Conflict
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import TRAINING_OBLIGATIONS
 from infra.validation.fields import Text, Word
 
-OBLIGATION_KINDS = ("digital_introduction", "member_education", "leader_education")
-COURSE_KINDS = (
-    *OBLIGATION_KINDS,
-    "conversation_campaign",
-    "social_media",
-    "digital_tools",
-    "union_political",
-    "academy",
-    "study_circle",
-    "argument_training",
-)
+OBLIGATION_KINDS = tuple(kind for kind in TRAINING_OBLIGATIONS if kind in PROGRAMME.obligations)
+COURSE_KINDS = tuple(PROGRAMME.course_kinds)
 CourseKind = Annotated[str, Word(*COURSE_KINDS)]
 
 Link = Annotated[
@@ -32,7 +25,7 @@ Link = Annotated[
 ]
 
 INTRODUCTION_ID = UUID("00000000-0000-4000-8000-000000000001")
-"""The digital introduction that comes with Samtal. Members take it on their own pages."""
+"""The digital introduction that comes with the programme. Members take it on their own pages."""
 
 
 class Course(Replayable):

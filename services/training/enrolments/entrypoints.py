@@ -33,6 +33,7 @@ from infra.texts import TEXTS
 from infra.validation.batch_results import BatchResponse
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
+from services.training.courses.catalogue import create_first_courses
 from services.training.courses.models import CourseSession
 from services.training.enrolments import (
     calendars,
@@ -346,10 +347,11 @@ class EnrolmentEntrypoints(Service):
             return NearestSeats(seats=invitations.nearest_seats(session, tree, body.unit))
 
     @job(60)
-    def create_introduction(self) -> bool:
-        """Create the course at the first start, so that the first welcome can offer it."""
+    def create_first_courses(self) -> bool:
+        """Create the programme's courses at the start, so that the first welcome can offer them."""
         with self.database.transaction() as session:
             create_introduction(session)
+            create_first_courses(session)
         return False
 
     def _check_enroller(

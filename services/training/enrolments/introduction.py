@@ -1,8 +1,8 @@
-"""The digital introduction that comes with Samtal: a course that members read on their own page."""
+"""The digital introduction of the programme: a course that members read on their own page."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
-from pathlib import Path
 from typing import Annotated
 from uuid import UUID
 
@@ -11,8 +11,11 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, insert_ignore, upsert_all
-from infra.errors import Conflict, Forbidden
+from infra.errors import Conflict, Forbidden, NotFound
 from infra.organisation.tree import ROOT
+from infra.programme.content_checks import MAX_TEXT_LENGTH
+from infra.programme.current import PROGRAMME
+from infra.programme.texts import Texts, check_languages
 from infra.validation.fields import Text
 from services.training.courses.models import INTRODUCTION_ID, Course, CourseSession
 from services.training.courses.sessions import open_always
@@ -28,7 +31,7 @@ from services.training.obligations.records import Completion, completion_days
 
 
 class IntroductionText(Base):
-    """The party's own text in one language. Without a row, the built-in text applies."""
+    """The party's own text in one language. Without a row, the programme's text applies."""
 
     __tablename__ = "introduction_text"
 
@@ -36,27 +39,22 @@ class IntroductionText(Base):
     text: Mapped[str] = mapped_column(types.Text)
 
 
-MAX_LENGTH = 10_000
-
-
 @dataclass(frozen=True, kw_only=True)
 class IntroductionRequest:
-    """The text in Swedish and in English. Null selects the built-in text.
+    """The text in each language. Null selects the programme's text.
 
     An empty line ends a paragraph. A line that starts with `# ` is a heading, and one that starts
     with `- ` is an item of a list.
     """
 
-    sv: Annotated[str | None, Text(high=MAX_LENGTH)]
-    en: Annotated[str | None, Text(high=MAX_LENGTH)]
+    texts: Annotated[dict[str, Annotated[str | None, Text(high=MAX_TEXT_LENGTH)]], check_languages]
 
 
 @dataclass(frozen=True, kw_only=True)
 class IntroductionResponse:
-    """The text that members read, in Swedish and in English."""
+    """The text that members read, by language."""
 
-    sv: Annotated[str, Text(high=MAX_LENGTH)]
-    en: Annotated[str, Text(high=MAX_LENGTH)]
+    texts: Texts
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -77,20 +75,20 @@ class OwnIntroductionRequest:
     is_completed: bool
 
 
-BUILT_IN = {
-    path.stem: path.read_text("utf-8").strip()
-    for path in (Path(__file__).parent / "data").glob("*.txt")
-}
+def _programme_texts() -> Mapping[str, str]:
+    if PROGRAMME.introduction is None:
+        raise NotFound("The programme has no digital introduction.")
+    return PROGRAMME.introduction.text
 
 
 def create_introduction(session: Session) -> None:
     """Create the party's always-open course, unless it exists."""
-    if session.get(Course, INTRODUCTION_ID) is not None:
+    if PROGRAMME.introduction is None or session.get(Course, INTRODUCTION_ID) is not None:
         return
     course = Course(
         id=INTRODUCTION_ID,
         kind=INTRODUCTION,
-        title="Digital introduktion",
+        title=PROGRAMME.introduction.title[PROGRAMME.language],
         unit=ROOT,
         always_open=True,
         version=1,
@@ -102,13 +100,15 @@ def create_introduction(session: Session) -> None:
 
 def read_texts(session: Session) -> IntroductionResponse:
     own = {each.language: each.text for each in session.scalars(select(IntroductionText))}
-    return IntroductionResponse(**BUILT_IN | own)
+    return IntroductionResponse(
+        texts={language: own.get(language, text) for language, text in _programme_texts().items()}
+    )
 
 
 def replace_texts(session: Session, request: IntroductionRequest) -> None:
-    """Store the texts. One that equals the built-in text keeps following new versions of Samtal."""
-    for language, text in vars(request).items():
-        if text in (None, BUILT_IN[language]):
+    """Store the texts. One that equals the programme's text keeps following the programme."""
+    for language, text in request.texts.items():
+        if text in (None, _programme_texts()[language]):
             session.execute(delete(IntroductionText).filter_by(language=language))
         else:
             upsert_all(session, IntroductionText, [{"language": language, "text": text}], "text")

@@ -15,6 +15,7 @@ from infra.correspondence.weeks import Seats
 from infra.database.paging import Page, page
 from infra.database.queries import is_related, is_within, rows_by_id
 from infra.organisation.tree import ROOT, Tree
+from infra.programme.current import PROGRAMME
 from infra.validation.fields import Text, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
@@ -70,6 +71,7 @@ def details_of(session: Session, tree: Tree, course_session: CourseSession) -> O
         starts_on=None if course_session.always_open else course_session.starts_on,
         link=course_session.link or (INTRODUCTION_PAGE if course.id == INTRODUCTION_ID else None),
         is_cancelled=course_session.status == "cancelled",
+        board_only=False,
     )
 
 
@@ -175,6 +177,8 @@ def ids_with_participants(session: Session, day: date) -> list[UUID]:
 
 def digital_introduction(session: Session, tree: Tree, unit: str) -> CourseSession | None:
     """Return the session of the always-open introduction of the nearest unit that has one."""
+    if INTRODUCTION not in PROGRAMME.obligations:
+        return None
     path = tree.path(unit) if tree.get(unit) else [ROOT]
     query = (
         select(CourseSession)

@@ -3,13 +3,20 @@
 from datetime import date
 
 from infra.clock import add_months
+from infra.programme.current import PROGRAMME
 
 INTRODUCTION = "digital_introduction"
 EDUCATION = "member_education"
 LEADERS = "leader_education"
 
-INTRODUCTION_MONTHS = 1
-EDUCATION_MONTHS = 6
+MONTHS = {
+    kind: obligation.within_months
+    for kind, obligation in PROGRAMME.obligations.items()
+    if obligation.within_months is not None
+}
+"""The time for offering each kind of training that the programme promises to new members."""
+
+NEW_MEMBER_MONTHS = 6
 
 
 def deadlines_of_join(joined_on: date, *, imported: bool, known_on: date) -> dict[str, date]:
@@ -20,13 +27,12 @@ def deadlines_of_join(joined_on: date, *, imported: bool, known_on: date) -> dic
 
     An imported member who joined more than six months before that day needs no introduction.
     """
-    months = {INTRODUCTION: INTRODUCTION_MONTHS, EDUCATION: EDUCATION_MONTHS}
-    deadlines = {kind: add_months(joined_on, count) for kind, count in months.items()}
+    deadlines = {kind: add_months(joined_on, count) for kind, count in MONTHS.items()}
     if not imported:
         return deadlines
-    if deadlines[EDUCATION] < known_on:
-        del deadlines[INTRODUCTION]
+    if add_months(joined_on, NEW_MEMBER_MONTHS) < known_on:
+        deadlines.pop(INTRODUCTION, None)
     return {
-        kind: due_on if due_on >= known_on else add_months(known_on, months[kind])
+        kind: due_on if due_on >= known_on else add_months(known_on, MONTHS[kind])
         for kind, due_on in deadlines.items()
     }

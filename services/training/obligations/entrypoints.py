@@ -73,7 +73,7 @@ class ObligationEntrypoints(Service):
     ) -> schemas.OpeningResponse:
         """Require a digital introduction for members who joined before a given day.
 
-        This creates training obligations that are due in one month. Each batch is committed
+        The programme's deadline for offering it counts from today. Each batch is committed
         separately, so repeating an interrupted request resumes the work.
         """
         opened, limit = 0, body.most or sys.maxsize

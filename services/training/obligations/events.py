@@ -3,13 +3,13 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
+from infra.programme.vocabulary import TRAINING_OBLIGATIONS
 from infra.validation.fields import UnitCode, Version, Word
-from services.training.courses.models import OBLIGATION_KINDS
 from services.training.events import TrainingFact
 
 STATUSES = ("open", "met", "met_late", "overdue", "cancelled")
 Status = Annotated[str, Word(*STATUSES)]
-ObligationKind = Annotated[str, Word(*OBLIGATION_KINDS)]
+ObligationKind = Annotated[str, Word(*TRAINING_OBLIGATIONS)]
 
 
 @dataclass(frozen=True, kw_only=True)

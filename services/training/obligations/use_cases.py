@@ -13,16 +13,18 @@ from sqlalchemy.orm import Session, aliased
 from infra import clock
 from infra.database import insert_ignore
 from infra.database.queries import is_within
+from infra.errors import invalid
 from infra.events import outbox
 from infra.events.event import Event, Fact
 from infra.organisation.tree import Tree
+from infra.programme.current import PROGRAMME
 from infra.validation.date_checks import check_not_future
 from services.training.known_members import lock_members, store_revisions
 from services.training.obligations.deadlines import (
     EDUCATION,
     INTRODUCTION,
-    INTRODUCTION_MONTHS,
     LEADERS,
+    MONTHS,
     deadlines_of_join,
 )
 from services.training.obligations.elected_posts import elected_offices
@@ -124,7 +126,8 @@ def recompute_leader_education(session: Session, causes: Mapping[UUID, Event[obj
     the row locks on the members.
     """
     obligations = []
-    for member_id, office in elected_offices(session, causes).items():
+    offices = elected_offices(session, causes) if LEADERS in PROGRAMME.obligations else {}
+    for member_id, office in offices.items():
         obligation = _new_obligation(member_id, office.unit, LEADERS, office.since)
         # The id does not include the start date, because that date changes if an older elected post
         # is recorded afterwards.
@@ -139,12 +142,14 @@ def open_introductions(
 ) -> BatchResult:
     """Create digital introduction obligations for up to `limit` members who lack one.
 
-    The obligations are due in one month.
+    The programme's deadline counts from today.
 
     In the result, `selected` is the number of members processed, including former members.
     `changed` is the number of members who got an open obligation. Call again until `selected` is
     less than `limit`.
     """
+    if not {INTRODUCTION, EDUCATION} <= MONTHS.keys():
+        raise invalid("kind", f"Add both {INTRODUCTION} and {EDUCATION} to the programme.")
     today = clock.today()
     tree.check_active_on(request.unit, today)
     check_not_future("joined_before", request.joined_before)
@@ -160,7 +165,7 @@ def open_introductions(
             INTRODUCTION,
             each.opened_on,
             each.previous_left_on,
-            clock.add_months(today, INTRODUCTION_MONTHS),
+            clock.add_months(today, MONTHS[INTRODUCTION]),
             each.revision,
         )
         for each in educations

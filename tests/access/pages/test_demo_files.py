@@ -1,10 +1,7 @@
 import json
-from importlib import import_module
 
 from infra.programme.current import PROGRAMME
 from services.access.pages.files import WORKER, read_files, text_of
-
-SAME_IN_ENGLISH = {"administration", "design", "eu", "film", "integration", "it", "migration"}
 
 
 def test_only_the_demo_serves_its_files() -> None:
@@ -15,14 +12,8 @@ def test_only_the_demo_serves_its_files() -> None:
     assert real[WORKER].tag != demo[WORKER].tag
 
 
-def test_built_in_words_have_distinct_translations() -> None:
+def test_first_titles_have_distinct_translations() -> None:
     english = json.loads(text_of(read_files(is_demo=True)["demo/built_in.json"]))
-    campaign, membership = (
-        import_module(f"services.{name}.migrations.versions.0001_schema")
-        for name in ("campaign", "membership")
-    )
-    words = {*campaign.TOPICS, *campaign.KINDS.values(), *membership.INTERESTS}
-    assert {*words, *membership.COMPETENCES} - english.keys() == SAME_IN_ENGLISH
-    for template in PROGRAMME.templates:
+    for template in [*PROGRAMME.templates, *PROGRAMME.courses.values()]:
         assert english[template.title["sv"]] == template.title["en"]
     assert len(set(english.values())) == len(english)

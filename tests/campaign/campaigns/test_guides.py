@@ -4,14 +4,16 @@ import pytest
 
 from infra.database import Database
 from infra.errors import NotFound
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import CAMPAIGN_METHODS, GUIDED_TASKS
 from infra.validation.query_strings import Paging
-from services.campaign.campaigns.campaigns import METHODS
 from services.campaign.campaigns.guides import GuideRequest, list_guides, replace_guide
-from services.membership.posts.events import ROLES
 
 
 def test_default_guide_can_be_replaced(database: Database) -> None:
-    request = GuideRequest(title="Värd", text="Du tar emot.", title_en="Host", text_en="You host.")
+    request = GuideRequest(
+        title={"sv": "Värd", "en": "Host"}, text={"sv": "Du tar emot.", "en": "You host."}
+    )
     with database.transaction() as session:
         replace_guide(session, "mentor", request)
         with pytest.raises(NotFound):
@@ -21,5 +23,9 @@ def test_default_guide_can_be_replaced(database: Database) -> None:
             each.word: each for each in list_guides(session, Paging(limit=500, cursor=None)).items
         }
 
-    assert set(guides) == {*ROLES, *METHODS}
-    assert guides["mentor"].text == "Du tar emot."
+    assert set(guides) == {*PROGRAMME.posts, *GUIDED_TASKS, *CAMPAIGN_METHODS}
+    assert guides["mentor"].text == request.text
+    assert (guides["local"].text, guides["local"].changed_at) == (
+        PROGRAMME.guides["local"].text,
+        None,
+    )

@@ -65,15 +65,17 @@ def test_each_unknown_topic_is_reported_with_its_index(database: Database) -> No
 
 
 def test_topic_list_is_cached(database: Database) -> None:
-    assert count_topic_queries(database, [conversation_request(topics=[])]) == 0
+    with database.transaction() as session:
+        add_topics(session, ["simhall"])
+    assert count_topic_queries(database, [conversation_request(topics=["skola"])]) == 0
     assert (
         count_topic_queries(
             database,
-            [conversation_request(topics=["skola"]), conversation_request(topics=["vård"])],
+            [conversation_request(topics=["simhall"]) for _ in range(2)],
         )
         == 1
     )
-    assert count_topic_queries(database, [conversation_request(topics=["jobb", "skola"])]) == 0
+    assert count_topic_queries(database, [conversation_request(topics=["jobb", "simhall"])]) == 0
     unknown = [conversation_request(topics=["nagelvård"]) for _ in range(50)]
     assert count_topic_queries(database, unknown) == 1
 
@@ -81,7 +83,7 @@ def test_topic_list_is_cached(database: Database) -> None:
 def test_topic_added_by_another_process_is_accepted_immediately(
     database: Database, tmp_path: Path
 ) -> None:
-    assert count_topic_queries(database, [conversation_request(topics=["skola"])]) == 1
+    assert count_topic_queries(database, [conversation_request(topics=["simhall"])]) == 1
     other = Database(f"sqlite:///{tmp_path}/campaign.db", "campaign")
     with other.transaction() as session:
         add_topics(session, ["simhall"])

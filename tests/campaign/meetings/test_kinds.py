@@ -6,6 +6,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.errors import Conflict
+from infra.programme.current import PROGRAMME
 from infra.validation.query_strings import Paging
 from services.campaign.meetings.kinds import ActivityKindRequest, add_kind, list_kinds
 from tests.campaign.factories.activities import NOW, make_activity
@@ -25,8 +26,12 @@ def test_new_activity_can_use_a_custom_kind(session: Session) -> None:
         add_kind(session, replace(added, label="Läsecirkel"))
 
 
-def test_default_activity_kinds_are_seeded(session: Session) -> None:
-    kinds = list_kinds(session, Paging(limit=100, cursor=None)).items
+def test_programme_kinds_are_listed_in_pages(session: Session) -> None:
+    add_kind(session, ActivityKindRequest(word="book_circle", label="Bokcirkel"))
 
-    assert len(kinds) == 18
-    assert kinds[0].word == "argument_training"
+    first = list_kinds(session, Paging(limit=5, cursor=None))
+    rest = list_kinds(session, Paging(limit=100, cursor=first.next))
+
+    words = [kind.word for kind in (*first.items, *rest.items)]
+    assert words == sorted([*PROGRAMME.meeting_kinds, "book_circle"])
+    assert (len(first.items), rest.next) == (5, None)

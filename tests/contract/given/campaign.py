@@ -510,10 +510,8 @@ EXAMPLES = {
     ),
     "campaign PUT /guides/{word}": Example(
         lambda _: {
-            "title": "Mentor",
-            "text": "Du följer en ny medlem.",
-            "title_en": "Mentor",
-            "text_en": "You accompany a new member.",
+            "title": {"sv": "Mentor", "en": "Mentor"},
+            "text": {"sv": "Du följer en ny medlem.", "en": "You accompany a new member."},
         },
         replay="harmless",
     ),

@@ -140,7 +140,7 @@ EXAMPLES = {
         lambda given: {"required": [given.training.course_id]}, replay="harmless"
     ),
     "training PUT /introduction": Example(
-        lambda _: {"sv": "# Hej\nVälkommen.", "en": "# Hi\nWelcome."}, replay="harmless"
+        lambda _: {"texts": {"sv": "# Hej\nVälkommen.", "en": "# Hi\nWelcome."}}, replay="harmless"
     ),
     "training DELETE /me/calendar": Example(replay="harmless"),
     "training POST /me/calendar": Example(empty, replay="differs"),

@@ -8,7 +8,7 @@ from sqlalchemy import event
 
 from infra.database import Database
 from infra.errors import Conflict, Invalid
-from infra.organisation.topics import ALIASES
+from infra.programme.current import PROGRAMME
 from infra.validation.query_strings import Paging
 from infra.validation.schema import load
 from services.campaign.campaigns.topics import add_topics, list_topics
@@ -142,8 +142,8 @@ def test_every_conversation_topic_is_valid_interest(database: Database, tmp_path
     assert {"jobb", "mänskliga rättigheter", "simhall"} < topics
     for word in topics:
         check(database, interests=[word])
-    interests = {each.word.replace("_", " ") for each in words_of(database, "interest")}
-    assert interests == topics - set(ALIASES)
+    interests = {each.word for each in words_of(database, "interest")}
+    assert interests == topics - set(PROGRAMME.topic_aliases)
 
 
 def test_old_word_is_replaced_by_current_word() -> None:
@@ -155,7 +155,9 @@ def test_old_word_is_replaced_by_current_word() -> None:
 def test_vocabulary_is_queried_once_and_then_cached(database: Database, vault: Vault) -> None:
     statements: list[str] = []
     event.listen(database.engine, "before_cursor_execute", lambda *args: statements.append(args[2]))
-    rows = [join_request(interests=["skola"], competences=["ekonomi"]) for _ in range(1000)]
+    with database.transaction() as session:
+        add_interests(session, ["simhall"])
+    rows = [join_request(interests=["simhall"], competences=["ekonomi"]) for _ in range(1000)]
 
     for some in (rows[:900], rows[900:]):
         with database.transaction() as session:

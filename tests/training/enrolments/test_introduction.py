@@ -6,10 +6,10 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.errors import Conflict, Forbidden
 from infra.organisation.tree import Tree
+from infra.programme.current import PROGRAMME
 from services.training.courses.catalogue import CourseChange, change_course
 from services.training.courses.models import INTRODUCTION_ID, Course, CourseSession
 from services.training.enrolments.introduction import (
-    BUILT_IN,
     IntroductionRequest,
     create_introduction,
     read_own,
@@ -73,10 +73,11 @@ def test_only_known_current_member_completes(session: Session) -> None:
 
 
 def test_each_language_falls_back_to_the_built_in_text(session: Session) -> None:
-    replace_texts(session, IntroductionRequest(sv="Först", en="First"))
-    replace_texts(session, IntroductionRequest(sv="Sedan", en=None))
+    replace_texts(session, IntroductionRequest(texts={"sv": "Först", "en": "First"}))
+    replace_texts(session, IntroductionRequest(texts={"sv": "Sedan", "en": None}))
     own = read_own(session, MEMBER)
-    assert (own.sv, own.en) == ("Sedan", BUILT_IN["en"])
+    assert PROGRAMME.introduction is not None
+    assert own.texts == {"sv": "Sedan", "en": PROGRAMME.introduction.text["en"]}
 
 
 def test_closed_introduction_stays_closed(session: Session) -> None:

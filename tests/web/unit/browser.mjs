@@ -19,6 +19,8 @@ const programme = {
       { pattern: "^(?=7)(\\d{2})(\\d{3})(\\d{2})(\\d{2})$", template: "0$1-$2 $3 $4" },
     ],
   },
+  features: {},
+  obligations: {},
   levels: { branch: { the: { sv: "arbetarekommunen", en: "the branch" } } },
   posts: {
     chair: { name: { sv: "ordförande" }, areas: ["leadership", "fees"] },

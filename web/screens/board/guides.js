@@ -11,17 +11,19 @@ import { button, card, page, rows, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { compareTexts, formatDay } from "../../texts/formats.js";
-import { language } from "../../texts/language.js";
+import { translate } from "../../texts/language.js";
+import { byLanguage, inLanguage } from "../../texts/names.js";
+import { programme } from "../../texts/programme.js";
 
 /** @typedef {Campaign["GuideResponse"]} Guide */
 
 const METHODS = ["door_knocking", "listen", "petition", "social_media", "mobilise"];
 
 /** @param {Guide} guide */
-const titleOf = (guide) => (language === "sv" ? guide.title : guide.title_en);
+const titleOf = (guide) => translate(guide.title);
 
 /** @param {Guide} guide */
-function changeGuide({ word, title, text, title_en, text_en }) {
+function changeGuide({ word, title, text }) {
   /** @param {Campaign["GuideRequest"]} body */
   const save = (body) => put("/campaign/guides/{word}", { path: { word }, body });
   const short = { maxLength: 200, invalid: t("meetings.impersonal") };
@@ -31,14 +33,17 @@ function changeGuide({ word, title, text, title_en, text_en }) {
     isWide: true,
     fields: (fields) => html`
       <p class="soft">${t("guides.change_about")}</p>
-      ${fields.input("title", t("guides.title_sv"), { ...short, value: title })}
-      ${fields.textarea("text", t("guides.text_sv"), { ...long, value: text })}
-      ${fields.input("title_en", t("guides.title_en"), { ...short, value: title_en })}
-      ${fields.textarea("text_en", t("guides.text_en"), { ...long, value: text_en })}`,
+      ${programme.languages.map(
+        (code) => html`
+          ${fields.input(`title.${code}`, inLanguage(t("guides.heading"), code), { ...short, value: title[code] })}
+          ${fields.textarea(`text.${code}`, inLanguage(t("guides.text"), code), { ...long, value: text[code] })}`,
+      )}`,
     async save(values) {
-      const english = { title_en: values.text("title_en"), text_en: values.text("text_en") };
-      await save({ title: values.text("title"), text: values.text("text"), ...english });
-      return { done: t("guides.saved"), undo: () => save({ title, text, title_en, text_en }) };
+      await save({
+        title: byLanguage((code) => values.text(`title.${code}`)),
+        text: byLanguage((code) => values.text(`text.${code}`)),
+      });
+      return { done: t("guides.saved"), undo: () => save({ title, text }) };
     },
   });
 }
@@ -52,11 +57,11 @@ function guidePage({ session }, guide) {
   return page(
     {
       title: titleOf(guide),
-      subtitle: t("guides.changed_on", { day: formatDay(guide.changed_at) }),
+      subtitle: guide.changed_at ? t("guides.changed_on", { day: formatDay(guide.changed_at) }) : "",
       back: { label: t("guides.title"), address: addressOf("/guides") },
       actions: canChange && button(t("guides.change"), () => changeGuide(guide), { icon: "pencil" }),
     },
-    html`<div class="reading anywhere">${card({}, article(language === "sv" ? guide.text : guide.text_en))}</div>`,
+    html`<div class="reading anywhere">${card({}, article(translate(guide.text)))}</div>`,
   );
 }
 

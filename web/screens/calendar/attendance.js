@@ -10,6 +10,7 @@ import { Form } from "../../parts/form.js";
 import { html, nothing, repeat } from "../../parts/html.js";
 import { button } from "../../parts/layout.js";
 import { loadOnce, part } from "../../parts/loading.js";
+import { hasRule } from "../../subjects/meetings/details.js";
 import { t } from "../../texts/app/index.js";
 import { formatLongDay } from "../../texts/formats.js";
 import { postVoid } from "./outcomes.js";
@@ -138,7 +139,7 @@ class Sheet {
         ${fields.input("guests", t("meetings.guests"), { ...count, value: this.guests, onChange })}
         ${step(t("meetings.fewer_guests"), "minus", -1)}${step(t("meetings.more_guests"), "plus", 1)}
       </div>
-      ${this.meeting.kind === "petition" ? fields.input("signatures", t("meetings.signatures"), signatures) : nothing}`;
+      ${hasRule(this.meeting.kind, "signatures") ? fields.input("signatures", t("meetings.signatures"), signatures) : nothing}`;
   }
 
   /** @param {Values} values */

@@ -91,9 +91,10 @@ function actionsOf(meeting, canInvite) {
   if (stage === "cancelled")
     return html`${copy}${button(t("meetings.restore"), () => restoreMeeting(meeting), primary)}`;
   if (stage === "held") return copy;
-  const invite = canInvite
-    ? button(t("meetings.invite"), () => inviteMembers(meeting), { ...primary, icon: "mail" })
-    : nothing;
+  const invite =
+    canInvite && !meeting.board_only
+      ? button(t("meetings.invite"), () => inviteMembers(meeting), { ...primary, icon: "mail" })
+      : nothing;
   return html`
     ${button(t(stage === "upcoming" ? "meetings.cancel" : "meetings.missed"), () => cancelMeeting(meeting), quiet)}
     ${copy}
@@ -132,7 +133,7 @@ function cards(meeting, context) {
 /** @param {Meeting} meeting */
 function detailsCard(meeting) {
   const { link, open, closed_reason, description } = meeting;
-  const closed = html`${t("meetings.members")}<small class="detail">${closed_reason}</small>`;
+  const closed = html`${t(meeting.board_only ? "meetings.board" : "meetings.members")}<small class="detail">${closed_reason}</small>`;
   return card(
     { title: t("meetings.details") },
     facts([

@@ -131,7 +131,7 @@ function columnsOf({ stage, withBelow }) {
 
 /** @param {Meeting} meeting */
 const titleCell = (meeting) => html`<a href=${addressOf(`/meetings/${meeting.id}`)}>${meeting.title}</a>
-  ${meeting.open ? nothing : tag(t("meetings.closed"))}`;
+  ${meeting.open ? nothing : tag(t(meeting.board_only ? "meetings.board" : "meetings.closed"))}`;
 
 /** @param {Meeting} meeting */
 function timeCell(meeting) {

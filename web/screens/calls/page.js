@@ -12,14 +12,17 @@ import { Table } from "../../parts/table.js";
 import { COLUMNS, contactCell, nameOf, PURPOSES } from "../../subjects/calls/cells.js";
 import { openPerson } from "../../subjects/calls/person.js";
 import { t } from "../../texts/app/index.js";
-import { addresses } from "../../texts/programme.js";
+import { addresses, programme } from "../../texts/programme.js";
 import { readCounts, waiting } from "./counts.js";
 import { posterButton } from "./poster.js";
 import { Search } from "./search.js";
 import { spamScreen } from "./spam.js";
 
 const PAGE_ROWS = 50;
-const LISTS = /** @type {const} */ (["prospects", "newcomers", "fees", "leaving", "done"]);
+const { welcome_call, digital_introduction, member_education } = programme.obligations;
+const LISTS = /** @type {const} */ (["prospects", "newcomers", "fees", "leaving", "done"]).filter(
+  (list) => list !== "newcomers" || welcome_call || digital_introduction || member_education,
+);
 /** @typedef {typeof LISTS[number]} List */
 
 const OWN_COLUMNS = {

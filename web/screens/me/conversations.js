@@ -8,8 +8,9 @@ import { html, nothing } from "../../parts/html.js";
 import { button, card, dateBadge, empty } from "../../parts/layout.js";
 import { load, loadOnce, part } from "../../parts/loading.js";
 import { askAndAct } from "../../parts/notice.js";
+import { topicOptions } from "../../subjects/topics.js";
 import { t } from "../../texts/app/index.js";
-import { addDays, capitalise, compareTexts, formatDay, thisYear, today } from "../../texts/formats.js";
+import { addDays, formatDay, thisYear, today } from "../../texts/formats.js";
 import { shortList } from "./short_list.js";
 
 /** @typedef {Campaign["OwnConversation"]} Report */
@@ -27,8 +28,7 @@ function openReport() {
   const id = newId();
   const topics = loadOnce(async () => {
     const current = (await getAll("/campaign/me/conversation-topics", {})).filter((topic) => !topic.alias_of);
-    current.sort((a, b) => compareTexts(a.word, b.word));
-    return current.map(({ word }) => ({ value: word, label: capitalise(word) }));
+    return topicOptions(current.map(({ word }) => word));
   });
   const arenas = ARENAS.map((value) => ({ value, label: t(`own_conversations.arena.${value}`) }));
   const days = { type: "date", value: today(), min: addDays(today(), -OPEN_DAYS), max: today() };

@@ -9,7 +9,7 @@ import { load, part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
 import { t } from "../../texts/app/index.js";
 import { formatDay } from "../../texts/formats.js";
-import { language } from "../../texts/language.js";
+import { translate } from "../../texts/language.js";
 
 export const loadIntroduction = () => load(() => get("/training/me/introduction", {}));
 
@@ -34,7 +34,7 @@ function ending({ completed_on: day, is_open: isOpen }) {
 /** @type {Screen} */
 export default function introduction() {
   const own = loadIntroduction();
-  const view = () => part(own, (value) => html`${article(value[language])}${ending(value)}`);
+  const view = () => part(own, (value) => html`${article(translate(value.texts))}${ending(value)}`);
   return () =>
     page(
       { title: t("me.introduction"), back: { label: t("me.home"), address: "/me" } },

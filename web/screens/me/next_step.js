@@ -5,6 +5,7 @@ import { button, card } from "../../parts/layout.js";
 /** @import { Content } from "../../types.js" */
 import { aboutSession } from "../../subjects/courses/words.js";
 import { t } from "../../texts/app/index.js";
+import { programme } from "../../texts/programme.js";
 import { enrol, loadNextCourse } from "./courses.js";
 import { loadIntroduction } from "./introduction.js";
 import { loadTasks } from "./tasks.js";
@@ -14,13 +15,14 @@ const step = (text, label, action) =>
   html`<p>${text}</p><div class="main-action">${button(label, action, { variant: "primary" })}</div>`;
 
 export function nextStepCard() {
-  const [introduction, course, tasks] = [loadIntroduction(), loadNextCourse(), loadTasks()];
+  const introduction = programme.obligations.digital_introduction && loadIntroduction();
+  const [course, tasks] = [loadNextCourse(), loadTasks()];
 
   /** A step whose service is down is left out. */
   function choose() {
-    if ([introduction, course, tasks].some(({ value, error }) => value === undefined && !error))
+    if ([introduction, course, tasks].some((each) => each && each.value === undefined && !each.error))
       return html`<p class="loading" role="status">${t("frame.loading")}</p>`;
-    if (introduction.value?.is_open && !introduction.value.completed_on)
+    if (introduction?.value?.is_open && !introduction.value.completed_on)
       return step(t("me.step.introduction"), t("me.step.begin"), "/me/introduction");
     const session = course.value;
     if (session && !session.state)
@@ -36,5 +38,5 @@ export function nextStepCard() {
 
   const again = html`<a href="/me/introduction">${t("me.read_again")}</a>`;
   return () =>
-    card({ title: t("me.next_step"), actions: introduction.value?.completed_on ? again : nothing }, choose());
+    card({ title: t("me.next_step"), actions: introduction?.value?.completed_on ? again : nothing }, choose());
 }

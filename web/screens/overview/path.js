@@ -11,8 +11,13 @@ import { formatValue } from "../../subjects/goals/goal_card.js";
 import { readTopicsOfYear, topicBars } from "../../subjects/topics.js";
 import { t } from "../../texts/app/index.js";
 import { formatNumber, thisYear } from "../../texts/formats.js";
+import { programme } from "../../texts/programme.js";
 
 const STEPS = /** @type {const} */ (["interested", "joined", "welcomed", "educated", "attended", "took_task"]);
+/** @param {string} step */
+const isPromised = (step) =>
+  (step !== "welcomed" || programme.obligations.welcome_call) &&
+  (step !== "educated" || programme.obligations.member_education);
 const FIRST_YEAR = 2000;
 const MAX_TOPICS = 8;
 
@@ -34,7 +39,7 @@ function pathView({ year, steps, imported, retention }) {
     imported ? t("path.imported", { count: imported }) : "",
   ].join(" ");
   const bars = steps.interested
-    ? countBars(STEPS.map((step) => ({ label: t(`path.step.${step}`), count: steps[step] })))
+    ? countBars(STEPS.filter(isPromised).map((step) => ({ label: t(`path.step.${step}`), count: steps[step] })))
     : empty(t(year === thisYear() ? "path.none_yet" : "path.none", { year: String(year) }));
   return html`${bars}${notes.trim() ? html`<small class="soft">${notes}</small>` : nothing}
     <dl class="retention">${retention.map(stillMembers)}</dl>

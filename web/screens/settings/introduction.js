@@ -1,4 +1,4 @@
-/** The text of the digital introduction, in both languages. */
+/** The text of the digital introduction, in each language. */
 
 import { get, put } from "../../api/client.js";
 import { Form } from "../../parts/form.js";
@@ -7,26 +7,30 @@ import { button, card } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
 import { t } from "../../texts/app/index.js";
-
-const LANGUAGES = /** @type {const} */ (["sv", "en"]);
+import { byLanguage, inLanguage } from "../../texts/names.js";
+import { programme } from "../../texts/programme.js";
 
 /** @param {Training["IntroductionRequest"]} body */
 const send = (body) => put("/training/introduction", { body });
 
 /** @param {Training["IntroductionResponse"]} stored */
 function editor(stored) {
-  /** @param {Training["IntroductionRequest"]} texts */
+  /** @param {Training["IntroductionRequest"]["texts"]} texts */
   const save = async (texts) => {
-    await send(texts);
+    await send({ texts });
     return { done: t("settings.introduction_saved"), undo: () => send(stored) };
   };
   return new Form({
     fields: (fields) => html`<div class="columns wide">
-      ${LANGUAGES.map((name) =>
-        fields.textarea(name, t(`person.language.${name}`), { value: stored[name], rows: 22, maxLength: 10_000 }),
+      ${programme.languages.map((code) =>
+        fields.textarea(`texts.${code}`, inLanguage(t("guides.text"), code), {
+          value: stored.texts[code],
+          rows: 22,
+          maxLength: 10_000,
+        }),
       )}</div>`,
-    save: (values) => save({ sv: values.text("sv"), en: values.text("en") }),
-    secondary: button(t("settings.introduction_reset"), () => act(() => save({ sv: null, en: null }))),
+    save: (values) => save(byLanguage((code) => values.text(`texts.${code}`))),
+    secondary: button(t("settings.introduction_reset"), () => act(() => save(byLanguage(() => null)))),
   });
 }
 

@@ -12,7 +12,7 @@ import { button, card, page, tabs } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { applyOrganisation, mark, nameIn, textColourOn } from "../../parts/organisation.js";
 import { t } from "../../texts/app/index.js";
-import { addresses } from "../../texts/programme.js";
+import { addresses, programme } from "../../texts/programme.js";
 import { introductionCard } from "./introduction.js";
 import { joiningCard } from "./joining.js";
 import { recipientsCard } from "./recipients.js";
@@ -145,7 +145,9 @@ const TABS = {
   words: wordCards,
   recipients: recipientsCard,
 };
-const TAB_NAMES = /** @type {(keyof typeof TABS)[]} */ (Object.keys(TABS));
+const TAB_NAMES = /** @type {(keyof typeof TABS)[]} */ (Object.keys(TABS)).filter(
+  (name) => name !== "introduction" || programme.obligations.digital_introduction,
+);
 
 /** @type {Screen} */
 export default function settings({ query }) {

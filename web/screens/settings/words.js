@@ -9,6 +9,7 @@ import { button, card, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { capitalise, compareTexts } from "../../texts/formats.js";
+import { topicName, withLabels } from "../../texts/names.js";
 
 /** @typedef {"topic" | "interest" | "competence"} Kind */
 /** @typedef {{word: string, label: string, retired?: boolean}} Word */
@@ -21,11 +22,11 @@ const KINDS = ["topic", "interest", "competence"];
  * @returns {Promise<Word[]>}
  */
 async function readWords(kind) {
-  if (kind !== "topic") return getAll("/membership/vocabulary", { query: { kind } });
+  if (kind !== "topic") return withLabels(await getAll("/membership/vocabulary", { query: { kind } }));
   const topics = await getAll("/campaign/topics", {});
   return topics
     .filter((topic) => !topic.alias_of)
-    .map(({ word, retired }) => ({ word, retired, label: capitalise(word) }));
+    .map(({ word, retired }) => ({ word, retired, label: capitalise(topicName(word)) }));
 }
 
 /** @param {Kind} kind */
@@ -90,7 +91,7 @@ function wordCard(kind, words) {
       .filter((each) => !each.retired)
       .map((each) => each.label)
       .sort(compareTexts);
-    const retired = all.filter((each) => each.retired).map((each) => each.word);
+    const retired = all.filter((each) => each.retired).map((each) => topicName(each.word));
     return html`<ul class="words">${labels.map((label) => html`<li>${tag(label)}</li>`)}</ul>
       <p class="soft">${t("table.total", { count: labels.length })}</p>
       ${retired.length ? html`<p class="soft">${t("words.topic.retired", { words: retired.join(", ") })}</p>` : nothing}

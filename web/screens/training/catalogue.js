@@ -12,22 +12,13 @@ import { Table } from "../../parts/table.js";
 import { unitName } from "../../parts/unit_name.js";
 import { t } from "../../texts/app/index.js";
 import { compareTexts, formatNumber } from "../../texts/formats.js";
+import { courseKindName } from "../../texts/names.js";
+import { programme } from "../../texts/programme.js";
 import { sectionPage } from "./sections.js";
 
 /** @typedef {Training["CourseResponse"]} Course */
 
-const KINDS = /** @type {const} */ ([
-  "member_education",
-  "leader_education",
-  "digital_introduction",
-  "conversation_campaign",
-  "argument_training",
-  "union_political",
-  "study_circle",
-  "social_media",
-  "digital_tools",
-  "academy",
-]);
+const KINDS = /** @type {[Course["kind"], ...Course["kind"][]]} */ (Object.keys(programme.course_kinds));
 
 /** @type {Screen} */
 export default function catalogue({ unit }) {
@@ -41,7 +32,7 @@ export default function catalogue({ unit }) {
     empty: empty(t("courses.no_course")),
     columns: [
       { label: t("invite.which.course"), cell: titleCell, sortBy: (each) => each.title },
-      { label: t("courses.kind"), cell: (each) => t(`courses.kind.${each.kind}`), sortBy: (each) => each.kind },
+      { label: t("courses.kind"), cell: (each) => courseKindName(each.kind), sortBy: (each) => each.kind },
       { label: t("courses.owner"), cell: (each) => unitName(each.unit ?? "") },
       { label: t("courses.grade"), cell: ({ grade }) => grade && formatNumber(grade), isNumber: true },
       { cell: (each) => (each.unit === unit.code ? changeButton(each, courses) : nothing) },
@@ -100,7 +91,7 @@ const readCourse = (values) => ({
 /** @type {(unit: Unit, all: Course[]) => Promise<unknown>} */
 function create(unit, all) {
   const id = newId();
-  const kinds = KINDS.map((value) => ({ value, label: t(`courses.kind.${value}`) }));
+  const kinds = KINDS.map((value) => ({ value, label: courseKindName(value) }));
   return openForm({
     title: t("courses.new_course"),
     fields: (fields) => html`${fields.input("title", t("calls.name"), { maxLength: 200 })}

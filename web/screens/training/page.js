@@ -17,18 +17,21 @@ import { besideDate, nearestFirst } from "../../subjects/courses/words.js";
 import { dayCell, personLink, withUnit } from "../../subjects/posts/cells.js";
 import { t } from "../../texts/app/index.js";
 import { formatNumber, formatShare, today } from "../../texts/formats.js";
-import { sectionPage } from "./sections.js";
+import { courseKindName } from "../../texts/names.js";
+import { OWED_KINDS, sectionPage } from "./sections.js";
+import sessionsScreen from "./sessions.js";
 
 /** @typedef {Training["ObligationResponse"] & {name: string | undefined}} Owed */
 /** @typedef {Training["SummaryResponse"]} Summary */
 /** @typedef {{unit: string, kind: Owed["kind"], stage: "owed" | "offered"}} Filter */
 
-const KINDS = /** @type {const} */ (["member_education", "digital_introduction", "leader_education"]);
 const NEAREST = 2;
 
 /** @type {Screen} */
-export default function owed({ unit, query }) {
-  const kind = KINDS.find((each) => each === query.get("kind")) ?? KINDS[0];
+export default function owed(context) {
+  const { unit, query } = context;
+  const kind = OWED_KINDS.find((each) => each === query.get("kind")) ?? OWED_KINDS[0];
+  if (!kind) return sessionsScreen(context);
   /** @type {Filter} */
   const filter = { unit: unit.code, kind, stage: query.get("stage") === "offered" ? "offered" : "owed" };
   const summary = load(() => get("/training/obligations/summary", { query: { unit: unit.code, kind } }));
@@ -39,7 +42,7 @@ export default function owed({ unit, query }) {
     sectionPage(
       { section: "owed", unit, actions: html`${kindMenu(kind)}${plan}` },
       html`<div class="columns wide">
-          ${card({ title: t(`courses.kind.${kind}`) }, part(summary, shares))}
+          ${card({ title: courseKindName(kind) }, part(summary, shares))}
           ${card({ title: t("courses.nearest") }, part(sessions, nearest(unit)))}
         </div>
         ${card({}, list(summary.value))}`,
@@ -52,10 +55,11 @@ const readSessions = async ({ unit, kind }) =>
 
 /** @param {string} chosen */
 function kindMenu(chosen) {
+  if (OWED_KINDS.length < 2) return nothing;
   const choose = (/** @type {Event & {target: HTMLSelectElement}} */ event) =>
     location.assign(addressWith({ kind: event.target.value }));
   return html`<select class="ds-input" .style=${"width: auto"} aria-label=${t("courses.kind")} autocomplete="off" @change=${choose}>
-    ${KINDS.map((kind) => html`<option value=${kind} ?selected=${kind === chosen}>${t(`courses.kind.${kind}`)}</option>`)}</select>`;
+    ${OWED_KINDS.map((kind) => html`<option value=${kind} ?selected=${kind === chosen}>${courseKindName(kind)}</option>`)}</select>`;
 }
 
 /** Mail makes offering easy, so the share who took part stands beside it. @param {Summary} summary */

@@ -12,6 +12,7 @@ import { Table } from "../../parts/table.js";
 import { unitName } from "../../parts/unit_name.js";
 import { t } from "../../texts/app/index.js";
 import { formatDay, formatShare, thisYear } from "../../texts/formats.js";
+import { programme } from "../../texts/programme.js";
 import { sectionPage } from "./sections.js";
 
 /** @typedef {Training["StudyPlanResponse"]} Entry */
@@ -35,7 +36,7 @@ export default function studyPlan({ unit, query }) {
     { label: unit.name, address: addressWith({ level: null }), isCurrent: !level },
     { label: t("courses.each_branch"), address: addressWith({ level: "branch" }), isCurrent: Boolean(level) },
   ];
-  const below = isAboveBranches ? [sharesCard(unit), coverageCard(unit)] : [];
+  const below = isAboveBranches && kind in programme.obligations ? [sharesCard(unit), coverageCard(unit)] : [];
   return () => {
     const { value } = plan;
     const actions =

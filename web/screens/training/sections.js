@@ -5,6 +5,14 @@ import { addressOf } from "../../parts/address.js";
 import { html } from "../../parts/html.js";
 import { page, tabs } from "../../parts/layout.js";
 import { t } from "../../texts/app/index.js";
+import { programme } from "../../texts/programme.js";
+
+/** The kinds of training that the programme promises. */
+export const OWED_KINDS = /** @type {const} */ ([
+  "member_education",
+  "digital_introduction",
+  "leader_education",
+]).filter((kind) => kind in programme.obligations);
 
 const SECTIONS = /** @type {const} */ ([
   ["owed", "/courses"],
@@ -18,7 +26,7 @@ const SECTIONS = /** @type {const} */ ([
  * @param {Content} content
  */
 export function sectionPage({ section, unit, actions }, content) {
-  const entries = SECTIONS.map(([name, path]) => ({
+  const entries = SECTIONS.filter(([name]) => name !== "owed" || OWED_KINDS.length).map(([name, path]) => ({
     label: t(`courses.section.${name}`),
     address: addressOf(path),
     isCurrent: name === section,

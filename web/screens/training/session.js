@@ -14,6 +14,7 @@ import { changeSession } from "../../subjects/courses/session_form.js";
 import { whenOf } from "../../subjects/courses/words.js";
 import { t } from "../../texts/app/index.js";
 import { dayOf, formatInstant, formatNumber, formatTime } from "../../texts/formats.js";
+import { programme } from "../../texts/programme.js";
 import { addParticipant, participantCards } from "./participants.js";
 
 const REASONS = /** @type {const} */ (["too_few", "illness", "weather", "premises", "moved", "other"]);
@@ -80,7 +81,7 @@ function moreButtons(session) {
     );
     return { done: t("goals.downloaded") };
   };
-  const isOwed = kind === "member_education" || kind === "leader_education" || kind === "digital_introduction";
+  const isOwed = kind in programme.obligations;
   const invite = isOwed ? addressOf("/courses", { kind }) : addressOf("/members");
   return html`<div class="buttons">
     ${completed || isOver ? nothing : button(t("courses.choose_invited"), invite, { icon: "mail" })}

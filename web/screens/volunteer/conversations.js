@@ -1,8 +1,8 @@
 /** The form for conversations, and what can follow one at a door: its topics, and a code for the person. */
 
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
-import { language } from "../../texts/language.js";
-import { addresses } from "../../texts/programme.js";
+import { translate } from "../../texts/language.js";
+import { addresses, programme } from "../../texts/programme.js";
 import { t } from "../../texts/volunteer/index.js";
 
 /** @import { Area, Arena, Last } from "../../evening/types.js" */
@@ -44,11 +44,13 @@ function topicPicker(topics, chosen, onTopic) {
     target.value = "";
     onTopic(topic);
   };
-  // The server sorts the Swedish words.
-  const sorted = language === "sv" ? topics : [...topics].sort();
+  /** @param {string} topic */
+  const name = (topic) => translate(programme.topics[topic]) || topic;
+  // The first use of a locale is slow on a phone, so the names are sorted without one.
+  const sorted = [...topics].sort((a, b) => (name(a).toLowerCase() < name(b).toLowerCase() ? -1 : 1));
   return html`<select aria-label=${t("after.topic")} @change=${choose}>
-    <option value="">${chosen.join(", ") || t("after.topic")}</option>
-    ${sorted.map((topic) => html`<option value=${topic}>${chosen.includes(topic) ? "✓ " : ""}${topic}</option>`)}
+    <option value="">${chosen.map(name).join(", ") || t("after.topic")}</option>
+    ${sorted.map((topic) => html`<option value=${topic}>${chosen.includes(topic) ? "✓ " : ""}${name(topic)}</option>`)}
   </select>`;
 }
 

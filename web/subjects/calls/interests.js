@@ -7,6 +7,7 @@ import { html } from "../../parts/html.js";
 import { button } from "../../parts/layout.js";
 import { pick } from "../../parts/pickers.js";
 import { t } from "../../texts/app/index.js";
+import { topicName, withLabels } from "../../texts/names.js";
 
 export class InterestsField {
   /** @type {Membership["WordResponse"][] | undefined} */
@@ -30,7 +31,7 @@ export class InterestsField {
   }
 
   async #readWords() {
-    this.#words ??= await getAll("/membership/vocabulary", { query: { kind: "interest" } });
+    this.#words ??= withLabels(await getAll("/membership/vocabulary", { query: { kind: "interest" } }));
     return this.#words;
   }
 
@@ -47,7 +48,7 @@ export class InterestsField {
 
   /** @param {string} word */
   #removeButton(word) {
-    const label = this.#words?.find((each) => each.word === word)?.label ?? word;
+    const label = this.#words?.find((each) => each.word === word)?.label ?? topicName(word);
     const remove = () => {
       this.#chosen.delete(word);
       redraw();

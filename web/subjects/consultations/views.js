@@ -17,6 +17,8 @@ import {
   formatShare,
   formatTime,
 } from "../../texts/formats.js";
+import { topicName } from "../../texts/names.js";
+import { topicOptions } from "../topics.js";
 
 await loadStyles(new URL("consultations.css", import.meta.url));
 
@@ -56,7 +58,7 @@ const COLOURS = /** @type {const} */ ({ received: "neutral", taken_up: "info", a
 function inputEntry({ topic, text, status, received_at, to_unit, to_unit_name, answer, answered_on }, extras) {
   const unit = nameOfUnit(to_unit, to_unit_name);
   return html`<li>
-    <div class="heading"><b>${capitalise(topic)}</b>${tag(t(`inputs.status.${status}`, { unit }), COLOURS[status])}</div>
+    <div class="heading"><b>${capitalise(topicName(topic))}</b>${tag(t(`inputs.status.${status}`, { unit }), COLOURS[status])}</div>
     <p class="prose">${text}</p>
     <p class="soft">${[extras.about, formatDay(received_at)].filter(Boolean).join(" · ")}</p>
     ${answered_on ? html`<p class="letter"><b class="prose soft">${t("inputs.answered_on", { day: formatDay(answered_on) })}</b>${answer}</p>` : nothing}
@@ -77,7 +79,7 @@ export const inputList = ({ items, more }, extras = () => ({})) => html`
  * @param {Campaign["TopicResponse"][]} topics
  */
 export function inputFields(fields, topics) {
-  const choices = topics.filter((each) => !each.alias_of).map(({ word }) => ({ value: word, label: capitalise(word) }));
+  const choices = topicOptions(topics.filter((each) => !each.alias_of).map(({ word }) => word));
   choices.sort((a, b) => compareTexts(a.label, b.label));
   return html`${fields.select("topic", t("inputs.topic"), [{ value: "", label: "–" }, ...choices])}
     ${fields.textarea("text", t("inputs.text"), { rows: 5, maxLength: 2000, hint: t("inputs.text_hint"), invalid: t("consultations.impersonal") })}`;

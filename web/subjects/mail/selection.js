@@ -4,6 +4,7 @@
 import { getAll } from "../../api/client.js";
 import { addressOf } from "../../parts/address.js";
 import { t } from "../../texts/app/index.js";
+import { withLabels } from "../../texts/names.js";
 
 /** @typedef {Omit<Mail["Addressees"], "unit">} Selection */
 
@@ -25,7 +26,7 @@ export function writeTo(session, unit, selection) {
   location.assign(addressOf("/mailings/new", { unit }));
 }
 
-export const readWords = () => getAll("/membership/vocabulary", { query: {} });
+export const readWords = async () => withLabels(await getAll("/membership/vocabulary", { query: {} }));
 
 /**
  * `Alla medlemmar · Intresse: Skola`, or the number of chosen members.

@@ -3,12 +3,14 @@
 /** @import { Fields } from "../../parts/fields.js" */
 /** @import { Draft } from "./meeting_form.js" */
 /** @import { Times } from "./times.js" */
+import { isOnBoard } from "../../api/session.js";
 import { redraw } from "../../parts/drawing.js";
 import { html, keyed, nothing } from "../../parts/html.js";
 import { part } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { compareTexts } from "../../texts/formats.js";
-import { kinds } from "./details.js";
+import { programme } from "../../texts/programme.js";
+import { hasRule, isForMembers, kinds } from "./details.js";
 
 const MODES = /** @type {const} */ (["physical", "remote", "hybrid"]);
 const INTERVALS = /** @type {const} */ (["week", "two_weeks", "month"]);
@@ -23,6 +25,15 @@ function update(draft, changes) {
 }
 
 /**
+ * @param {string} kind
+ * @param {string} unit
+ */
+function mayPlan(kind, unit) {
+  if (hasRule(kind, "conference")) return unit === programme.root;
+  return !hasRule(kind, "board_only") || isOnBoard(unit);
+}
+
+/**
  * @param {Fields} fields
  * @param {Draft} draft
  * @param {string} unit
@@ -30,7 +41,7 @@ function update(draft, changes) {
 export const kindField = (fields, draft, unit) =>
   part(kinds, (all) => {
     const choices = all
-      .filter(({ word }) => word !== "conference" || unit === "SE" || draft.kind === word)
+      .filter(({ word }) => draft.kind === word || mayPlan(word, unit))
       .map(({ word, label }) => ({ value: word, label }))
       .sort((a, b) => compareTexts(a.label, b.label));
     const options = { value: draft.kind, invalid: t("meetings.invalid_kind"), apiNames: ["unit"] };
@@ -62,7 +73,7 @@ export function meetingFields(fields, draft, times, { kind, repeat } = {}) {
     ${times.view(fields)} ${repeat} ${placeFields(fields, draft)}
     ${fields.input("limit", t("meetings.seats"), limit)}
     ${fields.textarea("description", t("meetings.description"), { ...description, rows: 2 })}
-    ${draft.kind === "decision_meeting" ? nothing : openFields(fields, draft)}`;
+    ${audienceFields(fields, draft)}`;
 }
 
 /**
@@ -89,7 +100,10 @@ function placeFields(fields, draft) {
  * @param {Fields} fields
  * @param {Draft} draft
  */
-function openFields(fields, draft) {
+function audienceFields(fields, draft) {
+  if (hasRule(draft.kind, "board_only") || draft.board_only)
+    return html`<p class="soft">${t("meetings.for_board")}</p>`;
+  if (isForMembers(draft.kind)) return html`<p class="soft">${t("meetings.for_members")}</p>`;
   const reason = { value: draft.closed_reason, maxLength: 200, invalid: t("meetings.impersonal") };
   return html`
     ${fields.checkbox("open", t("meetings.open"), { value: draft.open, onChange: (open) => update(draft, { open }) })}

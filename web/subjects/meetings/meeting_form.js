@@ -10,6 +10,8 @@ import { html, nothing } from "../../parts/html.js";
 import { loadOnce } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { addDays, dayOf, formatLongDay, instantOf, today } from "../../texts/formats.js";
+import { programme } from "../../texts/programme.js";
+import { FIRST_KIND, hasRule, kinds } from "./details.js";
 import { kindField, meetingFields, repeatFields, templateField } from "./meeting_fields.js";
 import { reachField, readDates, readLaterDates } from "./series.js";
 import { Times } from "./times.js";
@@ -18,7 +20,7 @@ import { Times } from "./times.js";
 /** @typedef {Partial<Campaign["ActivityRequest"]>} Preset */
 /**
  * What the form starts with. Values that decide which fields it has follow the input.
- * @typedef {Preset & Pick<Meeting, "kind" | "mode"> & {open: boolean, every?: Campaign["SeriesRequest"]["every"] | undefined}} Draft
+ * @typedef {Preset & Pick<Meeting, "kind" | "mode"> & {open: boolean, board_only?: boolean, every?: Campaign["SeriesRequest"]["every"] | undefined}} Draft
  */
 
 const DAYS_TO_INVITE = 7;
@@ -34,7 +36,7 @@ export function planMeeting(unit, { from = "", ...preset } = {}, times = new Tim
   const soonest = addDays(today(), DAYS_TO_INVITE);
   times.day = from > soonest ? from : soonest;
   /** @type {Draft} */
-  const draft = { kind: "theme_meeting", mode: "physical", ...preset, open: preset.open ?? true };
+  const draft = { kind: FIRST_KIND, mode: "physical", ...preset, open: preset.open ?? true };
   const templates = loadOnce(() => getAll("/campaign/templates", { query: { unit: unit.code } }));
   return openForm({
     title: t("meetings.plan"),
@@ -56,7 +58,7 @@ export function planMeeting(unit, { from = "", ...preset } = {}, times = new Tim
       };
     },
     explain: ({ status }) =>
-      status === 409 && draft.kind === "conference" ? t("meetings.other_conference") : undefined,
+      status === 409 && hasRule(draft.kind, "conference") ? t("meetings.other_conference") : undefined,
   });
 }
 
@@ -69,7 +71,11 @@ export const planFromTemplate = (unit, { id, title, kind }) =>
 
 /** Suggests the same weekday, in the next week that leaves time to invite. @param {Meeting} meeting */
 export function copyMeeting(meeting) {
-  const { kind, template_id = null, leader = null, partners = [], other_partners = [] } = meeting;
+  const { template_id = null, other_partners = [] } = meeting;
+  // The programme may have dropped what the meeting has.
+  const kind = kinds.value?.every(({ word }) => word !== meeting.kind) ? FIRST_KIND : meeting.kind;
+  const partners = meeting.partners?.filter((partner) => partner in programme.partners) ?? [];
+  const leader = meeting.leader && meeting.leader.group in programme.leader_groups ? meeting.leader : null;
   let from = addDays(dayOf(meeting.starts_at), 7);
   while (from < addDays(today(), DAYS_TO_INVITE)) from = addDays(from, 7);
   const preset = { ...editableOf(meeting), kind, template_id, leader, partners, other_partners, from };

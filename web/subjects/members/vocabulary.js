@@ -7,6 +7,7 @@ import { tag } from "../../parts/layout.js";
 import { load } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { capitalise, compareTexts } from "../../texts/formats.js";
+import { withLabels } from "../../texts/names.js";
 
 /** @typedef {"interests" | "competences"} Name */
 
@@ -15,7 +16,7 @@ export class Vocabulary {
 
   /** @param {"/membership/vocabulary" | "/membership/me/vocabulary"} path */
   constructor(path = "/membership/vocabulary") {
-    this.#words = load(() => getAll(path, {}));
+    this.#words = load(async () => withLabels(await getAll(path, {})));
   }
 
   /**

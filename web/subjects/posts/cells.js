@@ -8,6 +8,7 @@ import { html, nothing } from "../../parts/html.js";
 import { unitName } from "../../parts/unit_name.js";
 import { t } from "../../texts/app/index.js";
 import { capitalise, compareTexts, formatDay } from "../../texts/formats.js";
+import { withLabels } from "../../texts/names.js";
 import { storedText } from "../../texts/stored/index.js";
 
 export const PURPOSES = {
@@ -45,7 +46,7 @@ export const dayCell = (day) => day && html`<span class="nowrap">${formatDay(day
  * @param {"interest" | "competence"} kind
  */
 export async function readWords(kind) {
-  const words = await getAll("/membership/vocabulary", { query: { kind } });
+  const words = withLabels(await getAll("/membership/vocabulary", { query: { kind } }));
   const choices = words.map(({ word, label }) => ({ value: word, label: capitalise(label) }));
   return choices.sort((a, b) => compareTexts(a.label, b.label));
 }

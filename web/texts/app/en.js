@@ -81,7 +81,7 @@ export default {
   "calls.list.done": "Done",
   "calls.empty.prospects": "Nobody is waiting for you. People who leave their number on the public page appear here.",
   "calls.empty.newcomers":
-    "Nobody is waiting for you. New members stay here until you have talked to them, and offered the introduction and education.",
+    "Nobody is waiting for you. New members stay here until they have had what you promise them.",
   "calls.empty.fees": "Nobody is waiting for you. Members appear here 30 days before their fee runs out.",
   "calls.empty.leaving": "Nobody has said that they want to leave {party.the}.",
   "calls.empty.done": "People who got a call or an offer in the last 30 days appear here.",
@@ -315,16 +315,6 @@ export default {
   "courses.section.plan": "Study plan",
   "courses.kind": "Kind of education",
   "courses.kind_hint": "The kind decides which goal the course counts for. It cannot be changed.",
-  "courses.kind.member_education": "Member education",
-  "courses.kind.digital_introduction": "Digital introduction",
-  "courses.kind.leader_education": "Leader education",
-  "courses.kind.conversation_campaign": "Conversation campaign",
-  "courses.kind.argument_training": "Argument training",
-  "courses.kind.union_political": "Union and politics",
-  "courses.kind.study_circle": "Study circle",
-  "courses.kind.social_media": "Social media",
-  "courses.kind.digital_tools": "Digital tools",
-  "courses.kind.academy": "Academy",
   "courses.were_offered": "Offered",
   "courses.took_part": "Took part",
   "courses.nobody_owed": "Nobody is owed this education yet. Members are once they join or are elected.",
@@ -871,10 +861,8 @@ export default {
   "guides.own": "Your post",
   "guides.posts": "Posts and tasks ({count})",
   "guides.saved": "The guide is saved.",
-  "guides.text_en": "Text in English",
-  "guides.text_sv": "Text in Swedish",
-  "guides.title_en": "Title in English",
-  "guides.title_sv": "Title in Swedish",
+  "guides.heading": "Title",
+  "guides.text": "Text",
 
   "harassment.about":
     "Have you or somebody else been badly treated in {party.the}? Only two named people can read your report.",
@@ -1450,6 +1438,9 @@ export default {
   "meetings.change_title": "Change the meeting",
   "meetings.changed": "The meeting was changed.",
   "meetings.changed_series": { one: "{count} meeting is changed.", other: "{count} meetings are changed." },
+  "meetings.board": "The board only",
+  "meetings.for_board": "Only the board sees the meeting. Its members find it on their own pages.",
+  "meetings.for_members": "The meeting is for members, and is not shown to the public.",
   "meetings.closed": "Not open to all",
   "meetings.copy": "Copy",
   "meetings.correct": "Correct attendance",
@@ -1889,7 +1880,7 @@ export default {
   "path.nobody_yet": "Nobody from {year} to follow up",
   "path.counting": "How this is counted",
   "path.counting.steps":
-    "The first bar is the year's new members and its other prospects, each counted once. The last four show what the new members did in their first twelve months. A welcome call counts if you talked, and a meeting if the person was ticked off by name.",
+    "The first bar is the year's new members and its other prospects, each counted once. The bars after the second show what the new members did in their first twelve months. A welcome call counts if you talked, and a meeting if the person was ticked off by name.",
   "path.counting.retention":
     "Somebody has stayed if their membership is unbroken on its anniversary. Until that day, they do not count.",
   "path.counting.imported":
@@ -2388,7 +2379,7 @@ export default {
   "settings.introduction_about":
     "New members get a link to this in the welcome mail. Start a line with # and a space for a heading, or with - for an item.",
   "settings.introduction_open": "See it as a member",
-  "settings.introduction_reset": "Use Samtal's text",
+  "settings.introduction_reset": "Use the first text",
   "settings.introduction_saved": "The introduction is saved.",
   "settings.tab.introduction": "Introduction",
   "settings.about": "They apply to the whole {party.one}, in every {district.one} and {branch.one}.",

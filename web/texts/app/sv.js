@@ -78,8 +78,7 @@ export default {
   "calls.list.leaving": "Vill lämna",
   "calls.list.done": "Klara",
   "calls.empty.prospects": "Ingen väntar på dig. Den som lämnar sitt nummer på den öppna sidan hamnar här.",
-  "calls.empty.newcomers":
-    "Ingen väntar på dig. Nya medlemmar står här tills ni har pratat och de har erbjudits introduktion och utbildning.",
+  "calls.empty.newcomers": "Ingen väntar på dig. Nya medlemmar står här tills de har fått det som ni lovar dem.",
   "calls.empty.fees": "Ingen väntar på dig. Medlemmar hamnar här 30 dagar innan avgiften går ut.",
   "calls.empty.leaving": "Ingen har sagt att de vill lämna {party.the}.",
   "calls.empty.done": "Här står de som har fått ett samtal eller ett erbjudande de senaste 30 dagarna.",
@@ -314,16 +313,6 @@ export default {
   "courses.section.plan": "Studieplan",
   "courses.kind": "Sorts utbildning",
   "courses.kind_hint": "Sorten avgör vilket mål kursen räknas till, och kan inte ändras.",
-  "courses.kind.member_education": "Medlemsutbildning",
-  "courses.kind.digital_introduction": "Digital introduktion",
-  "courses.kind.leader_education": "Ledarutbildning",
-  "courses.kind.conversation_campaign": "Samtalskampanj",
-  "courses.kind.argument_training": "Argumentationsträning",
-  "courses.kind.union_political": "Facklig-politisk utbildning",
-  "courses.kind.study_circle": "Studiecirkel",
-  "courses.kind.social_media": "Sociala medier",
-  "courses.kind.digital_tools": "Digitala verktyg",
-  "courses.kind.academy": "Akademi",
   "courses.were_offered": "Erbjudna",
   "courses.took_part": "Har deltagit",
   "courses.nobody_owed": "Ingen har rätt till den här utbildningen än. Medlemmar får det när de går med eller väljs.",
@@ -865,10 +854,8 @@ export default {
   "guides.own": "Ditt uppdrag",
   "guides.posts": "Uppdrag och uppgifter ({count})",
   "guides.saved": "Guiden är sparad.",
-  "guides.text_en": "Text på engelska",
-  "guides.text_sv": "Text på svenska",
-  "guides.title_en": "Rubrik på engelska",
-  "guides.title_sv": "Rubrik på svenska",
+  "guides.heading": "Rubrik",
+  "guides.text": "Text",
 
   "harassment.about":
     "Har du eller någon annan blivit illa behandlad i {party.the}? Bara två utsedda personer kan läsa din anmälan.",
@@ -1442,6 +1429,9 @@ export default {
   "meetings.change_title": "Ändra mötet",
   "meetings.changed": "Mötet är ändrat.",
   "meetings.changed_series": { one: "{count} möte är ändrat.", other: "{count} möten är ändrade." },
+  "meetings.board": "Bara styrelsen",
+  "meetings.for_board": "Bara styrelsen ser mötet. Ledamöterna hittar det på Min sida.",
+  "meetings.for_members": "Mötet är för medlemmar och visas inte för allmänheten.",
   "meetings.closed": "Inte öppet för alla",
   "meetings.copy": "Kopiera",
   "meetings.correct": "Rätta närvaron",
@@ -1875,7 +1865,7 @@ export default {
   "path.nobody_yet": "Ingen från {year} att följa upp",
   "path.counting": "Så räknas det",
   "path.counting.steps":
-    "Första stapeln är årets nya medlemmar och årets övriga intresserade, var och en räknad en gång. De fyra sista visar vad de nya medlemmarna gjorde under sina första tolv månader. Ett välkomstsamtal räknas om ni pratades vid, och ett möte om personen prickades av med namn.",
+    "Första stapeln är årets nya medlemmar och årets övriga intresserade, var och en räknad en gång. Staplarna efter den andra visar vad de nya medlemmarna gjorde under sina första tolv månader. Ett välkomstsamtal räknas om ni pratades vid, och ett möte om personen prickades av med namn.",
   "path.counting.retention":
     "Kvar är den som utan avbrott är medlem på årsdagen. Den vars årsdag inte har varit räknas inte än.",
   "path.counting.imported":
@@ -2370,7 +2360,7 @@ export default {
   "settings.introduction_about":
     "Nya medlemmar får en länk hit i välkomstmejlet. Börja en rad med # och ett mellanslag för en rubrik, eller med - för en punkt.",
   "settings.introduction_open": "Se den som medlem",
-  "settings.introduction_reset": "Använd Samtals text",
+  "settings.introduction_reset": "Använd den första texten",
   "settings.introduction_saved": "Introduktionen är sparad.",
   "settings.tab.introduction": "Introduktion",
   "settings.about": "Gäller hela {party.the}, i alla {district.other} och {branch.other}.",

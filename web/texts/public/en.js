@@ -41,7 +41,7 @@ export default {
   "join.done": "Welcome as a member!",
   "join.done_about": "You belong to {organisation}.",
   "join.done_next":
-    "A welcome is on its way by mail, and one of us will get in touch. My page has meetings, courses and a short introduction.",
+    "A welcome is on its way by mail, and one of us will get in touch. My page has meetings and courses.",
   "join.mailbox": "In the demo, the mail arrives in the mailbox.",
   "join.municipality": "{Branch.place} where you live",
   "join.name": "First and last name",
@@ -111,7 +111,11 @@ export default {
   "meet.sent.join": "You want to become a member",
   "meet.sent.know_more": "You want to know more",
   "meet.signed_up": "Signed up",
-  "meet.thanks": "Thank you! The {post.welcome} in {place} will be in touch within 7 days.",
+  "meet.thanks": {
+    one: "Thank you! The {post.welcome} in {place} will be in touch within a day.",
+    other: "Thank you! The {post.welcome} in {place} will be in touch within {count} days.",
+  },
+  "meet.thanks_soon": "Thank you! The {post.welcome} in {place} will be in touch soon.",
   "meet.to_meetings": "See open meetings",
   "meet.unknown_unit": "We cannot find that {branch.place}. Choose it here.",
   "meet.welcome_anywhere": "Help change your town",

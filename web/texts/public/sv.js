@@ -41,7 +41,7 @@ export default {
   "join.done": "Välkommen som medlem!",
   "join.done_about": "Du hör till {organisation}.",
   "join.done_next":
-    "Ett välkomstmejl är på väg, och någon från oss hör av sig. På Min sida hittar du möten, kurser och en kort introduktion.",
+    "Ett välkomstmejl är på väg, och någon från oss hör av sig. På Min sida hittar du möten och kurser.",
   "join.mailbox": "I demon hamnar mejlet i brevlådan.",
   "join.municipality": "{Branch.place} där du bor",
   "join.name": "För- och efternamn",
@@ -111,7 +111,11 @@ export default {
   "meet.sent.join": "Du vill bli medlem",
   "meet.sent.know_more": "Du vill veta mer",
   "meet.signed_up": "Anmäld",
-  "meet.thanks": "Tack! {Post.welcome} i {place} hör av sig inom 7 dagar.",
+  "meet.thanks": {
+    one: "Tack! {Post.welcome} i {place} hör av sig inom en dag.",
+    other: "Tack! {Post.welcome} i {place} hör av sig inom {count} dagar.",
+  },
+  "meet.thanks_soon": "Tack! {Post.welcome} i {place} hör av sig snart.",
   "meet.to_meetings": "Se öppna möten",
   "meet.unknown_unit": "Vi hittar inte platsen. Välj {branch.place} här.",
   "meet.welcome_anywhere": "Var med och förändra där du bor",

@@ -1,9 +1,5 @@
 """The schema of campaign, as of 1.0."""
 
-import tomllib
-from datetime import UTC, datetime
-from pathlib import Path
-
 import sqlalchemy as sa
 from alembic import op
 
@@ -15,41 +11,8 @@ from infra.database.migrations.operations import (
 revision = "v1_0"
 down_revision = None
 
-KINDS = {
-    "theme_meeting": "Öppet temamöte",
-    "campaign_week": "Kampanjvecka",
-    "campaign_day": "Kampanjdag",
-    "door_knocking": "Dörrknackning",
-    "argument_training": "Argumentationsträning",
-    "social": "Social aktivitet",
-    "language_evening": "Språkkväll",
-    "maths_help": "Mattehjälp",
-    "dance_evening": "Danskväll",
-    "seminar": "Seminarium",
-    "lecture": "Föreläsning",
-    "study_circle": "Studiecirkel",
-    "international_exchange": "Internationellt utbyte",
-    "union_meeting": "Fackligt möte",
-    "workplace_meeting": "Arbetsplatsmöte",
-    "petition": "Namninsamling",
-    "decision_meeting": "Beslutsmöte",
-    "conference": "Verksamhetskonferens",
-}
-TOPICS = (
-    "a-kassa", "antirasism", "arbete", "arbetslöshet", "arbetsmiljö", "barn", "bostad", "brott",
-    "demokrati", "ekonomi", "el", "energi", "eu", "facket", "familj", "folkbildning", "fred",
-    "fritid", "funktionsrätt", "förskola", "försvar", "hbtq", "hyra", "hälsa", "idrott",
-    "integration", "internationellt", "jobb", "jämlikhet", "jämställdhet", "kampanj", "klimat",
-    "kollektivtrafik", "kultur", "landsbygd", "löner", "matpriser", "migration", "miljö",
-    "mänskliga rättigheter", "näringsliv", "omsorg", "pension", "psykisk hälsa", "rasism",
-    "rättspolitik", "skatt", "skatter", "skola", "socialpolitik", "stadsutveckling", "studier",
-    "tandvård", "trafik", "trygghet", "unga", "utbildning", "välfärd", "vård", "äldre",
-)  # fmt: skip
-GUIDES = Path(__file__).parents[2] / "campaigns" / "data" / "guides.toml"
-
 
 def upgrade() -> None:
-    now = datetime.now(UTC)
     op.create_table(
         "activity",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -68,7 +31,8 @@ def upgrade() -> None:
         sa.Column("template_id", sa.Uuid),
         sa.Column("series_id", sa.Uuid),
         sa.Column("series_every", sa.String(20)),
-        sa.Column("leader_group", sa.String(20)),
+        sa.Column("leader_group", sa.String(40)),
+        sa.Column("board_only", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("partners", sa.JSON, nullable=False),
         sa.Column("other_partners", sa.JSON, nullable=False),
         sa.Column("areas", sa.JSON, nullable=False),
@@ -93,12 +57,11 @@ def upgrade() -> None:
     op.create_index("activity_by_entry", "activity", ["entry_id"])
     op.create_index("activity_by_series", "activity", ["series_id"])
     op.create_index("activity_by_start", "activity", ["unit", "starts_at", "id"])
-    activity_kind = op.create_table(
+    op.create_table(
         "activity_kind",
         sa.Column("word", sa.String(40), primary_key=True),
         sa.Column("label", sa.String(100), nullable=False),
     )
-    op.bulk_insert(activity_kind, [{"word": word, "label": label} for word, label in KINDS.items()])
     op.create_table(
         "area",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -178,6 +141,18 @@ def upgrade() -> None:
     op.create_index("calendar_key_by_digest", "calendar_key", ["digest"], unique=True)
     op.create_index("calendar_key_by_time", "calendar_key", ["made_at", "id"])
     op.create_index("calendar_key_by_unit", "calendar_key", ["unit", "made_at", "id"])
+    op.create_table(
+        "board_seat",
+        sa.Column("assignment_id", sa.Uuid, primary_key=True),
+        sa.Column("member_id", sa.Uuid, nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("role", sa.String(40), nullable=False),
+        sa.Column("sphere", sa.String(20)),
+        sa.Column("started_on", sa.Date),
+        sa.Column("ended_on", sa.Date),
+        sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
+    )
+    op.create_index("board_seat_by_member", "board_seat", ["member_id"])
     op.create_table(
         "campaign",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -331,16 +306,13 @@ def upgrade() -> None:
         sa.Column("conversations", sa.Integer, nullable=False),
     )
     op.create_index("group_topic_by_unit", "group_topic", ["unit", "month"])
-    guide = op.create_table(
+    op.create_table(
         "guide",
         sa.Column("word", sa.String(40), primary_key=True),
-        sa.Column("title", sa.String(200), nullable=False),
-        sa.Column("text", sa.Text, nullable=False),
-        sa.Column("title_en", sa.String(200), nullable=False),
-        sa.Column("text_en", sa.Text, nullable=False),
+        sa.Column("title", sa.JSON, nullable=False),
+        sa.Column("text", sa.JSON, nullable=False),
         sa.Column("changed_at", INSTANT, nullable=False),
     )
-    op.bulk_insert(guide, [{**row, "changed_at": now} for row in _guides()])
     op.create_table(
         "household",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -483,13 +455,12 @@ def upgrade() -> None:
     op.create_index(
         "template_version_by_number", "template_version", ["template_id", "version"], unique=True
     )
-    topic = op.create_table(
+    op.create_table(
         "topic",
         sa.Column("word", sa.String(50), primary_key=True),
-        sa.Column("added_at", INSTANT, nullable=False),
+        sa.Column("added_at", INSTANT),
         sa.Column("retired", sa.Boolean, nullable=False, server_default=sa.false()),
     )
-    op.bulk_insert(topic, [{"word": word, "added_at": now} for word in TOPICS])
     op.create_table(
         "visit",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -568,11 +539,3 @@ def upgrade() -> None:
         sa.Column("workplaces", sa.Integer, nullable=False),
         sa.Column("version", sa.Integer, nullable=False),
     )
-
-
-def _guides() -> list[dict[str, str]]:
-    guides = tomllib.loads(GUIDES.read_text(encoding="utf-8"))
-    return [
-        {"word": word, **{name: text.strip() for name, text in texts.items()}}
-        for word, texts in guides.items()
-    ]

@@ -4,11 +4,11 @@ from typing import Annotated
 from uuid import UUID
 
 from infra.ids import new_id
+from infra.programme.vocabulary import SOURCES
 from infra.validation.fields import Count, NewId, Text, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from services.membership.joining.prospects.models import ANSWERS, STATUSES, WISHES
-from services.membership.member_record.events import SOURCES
 from services.membership.member_record.formats import CONSENT_PERIOD, Email, Phone, VocabularyWords
 from services.membership.member_record.member import Revised, UnionRequest, check_any_field
 from services.membership.member_record.queries import UnionQuery

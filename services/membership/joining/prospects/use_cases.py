@@ -190,7 +190,7 @@ def change_prospect(
         )
         conflict.more["stale"] = True
         raise conflict
-    check_words(session, changes)
+    check_words(session, changes, prospect)
     provided = changed_fields(changes)
     prospect.interests = provided.pop("interests", prospect.interests)
     stored = vault.decrypt(prospect.personal or b"")

@@ -13,25 +13,6 @@ from infra.database.migrations.operations import (
 revision = "v1_0"
 down_revision = None
 
-INTERESTS = (
-    "a-kassa", "antirasism", "arbete", "arbetslöshet", "arbetsmiljö", "barn", "bostad", "brott",
-    "demokrati", "ekonomi", "el", "energi", "eu", "facket", "familj", "folkbildning", "fred",
-    "fritid", "funktionsrätt", "förskola", "försvar", "hbtq", "hyra", "hälsa", "idrott",
-    "integration", "internationellt", "jämlikhet", "jämställdhet", "kampanj", "klimat",
-    "kollektivtrafik", "kultur", "landsbygd", "löner", "matpriser", "migration", "miljö",
-    "mänskliga_rättigheter", "näringsliv", "omsorg", "pension", "psykisk hälsa", "rättspolitik",
-    "skatter", "skola", "socialpolitik", "stadsutveckling", "studier", "tandvård", "trafik",
-    "trygghet", "unga", "utbildning", "välfärd", "vård", "äldre",
-)  # fmt: skip
-COMPETENCES = (
-    "administration", "arrangemang", "design", "ekonomi", "film", "foto", "förhandling",
-    "insamling", "it", "journalistik", "juridik", "kampanj", "kommunikation", "körkort",
-    "ledarskap", "matlagning", "musik", "mötesledning", "organisering", "pedagogik",
-    "projektledning", "samtal", "skrivande", "sociala_medier", "språk", "studieledning",
-    "talarvana", "teknik", "översättning",
-)  # fmt: skip
-LABELS = {"eu": "EU", "hbtq": "HBTQ", "it": "IT"}
-
 
 def upgrade() -> None:
     op.create_table(
@@ -654,14 +635,11 @@ def upgrade() -> None:
         sa.Column("valid_from", sa.Date, nullable=False),
         sa.Column("merged_into", sa.String(64)),
     )
-    vocabulary_word = op.create_table(
+    op.create_table(
         "vocabulary_word",
         sa.Column("kind", sa.String(20), primary_key=True),
         sa.Column("word", sa.String(50), primary_key=True),
         sa.Column("label", sa.String(100), nullable=False),
-    )
-    op.bulk_insert(
-        vocabulary_word, _words("interest", INTERESTS) + _words("competence", COMPETENCES)
     )
     op.create_table(
         "union_consent",
@@ -687,10 +665,3 @@ def upgrade() -> None:
         sa.Column("posts", sa.Boolean, nullable=False),
         sa.Column("consent_at", INSTANT, nullable=False),
     )
-
-
-def _words(kind: str, words: tuple[str, ...]) -> list[dict[str, str]]:
-    return [
-        {"kind": kind, "word": word, "label": LABELS.get(word, word.replace("_", " ").capitalize())}
-        for word in words
-    ]

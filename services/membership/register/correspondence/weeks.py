@@ -20,6 +20,7 @@ from infra.database.queries import is_within
 from infra.organisation.posts import POSTS
 from infra.organisation.tree import Tree
 from infra.organisation.units import Unit
+from infra.programme.current import PROGRAMME
 from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.joining.prospects.queries import is_to_contact
 from services.membership.member_record.contact_marks import refuses_calls
@@ -98,7 +99,7 @@ def _statements(tree: Tree, request: WeekRequest) -> dict[str, Select[str, int, 
         "owed": members(OwedTraining.due_on)
         .join(OwedTraining, OwedTraining.member_id == Member.id)
         .where(OwedTraining.kind == "member_education", OwedTraining.offered_on.is_(None))
-        .where(OwedTraining.due_on.is_not(None)),
+        .where(OwedTraining.due_on.is_not(None), OwedTraining.kind.in_(PROGRAMME.obligations)),
         "willing": members(TaskConsent.consent_at)
         .join(TaskConsent, TaskConsent.member_id == Member.id)
         # Lets SQLite start with the few consents, instead of all members.

@@ -19,6 +19,7 @@ from infra.database.paging import Page, page_of_rows
 from infra.database.queries import is_within
 from infra.errors import invalid
 from infra.organisation.tree import Tree
+from infra.programme.current import PROGRAMME
 from infra.texts import TEXTS
 from infra.texts.sorting import name_key
 from infra.validation.fields import HEX_ID, UnitCode, Word
@@ -267,14 +268,17 @@ def describe_members(
 
 def _next_step() -> Case[str | None]:
     """The first step that is not done, as on the member's page."""
+    owed = {
+        "welcome_call": (~has_talked(), "welcome_call"),
+        "digital_introduction": (Journey.introduction_completed_on.is_(None), "introduction"),
+        "member_education": (Journey.education_completed_on.is_(None), "education"),
+    }
     return case(
         (Member.status != "member", null()),
         (is_on_list("unpaid"), "fee"),
         (Member.has_code_name, null()),
         (Member.joined_on < clock.add_months(clock.today(), -OWED_MONTHS), null()),
-        (~has_talked(), "welcome_call"),
-        (Journey.introduction_completed_on.is_(None), "introduction"),
-        (Journey.education_completed_on.is_(None), "education"),
+        *(step for obligation, step in owed.items() if obligation in PROGRAMME.obligations),
         (Journey.first_activity_on.is_(None), "first_activity"),
         (exists().where(Assignment.member_id == Member.id, ~Assignment.voided), "done"),
         else_="first_task",

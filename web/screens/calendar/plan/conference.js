@@ -10,11 +10,12 @@ import { load, part } from "../../../parts/loading.js";
 import { askAndAct } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
 import { unitName } from "../../../parts/unit_name.js";
-import { placeOf } from "../../../subjects/meetings/details.js";
+import { kindWith, placeOf } from "../../../subjects/meetings/details.js";
 import { planMeeting } from "../../../subjects/meetings/meeting_form.js";
 import { hoursOf, Times } from "../../../subjects/meetings/times.js";
 import { t } from "../../../texts/app/index.js";
 import { compareTexts, formatDay, instantOf, thisYear, today } from "../../../texts/formats.js";
+import { programme } from "../../../texts/programme.js";
 import { planPage, yearOf } from "./sections.js";
 
 /** @typedef {Campaign["ConferenceResponse"] & {meeting: Campaign["ActivityResponse"] | null}} Conference */
@@ -49,7 +50,12 @@ async function getConference(unit, year) {
 function noConference(unit, year) {
   if (unit.kind !== "party" || year < thisYear()) return card({}, empty(t("conference.none", { year })));
   const hours = { starts_at: instantOf(today(), "09:00"), ends_at: instantOf(today(), "17:00"), all_day: false };
-  const preset = { kind: "conference", title: `Verksamhetskonferens ${year}`, from: `${year}-01-01` };
+  const kind = kindWith("conference") ?? "";
+  const preset = {
+    kind,
+    title: `${programme.meeting_kinds[kind]?.name[programme.languages[0]]} ${year}`,
+    from: `${year}-01-01`,
+  };
   const plan = () => planMeeting(unit, preset, new Times(hours));
   return card({}, empty(t("conference.none", { year }), button(t("conference.plan"), plan, { variant: "primary" })));
 }

@@ -7,6 +7,7 @@ import { html } from "../../../parts/html.js";
 import { button, page, tabs } from "../../../parts/layout.js";
 import { t } from "../../../texts/app/index.js";
 import { thisYear } from "../../../texts/formats.js";
+import { programme } from "../../../texts/programme.js";
 
 await loadStyles(new URL("plan.css", import.meta.url));
 
@@ -42,7 +43,8 @@ const yearLink = (year, icon) => (isKnown(year) ? button(String(year), addressWi
  */
 export function planPage(context, section, content) {
   const [{ unit }, year] = [context, yearOf(context)];
-  const shown = SECTIONS.filter(([name]) => name !== "wheel" || unit.kind === "party" || name === section);
+  const isShown = { year: true, wheel: unit.kind === "party", conference: programme.features.conference };
+  const shown = SECTIONS.filter(([name]) => name === section || isShown[name]);
   const entries = shown.map(([name, path]) => ({
     label: t(`plan.section.${name}`),
     address: addressOf(path, inQuery(year)),

@@ -8,7 +8,7 @@ import { article } from "../../../parts/article.js";
 import { openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { leaveFor } from "../../../parts/notice.js";
-import { kinds } from "../../../subjects/meetings/details.js";
+import { FIRST_KIND, kinds } from "../../../subjects/meetings/details.js";
 import { t } from "../../../texts/app/index.js";
 import { compareTexts, today } from "../../../texts/formats.js";
 import { language } from "../../../texts/language.js";
@@ -65,7 +65,7 @@ export function addTemplate(unit) {
     fields: (fields) => {
       const choices = kinds.value?.map(({ word, label }) => ({ value: word, label }));
       choices?.sort((a, b) => compareTexts(a.label, b.label));
-      const kind = choices && fields.select("kind", t("meetings.kind"), choices, { value: "theme_meeting" });
+      const kind = choices && fields.select("kind", t("meetings.kind"), choices, { value: FIRST_KIND });
       return html`${contentFields(fields, {})}${kind ?? nothing}`;
     },
     async save(values) {

@@ -12,6 +12,7 @@ import { Table } from "../../../parts/table.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { t } from "../../../texts/app/index.js";
 import { capitalise, compareTexts, formatDay, formatShare, today } from "../../../texts/formats.js";
+import { topicName } from "../../../texts/names.js";
 import { numbers } from "../figures.js";
 import { reportButton } from "../results/report_form.js";
 import { backTo, isWithin } from "../sections.js";
@@ -102,7 +103,7 @@ function aboutCard(campaign) {
     [t("campaigns.period"), periodOf(campaign)],
     [t("campaigns.owner"), unitName(campaign.unit)],
     [t("campaigns.method"), t(`campaigns.method.${campaign.method}`)],
-    [t("doors.section.topics"), capitalise(campaign.topics.join(", "))],
+    [t("doors.section.topics"), capitalise(campaign.topics.map(topicName).join(", "))],
   ]);
   return card(
     { title: t("campaigns.about") },

@@ -10,6 +10,7 @@ import { Table } from "../../../parts/table.js";
 import { readTopicsOfYear, topicBars } from "../../../subjects/topics.js";
 import { t } from "../../../texts/app/index.js";
 import { capitalise, formatDate, formatNumber, thisYear, today } from "../../../texts/formats.js";
+import { topicName } from "../../../texts/names.js";
 import { sectionPage } from "../sections.js";
 
 const FIRST_YEAR = 2015;
@@ -33,7 +34,11 @@ function monthTable(year) {
     key: (row) => row.topic,
     empty: null,
     columns: [
-      { label: t("topics.topic"), cell: (row) => capitalise(row.topic), sortBy: (row) => row.topic },
+      {
+        label: t("topics.topic"),
+        cell: (row) => capitalise(topicName(row.topic)),
+        sortBy: (row) => topicName(row.topic),
+      },
       column(t("topics.total"), (row) => row.conversations),
       ...months
         .filter((month) => month <= today())

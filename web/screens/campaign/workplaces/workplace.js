@@ -8,6 +8,7 @@ import { button, card, dateBadge, empty, page, rows } from "../../../parts/layou
 import { load, part } from "../../../parts/loading.js";
 import { askAndAct, leaveFor } from "../../../parts/notice.js";
 import { unitName } from "../../../parts/unit_name.js";
+import { FIRST_KIND, kindWith } from "../../../subjects/meetings/details.js";
 import { planMeeting } from "../../../subjects/meetings/meeting_form.js";
 import { t } from "../../../texts/app/index.js";
 import { formatInstant } from "../../../texts/formats.js";
@@ -47,7 +48,12 @@ const actionsOf = (workplace) => [
 /** @param {Workplace} workplace */
 function meetingsCard({ name, activities, actingUnit }) {
   // An open meeting would put the workplace on the public page.
-  const preset = { kind: "workplace_meeting", place: name, open: false, closed_reason: t("workplaces.closed_reason") };
+  const preset = {
+    kind: kindWith("at_workplace") ?? FIRST_KIND,
+    place: name,
+    open: false,
+    closed_reason: t("workplaces.closed_reason"),
+  };
   const plan = () => planMeeting({ code: actingUnit }, preset);
   const entries = activities.map(({ id, title, starts_at }) => ({
     lead: dateBadge(starts_at),

@@ -14,6 +14,7 @@ import { inviteToCourse, inviteToMeeting } from "../../../subjects/members/invit
 import { roleName } from "../../../subjects/posts/own_posts.js";
 import { t } from "../../../texts/app/index.js";
 import { addDays, formatDay, today } from "../../../texts/formats.js";
+import { programme } from "../../../texts/programme.js";
 import { stepList, textButton } from "./layout.js";
 
 const NEW_MEMBER_DAYS = 366;
@@ -45,20 +46,24 @@ export function journeySteps(journey, member, scopes, unit) {
     ...base,
     action: invite ? textButton(t("person.invite"), () => invite([member.id], unit), base.title) : null,
   });
-  const call = journey.welcome_call;
+  const [call, owed] = [journey.welcome_call, programme.obligations];
   const steps = [
     step(t("person.joined"), journey.joined_on),
-    step(
-      t("person.welcome_call"),
-      call.completed_on,
-      dated("person.tried", call.called_on) ?? dated("person.due", call.due_on),
-    ),
-    training(t("calls.introduction"), journey.introduction),
-    withInvitation(training(t("person.education"), journey.education), toCourse && inviteToCourse),
+    call &&
+      step(
+        t("person.welcome_call"),
+        call.completed_on,
+        dated("person.tried", call.called_on) ?? dated("person.due", call.due_on),
+      ),
+    owed.digital_introduction && training(t("calls.introduction"), journey.introduction),
+    owed.member_education &&
+      withInvitation(training(t("person.education"), journey.education), toCourse && inviteToCourse),
     withInvitation(step(t("person.first_meeting"), journey.first_activity_on), toMeeting && inviteToMeeting),
     step(t("calls.task"), journey.first_task_on),
   ];
-  const shown = steps.map((each) => (member.left_on && !each.isDone ? { ...each, about: "–" } : each));
+  const shown = steps
+    .filter((each) => !!each)
+    .map((each) => (member.left_on && !each.isDone ? { ...each, about: "–" } : each));
   return stepList(shown, isUnderWay);
 }
 

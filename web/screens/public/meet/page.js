@@ -12,7 +12,7 @@ import { button, card, empty } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { nameIn, organisation } from "../../../parts/organisation.js";
 import { copyableLink } from "../../../parts/share.js";
-import { addresses } from "../../../texts/programme.js";
+import { addresses, programme } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
 import { branchCodeIn, readBranches } from "./branches.js";
 import { askForContact, idInLink, receipts } from "./interest.js";
@@ -66,7 +66,9 @@ function greeting(branch, sent, linked) {
   if (isInvited && latest?.key === keyAtStart) return hero(linked.title, html`${invitation(linked)}${actions}`);
   if (!latest) return hero(t("meet.welcome", { place }), html`<p>${t("meet.welcome_about")}</p>${actions}`);
   const { meeting } = latest;
-  return hero(meeting ? t("meet.see_you", { time: startOf(meeting) }) : t("meet.thanks", { place }), actions);
+  const count = programme.obligations.welcome_call?.within_days;
+  const thanks = count ? t("meet.thanks", { place, count }) : t("meet.thanks_soon", { place });
+  return hero(meeting ? t("meet.see_you", { time: startOf(meeting) }) : thanks, actions);
 }
 
 /** @param {Receipt} receipt */

@@ -1,0 +1,158 @@
+"""Only a unit's board sees its board meetings."""
+
+from dataclasses import replace
+from datetime import date, timedelta
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.errors import Invalid, NotFound
+from infra.events.event import Event
+from infra.organisation.units import load_tree
+from infra.programme.current import PROGRAMME
+from services.campaign.meetings import mail_lookups, own_meetings, signups
+from services.campaign.meetings.boards import (
+    EndedSeatData,
+    SeatData,
+    StartedSeatData,
+    boards_of_member,
+    store_seats,
+)
+from services.campaign.meetings.schemas import ActivityChange
+from services.campaign.meetings.use_cases import change_activity
+from services.campaign.members.changes import erase_members, merge_members
+from services.campaign.members.privacy import history_of
+from tests.access.client import ok, signed_in
+from tests.campaign.factories.activities import NOW, make_activity
+from tests.campaign.factories.organisation import ANNA, BO
+from tests.campaign.meetings.test_own_meetings import meetings, sign_up
+from tests.conftest import System
+
+DAY = date(2020, 3, 1)
+frozen = pytest.mark.frozen(now=NOW)
+
+
+def deliver(session: Session, name: str, data: SeatData) -> None:
+    event_type = f"membership.assignment_{name}.v1"
+    store_seats(session, [Event(uuid4(), "membership", event_type, "", data, 1, "one")])
+
+
+def appoint(session: Session, member_id: UUID, role: str, **more: Any) -> EndedSeatData:
+    """Return the data of the event that ends the assignment."""
+    seat = {"assignment_id": uuid4(), "member_id": member_id, "unit": "1280", "role": role, **more}
+    deliver(session, "started", StartedSeatData(**seat, started_on=DAY))
+    return EndedSeatData(**seat, ended_on=DAY)
+
+
+@frozen
+@pytest.mark.parametrize(
+    ("role", "more", "is_seen"),
+    [
+        ("treasurer", {}, True),
+        ("elected_post", {"sphere": "party"}, True),
+        ("elected_post", {"sphere": "public"}, False),
+        ("nominating_committee", {}, False),
+        ("mentor", {}, False),
+        ("chair", {"unit": "skane"}, False),
+    ],
+)
+def test_own_pages_show_board_meeting_to_its_board(
+    session: Session, role: str, more: dict[str, str], is_seen: bool
+) -> None:
+    make_activity(session, kind="board_meeting")
+    appoint(session, ANNA, role, **more)
+
+    assert bool(meetings(session, ANNA)) == is_seen
+
+
+@frozen
+def test_outsider_cannot_be_signed_up(session: Session) -> None:
+    meeting = make_activity(session, kind="board_meeting")
+
+    with pytest.raises(NotFound):
+        sign_up(session, BO, meeting)
+    with pytest.raises(Invalid, match="for the board"):
+        signups.sign_up(session, meeting, signups.SignupRequest(member_id=BO))
+
+
+@frozen
+def test_ended_post_hides_meeting_despite_signup(session: Session) -> None:
+    end, meeting = appoint(session, ANNA, "secretary"), make_activity(session, kind="board_meeting")
+    sign_up(session, ANNA, meeting)
+
+    def traces() -> list[int]:
+        entries = own_meetings.calendar_entries(session, ANNA)
+        seated = mail_lookups.participants_of(session, meeting).seated
+        return [len(meetings(session, ANNA)), len(entries), len(seated)]
+
+    assert traces() == [1, 1, 1]
+    assert history_of(session, [ANNA]) == []
+    assert mail_lookups.calendars_of(session, load_tree(session), "SE").items == []
+    deliver(session, "ended", end)
+    assert traces() == [0, 0, 0]
+
+
+@frozen
+def test_seat_follows_merge_void_and_erasure(session: Session) -> None:
+    end = appoint(session, BO, "secretary")
+    merge_members(session, BO, ANNA)
+    assert boards_of_member(session, ANNA) == {"1280"}
+    deliver(session, "voided", replace(end, revision=1))
+    assert boards_of_member(session, ANNA) == set()
+
+    appoint(session, BO, "chair")
+    erase_members(session, {ANNA})
+    appoint(session, ANNA, "treasurer")
+    assert boards_of_member(session, ANNA) == set()
+
+
+@frozen
+def test_removed_kind_stays_changeable_and_hidden(
+    session: Session, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    meeting, tree = make_activity(session, kind="board_meeting"), load_tree(session)
+    monkeypatch.delitem(PROGRAMME.meeting_kinds, "board_meeting")
+
+    change_activity(session, tree, meeting, ActivityChange(title="Budget"))
+
+    assert (meeting.title, meetings(session, ANNA)) == ("Budget", [])
+    with pytest.raises(Invalid, match="members only"):
+        change_activity(session, tree, meeting, ActivityChange(open=True))
+
+
+@frozen
+@pytest.mark.parametrize("kind", ["members_meeting", "annual_meeting"])
+def test_members_meeting_is_closed_without_reason(session: Session, kind: str) -> None:
+    assert not make_activity(session, kind=kind).open
+    assert len(meetings(session, ANNA)) == 1
+
+
+def test_board_meeting_is_hidden_from_officers_above(embedded: System) -> None:
+    own, above = (signed_in(embedded, "chair", unit) for unit in ("1262", "skane"))
+    day = clock.today() + timedelta(days=3)
+    times = {"starts_at": f"{day}T16:00:00Z", "ends_at": f"{day}T18:00:00Z"}
+    body = {"unit": "1262", "kind": "board_meeting", "title": "Hemligt", "mode": "physical"} | times
+    meeting_id = ok(own.call("POST", "campaign", "/activities", body))["id"]
+    embedded.settle()
+    path = f"/activities/{meeting_id}"
+
+    for each in ("/activities?unit=1262", "/activities.csv?unit=1262", path, f"{path}/summary"):
+        assert "Hemligt" in own.call("GET", "campaign", each).text
+        assert "Hemligt" not in above.call("GET", "campaign", each).text
+        assert "Hemligt" not in embedded.call("GET", "campaign", each).text
+    assert "Hemligt" in own.call("GET", "campaign", "/me/meetings").text
+    assert "Hemligt" not in own.call("GET", "campaign", "/units/1262/calendar.ics").text
+    invitation = {"unit": "1262", "kind": "meeting", "about_id": meeting_id}
+    refusals = [
+        above.call("GET", "campaign", f"{path}/signups"),
+        above.call("GET", "campaign", f"{path}/attendance"),
+        above.call("PATCH", "campaign", f"{path}/series", {"title": "Öppet"}),
+        above.call("POST", "campaign", f"{path}/cancel", {"reason": "other"}),
+        above.call("POST", "campaign", "/activities", body),
+        own.call("POST", "mail", "/invitations", invitation),
+    ]
+    assert [each.status_code for each in refusals] == [404, 404, 404, 404, 422, 422]
+    assert "Only the board" in refusals[-1].text

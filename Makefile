@@ -64,6 +64,7 @@ check: setup ## check format, lint, types, imports, web pages, deployment, docum
 	.venv/bin/lint-imports --no-cache --no-logo || failed=1; \
 	.venv/bin/python scripts/check-web || failed=1; \
 	node --test --test-reporter=spec tests/web/unit/*.test.mjs || failed=1; \
+	.venv/bin/python scripts/check-swedish || failed=1; \
 	.venv/bin/python scripts/check-services || failed=1; \
 	.venv/bin/python scripts/check-documents || failed=1; \
 	.venv/bin/python scripts/generate-documents --check || failed=1; \

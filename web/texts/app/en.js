@@ -1924,8 +1924,6 @@ export default {
   "person.city": "Town",
   "person.email_hint": "The old address is told about a change.",
   "person.language": "Language",
-  "person.language.sv": "Swedish",
-  "person.language.en": "English",
   "person.personal_number": "Personal number",
   "person.personal_number_invalid": "Enter the whole number. It must agree with its check digit and the date of birth.",
   "person.show": "Show",

@@ -1909,8 +1909,6 @@ export default {
   "person.city": "Ort",
   "person.email_hint": "Den gamla adressen får veta att den har bytts.",
   "person.language": "Språk",
-  "person.language.sv": "Svenska",
-  "person.language.en": "Engelska",
   "person.personal_number": "Personnummer",
   "person.personal_number_invalid": "Skriv tolv siffror som stämmer med kontrollsiffran och födelsedagen.",
   "person.show": "Visa",

@@ -301,6 +301,7 @@ const ALL_ROUTES = [
   },
   {
     path: "/guides",
+    isAbsent: !programme.has_guides,
     title: "guides.title",
     scope: "membership:names",
     menu: { icon: "hand-helping", group: "activity" },

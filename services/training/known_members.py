@@ -36,6 +36,19 @@ class MemberDeparture(Departure, Base):
     __tablename__ = "trainee_departure"
 
 
+class Join(Base):
+    """The start of a membership. A programme need not owe anything, so obligations cannot tell."""
+
+    __tablename__ = "join_seen"
+
+    member_id: Mapped[UUID] = mapped_column(primary_key=True)
+    event_id: Mapped[UUID] = mapped_column(primary_key=True)
+    joined_on: Mapped[date]
+    previous_left_on: Mapped[date | None]
+    unit: Mapped[str] = mapped_column(String(64))
+    revision: Mapped[int] = mapped_column(server_default="0")
+
+
 class Leave(Base):
     __tablename__ = "leave_seen"
 

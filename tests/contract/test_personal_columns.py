@@ -131,6 +131,7 @@ NOT_ERASED = {
     "training completion.member_id": COUNTS,
     "training double_seen.into_id": COUNTS,
     "training double_seen.member_id": COUNTS,
+    "training join_seen.member_id": COUNTS,
     "training leave_seen.member_id": COUNTS,
     "training move_seen.member_id": COUNTS,
     "training obligation.member_id": COUNTS,

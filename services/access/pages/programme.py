@@ -31,6 +31,7 @@ def programme_tag(*, with_details: bool) -> bytes:
     contents["locales"][PROGRAMME.language] = f"{PROGRAMME.language}-{PROGRAMME.country.code}"
     contents["addresses"] = ADDRESSES
     contents["root"] = PROGRAMME.root.code
+    contents["has_guides"] = bool(PROGRAMME.guides)
     contents["has_commitments"] = bool(PROGRAMME.commitments)
     contents["posts"] = {
         key: {

@@ -13,7 +13,7 @@ from infra.privacy.sections import Section
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.calendars import ParticipantCalendar
 from services.training.enrolments.models import Enrolment
-from services.training.known_members import Leave, MemberDeparture, Transfer
+from services.training.known_members import Join, Leave, MemberDeparture, Transfer
 from services.training.obligations.elected_posts import ElectedPost
 from services.training.obligations.models import Obligation
 from services.training.obligations.records import Completion, Offer
@@ -61,6 +61,7 @@ SECTIONS = {
         ElectedPost.member_id,
         ElectedPost.holder_id,
     ),
+    "units": Section(select(Join.joined_on.label("since"), Join.unit), Join.member_id),
     "transfers": Section(select(Transfer.moved_on, Transfer.to_unit), Transfer.member_id),
     "leaves": Section(select(Leave.left_on), Leave.member_id),
     "departures": Section(select(MemberDeparture.left_on), MemberDeparture.member_id),

@@ -13,11 +13,14 @@ from infra.organisation.tree import Tree
 from infra.validation.schema import from_attributes
 from services.training.courses.models import Course, CourseSession
 from services.training.known_members import (
+    Join,
     KnownMember,
     MemberDeparture,
+    erased_members,
     is_void,
     leave_days,
     merged_ids,
+    transfers_of,
 )
 from services.training.obligations.deadlines import LEADERS
 from services.training.obligations.events import STATUSES
@@ -124,20 +127,21 @@ def units_of_members(session: Session, members: Collection[UUID]) -> dict[UUID, 
 
     Erased members are left out, as are members whose `member_joined` event has not arrived.
     """
-    left = leave_days(session, members)
+    left, transfers = leave_days(session, members), transfers_of(session, members)
 
-    def period(obligation: Obligation) -> tuple[date, date]:
-        days, opened_on = left[obligation.member_id], obligation.opened_on
-        return membership_end(opened_on, obligation.previous_left_on, days), opened_on
+    def end(join: Join) -> date:
+        return membership_end(join.joined_on, join.previous_left_on, left[join.member_id])
 
-    of_joins = select(Obligation).where(
-        Obligation.member_id.in_(members), Obligation.kind != LEADERS, ~IS_ERASED
-    )
+    known = set(members) - erased_members(session, members)
+    joins = session.scalars(select(Join).where(Join.member_id.in_(known)).order_by(Join.event_id))
     units: dict[UUID, str] = {}
-    for obligation in sorted(
-        session.scalars(of_joins.order_by(*DUE_ORDER)), key=period, reverse=True
-    ):
-        units.setdefault(obligation.member_id, obligation.unit)
+    for join in sorted(joins, key=lambda join: (join.revision, end(join), join.joined_on)):
+        moves = [
+            each
+            for each in transfers[join.member_id]
+            if join.joined_on <= each.moved_on <= end(join)
+        ]
+        units[join.member_id] = moves[-1].to_unit if moves else join.unit
     return units
 
 
@@ -147,12 +151,8 @@ def last_membership_ends(session: Session, members: Collection[UUID]) -> dict[UU
     Merged duplicates are left out, as are members whose `member_joined` event has not arrived.
     """
     left, merged = leave_days(session, members), merged_ids(session, members)
-    # Select columns only, so that the ORM session does not cache obligations before they are
-    # locked.
-    joins = select(Obligation.member_id, Obligation.opened_on, Obligation.previous_left_on).where(
-        Obligation.member_id.in_(set(members) - set(merged)),
-        Obligation.kind != LEADERS,
-        ~is_void(Obligation),
+    joins = select(Join.member_id, Join.joined_on, Join.previous_left_on).where(
+        Join.member_id.in_(set(members) - set(merged)), ~is_void(Join)
     )
     ends: dict[UUID, date] = {}
     for member_id, joined_on, previous_left_on in session.execute(joins):

@@ -19,7 +19,7 @@ from infra.events.event import Event, Fact
 from infra.organisation.tree import Tree
 from infra.programme.current import PROGRAMME
 from infra.validation.date_checks import check_not_future
-from services.training.known_members import lock_members, store_revisions
+from services.training.known_members import Join, lock_members, store_revisions
 from services.training.obligations.deadlines import (
     EDUCATION,
     INTRODUCTION,
@@ -87,12 +87,25 @@ ID_NAMESPACE = UUID("6f1c1f6e-3d0b-5c0e-9d55-2f5a3c1c7b10")
 
 
 def open_obligations(session: Session, joins: Sequence[Event[JoinedSourceData]]) -> None:
-    """Create the training obligations for each `member_joined` event, idempotently.
+    """Store each `member_joined` event and create its training obligations, idempotently.
 
     The result does not depend on the order in which a member's events arrive.
     """
     lock_members(session, {join.data.member_id for join in joins})
     store_revisions(session, joins)
+    rows = [
+        Join(
+            member_id=join.data.member_id,
+            event_id=join.id,
+            joined_on=join.data.joined_on,
+            previous_left_on=join.data.previous_left_on,
+            unit=join.data.unit,
+            revision=join.data.revision,
+        )
+        for join in joins
+        if not join.data.has_code_name
+    ]
+    insert_ignore(session, Join, rows, "event_id")
     _insert(session, [(each, join) for join in joins for each in _obligations_of_join(join)])
     if corrected := [join for join in joins if join.data.revision]:
         _renew_obligations(session, corrected)

@@ -9,8 +9,7 @@ from tests.campaign.factories.activities import make_activity, past_times
 
 def test_successor_gets_coming_meetings_except_board_meetings(session: Session) -> None:
     coming, past = make_activity(session), make_activity(session, **past_times())
-    board = make_activity(session)
-    board.kind = "board_meeting"
+    board = make_activity(session, kind="board_meeting")
 
     hand_over(session, UnitMergeData(code="1280", into="1281", merged_on=date(2026, 6, 2)))
 

@@ -1,13 +1,21 @@
-"""The digital introduction that comes with Samtal."""
+"""The digital introduction and the first courses of the programme."""
+
+from datetime import date
 
 import pytest
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.errors import Conflict, Forbidden
 from infra.organisation.tree import Tree
 from infra.programme.current import PROGRAMME
-from services.training.courses.catalogue import CourseChange, change_course
+from services.training.courses.catalogue import (
+    CourseChange,
+    change_course,
+    create_first_courses,
+    first_course_id,
+)
 from services.training.courses.models import INTRODUCTION_ID, Course, CourseSession
 from services.training.enrolments.introduction import (
     IntroductionRequest,
@@ -18,6 +26,8 @@ from services.training.enrolments.introduction import (
 )
 from services.training.enrolments.invitations import details_of, digital_introduction
 from services.training.enrolments.use_cases import enrol_members, withdraw_enrolment
+from services.training.obligations import deadlines
+from services.training.obligations.queries import last_membership_ends, units_of_members
 from tests.training.factories import (
     INTRODUCTION,
     MEMBER,
@@ -102,3 +112,28 @@ def test_welcome_prefers_the_partys_own_introduction(session: Session, tree: Tre
     own = course(session, tree, kind=INTRODUCTION, always_open=True, unit="SE")
     change_course(session, own, CourseChange(link="https://example.se/intro"))
     assert welcome_link() == "https://example.se/intro"
+
+
+def test_member_is_known_where_nothing_is_owed(
+    session: Session, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(deadlines, "MONTHS", {})
+
+    deliver(session, [transferred(TODAY, "1281"), joined(TODAY)])
+
+    assert published(session) == []
+    assert units_of_members(session, [MEMBER]) == {MEMBER: "1281"}
+    assert last_membership_ends(session, [MEMBER]) == {MEMBER: date.max}
+
+
+def test_first_course_keeps_its_changes_at_the_next_start(session: Session) -> None:
+    create_first_courses(session)
+    education = session.get_one(Course, first_course_id("member_education"))
+    change_course(session, education, CourseChange(title="Grundkurs"))
+    session.flush()
+
+    create_first_courses(session)
+
+    assert session.execute(select(Course.kind, Course.title)).all() == [
+        ("member_education", "Grundkurs")
+    ]

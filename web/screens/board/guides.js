@@ -6,7 +6,7 @@ import { PARTY } from "../../api/session.js";
 import { addressOf } from "../../parts/address.js";
 import { article } from "../../parts/article.js";
 import { openForm } from "../../parts/form.js";
-import { html } from "../../parts/html.js";
+import { html, nothing } from "../../parts/html.js";
 import { button, card, page, rows, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
@@ -83,8 +83,8 @@ function guideLists({ session }, guides) {
   const methods = sorted.filter(({ word }) => METHODS.includes(word));
   const posts = sorted.filter((guide) => !methods.includes(guide));
   return html`<div class="split">
-    ${card({ title: t("guides.posts", { count: posts.length }) }, rows(posts.map(row)))}
-    ${card({ title: t("guides.methods", { count: methods.length }) }, rows(methods.map(row)))}</div>`;
+    ${posts.length ? card({ title: t("guides.posts", { count: posts.length }) }, rows(posts.map(row))) : nothing}
+    ${methods.length ? card({ title: t("guides.methods", { count: methods.length }) }, rows(methods.map(row))) : nothing}</div>`;
 }
 
 /** @type {Screen} */

@@ -1945,8 +1945,7 @@ export default {
   "person.holds_post": "The person holds or held a post. Ask the {post.leadership} who can appoint to that post.",
   "person.since": "since {day}",
   "person.appoint": "Appoint",
-  "person.no_assignments":
-    "No assignments yet. The {post.leadership} appoints, and the welcome call gives a first task.",
+  "person.no_assignments": "No assignments yet. The {post.leadership} appoints, and a call can give a first task.",
   "person.assignments": "Posts and tasks",
   "person.courses": "Courses",
   "person.no_courses": "No courses yet. They appear here when the member has enrolled.",

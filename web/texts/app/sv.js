@@ -1932,8 +1932,7 @@ export default {
     "Personen har eller hade ett uppdrag med behörighet. Be en {post.leadership} som kan utse till det uppdraget.",
   "person.since": "sedan {day}",
   "person.appoint": "Utse",
-  "person.no_assignments":
-    "Inga uppdrag än. En {post.leadership} utser, och ett första uppdrag ges i välkomstsamtalet.",
+  "person.no_assignments": "Inga uppdrag än. En {post.leadership} utser, och ett första uppdrag kan ges i ett samtal.",
   "person.assignments": "Uppdrag",
   "person.courses": "Kurser",
   "person.no_courses": "Inga kurser än. De visas här när medlemmen har anmält sig.",

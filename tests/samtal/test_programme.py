@@ -8,14 +8,17 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import process
+from tests.conftest import own_databases
+from tests.servers import PostgresServer, free_ports
+from tests.support import fork_server, process
+from tests.support.process import eventually
 from tests.support.programmes import copy_programme, edit
 
 pytestmark = pytest.mark.long
 
 
-def refused(arguments: list[str], home: Path, programme: Path | str) -> str:
-    result = process.samtal(arguments, home, {"SAMTAL_PROGRAMME": str(programme)}, ok=False)
+def refused(arguments: list[str], home: Path, programme: Path | str, **env: str) -> str:
+    result = process.samtal(arguments, home, {**env, "SAMTAL_PROGRAMME": str(programme)}, ok=False)
     assert (result.returncode, "Traceback" in result.stderr) == (2, False), result.stderr
     return result.stderr
 
@@ -66,3 +69,20 @@ def test_replaced_programme_is_refused_whole_or_applied(tmp_path: Path) -> None:
         assert (unit["name"], unit["version"]) == ("Stora Malmö", 2)
     finally:
         running.close()
+
+
+def test_postgresql_gets_units_once_migrated_and_refuses_other_root(
+    tmp_path: Path, databases: PostgresServer
+) -> None:
+    no_broker = f"amqp://127.0.0.1:{free_ports(1)[0]}"
+    env = {**own_databases(databases, "programme"), "SAMTAL_AMQP_URI": no_broker}
+    running = fork_server.launch(["membership"], tmp_path, env)
+    try:
+        running.wait_ready("live")
+        fork_server.samtal(["migrate", "--service", "membership"], tmp_path, env)
+        eventually(lambda: running.call("GET", "membership", "/units/1280").ok, "units are loaded")
+    finally:
+        running.close()
+
+    for command in (["migrate"], ["run", "membership"]):
+        assert "units.csv: fair-fares.code" in refused(command, tmp_path, "ireland", **env)

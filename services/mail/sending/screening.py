@@ -11,6 +11,7 @@ import structlog
 from cryptography.fernet import InvalidToken
 
 from infra import clock
+from infra.correspondence.languages import known_language
 from infra.correspondence.recipients import Recipient, RecipientsResponse, Unreachable
 from infra.errors import NotFound
 from infra.organisation.tree import ROOT, Tree
@@ -120,7 +121,7 @@ def _screen_code(reader: ContentReader, person_id: UUID, stored: dict[str, Any])
         first_name=None,
         email=stored["email"],
         address_id=person_id,
-        language=stored["language"],
+        language=known_language(stored["language"]),
     )
     values = {"site": reader.site, "party": reader.party, "secret": stored["secret"]}
     return Screening(letters={person_id: (recipient, Content(values))})

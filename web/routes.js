@@ -49,7 +49,13 @@ const ALL_ROUTES = [
     path: "/fees",
     title: "fees.title",
     scope: "membership:fees",
-    menu: { icon: "check", group: "people", isShortcut: true, unless: "membership:write" },
+    menu: {
+      icon: "check",
+      group: "people",
+      isShortcut: true,
+      unless: "membership:write",
+      count: async (unit) => (await import("./screens/members/fee_count.js")).count(unit),
+    },
     screen: () => import("./screens/members/fees.js"),
   },
   {
@@ -361,6 +367,7 @@ const ALL_ROUTES = [
       group: "organisation",
       isShortcut: true,
       unless: "membership:welcome",
+      count: async (unit) => (await import("./screens/board/nominee_count.js")).count(unit),
     },
     screen: () => import("./screens/board/nominations.js"),
   },

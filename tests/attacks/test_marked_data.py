@@ -210,9 +210,9 @@ def use_public_form(site: Site, person: Person) -> str:
 
 
 def search_and_report(site: Site, person: Person, member_id: str) -> None:
-    """Search for a member by each personal field, then file a harassment report.
+    """Search for a member by each personal field, then nominate and report harassment.
 
-    The report contains the name and phone number of the member.
+    Both contain the name and phone number of the member.
     """
     for field in ("name", "email", "phone", "personal_number"):
         search = {field: person.personal()[field]}
@@ -224,6 +224,8 @@ def search_and_report(site: Site, person: Person, member_id: str) -> None:
     reporter = Reporter(UUID(member_id), uuid4())
     token = site.system.token("me", "", subject=member_id, person=reporter)
     own = {"Authorization": f"Bearer {token}"}
+    nomination = {"unit": "SE", "name": person.name, "post": "Revisor", "reason": person.phone}
+    assert site.tell("POST", "membership", "/me/nominees", nomination, **own).status_code == 201
     for unit, status in (("skane", 201), ("SE", 422)):
         report = {"unit": unit, "text": f"{person.name} ringer från {person.phone}"}
         assert (

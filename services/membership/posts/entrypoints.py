@@ -331,7 +331,7 @@ class PostEntrypoints(EntrypointsBase, KeyRevocations):
 
     @route("POST", "/nominees/<uuid:nomination_id>/discard", NOMINATIONS_SCOPE)
     def discard_nominee(
-        self, session: Session, nomination: Nomination, body: nominees.DiscardRequest
+        self, session: Session, nomination: Nomination, body: nominees.DiscardNominationRequest
     ) -> NominationResponse:
         """Delete a nomination."""
         session.delete(nomination)

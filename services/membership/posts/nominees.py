@@ -95,7 +95,7 @@ class MatchRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class DiscardRequest:
+class DiscardNominationRequest:
     """An empty object."""
 
 

@@ -190,8 +190,10 @@ class ListEntrypoints(EntrypointsBase):
         headers: RequiredPurpose,
     ) -> fees.Fee:
         """Record a payment, which confirms the member. The access log records the change."""
+        before = member.paid_until
         fees.set_fee(session, vault, member, body)
-        self.member_view(session, headers.purpose, FEES_SCOPE).log([member.id], "patch")
+        if member.paid_until != before:
+            self.member_view(session, headers.purpose, FEES_SCOPE).log([member.id], "patch")
         return body
 
     def _log_listed(self, ids: Iterable[UUID], purpose: str, what: str) -> None:

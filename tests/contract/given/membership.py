@@ -55,6 +55,7 @@ class MembershipFactory(Factory):
         self.write("PUT", f"/units/{self.given.district}/harassment-contacts", contacts)
         self.mentorship()
         self.nomination()
+        self.nomination(unit="SE")
         self.wave()
 
     def unit(self) -> str:
@@ -196,10 +197,10 @@ class MembershipFactory(Factory):
         """Assign an elected role to `given.member_id` and return the assignment's id."""
         return str(self.write("POST", "/assignments", _assignment(self.given))["id"])
 
-    def nomination(self) -> str:
+    def nomination(self, **changes: Any) -> str:
         """Let a new member nominate somebody, and return the nomination's id."""
         op = self.api.operation("membership POST /me/nominees")
-        return str(self.api.send(op, body=_own_nomination(self.given)).json()["id"])
+        return str(self.api.send(op, body=_own_nomination(self.given) | changes).json()["id"])
 
     def mentorship(self) -> str:
         """Create a mentorship and return its id."""

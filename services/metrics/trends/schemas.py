@@ -14,8 +14,6 @@ from services.metrics.goals import schemas
 from services.metrics.goals.programme import GOALS
 
 STEPS = ("day", "week", "month")
-KIND_OF_LEVEL = {"district": "district", "municipality": "branch"}
-"""Maps the `level` query parameter to a unit kind."""
 
 FIRST_DAY, LAST_DAY = date(schemas.FIRST_YEAR, 1, 1), date(schemas.LAST_YEAR, 12, 31)
 
@@ -45,7 +43,7 @@ class WeakUnitsQuery(schemas.GoalsQuery):
     """The query for units behind target. Without `level`, only child units are compared."""
 
     goal: Annotated[str, Word(*GOALS)]
-    level: Annotated[str | None, Word(*KIND_OF_LEVEL)] = None
+    level: Annotated[str | None, Word("district", "branch")] = None
     limit: Annotated[int, QueryCount(1, 500)] = 10
 
 

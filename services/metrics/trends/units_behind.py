@@ -68,8 +68,7 @@ def units_behind_target(
     with their peers.
     """
     check_counted(goal)
-    kind = None if query.level is None else schemas.KIND_OF_LEVEL[query.level]
-    nodes = [node for node in reader.units_below(query.unit, kind) if node.open]
+    nodes = [node for node in reader.units_below(query.unit, query.level) if node.open]
     members = reader.members([node.code for node in nodes])
     nodes = [node for node in nodes if members[node.code]]
     goals = {

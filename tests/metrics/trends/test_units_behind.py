@@ -95,7 +95,7 @@ def test_filtering_by_level_includes_units_in_whole_subtree(session: Session) ->
     for code in BRANCHES:
         set_goal_target(session, "members_recruited", code, 100)
     assert [row.unit for row in units_behind(session, "members_recruited", unit="SE")] == []
-    result = units_behind(session, "members_recruited", unit="SE", level="municipality", limit="3")
+    result = units_behind(session, "members_recruited", unit="SE", level="branch", limit="3")
     assert [row.unit for row in result] == BRANCHES[:3]
 
 

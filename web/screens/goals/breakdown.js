@@ -81,7 +81,7 @@ export function unitsBehind({ board, goal, request, load }) {
   const isAboveBranches = board.above.length < 2;
   const behind = load(() =>
     get("/metrics/weak-units", {
-      query: { ...request.query, goal: goal.key, limit: 5, level: isAboveBranches ? "municipality" : undefined },
+      query: { ...request.query, goal: goal.key, limit: 5, level: isAboveBranches ? "branch" : undefined },
     }),
   );
   return () =>

@@ -837,7 +837,7 @@ export default {
   "goals.meaning.prospects": "People who this year agreed to be contacted.",
   "goals.meaning.prospects_asked": "Prospects whom somebody asked to join this year, each once.",
   "goals.meaning.prospects_joined": "Prospects who became members this year.",
-  "goals.meaning.mentorships": "Mentorships that began this year.",
+  "goals.meaning.mentorships": "Mentorships that are going on now.",
   "goals.meaning.courses_completed": "Courses that members completed this year.",
   "goals.meaning.days_to_first_task":
     "Half of the members who took their first task this year did so within this number of days after joining. Only those who joined within the last year count.",

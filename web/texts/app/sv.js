@@ -830,7 +830,7 @@ export default {
   "goals.meaning.prospects": "Personer som i år har gått med på att bli kontaktade.",
   "goals.meaning.prospects_asked": "Intresserade som någon har frågat om medlemskap i år, var och en räknad en gång.",
   "goals.meaning.prospects_joined": "Intresserade som blev medlemmar i år.",
-  "goals.meaning.mentorships": "Mentorskap som började i år.",
+  "goals.meaning.mentorships": "Mentorskap som pågår nu.",
   "goals.meaning.courses_completed": "Kurser som medlemmar har avslutat i år.",
   "goals.meaning.days_to_first_task":
     "Hälften av de medlemmar som tog sitt första uppdrag i år gjorde det inom så här många dagar efter inträdet. Bara de som gick med det senaste året räknas.",

@@ -27,7 +27,7 @@ from infra.texts import ADDRESSES, CATALOGUES
 from infra.validation.fields import Text, Word
 
 _LINKS = {
-    "introduction_link": "https://party.example/me/introduction",
+    "introduction_link": "https://party.example/me/introduction" if PROGRAMME.introduction else "",
     "signup_link": "https://party.example/me/calendar",
     "answer_link": f"https://party.example{ADDRESSES['answer']}",
     "overview_link": "https://party.example/",
@@ -128,6 +128,8 @@ class Fault(NamedTuple):
 
 def _read_built_in(language: Language) -> dict[str, Wording]:
     source = (files("services.mail.texts") / f"data/{language}.toml").read_text("utf-8")
+    if PROGRAMME.introduction is None:
+        source = re.sub(r"(?s){% if introduction_link %}.*?{% endif %}", "", source)
     return {
         kind: Wording(*(fill_names(texts[part], PROGRAMME, language) for part in Wording._fields))
         for kind, texts in tomllib.loads(source).items()

@@ -15,6 +15,9 @@ import { isTextKey, t } from "../../texts/app/index.js";
 import { language as pageLanguage } from "../../texts/language.js";
 import { programme } from "../../texts/programme.js";
 
+/** @param {string} name */
+const isUsable = (name) => name !== "introduction_link" || programme.obligations.digital_introduction;
+
 /** @typedef {Mail["TemplateResponse"]} Template */
 /** @typedef {"unknown" | "broken" | "forbidden" | "missing" | "empty" | "complicated"} FaultCode */
 /** @typedef {{code: FaultCode, line: number | null, name: string | null}} Fault */
@@ -115,7 +118,7 @@ class Editor {
         <h3>${t("templates.preview")}</h3>
         ${preview ? html`<div class="letter" lang=${this.stored.language}><b>${preview.subject}</b>${"\n\n"}${preview.text.trim()}</div>` : html`<p class="soft">${this.#problem}</p>`}
         <h3>${t("templates.variables")}</h3>
-        <dl class="variables">${this.stored.variables.map(variable)}</dl>
+        <dl class="variables">${this.stored.variables.filter(isUsable).map(variable)}</dl>
       </div>
     </div>`;
   }

@@ -14,7 +14,7 @@ import { t } from "../../texts/app/index.js";
 import { compareTexts, formatNumber } from "../../texts/formats.js";
 import { courseKindName } from "../../texts/names.js";
 import { programme } from "../../texts/programme.js";
-import { sectionPage } from "./sections.js";
+import { OWED_KINDS, sectionPage } from "./sections.js";
 
 /** @typedef {Training["CourseResponse"]} Course */
 
@@ -95,7 +95,7 @@ function create(unit, all) {
   return openForm({
     title: t("courses.new_course"),
     fields: (fields) => html`${fields.input("title", t("calls.name"), { maxLength: 200 })}
-      ${fields.select("kind", t("courses.kind"), kinds, { hint: t("courses.kind_hint") })}${courseFields(fields, {}, all)}`,
+      ${fields.select("kind", t("courses.kind"), kinds, { value: OWED_KINDS[0], hint: t("courses.kind_hint") })}${courseFields(fields, {}, all)}`,
     save: async (values) => {
       const kind = KINDS.find((each) => each === values.text("kind")) ?? KINDS[0];
       const body = { id, unit: unit.code, kind, required: values.all("required"), ...readCourse(values) };

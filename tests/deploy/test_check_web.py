@@ -11,7 +11,7 @@ from tests.support.process import PROJECT
 
 SWEDISH = """export default {
   "a.count": { one: "{count} person", other: "{count} personer" },
-  "a.goal.doors": "Dörrar",
+  "a.goal.doors": "Dörrar i {branch.this}",
   "a.hello": "Hej {name}",
   "a.swedish": "Bara här",
   "a.unused": "Oanvänd",
@@ -19,7 +19,7 @@ SWEDISH = """export default {
 """
 ENGLISH = """export default {
   "a.count": { one: "One person", other: "{count} people" },
-  "a.goal.doors": "Doors",
+  "a.goal.doors": "Doors of the branch",
   "a.hello": "Hello {who}",
   "a.unused": "Unused",
 };
@@ -52,6 +52,8 @@ FINDINGS = (
     "web/texts/app/en.js: a.unused is not used",
     "web/texts/app/en.js: a.swedish is missing",
     "web/texts/app/sv.js: a.hello has other placeholders",
+    'web/texts/app/en.js: a.goal.doors names "the branch"',
+    "web/texts/app/sv.js: a.goal.doors has the unknown placeholder {branch.this}",
     "Cannot find name 'document'",
     "web/lib/a/changed.js: differs from versions.json",
     "untidy.js",
@@ -59,7 +61,7 @@ FINDINGS = (
 
 
 def test_each_mistake_is_reported_and_nothing_else(tmp_path: Path) -> None:
-    for name in (".venv", "infra", "services", "requirements.lock"):
+    for name in (".venv", "infra", "programmes", "services", "requirements.lock"):
         (tmp_path / name).symlink_to(PROJECT / name)
     for name, text in FILES.items():
         (tmp_path / "web" / name).parent.mkdir(parents=True, exist_ok=True)
@@ -79,7 +81,7 @@ def test_each_mistake_is_reported_and_nothing_else(tmp_path: Path) -> None:
     printed = result.stdout + result.stderr
     assert result.returncode == 1
     assert [finding for finding in FINDINGS if finding not in printed] == [], printed
-    assert len([line for line in printed.splitlines() if line.startswith("web/")]) == 7, printed
+    assert len([line for line in printed.splitlines() if line.startswith("web/")]) == 9, printed
 
 
 def test_import_rules_refuse_other_places_higher_layers_and_cycles(tmp_path: Path) -> None:

@@ -2,7 +2,13 @@
 
 import { html } from "../../../parts/html.js";
 import { t } from "../../../texts/app/index.js";
+import { translate } from "../../../texts/language.js";
+import { programme } from "../../../texts/programme.js";
 import { fieldName } from "./imports.js";
+
+const POST_NAMES = Object.values(programme.posts)
+  .map((post) => translate(post.name))
+  .join(", ");
 
 /** The first that matches counts. */
 const SENTENCES = /** @type {const} */ ([
@@ -49,7 +55,7 @@ const SENTENCES = /** @type {const} */ ([
 export function translated(sentence) {
   for (const [key, pattern] of SENTENCES) {
     const match = pattern.exec(sentence);
-    if (match) return t(`import.says.${key}`, { value: match.groups?.value ?? "" });
+    if (match) return t(`import.says.${key}`, { value: match.groups?.value ?? "", posts: POST_NAMES });
   }
   return html`<span lang="en">${sentence}</span>`;
 }

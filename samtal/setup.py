@@ -9,6 +9,8 @@ from infra import clock, config
 from infra.ids import new_id
 from infra.organisation.posts import FIRST_LEADER
 from infra.organisation.tree import ROOT
+from infra.programme.current import PROGRAMME
+from infra.programme.names import fill_names
 from infra.tables.cells import restore_unit_code
 from samtal.client import Client, Json
 from samtal.data_key import exposure
@@ -67,7 +69,7 @@ def command(name: str | None, email: str | None, branch: str | None, *, yes: boo
     transport = client.get("mail", "/transport")
     if warning := exposure(settings):
         _say(f"Warning: {warning}")
-    name = _name(name) if name else click.prompt("The chair's name", value_proc=_name, err=True)
+    name = _name(name) if name else click.prompt("Name", value_proc=_name, err=True)
     email = _email(email) if email else click.prompt("E-mail address", value_proc=_email, err=True)
     member_id = _choose_member(client, name, email, branch, yes=yes)
     # Access mails no invitation of its own for a post that this one opens.
@@ -84,7 +86,8 @@ def command(name: str | None, email: str | None, branch: str | None, *, yes: boo
                 else " (with Compose: docker compose exec mail samtal mailbox)"
             )
         )
-    _say(f"{name} is the party's chair. Only they should open this link, within an hour:")
+    post = _named("{party.the}'s {post.leadership}")
+    _say(f"{name} is {post}. Only they should open this link, within an hour:")
     click.echo(f"{site}/start#i={invitation['key']}")
 
 
@@ -152,7 +155,14 @@ def _choose_branch(client: Client, text: str | None) -> str:
             raise click.BadParameter(message, param_hint="--branch")
         return code
 
-    return code_of(text) if text else str(click.prompt("Branch", value_proc=code_of, err=True))
+    if text:
+        return code_of(text)
+    return str(click.prompt(_named("{Branch.one}"), value_proc=code_of, err=True))
+
+
+def _named(text: str) -> str:
+    """Commands speak English, so they use the programme's English names if it has them."""
+    return fill_names(text, PROGRAMME, "en" if "en" in PROGRAMME.languages else PROGRAMME.language)
 
 
 def _register(client: Client, name: str, email: str, unit: str) -> str:

@@ -28,16 +28,31 @@ HEADERS = {
     "last_name": ("efternamn", "surname", "family name"),
     "birth_date": ("födelsedatum", "född", "date of birth", "birthday"),
     "email": ("e-post", "epostadress", "mejl", "e-post kontakt", "mail", "email address"),
-    "phone": ("telefon", "mobil", "mobiltelefon", "telefon mobil", "telefonnummer", "mobile"),
+    "phone": (
+        "telefon",
+        "mobil",
+        "mobiltelefon",
+        "telefon mobil",
+        "telefonnummer",
+        "mobile",
+        "telephone",
+    ),
     "street": ("adress", "gatuadress", "gata", "utdelningsadress", "address", "street address"),
-    "postal_code": ("postnummer", "postnr", "postcode", "zip", "zip code"),
+    "postal_code": ("postnummer", "postnr", "postcode", "eircode", "zip", "zip code"),
     "city": ("postort", "ort", "stad", "town"),
     "language": ("språk",),
     "posts": ("uppdrag", "roll", "post"),
     "post_unit": ("uppdragets enhet",),
     "post_started_on": ("uppdrag sedan",),
     "unit": ("enhet", "kommunkod", "kommun", "arbetarekommun", "folkbokföring kommunkod", "branch"),
-    "joined_on": ("medlem sedan", "inträdesdatum", "inträdesdag", "gick med", "member since"),
+    "joined_on": (
+        "medlem sedan",
+        "inträdesdatum",
+        "inträdesdag",
+        "gick med",
+        "member since",
+        "joined",
+    ),
     "paid_until": ("medlem t.o.m.", "betald t.o.m.", "betald till", "betalt till", "paid to"),
     "source": ("källa", "rekryterad genom"),
     "recruited_by": ("rekryterad av", "värvad av"),
@@ -109,7 +124,8 @@ def _fields_by_header(fields: Collection[str]) -> dict[str, str]:
         for texts in CATALOGUES.values()
         for field, heading in texts["member_list"].items()
     ]
-    branch = ("unit", tuple(PROGRAMME.levels["branch"].one.values()))
+    level = PROGRAMME.levels["branch"]
+    branch = ("unit", (*level.one.values(), *(level.place or {}).values()))
     for field, names in (*exported, branch, *HEADERS.items()):
         if field in targets:
             known |= {_normalise(name): field for name in names}

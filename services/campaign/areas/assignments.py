@@ -104,7 +104,7 @@ def _prepare(
     """
     check_assignment(tree, assignment.unit, backdated_to, assignment.until)
     if HEX_ID.match(assignment.assignee) and has_left(session, UUID(assignment.assignee)):
-        raise invalid("assignee", "The member has left the party. Choose another volunteer.")
+        raise invalid("assignee", "The member has left. Choose another volunteer.")
     open_assignment = select(AreaAssignment).where(
         AreaAssignment.area_id == assignment.area_id, AreaAssignment.ended_at.is_(None)
     )

@@ -117,7 +117,7 @@ def add_topics(session: Session, words: Collection[str]) -> Sequence[Topic]:
 
 def retire_topic(session: Session, word: str, *, retired: bool) -> Topic:
     if not known_topics(session, [word]):
-        raise NotFound("The party's list has no such topic. `GET /topics` lists them.")
+        raise NotFound("There is no such topic. `GET /topics` lists them.")
     upsert_all(session, Topic, [{"word": word, "retired": retired}], "retired")
     return session.get_one(Topic, word, populate_existing=True)
 
@@ -143,5 +143,5 @@ def check_known_topics(known: Set[str], words: Sequence[str]) -> None:
     """
     unknown = [index for index, word in enumerate(words) if word not in known]
     if unknown:
-        message = "The party's list has no such topic. `GET /topics` lists them."
+        message = "There is no such topic. `GET /topics` lists them."
         raise Invalid(message, {f"topics.{index}": [message] for index in unknown})

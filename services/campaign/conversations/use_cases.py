@@ -110,7 +110,7 @@ class _ReportBatch:
                 )
         if report.workplace is not None and report.workplace not in self._workplaces:
             raise invalid(
-                "workplace", "The party's list has no such workplace. `GET /workplaces` lists them."
+                "workplace", "There is no such workplace. `GET /workplaces` lists them."
             )
 
     def insert(self, reports: list[ConversationRequest]) -> dict[UUID, Conversation]:

@@ -52,5 +52,5 @@ def check_kind(session: Session, word: str) -> None:
     if word not in PROGRAMME.meeting_kinds and session.get(ActivityKind, word) is None:
         raise invalid(
             "kind",
-            "The party's list has no such kind of activity. `GET /activity-kinds` lists them.",
+            "There is no such kind of activity. `GET /activity-kinds` lists them.",
         )

@@ -181,7 +181,7 @@ def _check_signup(session: Session, activity: Activity, signup: Signup) -> None:
     if signup.prospect_id is not None and not activity.open:
         raise invalid("prospect_id", "The activity is for members only.")
     if signup.member_id is not None and has_left(session, signup.member_id):
-        raise invalid("member_id", "The member has left the party. Only members can sign up.")
+        raise invalid("member_id", "The member has left. Only members can sign up.")
     if signup.member_id is not None and is_hidden_from_member(session, activity, signup.member_id):
         raise invalid("member_id", "The meeting is for the board. Choose one of its members.")
     is_same_person = Signup.member_id == signup.member_id

@@ -242,7 +242,7 @@ def answer_input(
 
 def check_topic(session: Session, topic: str) -> None:
     if not known_topics(session, [topic]):
-        raise invalid("topic", "The party's list has no such topic. `GET /topics` lists them.")
+        raise invalid("topic", "There is no such topic. `GET /topics` lists them.")
 
 
 def list_inputs(session: Session, tree: Tree, query: PolicyInputsQuery) -> Page[PolicyInput]:

@@ -155,7 +155,7 @@ class JoiningRequest:
 
     def __post_init__(self) -> None:
         if not self.consent:
-            raise ValidationError("The person must agree that the party stores this.", "consent")
+            raise ValidationError("The person must agree that this is stored.", "consent")
 
 
 @dataclass(frozen=True, kw_only=True)

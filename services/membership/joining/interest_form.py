@@ -84,7 +84,7 @@ class InterestRequest:
         if self.phone is None and self.email is None:
             raise ValidationError("Send a telephone number or an e-mail address.", "phone")
         if not self.consent:
-            raise ValidationError("The person must agree that the party stores this.", "consent")
+            raise ValidationError("The person must agree that this is stored.", "consent")
 
 
 @dataclass(frozen=True, kw_only=True)

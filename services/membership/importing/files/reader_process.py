@@ -13,6 +13,7 @@ from typing import IO, Any, cast
 import orjson
 
 from infra.errors import Unavailable
+from infra.programme.current import PROGRAMME
 from services.membership.importing.files import reader
 
 WAIT_SECONDS = 0.5
@@ -32,6 +33,9 @@ def run_reader(
 
     If the reader exceeds its limits, the last message is a `{"problem"}`.
     """
+    # The reader gets no secret, but needs the programme's headings.
+    env = {name: value for name, value in os.environ.items() if not name.startswith("SAMTAL_")}
+    env["SAMTAL_PROGRAMME"] = str(PROGRAMME.folder.resolve())
     process = subprocess.Popen(  # noqa: S603
         [sys.executable, "-m", reader.__name__],
         stdin=subprocess.PIPE,
@@ -39,7 +43,7 @@ def run_reader(
         # A traceback can quote the file.
         stderr=subprocess.DEVNULL,
         cwd=PACKAGES,
-        env={name: value for name, value in os.environ.items() if not name.startswith("SAMTAL_")},
+        env=env,
     )
     source, sink = cast("IO[bytes]", process.stdout), cast("IO[bytes]", process.stdin)
     try:

@@ -111,7 +111,7 @@ class UnitNames:
                 for unit in self._by_stem.get((kind, stem), ())
             ]
             self._suggestions[folded] = (
-                f"Did you mean {_describe(units)}?" if units else "Write its code, such as 1280."
+                f"Did you mean {_describe(units)}?" if units else "Check it in the list of units."
             )
         return self._suggestions[folded]
 

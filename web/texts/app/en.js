@@ -1063,8 +1063,7 @@ export default {
   "import.says.half_leave": "A leave needs both a day and a reason.",
   "import.says.has_left": "The member left on {value}. Add the leave, or give the day of their return.",
   "import.says.reason": "Write own request, unpaid, death or exclusion.",
-  "import.says.post":
-    "Write one of these: {posts}. Remove other posts from the cell.",
+  "import.says.post": "Write one of these: {posts}. Remove other posts from the cell.",
   "import.says.post_taken": "Somebody else holds the post. End it first.",
   "import.says.post_rights": "Only the {post.leadership} can give the post. Empty the cell.",
   "import.says.language": "Write one of the languages that members can choose, or leave the cell empty.",

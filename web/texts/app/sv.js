@@ -1055,8 +1055,7 @@ export default {
   "import.says.half_leave": "Ett utträde behöver både dag och orsak.",
   "import.says.has_left": "Medlemmen lämnade {value}. Lägg till utträdet, eller ange dagen för återinträdet.",
   "import.says.reason": "Skriv egen begäran, obetald avgift, avliden eller utesluten.",
-  "import.says.post":
-    "Skriv något av dessa: {posts}. Ta bort andra uppdrag ur cellen.",
+  "import.says.post": "Skriv något av dessa: {posts}. Ta bort andra uppdrag ur cellen.",
   "import.says.post_taken": "Någon annan har uppdraget. Avsluta det först.",
   "import.says.post_rights": "Bara en {post.leadership} kan ge uppdraget. Töm cellen.",
   "import.says.language": "Skriv svenska eller engelska.",

@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.errors import Conflict, Invalid, NotFound
+from infra.validation.schema import load
 from services.campaign.meetings import signups as activities_signups
 from services.campaign.meetings.models import Activity
 from services.campaign.meetings.signups import (
@@ -52,6 +53,17 @@ def test_replay_returns_stored_signup(session: Session) -> None:
         activities_signups.sign_up(session, activity, replace(request, member_id=BO))
     with pytest.raises(Conflict):
         activities_signups.sign_up(session, make_activity(session), request)
+
+
+def test_signup_request_names_exactly_one_person() -> None:
+    person = str(uuid4())
+
+    for people in ({}, {"member_id": person, "prospect_id": person}):
+        with pytest.raises(Invalid) as refused:
+            load(SignupRequest, people)
+        assert set(refused.value.errors) == {"member_id"}
+    assert load(SignupRequest, {"member_id": person}).prospect_id is None
+    assert load(SignupRequest, {"prospect_id": person}).member_id is None
 
 
 def test_member_cannot_sign_up_twice_for_same_activity(session: Session) -> None:

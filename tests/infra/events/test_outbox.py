@@ -6,15 +6,16 @@ from unittest.mock import Mock
 from uuid import uuid4
 
 import pytest
-from sqlalchemy import func, select
+from sqlalchemy import func, select, update
 
 from infra import clock
 from infra.context import Context, working_on
 from infra.database import Database
-from infra.events import feed_table, outbox
+from infra.events import feed_table, outbox, partitions
 from infra.events.event import decode
-from infra.events.feed_table import FeedRow
+from infra.events.feed_table import HEAD, FeedRow
 from infra.events.outbox import OutboxRow
+from tests.infra.events.feeds import tables
 from tests.infra.samples import ThingHappened, ThingUntold, published
 
 
@@ -56,6 +57,19 @@ def test_event_committed_late_is_appended_to_end_of_feed(
     overtaken.set()
     thread.join()
     assert [(e.position, e.data["number"]) for e in published(database)] == [(1, 2), (2, 1)]
+
+
+@pytest.mark.parametrize("database", ["postgresql"], indirect=True)
+def test_event_that_passes_half_a_partition_creates_the_next(database: Database) -> None:
+    size = partitions.PARTITION_POSITIONS
+    with database.transaction() as session:
+        session.execute(update(HEAD).values(head=size // 2 - 1))
+
+    for expected in ({"feed_1": 1}, {"feed_1": 2, f"feed_{size + 1}": 0}):
+        with database.transaction() as session:
+            outbox.append(session, ThingHappened(1))
+            outbox.sequence(session)
+        assert tables(database) == expected
 
 
 def test_sequencing_moves_events_from_outbox_to_feed(database: Database) -> None:

@@ -11,8 +11,14 @@ from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Forbidden, Invalid, NotFound
+from infra.validation.schema import schema_of
 from services.membership.member_record.identities import LIKELY_INDEXES, Duplicate
-from services.membership.member_record.member import Member, PastMembership, UnionRequest
+from services.membership.member_record.member import (
+    Member,
+    PastMembership,
+    UnionRequest,
+    revision_of,
+)
 from services.membership.member_record.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register import joins as members_joins
@@ -22,7 +28,7 @@ from services.membership.register.memberships import (
     end_membership,
     transfer_member,
 )
-from services.membership.register.merges import merge_members
+from services.membership.register.merges import MergeRequest, merge_members
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import Row, clear_published, join_request, published_events
 
@@ -208,6 +214,13 @@ def test_merge_rejects_erased_or_already_merged_members(
         with pytest.raises(Conflict):
             merge_in(session, vault, pair[0].id, pair[1].id)
     assert (one.status, other.status) == (gone, "member")
+
+
+def test_merge_request_accepts_revisions_of_both_members(session: Session, vault: Vault) -> None:
+    mistake, into = join_in(session, vault), join_in(session, vault)
+    revisions = {"revision": revision_of(mistake), "into_revision": revision_of(into)}
+
+    assert schema_of(MergeRequest).validate({"into": str(into.id), **revisions}) == {}
 
 
 def test_merge_requires_access_to_both_members(session: Session, vault: Vault) -> None:

@@ -17,6 +17,7 @@ from services.membership.posts.assignments import lock_open_assignments
 from services.membership.posts.mentorships import lock_open_mentorships
 from services.membership.posts.models import Assignment
 from services.membership.privacy.erasure import erase_member
+from services.membership.register.corrections import CorrectionRequest, correct_membership
 from services.membership.register.merges import (
     MergeDetails,
     delete_old_details,
@@ -112,6 +113,48 @@ def test_voiding_merge_keeps_later_changes(database: Database, vault: Vault) -> 
     void(database, vault, anna)
 
     assert state(database, vault, bo)["phone"] == "+46701234567"
+
+
+def test_voiding_merge_counts_days_from_own_join_date(database: Database, vault: Vault) -> None:
+    anna, bo = (seed_member(database, vault, joined_on=date(2024, 5, 6)) for _ in range(2))
+    task, _ = create_assignment(database, assignment_request(anna, started_on=date(2024, 5, 16)))
+    merge(database, vault, anna, bo)
+    with database.transaction() as session:
+        correction = CorrectionRequest(joined_on=date(2024, 5, 1))
+        correct_membership(session, lock_tree(session), locked(session, Member, bo), correction)
+        assert get_row(session, Assignment, task.id).days_since_joined == 15
+
+    void(database, vault, anna)
+
+    with database.read_only() as session:
+        assert get_row(session, Assignment, task.id).days_since_joined == 10
+
+
+def test_each_voided_merge_publishes_the_next_revision(database: Database, vault: Vault) -> None:
+    anna, bo = seed_member(database, vault), seed_member(database, vault)
+
+    for revision in (1, 2):
+        merge(database, vault, anna, bo)
+        void(database, vault, anna)
+
+        events = dict(published_events(database))
+        assert events["merge_voided"]["revision"] == revision
+        assert events["member_joined"]["revision"] == revision
+
+
+def test_merge_can_still_be_voided_on_day_30(
+    database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    anna, bo = seed_member(database, vault), seed_member(database, vault)
+    merge(database, vault, anna, bo)
+    today: date = clock.today()
+    monkeypatch.setattr(clock, "today", lambda: today + timedelta(days=30))
+
+    with database.transaction() as session:
+        delete_old_details(session)
+        assert session.get(MergeDetails, anna) is not None
+
+    assert void(database, vault, anna)
 
 
 def test_merge_cannot_be_voided_after_30_days(

@@ -9,6 +9,7 @@ from ipaddress import ip_network
 from pathlib import Path
 from threading import Event, Thread, get_ident
 from typing import Any
+from unittest.mock import Mock
 from urllib.parse import urlsplit
 
 import pytest
@@ -254,6 +255,26 @@ def test_repeated_failures_are_summarised_in_log(
     finally:
         structlog.configure(**previous)
     assert {line["event"] for line in lines} == {"webhook_failed"}
+
+
+def test_log_is_summarised_every_minute_and_at_stop(
+    database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    now, summaries = 1000, []
+
+    def wait(_seconds: float) -> bool:
+        nonlocal now
+        now += 10
+        return now == 1150
+
+    monkeypatch.setattr(module, "time", Mock(monotonic=lambda: now))
+    monkeypatch.setattr(DEDUPLICATOR, "log_repeats", lambda: summaries.append(now))
+    with database.transaction() as session:
+        session.delete(session.get(FeedPosition, FEED))
+
+    Deliverer(database, CIPHER, Feed().read, HERE).run(Mock(wait=wait))
+
+    assert summaries == [1060, 1120, 1150]
 
 
 def test_delivering_to_removed_webhook_returns_false(database: Database) -> None:

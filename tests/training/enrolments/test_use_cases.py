@@ -59,6 +59,14 @@ def test_members_beyond_capacity_join_waiting_list(
     assert list(enrolment_states(session, two_seat_session)) == [ANNA, BO, CIA, DAG]
 
 
+def test_enrolments_are_numbered_from_one_across_requests(
+    session: Session, two_seat_session: CourseSession
+) -> None:
+    first = enrol_members(session, two_seat_session, [BO, ANNA])
+    second = enrol_members(session, two_seat_session, [CIA])
+    assert [each.number for each in first + second] == [1, 2, 3]
+
+
 def test_repeated_enrolment_is_idempotent(
     session: Session, two_seat_session: CourseSession
 ) -> None:

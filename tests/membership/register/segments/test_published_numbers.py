@@ -1,10 +1,21 @@
-"""Tests which districts are published separately, and when counts are updated."""
+"""Tests which counts are published, for which districts, and when they are updated."""
 
+import json
+from uuid import uuid4
+
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.events import outbox
+from infra.organisation.units import load_tree
 from infra.security.cell_suppression import Numbers
+from services.membership.posts.nominations import Holders
 from services.membership.register.segments.published_numbers import (
     Cell,
     Publication,
     PublishedNumbers,
+    SegmentCounted,
+    office_holders,
 )
 
 EARLIER, RECRUITED = Cell("earlier", "union_active"), Cell("recruited", "union_active")
@@ -77,3 +88,44 @@ def test_recruits_count_as_earlier_members_in_new_year() -> None:
 
     assert publication.sums("SE", EARLIER) == (46, 99)
     assert ("SE", "union_active", 46) in publication.counts()
+
+
+def party_row(population: str, segment: str, *numbers: int) -> PublishedNumbers:
+    """Return the row of a district that is published only as part of the party."""
+    return PublishedNumbers(
+        population=population, segment=segment, district="a", alone=False, numbers=list(numbers)
+    )
+
+
+def test_each_segment_is_published_as_total_and_as_recruits() -> None:
+    sizes = {"young": (100, 10), "union_active": (200, 20), "union_official": (50, 5)}
+    publication = Publication(
+        party_row(population, segment, count, 1000)
+        for segment, counts in sizes.items()
+        for population, count in zip(("earlier", "recruited"), counts, strict=True)
+    )
+
+    assert {segment: count for _, segment, count in publication.counts()} == {
+        "young": 110,
+        "young_recruited": 10,
+        "union_active": 220,
+        "union_active_recruited": 20,
+        "union_official": 55,
+        "union_official_recruited": 5,
+    }
+
+
+def test_segment_counted_has_its_unit_as_subject() -> None:
+    fact = SegmentCounted(unit="skane", on=clock.today(), segment="young", count=5)
+
+    assert json.loads(outbox.encode(fact, uuid4(), clock.now()))["subject"] == "unit/skane"
+
+
+def test_office_holders_are_counted_live_with_published_shares(session: Session) -> None:
+    """Nobody holds a post any longer, but the shares stay until the next count."""
+    for segment, count in {"young": 10, "union_active": 20, "women": 30}.items():
+        session.add(party_row("holders", segment, count, 50 - count))
+
+    holders = office_holders(session, load_tree(session), "SE")
+
+    assert holders == Holders(members=0, young=0.2, union=0.4, women=0.6)

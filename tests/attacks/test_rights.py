@@ -84,6 +84,8 @@ FROM_ANY_UNIT = {
     "GET /goals/{key}/series",
     "GET /goals/{key}/series.csv",
     "GET /goals/{key}/waves",
+    "GET /member-counts",
+    "GET /panel-results",
     "GET /report",
     "GET /snapshots",
     "GET /snapshots/{snapshot_id}",

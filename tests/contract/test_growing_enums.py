@@ -18,16 +18,15 @@ def enums_of(schema: dict[str, Any]) -> dict[str, Any]:
     return {name: field for name, field in schema["properties"].items() if "enum" in field}
 
 
-def test_adding_officer_role_is_not_a_breaking_change() -> None:
+def test_adding_enum_value_is_not_a_breaking_change() -> None:
     published = documents.schemas()
     current = deepcopy(published)
-    for name in ("started", "ended", "voided"):
-        role = current[f"membership.assignment_{name}.v1"]["properties"]["role"]
-        role["enum"].append(NEW_VALUE)
-        assert role["description"] == GROWING_ENUM
+    source = current["membership.member_joined.v1"]["properties"]["source"]
+    source["enum"].append(NEW_VALUE)
+    assert source["description"] == GROWING_ENUM
 
     assert breaking_changes(published, current) == []
-    assert len(breaking_changes(current, published)) == 3
+    assert len(breaking_changes(current, published)) == 1
 
 
 def test_every_subscriber_schema_accepts_unknown_enum_values() -> None:

@@ -14,7 +14,7 @@ from tests.support.calling_guide import examples
 from tests.support.process import PROJECT
 
 REASONS = {
-    "Probes and Prometheus poll it.": ["GET /health/ready", "GET /prometheus"],
+    "Prometheus polls it.": ["GET /prometheus"],
     "Callers read the reference there.": ["GET /docs", "GET /docs/{}", "GET /openapi.json"],
     "A calendar program subscribes to it.": [
         "GET /me/calendar.ics",

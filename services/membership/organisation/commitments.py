@@ -7,7 +7,7 @@ from datetime import date
 from typing import Annotated, Any
 
 from marshmallow import fields, validate
-from sqlalchemy import ScalarSelect, String, delete, func, or_, select, tuple_
+from sqlalchemy import ScalarSelect, String, delete, extract, func, or_, select, tuple_
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, advisory_lock, insert_ignore
@@ -30,7 +30,7 @@ from infra.validation.date_checks import check_not_future
 from infra.validation.fields import QueryCount, UnitCode, Word
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
-from services.membership.commitment_queue import EVER, FactChange
+from services.membership.commitment_queue import EVER, FactChange, note_changes
 from services.membership.events import MembershipFact
 from services.membership.organisation.activity_counts import FactCount
 from services.membership.posts.models import Assignment
@@ -300,6 +300,21 @@ def _held_since(roles: Sequence[str], day: date) -> ScalarSelect[date]:
         or_(Assignment.ended_on.is_(None), Assignment.ended_on > day),
     )
     return query.scalar_subquery()
+
+
+def recheck_commitments(session: Session) -> None:
+    """Queue every unit and year that has facts or roles, after the programme's rules changed."""
+    facts = select(FactCount.unit, extract("year", FactCount.day)).distinct()
+    years = {(unit, int(year)) for unit, year in session.execute(facts)}
+    units = {*session.scalars(select(Assignment.unit).distinct()), *(unit for unit, _ in years)}
+    note_changes(session, years | {(unit, EVER) for unit in units})
+
+
+def stored_as_yearly(session: Session) -> set[tuple[str, bool]]:
+    """Return the key of each fulfilled commitment, and whether it was yearly then."""
+    recorded = select(Commitment.key, Commitment.year != NOT_YEARLY)
+    published = select(PublishedCommitment.key, PublishedCommitment.year != EVER)
+    return {(key, bool(is_yearly)) for key, is_yearly in session.execute(recorded.union(published))}
 
 
 def has_changes(session: Session) -> bool:

@@ -20,6 +20,7 @@ from infra.programme.model import Programme
 from infra.programme.model import Unit as ListedUnit
 from infra.programme.vocabulary import LEADERSHIP
 from services.membership.member_record.member import Member
+from services.membership.organisation.commitments import recheck_commitments, stored_as_yearly
 from services.membership.organisation.merges import merge_unit
 from services.membership.organisation.units import (
     FIRST_DAY,
@@ -46,6 +47,8 @@ class AppliedProgramme(Base):
     posts: Mapped[dict[str, list[str]]] = mapped_column(JSON)
     """The areas of each post."""
     country: Mapped[dict[str, Any]] = mapped_column(JSON)
+    commitments: Mapped[dict[str, list[Any]]] = mapped_column(JSON)
+    """The rules of each commitment that a fact fulfils."""
 
 
 @dataclass
@@ -78,6 +81,10 @@ def apply_programme(session: Session, programme: Programme) -> None:
     applied.units = {unit.code: asdict(unit) for unit in programme.units}
     applied.posts = {key: sorted(programme.areas_of(key)) for key in programme.posts}
     applied.country = asdict(programme.country)
+    rules = {k: [c.fact, c.yearly, c.levels] for k, c in programme.commitments.items() if c.fact}
+    if rules != applied.commitments:
+        recheck_commitments(session)
+    applied.commitments = rules
     session.add(applied)
 
 
@@ -91,12 +98,13 @@ def find_faults(session: Session, programme: Programme) -> list[Fault]:
     return [
         *_unit_faults(session, tree, programme, _compare(tree, applied, programme.units)),
         *_post_faults(session, applied, programme),
+        *_commitment_faults(session, programme),
         *_country_faults(session, applied, programme),
     ]
 
 
 def _read_applied(session: Session) -> AppliedProgramme:
-    empty = AppliedProgramme(id=1, units={}, posts={}, country={})
+    empty = AppliedProgramme(id=1, units={}, posts={}, country={}, commitments={})
     return session.get(AppliedProgramme, 1) or empty
 
 
@@ -187,6 +195,14 @@ def _post_faults(
                     "holds another post with it for the whole organisation."
                 )
                 yield Fault(f"posts.{post}.areas", message)
+
+
+def _commitment_faults(session: Session, programme: Programme) -> Iterator[Fault]:
+    stored = stored_as_yearly(session)
+    for key, commitment in programme.commitments.items():
+        if (key, not commitment.yearly) in stored:
+            message = "Is changed, but units have fulfilled it. Change it back, or use a new key."
+            yield Fault(f"commitments.{key}.yearly", message)
 
 
 def _country_faults(

@@ -12,8 +12,8 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, advisory_lock, increment_all
 from infra.events.event import Event
-from infra.organisation.commitments import CATALOGUE, level_of
-from services.metrics.counting.counters import Increment, reversed_increments
+from infra.organisation.commitments import CATALOGUE, LEVEL_OF_KIND, level_of
+from services.metrics.counting.counters import DayCounter, Increment, reversed_increments
 from services.metrics.counting.intervals import Interval, UnitStates, interval_steps, unit_states
 from services.metrics.counting.schemas import CommitmentData, ReopenedData
 
@@ -39,13 +39,11 @@ def apply_commitments(
 ) -> list[Increment]:
     """Store fulfilled and reopened commitments and return the counter increments.
 
-    The caller must have locked the units.
+    A commitment that the programme lacks is stored too. The caller must have locked the units.
     """
     counts: Counter[tuple[str, str, date]] = Counter()
     for event in events:
         data = event.data
-        if data.key not in CATALOGUE:
-            continue
         if isinstance(data, CommitmentData):
             counts[data.unit, data.key, data.fulfilled_on] += 1
         else:
@@ -60,6 +58,21 @@ def apply_commitments(
         for (unit, key, day), count in counts.items()
     ]
     increment_all(session, CountedCommitment, rows, "count")
+    return [*reversed_increments(before), *fulfilled_commitments(session, units)]
+
+
+def recount_commitments(session: Session) -> list[Increment]:
+    """Return the increments that adjust the counters to the programme's present commitments.
+
+    The caller must have locked the units.
+    """
+    advisory_lock(session, COMMITMENTS_LOCK)
+    units = unit_states(session, session.scalars(select(CountedCommitment.unit).distinct()).all())
+    counted = select(DayCounter.unit, DayCounter.measure, DayCounter.day, DayCounter.own).where(
+        DayCounter.unit.in_(units),
+        DayCounter.measure.in_({f"commitments.{level}" for level in LEVEL_OF_KIND.values()}),
+    )
+    before = [Increment(*row) for row in session.execute(counted)]
     return [*reversed_increments(before), *fulfilled_commitments(session, units)]
 
 

@@ -3,6 +3,7 @@ from typing import TypeVar, get_args, get_type_hints
 
 from sqlalchemy.orm import Session
 
+from infra.database import Database
 from infra.events.event import Event
 from infra.organisation import units
 from infra.organisation.assignments import AssignmentData, EndedData
@@ -11,7 +12,11 @@ from infra.organisation.units import UnitData, VersionCache
 from infra.service import Service, subscribe
 from services.metrics.counting import figure_rules, goal_rules, schemas
 from services.metrics.counting.activities import CountedActivity
-from services.metrics.counting.commitments import apply_commitments, fulfilled_commitments
+from services.metrics.counting.commitments import (
+    apply_commitments,
+    fulfilled_commitments,
+    recount_commitments,
+)
 from services.metrics.counting.counters import (
     Increment,
     UnitHistory,
@@ -49,6 +54,12 @@ def subscribe_rules(rules: Mapping[str, Callable[..., object]]) -> Callable[[Met
 
 class CountingEntrypoints(Service):
     unit_history = VersionCache(load_history)
+
+    @classmethod
+    def prepare(cls, database: Database) -> None:
+        with database.transaction() as session:
+            history = VersionCache(load_history).get(session, lock=True)
+            add_increments(session, history, recount_commitments(session))
 
     @subscribe_rules(goal_rules.RULES)
     def count(self, session: Session, events: list[Event[object]]) -> None:

@@ -7,12 +7,15 @@ import pytest
 
 from infra import clock
 from infra.database import Database
+from infra.organisation.commitments import CATALOGUE
 from infra.organisation.tree import Node
 from infra.organisation.units import load_tree
 from infra.programme.current import PROGRAMME
 from infra.programme.faults import ProgrammeError
 from infra.programme.model import Unit
 from services.membership.member_record.vault import Vault
+from services.membership.organisation.activity_counts import count_facts
+from services.membership.organisation.commitments import fulfil_commitment, publish_commitments
 from services.membership.organisation.merges import merge_on_request
 from services.membership.organisation.programme_changes import apply_programme
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree
@@ -179,3 +182,35 @@ def test_country_is_fixed_once_register_depends_on_it(
     seed_member(small_database, vault, unit="0001", personal_number=personal_number_of("19800102"))
 
     assert set(refusal(small_database, country=country)) == {f"country.{key}"}
+
+
+def test_new_commitment_is_fulfilled_by_earlier_facts(
+    small_database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with small_database.transaction() as session:
+        count_facts(session, [("0001", "conversation", clock.today())])
+        publish_commitments(session)
+    clear_outbox(small_database)
+    monkeypatch.setitem(CATALOGUE, "talk", replace(CATALOGUE["digital.use"], key="talk"))
+    added = {"talk": PROGRAMME.commitments["digital.use"]}
+
+    apply(small_database, commitments={**PROGRAMME.commitments, **added})
+    with small_database.transaction() as session:
+        publish_commitments(session)
+
+    events = [(name, data["key"]) for name, data in published_events(small_database)]
+    assert events == [("commitment_fulfilled", "talk")]
+
+
+@pytest.mark.parametrize("key", ["organise.map_interests", "digital.use"])
+def test_fulfilled_commitment_cannot_change_yearly(small_database: Database, key: str) -> None:
+    with small_database.transaction() as session:
+        tree, today = load_tree(session), clock.today()
+        fulfil_commitment(session, tree, "0001", "organise.map_interests", today)
+        count_facts(session, [("0001", "conversation", today)])
+        publish_commitments(session)
+    before = PROGRAMME.commitments[key]
+
+    faults = refusal(small_database, commitments={key: replace(before, yearly=not before.yearly)})
+
+    assert list(faults) == [f"commitments.{key}.yearly"]

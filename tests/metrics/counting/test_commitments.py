@@ -1,17 +1,20 @@
 """Tests the counting of fulfilled commitments, both one-off and yearly."""
 
 from collections import Counter
+from dataclasses import replace
 from datetime import date, timedelta
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from uuid import uuid4
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
 from infra import clock
 from infra.organisation.commitments import CATALOGUE, LEVEL_OF_KIND
 from services.metrics.rebuilds.use_cases import Rebuilds
+from services.metrics.service import MetricsService
 from tests.conftest import System
 from tests.metrics.factories import (
     DAYS,
@@ -109,6 +112,19 @@ def test_inapplicable_and_unknown_commitments_are_ignored(metrics: Metrics) -> N
     deliver(metrics, fulfilled("1001-c", ONCE, DAYS[9]))
     deliver(metrics, fulfilled("1001", "tomorrow.something", DAYS[9]))
     assert values(metrics, "SE", 2026) == [0]
+
+
+def test_start_recounts_after_commitments_changed(
+    metrics: Metrics, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    for key in (ONCE, YEARLY, "tomorrow.something"):
+        deliver(metrics, fulfilled("1001", key, date(2025, 3, 1)))
+    monkeypatch.setitem(CATALOGUE, "tomorrow.something", CATALOGUE[YEARLY])
+    monkeypatch.setitem(CATALOGUE, ONCE, replace(CATALOGUE[ONCE], levels=("party",)))
+
+    for _ in range(2):
+        MetricsService.prepare(metrics.database)
+        assert values(metrics, "SE", 2025, 2026) == [2, 0]
 
 
 def test_commitments_stop_counting_when_unit_closes(metrics: Metrics) -> None:

@@ -626,6 +626,7 @@ def upgrade() -> None:
         sa.Column("units", sa.JSON, nullable=False),
         sa.Column("posts", sa.JSON, nullable=False),
         sa.Column("country", sa.JSON, nullable=False),
+        sa.Column("commitments", sa.JSON, nullable=False),
     )
     op.create_table(
         "unit_version",

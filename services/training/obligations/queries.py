@@ -11,7 +11,7 @@ from infra.database.queries import is_within, matches
 from infra.errors import Forbidden
 from infra.organisation.tree import Tree
 from infra.validation.schema import from_attributes
-from services.training.courses.models import Course, CourseSession
+from services.training.courses.models import OBLIGATION_KINDS, Course, CourseSession
 from services.training.known_members import (
     Join,
     KnownMember,
@@ -78,6 +78,8 @@ def check_reach(reaches: Reaches, obligations: Iterable[Obligation]) -> None:
 def list_obligations(session: Session, tree: Tree, query: ObligationsQuery) -> Page[Obligation]:
     obligations = select(Obligation).where(
         is_within(Obligation.unit, tree, query.unit),
+        # An earlier programme's obligations stay stored, but nobody owes them.
+        Obligation.kind.in_(OBLIGATION_KINDS),
         ~IS_ERASED,
         *matches(Obligation, query, "kind", "status"),
     )
@@ -193,7 +195,7 @@ def _count_by_status(
             func.count(Obligation.completed_on).label("took_part"),
         )
         .where(is_within(Obligation.unit, tree, query.unit), *matches(Obligation, query, "kind"))
-        .where(~(IS_AT_STAGE["owed"] & IS_ERASED))
+        .where(Obligation.kind.in_(OBLIGATION_KINDS), ~(IS_AT_STAGE["owed"] & IS_ERASED))
         .group_by(Obligation.unit, Obligation.status)
     )
     return session.execute(counts).all()

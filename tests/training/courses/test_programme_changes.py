@@ -1,10 +1,13 @@
 from datetime import date, timedelta
 
+import pytest
 from sqlalchemy.orm import Session
 
 from infra.organisation.tree import Tree
 from infra.organisation.units import UnitMergeData
 from services.training.courses.programme_changes import hand_over_courses
+from services.training.obligations import queries
+from services.training.obligations.schemas import ObligationsQuery, SummaryQuery
 from tests.training import factories
 from tests.training.factories import EDUCATION, STARTS, deliver, joined, transferred
 
@@ -26,3 +29,16 @@ def test_obligation_of_earlier_year_counts_in_old_unit(session: Session) -> None
 
     assert factories.get_obligation(session, EDUCATION).unit == "1281"
     assert {data["unit"] for _, data in factories.published(session, EDUCATION)} == {"1280"}
+
+
+def test_removed_obligation_is_neither_listed_nor_counted(
+    session: Session, tree: Tree, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    deliver(session, [joined(date(2025, 1, 10))])
+    monkeypatch.setattr(queries, "OBLIGATION_KINDS", (EDUCATION,))
+
+    listed = queries.list_obligations(session, tree, ObligationsQuery(unit="SE")).items
+    summary = queries.summarise(session, tree, SummaryQuery(unit="SE"), STARTS.date())
+
+    assert [each.kind for each in listed] == [EDUCATION]
+    assert summary.open + summary.overdue == 1

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra.clock import TIME_ZONE
 from infra.errors import Conflict, Invalid
-from infra.organisation.units import load_tree
+from infra.organisation.units import UnitMergeData, load_tree
 from services.campaign.meetings.models import Activity
 from services.campaign.meetings.schemas import ActivityChange, ActivityLeader
 from services.campaign.meetings.series import (
@@ -21,6 +21,7 @@ from services.campaign.meetings.series import (
     plan_series,
 )
 from services.campaign.meetings.use_cases import cancel_activity, change_activity
+from services.campaign.members.unit_merges import hand_over
 from tests.campaign.factories.activities import NOW, activity_request
 
 pytestmark = pytest.mark.frozen(now=NOW)
@@ -147,3 +148,12 @@ def test_cancelling_series_spares_earlier_and_cancelled_dates(session: Session) 
     cancel_activity(session, dates[2], "weather")
     cancel_series(session, dates[1], "too_few")
     assert [each.cancel_reason for each in dates] == [None, "too_few", "weather", "too_few"]
+
+
+def test_merged_units_date_cannot_cancel_its_successors(session: Session) -> None:
+    first, *later = plan(session, tuesdays())
+    hand_over(session, UnitMergeData(code="1280", into="1281", merged_on=later[0].held_on))
+
+    cancel_series(session, first, "other")
+
+    assert {each.status for each in later} == {"planned"}

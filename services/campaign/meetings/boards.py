@@ -14,7 +14,7 @@ from infra.database.queries import rows_by_id
 from infra.events.event import Event
 from infra.organisation import assignments
 from infra.programme.current import PROGRAMME
-from infra.programme.vocabulary import ELECTED_POST
+from infra.programme.vocabulary import ELECTED_POST, TASK_ROLES
 from infra.security.caller import Caller
 from infra.validation.fields import Text
 from services.campaign.known_members import MERGES_LOCK_ID, resolve_member_ids, with_merged_ids
@@ -55,7 +55,7 @@ class BoardSeat(assignments.AssignmentTerm, Base):
 
 def store_seats(session: Session, events: Sequence[Event[SeatData]]) -> None:
     """Apply the events about posts and elected titles, in any order."""
-    events = [each for each in events if each.data.role in (ELECTED_POST, *PROGRAMME.posts)]
+    events = [each for each in events if each.data.role not in TASK_ROLES]
     if not events:
         return
     # The lock keeps out an erasure, and another batch about the same assignments.

@@ -16,6 +16,7 @@ from infra.correspondence.occasions import (
     WelcomeRequest,
 )
 from infra.correspondence.weeks import Calendars, WeekRequest
+from infra.database import Database
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.errors import Forbidden, Unauthorized
@@ -29,6 +30,8 @@ from infra.organisation.own_calendars import (
     OwnCalendarRequest,
 )
 from infra.organisation.tree import ROOT, Tree
+from infra.programme.current import PROGRAMME
+from infra.programme.faults import ProgrammeError
 from infra.rpc.internal import internal
 from infra.service import Service, subscribe
 from infra.service.key_revocations import check_may_create_key
@@ -56,7 +59,7 @@ from services.campaign.meetings.attendance import (
     void_attendance,
 )
 from services.campaign.meetings.boards import boards_of_caller
-from services.campaign.meetings.kinds import ActivityKindRequest, add_kind, list_kinds
+from services.campaign.meetings.kinds import ActivityKindRequest, add_kind, find_faults, list_kinds
 from services.campaign.meetings.models import Activity, ActivityKind, Signup
 from services.campaign.meetings.own_meetings import (
     MemberCalendar,
@@ -99,6 +102,12 @@ from services.campaign.yearly_plan.templates import check_template
 
 
 class MeetingEntrypoints(Service):
+    @classmethod
+    def prepare(cls, database: Database) -> None:
+        with database.read_only() as session:
+            if faults := find_faults(session, PROGRAMME):
+                raise ProgrammeError(PROGRAMME.folder, faults)
+
     @route(
         "POST", "/activities", "campaign:meetings", response=schemas.ActivityResponse, public=True
     )

@@ -3,16 +3,18 @@
 from dataclasses import dataclass
 from typing import Annotated
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra.database import insert_ignore
 from infra.database.paging import Page, page_of_items
 from infra.errors import Conflict, invalid
 from infra.programme.current import PROGRAMME
+from infra.programme.faults import Fault
+from infra.programme.model import Programme
 from infra.validation.query_strings import Paging
 from services.campaign.fields import ImpersonalText
-from services.campaign.meetings.models import ActivityKind
+from services.campaign.meetings.models import Activity, ActivityKind
 from services.campaign.meetings.schemas import KindWord
 
 
@@ -54,3 +56,19 @@ def check_kind(session: Session, word: str) -> None:
             "kind",
             "There is no such kind of activity. `GET /activity-kinds` lists them.",
         )
+
+
+def find_faults(session: Session, programme: Programme) -> list[Fault]:
+    """Refuse to remove a kind that may have decided, since its meetings would become activities."""
+    removed = (
+        select(Activity.kind, func.count())
+        .where(Activity.kind.not_in(programme.meeting_kinds))
+        .where(Activity.kind.not_in(select(ActivityKind.word)))
+        .group_by(Activity.kind)
+        .having(func.count().filter(Activity.open) == 0)
+    )
+    remedy = "Put it back. To rename a kind, change its name and keep its key."
+    return [
+        Fault(f"meeting_kinds.{kind}", f"Is removed, but in use (closed meetings: {n}). {remedy}")
+        for kind, n in session.execute(removed)
+    ]

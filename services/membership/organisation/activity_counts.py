@@ -26,6 +26,7 @@ Fact = tuple[str, str, date]
 
 
 SIGNS_OF_LIFE = ("conversation", "activity", "course")
+BOARD_KINDS = [key for key, kind in PROGRAMME.meeting_kinds.items() if kind.board_only]
 
 DIVIDED_GOALS = [
     key for key, goal in PROGRAMME.goals.items() if goal.is_divisible and goal.counter != "left"
@@ -124,7 +125,9 @@ def activity_facts(events: Iterable[Event[ActivityData]]) -> Iterator[Fact]:
     """Yield the (unit, name, date) tuples to count for activities that were held."""
     for event in events:
         unit, day = event.data.unit, event.data.held_on
-        yield unit, "activity", day
+        # The units above see the day of the last activity.
+        if event.data.kind not in BOARD_KINDS:
+            yield unit, "activity", day
         yield unit, f"activity.{event.data.kind}", day
         if event.data.open:
             yield unit, "open_activity", day

@@ -21,6 +21,7 @@ from services.campaign.meetings.boards import (
     boards_of_member,
     store_seats,
 )
+from services.campaign.meetings.kinds import find_faults
 from services.campaign.meetings.schemas import ActivityChange
 from services.campaign.meetings.use_cases import change_activity
 from services.campaign.members.changes import erase_members, merge_members
@@ -156,3 +157,16 @@ def test_board_meeting_is_hidden_from_officers_above(embedded: System) -> None:
     ]
     assert [each.status_code for each in refusals] == [404, 404, 404, 404, 422, 422]
     assert "Only the board" in refusals[-1].text
+
+
+@frozen
+def test_kind_with_only_closed_meetings_cannot_be_removed(session: Session) -> None:
+    for kind in ("board_meeting", "decision_meeting", "theme_meeting"):
+        make_activity(session, kind=kind)
+    kept = {"social": PROGRAMME.meeting_kinds["social"]}
+
+    faults = find_faults(session, replace(PROGRAMME, meeting_kinds=kept))
+
+    keys = {fault.key for fault in faults}
+    assert keys == {"meeting_kinds.board_meeting", "meeting_kinds.decision_meeting"}
+    assert find_faults(session, PROGRAMME) == []

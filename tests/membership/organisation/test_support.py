@@ -12,12 +12,17 @@ from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
+from infra.events.event import Event
 from infra.organisation.units import load_tree
 from infra.validation.query_strings import UnitPageQuery
 from services.membership.member_record.member import Member, PastMembership
 from services.membership.member_record.permissions import reaches_all
 from services.membership.member_record.vault import Vault
-from services.membership.organisation.activity_counts import count_facts
+from services.membership.organisation.activity_counts import (
+    ActivityData,
+    activity_facts,
+    count_facts,
+)
 from services.membership.organisation.commitments import fulfil_commitment
 from services.membership.organisation.support import (
     INACTIVE_AFTER,
@@ -448,3 +453,10 @@ def test_member_who_is_taken_out_moves_to_the_branch(
 
     assert member_counts(small_database, "norr")["0001"] == (2, 1)
     assert member_counts(small_database, "0001") == {"0001-by": (2, 1)}
+
+
+def test_board_meeting_is_not_the_last_activity() -> None:
+    data = ActivityData(unit="0001", held_on=LATELY, kind="board_meeting", open=False)
+    held = Event(uuid4(), "campaign", "campaign.activity_held.v1", "", data, 1, "one")
+
+    assert [fact for _, fact, _ in activity_facts([held])] == ["activity.board_meeting"]

@@ -25,10 +25,15 @@ def find_content_faults(programme: Programme) -> Iterator[Fault]:
 
 
 def _meeting_kinds(programme: Programme) -> Iterator[Fault]:
+    if not programme.meeting_kinds:
+        yield Fault("meeting_kinds", 'Is empty. Add one, such as social = { name = "Social" }.')
     conferences = [key for key, kind in programme.meeting_kinds.items() if kind.conference]
     if programme.features.conference and len(conferences) != 1:
         message = "Give exactly one kind conference = true, or remove features.conference."
         yield Fault("meeting_kinds", message)
+    for key in conferences:
+        if programme.meeting_kinds[key].board_only:
+            yield Fault(f"meeting_kinds.{key}.board_only", "All units see a conference. Remove it.")
     if conferences and not programme.features.conference:
         message = "Remove it, or set conference = true under [features]."
         yield Fault(f"meeting_kinds.{conferences[0]}.conference", message)
@@ -66,6 +71,10 @@ def _commitments(programme: Programme) -> Iterator[Fault]:
             yield Fault(f"{place}.fact", unknown("fact", commitment.fact, facts))
         if (commitment.fact is None) != (commitment.fulfilled_by is None):
             yield Fault(f"{place}.fulfilled_by", "Give both fact and fulfilled_by, or neither.")
+        if commitment.yearly and (commitment.fact or "").startswith(("post.", "role_")):
+            yield Fault(
+                f"{place}.yearly", "A role fulfils it while it is held. Remove it."
+            )
 
 
 def _templates(programme: Programme) -> Iterator[Fault]:

@@ -46,6 +46,10 @@ KEY = validate.Regexp(
     error="Not a key. Use at most 40 letters from a to z, with _ between words.",
 )
 Key = Annotated[str, KEY]
+GOAL_KEY = validate.Regexp(
+    r"(?=.{1,40}\Z)[a-z][a-z0-9]*(_[a-z0-9]+)*\Z",
+    error="Not a key. Use at most 40 letters from a to z and digits, such as members_2030.",
+)
 Year = Annotated[int, Count(1900, 2200)]
 
 
@@ -199,7 +203,7 @@ class Decisions:
     obligations: dict[Annotated[str, one_of(WELCOME_CALL, *TRAINING_OBLIGATIONS)], Obligation] = (
         field(default_factory=dict)
     )
-    goals: dict[Key, Goal]
+    goals: dict[Annotated[str, GOAL_KEY], Goal]
     commitments: dict[Annotated[str, Text(1, 60)], Commitment] = field(default_factory=dict)
     meeting_kinds: dict[Key, MeetingKind]
     course_kinds: dict[Key, Translated]

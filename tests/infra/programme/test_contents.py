@@ -22,6 +22,18 @@ from infra.programme.loader import OPTIONAL_FILES, find_folder, load_programme
         ("programme.toml", 'jobb = "arbete"', 'jobb = "work"', "topic_aliases.jobb"),
         ("programme.toml", "\nskola = ", "\nSkola = ", "topics.Skola"),
         ("programme.toml", ", conference = true", "", "meeting_kinds"),
+        (
+            "programme.toml",
+            ", conference = true",
+            ", conference = true, board_only = true",
+            "meeting_kinds.conference.board_only",
+        ),
+        (
+            "programme.toml",
+            'fact = "post.union_leader"',
+            'fact = "post.union_leader"\nyearly = true',
+            "commitments.union.appoint_leaders.yearly",
+        ),
     ],
 )
 def test_fault_names_its_file_and_key(
@@ -44,3 +56,11 @@ def test_first_contents_are_optional_except_a_promised_introduction(tmp_path: Pa
     assert load_programme(tmp_path / "ireland").templates == []
     with pytest.raises(ProgrammeError, match=r"courses\.toml: introduction: Is missing"):
         load_programme(tmp_path / "sweden")
+
+
+def test_goal_key_can_have_digits(tmp_path: Path) -> None:
+    folder = shutil.copytree(find_folder("ireland"), tmp_path / "own")
+    with (folder / "programme.toml").open("a") as file:
+        file.write('\n[goals.members_2030]\nname = "Members"\ncounts = "members"\n')
+
+    assert "members_2030" in load_programme(folder).goals

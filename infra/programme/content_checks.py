@@ -72,9 +72,7 @@ def _commitments(programme: Programme) -> Iterator[Fault]:
         if (commitment.fact is None) != (commitment.fulfilled_by is None):
             yield Fault(f"{place}.fulfilled_by", "Give both fact and fulfilled_by, or neither.")
         if commitment.yearly and (commitment.fact or "").startswith(("post.", "role_")):
-            yield Fault(
-                f"{place}.yearly", "A role fulfils it while it is held. Remove it."
-            )
+            yield Fault(f"{place}.yearly", "A role fulfils it while it is held. Remove it.")
 
 
 def _templates(programme: Programme) -> Iterator[Fault]:

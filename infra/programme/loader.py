@@ -74,6 +74,8 @@ def _languages(folder: Path, contents: dict[str, Any]) -> list[str]:
         if missing := missing_catalogues(language):
             message = f'"{language}" lacks texts. Translate the English ones: {", ".join(missing)}.'
             raise ProgrammeError(folder, [Fault("languages", message)])
+    if len(set(languages)) < len(languages):
+        raise ProgrammeError(folder, [Fault("languages", "Has a language twice. Remove one.")])
     return languages
 
 
@@ -81,11 +83,11 @@ def _read_units(folder: Path) -> list[Unit]:
     text = _read(folder, UNITS_FILE)
     # Excel separates by semicolons in many countries, and then writes decimal commas.
     delimiter = ";" if ";" in text.partition("\n")[0] else ","
-    rows = csv.reader(io.StringIO(text), delimiter=delimiter)
-    columns = [heading.strip() for heading in next(rows, [])]
+    rows = _numbered_rows(folder, text, delimiter)
+    columns = [heading.strip() for heading in next(rows, (1, []))[1]]
     units, faults = [], list(_check_columns(columns))
-    for row in () if faults else rows:
-        key = f"row {rows.line_num}"
+    for number, row in () if faults else rows:
+        key = f"row {number}"
         pairs = list(zip_longest(columns, map(str.strip, row), fillvalue=""))
         cells = {
             column: cell.replace(",", ".") if column in ("latitude", "longitude") else cell
@@ -103,6 +105,17 @@ def _read_units(folder: Path) -> list[Unit]:
     if faults:
         raise ProgrammeError(folder, faults[:20])
     return units
+
+
+def _numbered_rows(folder: Path, text: str, delimiter: str) -> Iterator[tuple[int, list[str]]]:
+    rows, number = csv.reader(io.StringIO(text), delimiter=delimiter), 0
+    try:
+        for row in rows:
+            number = rows.line_num
+            yield number, row
+    except csv.Error:
+        fault = Fault(f"row {number + 1}", "A cell is too long. Close its quotes.", UNITS_FILE)
+        raise ProgrammeError(folder, [fault]) from None
 
 
 def _check_columns(columns: list[str]) -> Iterator[Fault]:

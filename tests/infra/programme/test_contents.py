@@ -19,6 +19,8 @@ from infra.programme.loader import OPTIONAL_FILES, find_folder, load_programme
         ("guides.toml", "[guides.chair]", "[guides.chiar]", "guides.chiar"),
         ("courses.toml", 'kind = "member_', 'kind = "', "courses.member_education.kind"),
         ("programme.toml", "course.academy", "course.x", "commitments.campaign.academy.fact"),
+        ("programme.toml", '["sv", "en"]', '["sv", "sv"]', "languages"),
+        pytest.param("units.csv", "code,", '"' + "x" * 140_000, "row 1", id="open quote"),
         ("programme.toml", 'jobb = "arbete"', 'jobb = "work"', "topic_aliases.jobb"),
         ("programme.toml", "\nskola = ", "\nSkola = ", "topics.Skola"),
         ("programme.toml", ", conference = true", "", "meeting_kinds"),

@@ -109,9 +109,7 @@ class _ReportBatch:
                     "The campaign is not open on that day. Leave out `campaign_id`.",
                 )
         if report.workplace is not None and report.workplace not in self._workplaces:
-            raise invalid(
-                "workplace", "There is no such workplace. `GET /workplaces` lists them."
-            )
+            raise invalid("workplace", "There is no such workplace. `GET /workplaces` lists them.")
 
     def insert(self, reports: list[ConversationRequest]) -> dict[UUID, Conversation]:
         now = clock.now()

@@ -41,6 +41,16 @@ class Translations(fields.Field[Mapping[str, str]]):
 Translated = Annotated[Mapping[str, str], Translations()]
 """A text by language."""
 
+
+class Number(fields.Float):
+    """A number that is not in quotes, since "10.000" could mean either ten or ten thousand."""
+
+    def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> float:
+        if isinstance(value, str):
+            raise ValidationError("Not a number. Write it as 2_000 or 0.9, without quotes.")
+        return super()._deserialize(value, attr, data, **kwargs)
+
+
 KEY = validate.Regexp(
     r"(?=.{1,40}\Z)[a-z]+(_[a-z]+)*\Z",
     error="Not a key. Use at most 40 letters from a to z, with _ between words.",
@@ -124,9 +134,9 @@ class Goal:
     """A counter, or a part of one, such as `conversations.workplace`."""
     meaning: Translated | None = None
     main: bool = False
-    target: float | None = None
+    target: Annotated[float, Number()] | None = None
     """The party's target, until somebody sets one for the year. A share holds for every unit."""
-    baseline: float | None = None
+    baseline: Annotated[float, Number()] | None = None
     must_exceed: bool = False
     must_grow: bool = False
     """Whether every unit's target is its own value in the year before."""

@@ -70,6 +70,9 @@ class MemberCall(Acted, Replayable):
 
     `paid_until` is the fee's expiry date at the time of the call. The lists ignore the row once the
     member has paid again. `voided` marks a call that was recorded by mistake.
+
+    `within_days` is the programme's deadline for a welcome when the call was recorded, if it had
+    one. A later deadline must not change what the call was counted as.
     """
 
     __tablename__ = "member_call"
@@ -80,6 +83,7 @@ class MemberCall(Acted, Replayable):
     called_on: Mapped[date]
     answer: Mapped[str] = mapped_column(String(20))
     call_again_on: Mapped[date | None] = mapped_column(index=True)
+    within_days: Mapped[int | None]
     recorded_at: Mapped[datetime] = mapped_column(Instant)
     voided: Mapped[bool] = mapped_column(server_default=false())
 
@@ -150,6 +154,7 @@ def record_call(
         member_id=member.id,
         paid_until=member.paid_until,
         call_again_on=next_call(request.called_on, request.answer),
+        within_days=WELCOME_WITHIN.days or None,
         recorded_at=clock.now(),
         voided=False,
     )
@@ -207,9 +212,10 @@ def publish_welcomes(session: Session, *members: Member) -> Iterator[None]:
 
 
 def _welcomes(session: Session, member: Member) -> list[MemberWelcomed]:
-    calls = select(MemberCall.called_on).where(MemberCall.member_id == member.id)
-    days = session.scalars(calls.where(~MemberCall.voided)).all()
-    if not days or not WELCOME_WITHIN:
+    calls = select(MemberCall.called_on, MemberCall.within_days).filter_by(member_id=member.id)
+    rows = session.execute(calls.where(~MemberCall.voided))
+    deadlines = [(day, within_days) for day, within_days in rows if within_days]
+    if not deadlines:
         return []
     query = select(PastMembership).where(PastMembership.member_id == member.id)
     joins = [
@@ -224,7 +230,7 @@ def _welcomes(session: Session, member: Member) -> list[MemberWelcomed]:
         for unit, joined_on, source, left_on in joins
         if source != "import"
         and member.is_published(left_on)
-        and any(joined_on <= day <= joined_on + WELCOME_WITHIN for day in days)
+        and any(0 <= (day - joined_on).days <= within_days for day, within_days in deadlines)
     ]
 
 

@@ -67,6 +67,17 @@ def test_welcome_is_voided_with_its_last_call(database: Database, vault: Vault) 
         assert len(welcomes(database)) == count
 
 
+def test_welcome_is_voided_after_the_deadline_is_shortened(
+    database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    call = call_member(database, seed_member(database, vault, joined_on=ago(6)), "reached")
+    monkeypatch.setattr("services.membership.welcome.calls.WELCOME_WITHIN", timedelta(days=3))
+
+    with database.transaction() as session:
+        void_call(session, call.id, lambda _: None)
+    assert welcomes(database) == []
+
+
 def test_welcome_follows_a_corrected_join(database: Database, vault: Vault) -> None:
     member = seed_member(database, vault, joined_on=ago(9))
     call_member(database, member, "reached")

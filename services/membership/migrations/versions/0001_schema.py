@@ -272,6 +272,7 @@ def upgrade() -> None:
         sa.Column("called_on", sa.Date, nullable=False),
         sa.Column("answer", sa.String(20), nullable=False),
         sa.Column("call_again_on", sa.Date),
+        sa.Column("within_days", sa.Integer),
         sa.Column("who", sa.Text, nullable=False),
         sa.Column("who_posts", sa.Text),
         sa.Column("who_unit", sa.String(64)),

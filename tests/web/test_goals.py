@@ -139,3 +139,21 @@ def test_overview_shows_goals_and_meetings_independently(page: Page, embedded: S
     page.reload()
     expect(cards).to_have_count(3)
     expect(page.locator(".card", has_text="Kommande").get_by_role("alert")).to_be_visible()
+
+
+def test_chart_begins_in_january_west_of_greenwich(page: Page, embedded: System) -> None:
+    def move_west(route: Route) -> None:
+        response = route.fetch()
+        assert "Europe/Stockholm" in response.text()
+        body = response.text().replace("Europe/Stockholm", "America/Toronto")
+        route.fulfill(response=response, body=body)
+
+    report = {"unit": BRANCH, "arena": "phone", "count": 1, "held_on": str(today())}
+    assert embedded.call("POST", "campaign", "/conversations", {**report, "id": str(uuid4())}).ok
+    embedded.settle()
+    page.route(re.compile(r":\d+/goals\?"), move_west)
+    page.goto(with_token(embedded, "?goal=conversations"))
+    page.wait_for_function("() => window.Chart?.getChart(document.querySelector('canvas'))?.width")
+    chart = "Chart.getChart(document.querySelector('canvas'))"
+    assert page.evaluate(f"{chart}.scales.x.ticks[0].label") == "jan"
+    wait_until_loaded(page)

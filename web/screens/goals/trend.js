@@ -8,8 +8,11 @@ import { load, part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
 import { formatValue, isShare, isSum, nameOf } from "../../subjects/goals/goal_card.js";
 import { t } from "../../texts/app/index.js";
-import { dayOf, formatDate, formatDay } from "../../texts/formats.js";
+import { formatDate, formatDay } from "../../texts/formats.js";
 import { lineChart } from "./chart.js";
+
+/** A point lies at midnight in UTC, which is the day before in a zone west of it. @param {number} x */
+const dayAt = (x) => new Date(x).toISOString().slice(0, 10);
 
 /**
  * Returns a year's values. Each is placed in the board's year, so that two years can be compared.
@@ -54,8 +57,8 @@ function plotOf({ board: { year }, goal }, now, before, outlook) {
     lines: lines.filter(({ points }) => points.length),
     x: {
       ...{ min, max, ticks: Array.from({ length: 12 }, (_, month) => Date.UTC(year, month, 1)) },
-      formatTick: (x) => formatDate(x, { month: "short" }).replace(".", ""),
-      format: (x) => formatDate(x, { day: "numeric", month: "long" }),
+      formatTick: (x) => formatDate(dayAt(x), { month: "short" }).replace(".", ""),
+      format: (x) => formatDate(dayAt(x), { day: "numeric", month: "long" }),
     },
     y: { isShare: isShare(goal), isFromZero: goal.kind !== "stock", format: (y) => formatValue(goal, y) },
   };
@@ -70,10 +73,10 @@ export function trend(subject) {
   /** @type {Table<Point>} */
   const table = new Table({
     label: t("goals.over_time"),
-    key: ({ x }) => dayOf(x),
+    key: ({ x }) => dayAt(x),
     empty: t("goals.no_values"),
     columns: [
-      { label: t("goals.day"), cell: ({ x }) => formatDay(x) },
+      { label: t("goals.day"), cell: ({ x }) => formatDay(dayAt(x)) },
       { label: t("goals.value"), cell: ({ y }) => formatValue(goal, y), isNumber: true },
     ],
   });

@@ -7,17 +7,17 @@ import { addressOf } from "../../parts/address.js";
 import { openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
 import { leaveFor } from "../../parts/notice.js";
-import { pickUnit } from "../../parts/pickers.js";
 import { t } from "../../texts/app/index.js";
 import { addDays, today } from "../../texts/formats.js";
 import { isInUse, programme } from "../../texts/programme.js";
+import { pickHome } from "./pick_home.js";
 
 const RECENT_DAYS = 30;
 const SOURCES = /** @type {const} */ (["recruiter", "conversation", "activity", "union", "digital"]);
 
 /** @param {MemberList} list */
 export async function registerMember(list) {
-  const unit = list.canSortByName ? list.unit : await pickUnit(t("members.new_where"), list.unit);
+  const unit = list.canSortByName ? list.unit : await pickHome(t("members.new_where"), list);
   if (!unit) return;
   const homes = () => [unit, ...(unit === list.unit ? (list.children.value ?? []) : [])];
   const units = () => homes().map(({ code, name }) => ({ value: code, label: name }));

@@ -9,7 +9,7 @@ import { icon } from "../../parts/icon.js";
 import { button, card, empty, rows } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
-import { formatDate, formatDay, thisYear, today } from "../../texts/formats.js";
+import { formatDate, formatDay, formatNumber, thisYear, today } from "../../texts/formats.js";
 import { postName } from "../../texts/posts.js";
 import { nameOf } from "../goals/goal_card.js";
 
@@ -57,7 +57,7 @@ function courseReason({ kind, day, seats }) {
 /** @param {Thing} thing */
 function reasonOf(thing) {
   const { kind, count = 0, day, goal } = thing;
-  if (goal) return t("week.why.behind", { value: goal.value, target: goal.target, count });
+  if (goal) return t("week.why.behind", { value: formatNumber(goal.value), target: formatNumber(goal.target), count });
   if (kind === "fill_post") return t("week.why.willing", { count });
   if (kind === "support_branches") return t("week.why.quiet");
   if (kind === "plan_meeting") return day ? t("week.why.last", { day: dayText(day) }) : t("week.why.unplanned");

@@ -2,25 +2,24 @@
 
 /** @import { Session } from "../../../types.js" */
 /** @import { Fields, Values } from "../../../parts/fields.js" */
-import { get, post } from "../../../api/client.js";
+import { post } from "../../../api/client.js";
 import { redraw } from "../../../parts/drawing.js";
 import { Invalid } from "../../../parts/errors.js";
 import { openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button } from "../../../parts/layout.js";
 import { askAndAct } from "../../../parts/notice.js";
-import { pick } from "../../../parts/pickers.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, today } from "../../../texts/formats.js";
 import { isInUse } from "../../../texts/programme.js";
+import { pickHome } from "../pick_home.js";
 import { assignmentName } from "./cards.js";
 import { explain, saveChanges } from "./changes.js";
 import { banner, nameOf } from "./layout.js";
 
 /** @typedef {Membership["MemberProfile"]} Member */
 
-const HOME_KINDS = ["branch", "association", "club"];
 const REASONS = /** @type {const} */ (["own_request", "unpaid", "death", "exclusion"]);
 const SOURCES = /** @type {const} */ (["digital", "recruiter", "conversation", "activity", "union", "import"]);
 
@@ -48,20 +47,6 @@ function sourceField(fields, value) {
   const choices = SOURCES.filter(isInUse).map((source) => ({ value: source, label: t(`person.source.${source}`) }));
   return fields.select("source", t("person.source"), choices, { value });
 }
-
-/** @type {(title: string, session: Session, except?: string) => Promise<Access["PlacedUnit"] | undefined>} */
-const pickHome = (title, { unit }, except) =>
-  pick({
-    title,
-    label: t("person.home"),
-    none: t("person.home_none", { unit: unit.name }),
-    search: async (search) => {
-      const { items } = await get("/access/unit-tree", { query: { below: unit.code, search } });
-      return items.filter(({ kind, code }) => HOME_KINDS.includes(kind) && code !== except);
-    },
-    name: ({ name }) => name,
-    about: ({ kind, parent_name }) => `${t(`unit.${kind}`)}, ${parent_name}`,
-  });
 
 /** @param {Member["assignments"]} assignments */
 const endingBanner = (assignments) =>

@@ -161,7 +161,8 @@ def _units(programme: Programme) -> Iterator[Fault]:
         if parent_kind is None and unit.parent is not None:
             yield Fault(f"{unit.code}.parent", "Leave it empty for the party.", UNITS_FILE)
         elif kinds.get(unit.parent or "") != parent_kind:
-            message = f"The unit needs a parent. Write the code of a {parent_kind} in this file."
+            problem = f'"{unit.parent}" cannot be its parent' if unit.parent else "Is missing"
+            message = f"{problem}. Write the code of a {parent_kind} in this file."
             yield Fault(f"{unit.code}.parent", message, UNITS_FILE)
         elif unit.parent in merged and not unit.merged_into:
             message = f'"{unit.parent}" is merged. Write the code of its successor.'

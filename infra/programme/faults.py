@@ -21,7 +21,7 @@ REMEDIES = {
     "Not a valid string.": "Not a text. Put it in quotes.",
     "Not a valid list.": 'Not a list. Write it as ["one", "two"].',
     "Not a valid mapping type.": "Not a table. Write it as a [section] with keys.",
-    "Invalid input type.": "Not a table. Write it as a [section] with keys.",
+    "Invalid input type.": 'Not a table. Write it as a [section], or as { key = "value" }.',
     "Not a whole number.": "Not a whole number. Write it as 2000 or 2_000, without quotes.",
     "Not a valid integer.": "Not a whole number. Write only digits.",
     "Not a valid number.": "Not a number. Write it as 59.5, with a point.",

@@ -84,7 +84,7 @@ def _read_units(folder: Path) -> list[Unit]:
     # Excel separates by semicolons in many countries, and then writes decimal commas.
     delimiter = ";" if ";" in text.partition("\n")[0] else ","
     rows = _numbered_rows(folder, text, delimiter)
-    columns = [heading.strip() for heading in next(rows, (1, []))[1]]
+    columns = [heading.strip().lower() for heading in next(rows, (1, []))[1]]
     units, faults = [], list(_check_columns(columns))
     for number, row in () if faults else rows:
         key = f"row {number}"
@@ -151,7 +151,8 @@ def _read_toml(folder: Path, file: str) -> dict[str, Any]:
     try:
         return tomllib.loads(_read(folder, file))
     except tomllib.TOMLDecodeError as error:
-        raise ProgrammeError(folder, [Fault("", f"{error}. Correct that line.", file)]) from None
+        message = f"{error}. Correct that line. Put texts in quotes, and write numbers as 5000."
+        raise ProgrammeError(folder, [Fault("", message, file)]) from None
 
 
 def _read(folder: Path, file: str) -> str:

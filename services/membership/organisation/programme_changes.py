@@ -93,7 +93,10 @@ def find_faults(session: Session, programme: Programme) -> list[Fault]:
     tree, applied = load_tree(session), _read_applied(session)
     root = next((node.code for node in tree if node.kind == "party"), programme.root.code)
     if root != programme.root.code:
-        message = f'The data belongs to the party "{root}". Use that code, {START_AGAIN}'
+        message = (
+            f'The data belongs to the party "{root}". Set SAMTAL_PROGRAMME to its programme, '
+            f"use that code, {START_AGAIN}"
+        )
         return [Fault(f"{programme.root.code}.code", message, UNITS_FILE)]
     return [
         *_unit_faults(session, tree, programme, _compare(tree, applied, programme.units)),

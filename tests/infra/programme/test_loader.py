@@ -38,7 +38,7 @@ def refusal(folder: Path) -> str:
         (TOML, "target = 600", 'target = "600"', "goals.new_members.target", "without quotes"),
         (TOML, "[levels.branch]", "[levels.club]", "levels.branch", "Add it"),
         (CSV, "branch,east,247000", "branch,,", "kildare.parent", "Write the code of a district"),
-        (CSV, "branch,east,247000", "branch,eest,", "kildare.parent", "the code of a district"),
+        (CSV, "branch,east,247000", "branch,East,", "kildare.parent", '"East" cannot be its'),
         (CSV, "branch,east,247000", "branch,cork,", "kildare.parent", "the code of a district"),
         (CSV, "Kildare,branch,east", "Kildare,club,cork", "kildare.kind", "Add [levels.club]"),
         (CSV, "kildare,", "cork,", "cork.code", "Give each unit its own"),
@@ -66,6 +66,13 @@ def test_broken_toml_names_its_line(folder: Path) -> None:
 
     assert f"{folder / TOML}: " in refusal(folder)
     assert "line 3" in refusal(folder)
+
+
+def test_unit_headings_can_have_capitals(folder: Path) -> None:
+    units = load_programme(folder).units
+    edit(folder / CSV, "code,name,kind", "Code,Name,KIND")
+
+    assert load_programme(folder).units == units
 
 
 def test_missing_file_is_named(folder: Path) -> None:

@@ -16,7 +16,7 @@ warnings.filterwarnings("ignore", message="(?s).*Eventlet is deprecated")
 
 COMMANDS = {
     "run": "Start the services.",
-    "setup": "Appoint the party's chair, and print their link.",
+    "setup": "Appoint the first leader, and print their link.",
     "demo": "Play last year and this year of an invented party.",
     "migrate": "Upgrade the databases to the current schema.",
     "programme": "Check a programme, also against the stored data.",

@@ -1,4 +1,4 @@
-"""`samtal setup`: appoints the party's chair, at the first start and as the last resort."""
+"""`samtal setup`: appoints the first leader, at the first start and as the last resort."""
 
 import time
 from datetime import date
@@ -51,15 +51,15 @@ def _email(value: str) -> str:
 
 
 @click.command("setup")
-@click.option("--name", help="The chair's first and last name.")
-@click.option("--email", help="An address that only the chair reads.")
-@click.option("--branch", help="Name or code of the chair's branch, if they are not registered.")
+@click.option("--name", help="The leader's first and last name.")
+@click.option("--email", help="An address that only the leader reads.")
+@click.option("--branch", help="Name or code of the leader's branch, if they are not registered.")
 @click.option("--yes", is_flag=True, help="Do not ask before ending a member's passkeys.")
 def command(name: str | None, email: str | None, branch: str | None, *, yes: bool) -> None:
-    """Make a person the party's chair, and print the link with which they create a passkey.
+    """Make a person the organisation's leader, and print the link with which they create a passkey.
 
     The command asks for what the options leave out. It finds the member, or registers them. If the
-    member has passkeys and sessions, they end. Other chairs keep their posts. A party without a
+    member has passkeys and sessions, they end. Other leaders keep their posts. A party without a
     yearly wheel gets its first one.
     """
     settings = config.load()
@@ -113,13 +113,13 @@ def _find_owner(client: Client, name: str, email: str) -> Json | None:
     owners = [each for each in matches if each["status"] == "member"]
     if len(owners) > 1:
         raise click.ClickException(
-            f"{len(owners)} members have this address, but a chair needs one of their own. Run the "
-            "command again with such an address. Merge duplicates in the register first."
+            f"{len(owners)} members have this address, but a leader needs one of their own. Run "
+            "the command again with such an address. Merge duplicates in the register first."
         )
     if owners and not is_same_name(name, owners[0]["contact"]["name"]):
         raise click.ClickException(
             "A member with another name has this address. Write the name as the register has it, "
-            "or use an address that only the chair has."
+            "or use an address that only the leader has."
         )
     if not owners and any(is_same_name(name, each["contact"]["name"]) for each in matches):
         raise click.ClickException(
@@ -135,7 +135,7 @@ def _is_meant(client: Client, namesake: Json, name: str) -> bool:
         return False
     address = namesake["contact"]["email"] or "no address"
     _say(
-        f"The register has {_describe(client, namesake)}, with {address}. If that is the chair, "
+        f"The register has {_describe(client, namesake)}, with {address}. If that is the leader, "
         "they get the new address, and any passkeys and sessions of theirs will end."
     )
     return click.confirm("Is it the same person?", default=None, err=True)
@@ -186,7 +186,7 @@ def _appoint(client: Client, member_id: str) -> None:
     while member_id not in _chairs_in_access(client):
         if time.monotonic() > deadline:
             raise click.ClickException(
-                "The chair is appointed, but access has not learned of it. See what samtal doctor "
+                "The leader is appointed, but access has not learned of it. See what samtal doctor "
                 "says, then run this command again."
             )
         time.sleep(POLL_SECONDS)

@@ -92,6 +92,14 @@ class Features:
 
 
 @dataclass(frozen=True, kw_only=True)
+class Term:
+    """The period for which units plan their courses. One such term begins in `first_year`."""
+
+    first_year: Year
+    years: Annotated[int, Count(1, 10)]
+
+
+@dataclass(frozen=True, kw_only=True)
 class Level:
     """The forms of a level's name that sentences need."""
 
@@ -208,6 +216,7 @@ class Decisions:
     """The first is the default."""
     country: Country
     features: Features = field(default_factory=Features)
+    term: Term = field(default_factory=lambda: Term(first_year=2020, years=1))
     levels: dict[LevelKey, Level]
     posts: dict[Key, Post]
     obligations: dict[Annotated[str, one_of(WELCOME_CALL, *TRAINING_OBLIGATIONS)], Obligation] = (

@@ -1,4 +1,4 @@
-"""Study plans: how often units plan to hold each course in a four-year term."""
+"""Study plans: how often units plan to hold each course in a term."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -13,6 +13,7 @@ from infra.database import Base, upsert_all
 from infra.database.queries import get_row, is_within
 from infra.errors import Conflict, invalid
 from infra.organisation.tree import Tree
+from infra.programme.current import PROGRAMME
 from infra.validation.fields import Count, UnitCode, Word
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
@@ -25,7 +26,7 @@ FIRST_YEAR, LAST_YEAR = 2019, 2098
 
 
 class PlannedCourse(Base):
-    """How many times a course should be held in one four-year term.
+    """How many times a course should be held in one term.
 
     `year` is the first year of the term. `unit` is the unit that set the number. `level` is the
     kind of unit that must hold the course. For example, a district can set a number for each of its
@@ -97,7 +98,7 @@ class StudyPlanResponse:
     to_come: int
 
 
-TERM_YEARS = 4
+TERM_YEARS = PROGRAMME.term.years
 
 MAX_COURSES = 200
 """The maximum number of planned courses per unit and term.
@@ -107,13 +108,10 @@ The limit is needed because plans are not paginated.
 
 
 def term_of(year: int) -> int:
-    """Return the first year of the four-year term that includes `year`.
-
-    A term starts in the year after a general election.
-    """
+    """Return the first year of the programme's term that includes `year`."""
     if not FIRST_YEAR <= year <= LAST_YEAR:
         raise invalid("year", f"Use a year from {FIRST_YEAR} to {LAST_YEAR}.")
-    return year - (year - FIRST_YEAR) % TERM_YEARS
+    return year - (year - PROGRAMME.term.first_year) % TERM_YEARS
 
 
 def set_planned_sessions(
@@ -220,7 +218,7 @@ def _check_number_of_courses(session: Session, planned: PlannedCourseResponse) -
 def _count_sessions(
     session: Session, tree: Tree, unit: str, first_year: int
 ) -> dict[UUID, tuple[int, int]]:
-    """Map each course id to (past sessions, upcoming sessions) in the four-year term."""
+    """Map each course id to (past sessions, upcoming sessions) in the term."""
     first_day, last_day = date(first_year, 1, 1), date(first_year + TERM_YEARS - 1, 12, 31)
     has_begun = CourseSession.starts_on <= clock.today()
     query = (

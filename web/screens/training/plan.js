@@ -18,8 +18,9 @@ import { sectionPage } from "./sections.js";
 /** @typedef {Training["StudyPlanResponse"]} Entry */
 /** @typedef {{unit: Unit, level: "branch" | undefined, entries: Entry[]}} Plan */
 
-/** A term begins the year after a general election. */
-const FIRST_YEAR = thisYear() - ((thisYear() - 2019) % 4);
+const { first_year, years } = programme.term;
+const FIRST_YEAR = first_year + years * Math.floor((thisYear() - first_year) / years);
+const TERM = years === 1 ? String(FIRST_YEAR) : `${FIRST_YEAR}–${FIRST_YEAR + years - 1}`;
 const kind = "member_education";
 
 /** @type {Screen} */
@@ -43,7 +44,7 @@ export default function studyPlan({ unit, query }) {
       value && button(t("courses.add_to_plan"), () => setSessions(value), { variant: "primary", icon: "plus" });
     const content = html`${isAboveBranches ? tabs(t("courses.section.plan"), levels) : nothing}
       ${part(plan, ({ entries }) => table.view(entries))}`;
-    const title = t("courses.term", { first: String(FIRST_YEAR), last: String(FIRST_YEAR + 3) });
+    const title = t("courses.term", { years: TERM });
     return sectionPage(
       { section: "plan", unit, actions },
       html`${card({ title }, content)}${below.map((draw) => draw())}`,

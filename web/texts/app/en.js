@@ -439,7 +439,7 @@ export default {
   "courses.course_link": "Link to the course",
   "courses.required": "Courses required first",
   "courses.required_invalid": "The course would require itself, or too many others. Leave one out.",
-  "courses.term": "Study plan {first}–{last}",
+  "courses.term": "Study plan {years}",
   "courses.each_branch": "For each {branch.one}",
   "courses.add_to_plan": "Add to the plan",
   "courses.no_plan": "The plan is empty. Add a course, and how many times to hold it.",

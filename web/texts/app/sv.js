@@ -434,7 +434,7 @@ export default {
   "courses.course_link": "Länk till kursen",
   "courses.required": "Kurser som krävs först",
   "courses.required_invalid": "Kursen skulle kräva sig själv, eller för många andra. Välj bort någon.",
-  "courses.term": "Studieplan {first}–{last}",
+  "courses.term": "Studieplan {years}",
   "courses.each_branch": "För varje {branch.one}",
   "courses.add_to_plan": "Lägg till i planen",
   "courses.no_plan": "Planen är tom. Lägg till en kurs, och hur många gånger den ska hållas.",

@@ -151,8 +151,13 @@ def _value(
 ) -> Iterator[tuple[Path, Any, str | int]]:
     for value in wrong(schema, name, good, closed):
         yield (), value, name
-    if isinstance(good, dict):
+    if isinstance(good, dict) and "properties" in schema:
         yield from _object(op, schema, good, closed)
+    elif isinstance(good, dict):  # texts by language
+        key, text = next(iter(good.items()))
+        yield (), {**good, f"{MARK}language": text}, name
+        for value in wrong(schema["additionalProperties"], name, text, closed):
+            yield (key,), value, key
     if isinstance(good, list) and schema.get("items") and name not in CHECKED_LATER:
         last = len(good) - 1
         items = _value(op, op.resolved(schema["items"]), name, good[last], closed)

@@ -1,7 +1,6 @@
 """The demo's first click, its switch of roles, and its English. No test here plays the demo."""
 
 from collections.abc import Callable
-from typing import Any
 
 import pytest
 from playwright.sync_api import Browser, Page, expect
@@ -57,17 +56,20 @@ def test_visitor_starts_early_and_switches_roles(
         page.goto("/ute")
         page.wait_for_url("/me")
 
-        # A translated word is stored in Swedish, and filters as the stored one does.
-        change: Any = {"path": {"member_id": member.member_id}, "body": {"interests": ["schools"]}}
         switch_role(page, "Branch chair")
         page.wait_for_url("/")
-        save = """async (change) => {
+        # A translated title is stored in Swedish.
+        save = """async (body) => {
           const client = await import(document.querySelector("[href$='/client.js']").href);
-          return client.patch("/membership/members/{member_id}", change);
+          return client.post("/membership/tasks", { body });
         }"""
-        assert page.evaluate(save, change)["interests"] == ["schools"]
-        stored = ok(embedded.call("GET", "membership", f"/members/{member.member_id}"))
-        assert stored["interests"] == ["skola"]
-        page.goto("/members?list=all&interest=schools")
-        expect(page.locator(f"a[href*='{member.member_id}']")).to_be_visible()
+        task = page.evaluate(save, {"unit": DEMO_BRANCH, "title": "Maths help"})
+        assert task["title"] == "Maths help"
+        stored = ok(embedded.call("GET", "membership", f"/open-tasks?unit={DEMO_BRANCH}"))["items"]
+        assert [each["title"] for each in stored if each["id"] == task["id"]] == ["Mattehjälp"]
+        # Topics have their English names in the programme.
+        path = f"/members/{member.member_id}"
+        ok(embedded.call("PATCH", "membership", path, {"interests": ["skola"]}))
+        page.goto(path)
+        expect(page.get_by_role("main")).to_contain_text("schools", ignore_case=True)
     chair.step_down()

@@ -28,9 +28,9 @@ from infra.config import SERVICES
 from infra.database import Database
 from infra.database.bulk import insert_all
 from infra.security.encryption import Cipher
-from services.membership.member_record.identities import index_names
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault, Vaults
+from services.membership.member_details.identities import index_names
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault, Vaults
 from services.membership.posts.willingness import TaskConsent
 from services.membership.welcome.onboarding import Journey
 from tests.support import browser, process

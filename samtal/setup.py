@@ -11,7 +11,7 @@ from infra.organisation.posts import FIRST_LEADER
 from infra.organisation.tree import ROOT
 from infra.programme.current import PROGRAMME
 from infra.programme.names import fill_names
-from infra.tables.cells import restore_unit_code
+from infra.spreadsheets.cells import restore_unit_code
 from samtal.client import Client, Json
 from samtal.data_key import exposure
 from samtal.demo.separation import check_not_demo
@@ -19,8 +19,8 @@ from samtal.doctor.sign_in import check_address
 from samtal.first_wheel import create_first_wheel
 from services.membership.importing.files.unit_names import UnitNames
 from services.membership.importing.rows.first_chair import SETUP, is_same_name
-from services.membership.member_record.formats import normalise_email
-from services.membership.member_record.member import HOME_KINDS
+from services.membership.member_details.formats import normalise_email
+from services.membership.member_details.member import HOME_KINDS
 
 SCOPES = (
     "membership:read",

@@ -12,7 +12,7 @@ from infra.security import secrets
 from infra.security.encryption import Cipher
 from samtal.backup.encryption import Header
 from samtal.data_key import is_configured
-from services.membership.member_record.vault import BlindKey
+from services.membership.member_details.vault import BlindKey
 
 
 def read_samples(settings: Config, membership: Connection) -> list[str]:

@@ -26,11 +26,11 @@ from services.access.links.revocations import revoke_keys
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
 from services.membership.joining.applications import Application
 from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Prospect
-from services.membership.member_record.identities import ErasedIndex
-from services.membership.member_record.member import Member
-from services.membership.member_record.officer_names import keep_officer_name
-from services.membership.member_record.permissions import reaches_all
-from services.membership.member_record.vault import Vault, Vaults
+from services.membership.member_details.identities import ErasedIndex
+from services.membership.member_details.member import Member
+from services.membership.member_details.officer_names import keep_officer_name
+from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.vault import Vault, Vaults
 from services.membership.privacy.erasure import erase_member, erase_prospect
 from services.membership.privacy.take_out import take_out
 from services.membership.register.duplicates import merged_ids_of

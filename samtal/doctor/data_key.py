@@ -7,7 +7,7 @@ from infra.config import Config
 from infra.security.encryption import Cipher
 from samtal.doctor.finding import Finding
 from samtal.migrate import open_database
-from services.membership.member_record.vault import BlindKey, WrongDataKey, check_key
+from services.membership.member_details.vault import BlindKey, WrongDataKey, check_key
 
 NAME = "data key"
 

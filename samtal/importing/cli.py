@@ -8,11 +8,11 @@ import click
 
 from infra import config
 from infra.organisation.tree import ROOT
-from infra.tables.cells import UNCLEAR_ORDER, restore_unit_code
-from infra.tables.columns import NAME_PARTS, Columns, check_columns, header_test
-from infra.tables.errors import TableError
-from infra.tables.fields import types_of
-from infra.tables.tables import Layout, Table, read
+from infra.spreadsheets.cells import UNCLEAR_ORDER, restore_unit_code
+from infra.spreadsheets.columns import NAME_PARTS, Columns, check_columns, header_test
+from infra.spreadsheets.errors import TableError
+from infra.spreadsheets.fields import types_of
+from infra.spreadsheets.tables import Layout, Table, read
 from infra.validation.schema import schema_of
 from samtal.client import Client, Json
 from samtal.data_key import exposure
@@ -31,7 +31,7 @@ from samtal.terminal import progress
 from services.campaign.conversations.schemas import ConversationRequest
 from services.membership.importing.files.items import RowRules
 from services.membership.importing.files.unit_names import UnitNames
-from services.membership.member_record.member import HOME_KINDS
+from services.membership.member_details.member import HOME_KINDS
 from services.training.enrolments.completions import SessionCompletionRequest
 
 OPTIONS = {"sheet": "--sheet", "header": "--header-row", "encoding": "--encoding"}

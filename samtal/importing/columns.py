@@ -9,14 +9,14 @@ import click
 import orjson
 from rich.table import Table as RichTable
 
-from infra.tables.columns import (
+from infra.spreadsheets.columns import (
     Columns,
     check_columns,
     fields_of_row,
     propose_columns,
     with_name_parts,
 )
-from infra.tables.tables import Table
+from infra.spreadsheets.tables import Table
 from samtal.terminal import stdout_console
 
 PREVIEW_ROWS = 10

@@ -9,10 +9,10 @@ import orjson
 
 from infra.errors import describe_errors, invalid
 from infra.organisation.tree import ROOT
-from infra.tables.columns import Columns
-from infra.tables.fields import BodyFields
-from infra.tables.rejects import header_line, rejected_line
-from infra.tables.tables import Row, Table
+from infra.spreadsheets.columns import Columns
+from infra.spreadsheets.fields import BodyFields
+from infra.spreadsheets.rejects import header_line, rejected_line
+from infra.spreadsheets.tables import Row, Table
 from samtal.client import BATCH_SIZE, Client, Refused, Unreachable
 from samtal.importing.summary import Summary
 from services.membership.importing.files.items import PURPOSE, Item, Items, RowRules

@@ -3,7 +3,7 @@
 from collections import defaultdict
 from dataclasses import dataclass, field
 
-from infra.tables.lists import MAX_LISTED, name_rows
+from infra.spreadsheets.lists import MAX_LISTED, name_rows
 
 
 @dataclass

@@ -8,8 +8,8 @@ from pathlib import Path
 import click
 
 from infra.ids import new_id
-from infra.tables.errors import TableError
-from infra.tables.tables import Layout
+from infra.spreadsheets.errors import TableError
+from infra.spreadsheets.tables import Layout
 from samtal.client import Client, Json, Refused, Unreachable
 from samtal.importing.summary import Summary
 from samtal.terminal import progress

@@ -20,11 +20,11 @@ from infra.rpc.client import RpcClient
 from infra.security.encryption import Cipher
 from infra.service import Provider, Service
 from infra.validation.schema import dump, schema_of
-from services.membership.member_record.access_log import log_access
-from services.membership.member_record.identities import Duplicate
-from services.membership.member_record.permissions import PERSONAL_SCOPE
-from services.membership.member_record.vault import Vault, Vaults, check_key
-from services.membership.member_record.views import MemberView
+from services.membership.member_details.access_log import log_access
+from services.membership.member_details.identities import Duplicate
+from services.membership.member_details.permissions import PERSONAL_SCOPE
+from services.membership.member_details.vault import Vault, Vaults, check_key
+from services.membership.member_details.views import MemberView
 
 Reply = TypeVar("Reply")
 

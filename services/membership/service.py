@@ -2,7 +2,7 @@
 
 from services.membership.importing.entrypoints import ImportingEntrypoints
 from services.membership.joining.entrypoints import JoiningEntrypoints
-from services.membership.member_record.entrypoints import MemberRecordEntrypoints
+from services.membership.member_details.entrypoints import MemberRecordEntrypoints
 from services.membership.organisation.entrypoints import OrganisationEntrypoints
 from services.membership.panel.entrypoints import PanelEntrypoints
 from services.membership.posts.entrypoints import PostEntrypoints

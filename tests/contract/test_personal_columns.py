@@ -42,8 +42,8 @@ from services.campaign.members.changes import erase_members
 from services.mail.members import privacy as mail
 from services.mail.members.changes import erase_people
 from services.membership.joining.prospects.models import Prospect
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import BlindIndex, Vault
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import BlindIndex, Vault
 from services.membership.privacy import export as membership
 from services.membership.privacy.erasure import erase_member, erase_prospect
 from services.metrics.members import privacy as metrics

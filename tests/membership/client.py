@@ -19,8 +19,8 @@ from infra.validation.schema import load
 from services.access.posts.scopes import scopes_of
 from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.importing.rows.use_cases import RegisterImport
-from services.membership.member_record.access_log import Access
-from services.membership.member_record.vault import Vaults
+from services.membership.member_details.access_log import Access
+from services.membership.member_details.vault import Vaults
 from tests.membership.factories.members import Row
 from tests.support import fork_server
 from tests.support.answer_links import database_of

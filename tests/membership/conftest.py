@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.security.encryption import Cipher
-from services.membership.member_record.vault import BlindIndex, Vault
+from services.membership.member_details.vault import BlindIndex, Vault
 from tests.membership.client import Client
 from tests.membership.factories.members import apply_units, clear_published, small_edition
 from tests.servers import PostgresServer

@@ -15,9 +15,9 @@ from infra.organisation.units import load_tree
 from infra.security.caller import Caller
 from infra.security.scopes import SCOPES
 from services.membership.joining.applications import DecisionRequest
-from services.membership.member_record import identities
-from services.membership.member_record.member import RevisedMemberPatch
-from services.membership.member_record.permissions import OptionalPurpose
+from services.membership.member_details import identities
+from services.membership.member_details.member import RevisedMemberPatch
+from services.membership.member_details.permissions import OptionalPurpose
 from services.membership.register.memberships import LeaveRequest, TransferRequest
 from services.membership.service import MembershipService
 from tests.membership.factories.members import JOINED

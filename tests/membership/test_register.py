@@ -37,10 +37,10 @@ from infra.events.outbox import OutboxRow
 from infra.organisation.units import load_tree
 from infra.programme.vocabulary import SOURCES
 from infra.security.encryption import Cipher
-from services.membership.member_record.events import LEAVE_REASONS
-from services.membership.member_record.member import HOME_KINDS, Member
-from services.membership.member_record.permissions import reaches_all
-from services.membership.member_record.vault import BlindIndex, Vault
+from services.membership.member_details.events import LEAVE_REASONS
+from services.membership.member_details.member import HOME_KINDS, Member
+from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.vault import BlindIndex, Vault
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree
 from services.membership.posts.assignments import (
     AssignmentRequest,

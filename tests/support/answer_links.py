@@ -9,7 +9,7 @@ from infra.correspondence.recipients import AnswerLinksRequest
 from infra.database import Database
 from infra.security.encryption import Cipher
 from services.access.links.consultations import create_links
-from services.membership.member_record.vault import Vaults
+from services.membership.member_details.vault import Vaults
 from services.membership.panel.models import Drawn
 from services.membership.panel.use_cases import create_answer_links
 from tests.support.process import DATA_KEY, Running

@@ -21,8 +21,8 @@ from services.membership.importing.models import Import, ImportPiece
 from services.membership.importing.queries import chosen_columns
 from services.membership.importing.rows.schemas import FIELD_TYPES
 from services.membership.importing.use_cases import delete_leftovers, fail_import, replace_file
-from services.membership.member_record.identities import lock_identities
-from services.membership.member_record.vault import Vault, Vaults
+from services.membership.member_details.identities import lock_identities
+from services.membership.member_details.vault import Vault, Vaults
 from services.membership.posts.holders import check_still_holder
 
 RIGHTS_ENDED = "The uploader's post or token has ended. Upload the file again to import the rest."

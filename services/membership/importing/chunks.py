@@ -23,10 +23,10 @@ from services.membership.importing.files.items import PURPOSE
 from services.membership.importing.files.member_rows import restore_row
 from services.membership.importing.models import Import, ImportRow, RowContent
 from services.membership.importing.rows.use_cases import RegisterImport, matched_ids
-from services.membership.member_record.access_log import log_access
-from services.membership.member_record.identities import Duplicate, Erased
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.access_log import log_access
+from services.membership.member_details.identities import Duplicate, Erased
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
 
 CHUNK_WEIGHT = 200
 WEIGHTS = {"created": 1, "changed": 4, "ended": 4}

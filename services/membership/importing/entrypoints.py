@@ -18,8 +18,8 @@ from services.membership.importing import queries, sample, schemas, use_cases
 from services.membership.importing.background import ImportRunner
 from services.membership.importing.models import Import
 from services.membership.importing.schemas import PART_BYTES, ImportResponse
-from services.membership.member_record.permissions import PERSONAL_SCOPE, RequiredPurpose
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.permissions import PERSONAL_SCOPE, RequiredPurpose
+from services.membership.member_details.vault import Vault
 
 
 def check_visible(caller: Caller, tree: Tree, upload: Import) -> None:

@@ -11,8 +11,8 @@ from sqlalchemy.orm import Session
 
 from infra.organisation.units import load_tree
 from services.membership.importing.models import Import, ImportRow
-from services.membership.member_record.formats import normalise_personal_number
-from services.membership.member_record.identities import (
+from services.membership.member_details.formats import normalise_personal_number
+from services.membership.member_details.identities import (
     IDENTIFYING_INDEXES,
     NameWord,
     caller_unit,
@@ -20,8 +20,8 @@ from services.membership.member_record.identities import (
     identity_indexes_of,
     marks_of_name,
 )
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import PersonalData, Vault
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import PersonalData, Vault
 
 ROW_INDEXES = (*IDENTIFYING_INDEXES, "name_mark")
 

@@ -12,8 +12,8 @@ from infra.database.idempotent_create import Replayable
 from infra.errors import Conflict, Forbidden
 from infra.organisation.tree import ROOT, Tree
 from infra.security.caller import Caller, Person
-from services.membership.member_record.access_log import Acted, acting_as
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.access_log import Acted, acting_as
+from services.membership.member_details.vault import Vault
 
 RETENTION = timedelta(days=7)
 SHORT_RETENTION = timedelta(days=1)

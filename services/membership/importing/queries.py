@@ -8,9 +8,9 @@ from infra.database.paging import Page, page
 from infra.database.queries import is_within
 from infra.organisation.tree import Tree
 from infra.security.caller import Caller
-from infra.tables.columns import Columns, fields_of_row, with_name_parts
-from infra.tables.rejects import header_line, rejected_line
-from infra.tables.tables import Row
+from infra.spreadsheets.columns import Columns, fields_of_row, with_name_parts
+from infra.spreadsheets.rejects import header_line, rejected_line
+from infra.spreadsheets.tables import Row
 from infra.validation.query_strings import Paging, UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.membership.importing import schemas
@@ -18,8 +18,8 @@ from services.membership.importing.files.items import MEMBER_KEYS
 from services.membership.importing.files.reader import NO_TABLE
 from services.membership.importing.models import FILE_ERASED, Details, Import, ImportRow, RowContent
 from services.membership.importing.rows.schemas import FIELD_TYPES
-from services.membership.member_record.access_log import log_access
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.access_log import log_access
+from services.membership.member_details.vault import Vault
 
 
 def describe_import(vault: Vault, caller: Caller, upload: Import) -> schemas.ImportResponse:

@@ -6,7 +6,7 @@ from uuid import UUID
 from marshmallow.validate import Length
 
 from infra.ids import new_id
-from infra.tables.errors import ProblemKind
+from infra.spreadsheets.errors import ProblemKind
 from infra.validation.fields import Count, NewId, Text, UnitCode
 from infra.validation.query_strings import Paging
 from services.membership.importing.files.reader import MAX_COLUMNS

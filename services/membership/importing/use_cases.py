@@ -12,8 +12,8 @@ from infra.database.queries import is_within
 from infra.errors import Conflict, TooLarge, invalid
 from infra.organisation.tree import Tree
 from infra.security.caller import Caller
-from infra.tables.columns import check_columns
-from infra.tables.errors import TableError
+from infra.spreadsheets.columns import check_columns
+from infra.spreadsheets.errors import TableError
 from services.membership.importing import schemas
 from services.membership.importing.files.items import MEMBER_KEYS
 from services.membership.importing.files.reader import NO_TABLE
@@ -27,9 +27,9 @@ from services.membership.importing.models import (
 from services.membership.importing.queries import chosen_columns
 from services.membership.importing.rows.schemas import FIELD_TYPES
 from services.membership.importing.schemas import MAX_FILE_BYTES, PART_BYTES
-from services.membership.member_record.access_log import acting_as
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.access_log import acting_as
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
 
 PIECE_BYTES = PART_BYTES // 20
 DELETE_BATCH_SIZE = 2000

@@ -33,9 +33,9 @@ from services.membership.events import MembershipFact
 from services.membership.joining.interest_form import Key
 from services.membership.joining.prospects.models import InterestKey, Prospect
 from services.membership.joining.prospects.queries import without_members
-from services.membership.member_record.attempts import mailbox_of
-from services.membership.member_record.formats import Email, Phone, fold_name
-from services.membership.member_record.identities import (
+from services.membership.member_details.attempts import mailbox_of
+from services.membership.member_details.formats import Email, Phone, fold_name
+from services.membership.member_details.identities import (
     NameWord,
     ProspectNameWord,
     blocks,
@@ -43,8 +43,8 @@ from services.membership.member_record.identities import (
     lock_identities,
     mark_of_first_name,
 )
-from services.membership.member_record.member import HOME_KINDS, Member
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.member import HOME_KINDS, Member
+from services.membership.member_details.vault import Vault
 
 CODE_LIFETIME = timedelta(minutes=30)
 

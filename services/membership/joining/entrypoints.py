@@ -33,16 +33,16 @@ from services.membership.joining.prospects.queries import (
     members_like,
 )
 from services.membership.joining.prospects.use_cases import change_prospect, prospect_revision
-from services.membership.member_record.access_log import log_access
-from services.membership.member_record.attempts import delete_expired_attempts
-from services.membership.member_record.permissions import (
+from services.membership.member_details.access_log import log_access
+from services.membership.member_details.attempts import delete_expired_attempts
+from services.membership.member_details.permissions import (
     PERSONAL_SCOPE,
     OptionalPurpose,
     RequiredPurpose,
 )
-from services.membership.member_record.queries import list_in_union
-from services.membership.member_record.vault import Vault
-from services.membership.member_record.views import contact_of
+from services.membership.member_details.queries import list_in_union
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import contact_of
 from services.membership.posts.assignments import VoidRequest
 from services.membership.register import admissions
 

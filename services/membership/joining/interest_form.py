@@ -35,10 +35,10 @@ from services.membership.joining.prospects.models import (
 from services.membership.joining.prospects.retention import withdraw_prospect
 from services.membership.joining.prospects.schemas import ProspectRequest, Wish
 from services.membership.joining.prospects.use_cases import REGISTRATIONS_LOCK, register_prospect
-from services.membership.member_record.attempts import mailbox_of, use_attempt
-from services.membership.member_record.events import Source
-from services.membership.member_record.formats import Email, Phone, fold_name
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.attempts import mailbox_of, use_attempt
+from services.membership.member_details.events import Source
+from services.membership.member_details.formats import Email, Phone, fold_name
+from services.membership.member_details.vault import Vault
 
 Key = Annotated[str, Text(22, 100)]
 """A random withdrawal key that the web page generates."""

@@ -15,7 +15,7 @@ from infra.service import subscribe
 from infra.service.job import job
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from services.membership.dependencies import EntrypointsBase
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from services.membership.organisation import activity_counts, commitments, support, units
 from services.membership.organisation.activity_counts import (
     ActivityData,

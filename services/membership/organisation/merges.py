@@ -18,8 +18,8 @@ from infra.validation.schema import from_attributes
 from services.membership.events import MembershipFact
 from services.membership.joining.applications import Application
 from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
-from services.membership.member_record.events import MemberTransferred
-from services.membership.member_record.member import Member, Transfer
+from services.membership.member_details.events import MemberTransferred
+from services.membership.member_details.member import Member, Transfer
 from services.membership.organisation.units import (
     MAX_POPULATION,
     UnitVersion,

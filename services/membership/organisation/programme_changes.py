@@ -19,7 +19,7 @@ from infra.programme.faults import UNITS_FILE, Fault, ProgrammeError
 from infra.programme.model import Programme
 from infra.programme.model import Unit as ListedUnit
 from infra.programme.vocabulary import LEADERSHIP
-from services.membership.member_record.member import Member
+from services.membership.member_details.member import Member
 from services.membership.organisation.commitments import recheck_commitments, stored_as_yearly
 from services.membership.organisation.merges import merge_unit
 from services.membership.organisation.units import (

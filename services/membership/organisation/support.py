@@ -35,9 +35,9 @@ from infra.validation.date_checks import check_not_before, check_not_future
 from infra.validation.fields import NewId, Text, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
-from services.membership.member_record.member import Member, PastMembership, Transfer
-from services.membership.member_record.permissions import Reaches
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.member import Member, PastMembership, Transfer
+from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import SIGNS_OF_LIFE, count_facts, last_day
 from services.membership.organisation.commitments import Commitment
 from services.membership.posts.models import OFFICER_ROLES, Assignment

@@ -27,7 +27,7 @@ from infra.validation.fields import Count, Flag, Text, UnitCode, Version, Word
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipFact
-from services.membership.member_record.member import Member
+from services.membership.member_details.member import Member
 from services.membership.posts.assignments import end_assignments_of_unit
 
 MAX_POPULATION = 1_000_000_000

@@ -19,7 +19,7 @@ from infra.service.job import job
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.membership.dependencies import EntrypointsBase
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from services.membership.panel import schemas, use_cases
 from services.membership.panel.models import Wave
 from services.membership.panel.sampling import invite_sample

@@ -18,8 +18,8 @@ from infra.ids import new_id
 from infra.organisation.apportion import apportion
 from infra.organisation.tree import ROOT, Tree
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS
-from services.membership.member_record.contact_marks import has_bounced
-from services.membership.member_record.member import Member
+from services.membership.member_details.contact_marks import has_bounced
+from services.membership.member_details.member import Member
 from services.membership.panel.events import PanelSampleDrawn
 from services.membership.panel.models import Drawn, Tally, Wave
 from services.membership.panel.schemas import InvitationsRequest

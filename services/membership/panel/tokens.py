@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from hashlib import sha256
 from uuid import UUID
 
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 
 TOKEN = re.compile(r"[A-Za-z0-9_-]{64}")
 """The wave's id, a random nonce and a signature, of 16 bytes each. They have only one spelling."""

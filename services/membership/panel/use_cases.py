@@ -21,7 +21,7 @@ from infra.texts import ADDRESSES
 from infra.validation.date_checks import check_not_before
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from services.membership.panel.models import Drawn, Tally, UsedToken, Wave
 from services.membership.panel.publication import answers_to_publish
 from services.membership.panel.schemas import PanelRequest, WaveRequest, WaveResponse

@@ -28,11 +28,11 @@ from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes
 from infra.validation.text_fields import Label
 from services.membership.commitment_queue import EVER, note_changes
-from services.membership.member_record.audit_log import record_posts
-from services.membership.member_record.member import Member, confirm_member
-from services.membership.member_record.queries import lock_eligible_member
-from services.membership.member_record.vault import Vault
-from services.membership.member_record.views import ContactResponse
+from services.membership.member_details.audit_log import record_posts
+from services.membership.member_details.member import Member, confirm_member
+from services.membership.member_details.queries import lock_eligible_member
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import ContactResponse
 from services.membership.posts.events import (
     ROLES,
     SPHERES,

@@ -13,16 +13,16 @@ from infra.service.key_revocations import KeyRevocations
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.dependencies import EntrypointsBase
-from services.membership.member_record.member import Member
-from services.membership.member_record.permissions import (
+from services.membership.member_details.member import Member
+from services.membership.member_details.permissions import (
     CONTACTS_SCOPE,
     NAMES_SCOPE,
     OptionalPurpose,
     RequiredPurpose,
 )
-from services.membership.member_record.queries import get_own_member
-from services.membership.member_record.vault import Vault
-from services.membership.member_record.views import ContactResponse
+from services.membership.member_details.queries import get_own_member
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import ContactResponse
 from services.membership.posts import (
     assignments,
     counts,

@@ -7,7 +7,7 @@ from infra.programme.current import PROGRAMME
 from infra.programme.vocabulary import ELECTED_POST, TASK_ROLES
 from infra.validation.fields import Text, UnitCode, Word
 from services.membership.events import MembershipFact
-from services.membership.member_record.events import Revision
+from services.membership.member_details.events import Revision
 
 ROLES = (ELECTED_POST, *PROGRAMME.posts, *TASK_ROLES)
 """The roles that a member can be given."""

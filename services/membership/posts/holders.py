@@ -23,9 +23,9 @@ from infra.organisation.posts import LEADERS, POSTS
 from infra.organisation.tree import ROOT, Tree
 from infra.organisation.units import load_tree
 from infra.security.caller import Person
-from services.membership.member_record.identities import caller_unit
-from services.membership.member_record.member import Member
-from services.membership.member_record.permissions import CONTACTS_SCOPE
+from services.membership.member_details.identities import caller_unit
+from services.membership.member_details.member import Member
+from services.membership.member_details.permissions import CONTACTS_SCOPE
 from services.membership.posts.models import Assignment
 from services.membership.posts.report_recipients import receives_reports
 

@@ -20,9 +20,9 @@ from infra.validation.fields import NewId, QueryFlag, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.events import MembershipFact
-from services.membership.member_record.member import Member
-from services.membership.member_record.queries import lock_eligible_member
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.member import Member
+from services.membership.member_details.queries import lock_eligible_member
+from services.membership.member_details.vault import Vault
 from services.membership.posts.models import Assignment, Term
 
 

@@ -35,13 +35,13 @@ from infra.security.caller import Caller
 from infra.validation.fields import NewId, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes
-from services.membership.member_record.attempts import use_attempt
-from services.membership.member_record.identities import NameWord, mark_of_first_name
-from services.membership.member_record.member import Member
-from services.membership.member_record.permissions import CONTACTS_SCOPE
-from services.membership.member_record.queries import lock_eligible_member
-from services.membership.member_record.vault import Vault
-from services.membership.member_record.views import ContactResponse, MemberView
+from services.membership.member_details.attempts import use_attempt
+from services.membership.member_details.identities import NameWord, mark_of_first_name
+from services.membership.member_details.member import Member
+from services.membership.member_details.permissions import CONTACTS_SCOPE
+from services.membership.member_details.queries import lock_eligible_member
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import ContactResponse, MemberView
 
 NOMINATIONS_SCOPE = "membership:nominations"
 MAX_DAILY_NOMINATIONS = 20

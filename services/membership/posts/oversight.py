@@ -15,7 +15,7 @@ from infra.organisation.tree import ROOT, Tree
 from infra.security.caller import Caller
 from infra.validation.fields import UnitCode
 from services.membership.events import MembershipFact
-from services.membership.member_record.audit_log import record
+from services.membership.member_details.audit_log import record
 from services.membership.posts.holders import IS_HELD
 from services.membership.posts.models import Assignment
 

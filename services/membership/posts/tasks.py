@@ -20,8 +20,8 @@ from infra.validation.fields import NewId, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, provided_fields
 from infra.validation.text_fields import Label
-from services.membership.member_record.formats import VocabularyWords
-from services.membership.member_record.vocabulary import (
+from services.membership.member_details.formats import VocabularyWords
+from services.membership.member_details.vocabulary import (
     InterestQuery,
     VocabularyText,
     check_word,

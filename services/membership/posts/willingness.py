@@ -18,11 +18,11 @@ from infra.organisation.tree import Tree
 from infra.validation.fields import QueryFlag, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes
-from services.membership.member_record.formats import CONSENT_PERIOD
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault
-from services.membership.member_record.views import ContactResponse
-from services.membership.member_record.vocabulary import VocabularyText, has_word
+from services.membership.member_details.formats import CONSENT_PERIOD
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import ContactResponse
+from services.membership.member_details.vocabulary import VocabularyText, has_word
 from services.membership.posts.models import Assignment
 
 ConsentingMember = Row[UUID, str, list[str], list[str]]

@@ -19,11 +19,11 @@ from infra.validation.fields import UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipFact
-from services.membership.member_record.access_log import Access, UncheckedReading, is_over_limit
-from services.membership.member_record.audit_log import AUDIT_KINDS, AuditEntry
-from services.membership.member_record.permissions import CONTACTS_SCOPE
-from services.membership.member_record.vault import Vault
-from services.membership.member_record.views import Names, OfficerResponse
+from services.membership.member_details.access_log import Access, UncheckedReading, is_over_limit
+from services.membership.member_details.audit_log import AUDIT_KINDS, AuditEntry
+from services.membership.member_details.permissions import CONTACTS_SCOPE
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import Names, OfficerResponse
 from services.membership.posts.oversight import find_overseers
 
 ABOUT_RECORDS = (

@@ -28,25 +28,25 @@ from services.membership.joining.prospects.queries import (
     prospect_ids_of,
     without_members,
 )
-from services.membership.member_record.access_log import (
+from services.membership.member_details.access_log import (
     UncheckedReading,
     accesses_to_member,
     log_access,
 )
-from services.membership.member_record.audit_log import (
+from services.membership.member_details.audit_log import (
     InvitationData,
     PasskeyData,
     record,
     record_invitation,
     record_passkey,
 )
-from services.membership.member_record.identities import lock_identities
-from services.membership.member_record.member import Member, MemberResponse, describe_member
-from services.membership.member_record.officer_names import delete_old_names, keep_officer_name
-from services.membership.member_record.permissions import OptionalPurpose, RequiredPurpose
-from services.membership.member_record.queries import get_own_member
-from services.membership.member_record.vault import Vault
-from services.membership.member_record.views import Names
+from services.membership.member_details.identities import lock_identities
+from services.membership.member_details.member import Member, MemberResponse, describe_member
+from services.membership.member_details.officer_names import delete_old_names, keep_officer_name
+from services.membership.member_details.permissions import OptionalPurpose, RequiredPurpose
+from services.membership.member_details.queries import get_own_member
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import Names
 from services.membership.posts import report_recipients
 from services.membership.posts.holders import check_own_address
 from services.membership.posts.report_recipients import HarassmentContacts, HarassmentReport

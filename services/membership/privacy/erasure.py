@@ -17,16 +17,16 @@ from services.membership.joining.prospects.retention import (
     delete_same_person,
     erase_prospects,
 )
-from services.membership.member_record.audit_log import record
-from services.membership.member_record.contact_marks import erase_marks
-from services.membership.member_record.events import MemberErased
-from services.membership.member_record.identities import (
+from services.membership.member_details.audit_log import record
+from services.membership.member_details.contact_marks import erase_marks
+from services.membership.member_details.events import MemberErased
+from services.membership.member_details.identities import (
     erase_identity_indexes,
     erase_name,
     keep_erased_indexes,
 )
-from services.membership.member_record.member import Member, erase_columns
-from services.membership.member_record.permissions import Reaches
+from services.membership.member_details.member import Member, erase_columns
+from services.membership.member_details.permissions import Reaches
 from services.membership.panel.use_cases import erase_panel
 from services.membership.posts.assignments import erase_assignments
 from services.membership.posts.holders import check_may_change

@@ -24,17 +24,17 @@ from services.membership.joining.prospects.queries import (
     without_members,
 )
 from services.membership.joining.prospects.retention import export_prospects
-from services.membership.member_record.audit_log import export_audit
-from services.membership.member_record.contact_marks import export_marks
-from services.membership.member_record.member import (
+from services.membership.member_details.audit_log import export_audit
+from services.membership.member_details.contact_marks import export_marks
+from services.membership.member_details.member import (
     COLUMNS,
     ENCRYPTED,
     Member,
     PastMembership,
     Transfer,
 )
-from services.membership.member_record.officer_names import export_officer_name
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.officer_names import export_officer_name
+from services.membership.member_details.vault import Vault
 from services.membership.panel.use_cases import export_panel
 from services.membership.posts.assignments import export_assignments
 from services.membership.posts.mentorships import export_mentorships

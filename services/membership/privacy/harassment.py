@@ -21,10 +21,10 @@ from infra.organisation.tree import Tree, check_open_unit
 from infra.validation.fields import NewId, Text, UnitCode, check_distinct
 from infra.validation.query_strings import Paging
 from services.membership.events import MembershipFact
-from services.membership.member_record.audit_log import record
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault
-from services.membership.member_record.views import Names
+from services.membership.member_details.audit_log import record
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import Names
 from services.membership.posts.report_recipients import (
     HarassmentContacts,
     HarassmentReport,

@@ -11,9 +11,9 @@ from infra.organisation.tree import Tree
 from infra.privacy.schemas import HistoryEntry
 from services.membership.joining.prospects.asks import ASK_ORDER, RecruitmentContact
 from services.membership.joining.prospects.models import Prospect
-from services.membership.member_record.member import Member, PastMembership, Transfer
-from services.membership.member_record.vault import Vault
-from services.membership.member_record.views import Names
+from services.membership.member_details.member import Member, PastMembership, Transfer
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import Names
 from services.membership.posts.mentorships import Mentorship
 from services.membership.posts.models import Assignment
 from services.membership.welcome.calls import MemberCall

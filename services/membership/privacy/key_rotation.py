@@ -14,9 +14,9 @@ from infra.security.encryption import Cipher
 from services.membership.importing.models import Import, ImportPiece, ImportRow
 from services.membership.joining.applications import Application
 from services.membership.joining.prospects.models import Prospect
-from services.membership.member_record.member import Member
-from services.membership.member_record.officer_names import OfficerName
-from services.membership.member_record.vault import BlindKey, Vaults, WrongDataKey
+from services.membership.member_details.member import Member
+from services.membership.member_details.officer_names import OfficerName
+from services.membership.member_details.vault import BlindKey, Vaults, WrongDataKey
 from services.membership.organisation.support import FollowUp
 from services.membership.posts.nominees import Nomination
 from services.membership.posts.report_recipients import HarassmentReport

@@ -14,9 +14,9 @@ from infra.organisation.units import load_tree
 from infra.validation.fields import Word
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
-from services.membership.member_record.access_log import ACCESS_KINDS, Access
-from services.membership.member_record.vault import Vault
-from services.membership.member_record.views import Names, OfficerResponse
+from services.membership.member_details.access_log import ACCESS_KINDS, Access
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import Names, OfficerResponse
 
 
 @dataclass(frozen=True, kw_only=True)

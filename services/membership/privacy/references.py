@@ -8,8 +8,8 @@ from sqlalchemy.orm import Session
 from infra.privacy.sections import Section
 from services.membership.importing.models import Import
 from services.membership.joining.prospects.asks import RecruitmentContact
-from services.membership.member_record.access_log import Access
-from services.membership.member_record.member import Member
+from services.membership.member_details.access_log import Access
+from services.membership.member_details.member import Member
 from services.membership.posts.report_recipients import HarassmentContacts, HarassmentReport
 from services.membership.register.addresses import AddressChange
 from services.membership.register.duplicates import DifferentMembers

@@ -20,12 +20,12 @@ from infra.organisation.posts import LEADERS
 from infra.organisation.tree import ROOT, Tree
 from infra.texts import TEXTS
 from infra.validation.fields import UnitCode
-from services.membership.member_record.audit_log import AuditEntry, record
-from services.membership.member_record.events import MemberTransferred
-from services.membership.member_record.identities import caller_unit, index_names
-from services.membership.member_record.member import Member, MemberRequest, Transfer, personal_part
-from services.membership.member_record.officer_names import RETENTION, erase_officer_names
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.audit_log import AuditEntry, record
+from services.membership.member_details.events import MemberTransferred
+from services.membership.member_details.identities import caller_unit, index_names
+from services.membership.member_details.member import Member, MemberRequest, Transfer, personal_part
+from services.membership.member_details.officer_names import RETENTION, erase_officer_names
+from services.membership.member_details.vault import Vault
 from services.membership.posts.holders import APPOINT_SCOPE, IS_HELD, check_may_change
 from services.membership.posts.models import Assignment
 from services.membership.privacy.erasure import erase_records

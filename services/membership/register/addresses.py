@@ -21,12 +21,12 @@ from infra.organisation.units import load_tree
 from infra.texts import TEXTS
 from infra.validation.fields import HEX_ID, Word
 from services.membership.events import MembershipFact
-from services.membership.member_record.access_log import log_access
-from services.membership.member_record.audit_log import record
-from services.membership.member_record.contact_marks import has_bounced
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import PersonalData, Vault
-from services.membership.member_record.views import Names
+from services.membership.member_details.access_log import log_access
+from services.membership.member_details.audit_log import record
+from services.membership.member_details.contact_marks import has_bounced
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import PersonalData, Vault
+from services.membership.member_details.views import Names
 from services.membership.posts.holders import APPOINT_SCOPE, is_shared
 from services.membership.posts.report_recipients import close_reports
 from services.membership.register.duplicates import merged_ids_of

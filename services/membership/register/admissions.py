@@ -28,9 +28,9 @@ from services.membership.joining.applications import (
     lock_by_key,
     needs_approval,
 )
-from services.membership.member_record.identities import Erased, lock_identities
-from services.membership.member_record.member import Member, MemberPatch, MemberRequest
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.identities import Erased, lock_identities
+from services.membership.member_details.member import Member, MemberPatch, MemberRequest
+from services.membership.member_details.vault import Vault
 from services.membership.register.addresses import record_quietly
 from services.membership.register.joins import JoinRules, prepare_joins, store_joins
 from services.membership.register.memberships import RejoinRequest, rejoin_member

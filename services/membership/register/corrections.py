@@ -20,7 +20,7 @@ from infra.validation.date_checks import check_not_before, check_not_future
 from infra.validation.fields import UnitCode, Word
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.joining.prospects.models import Prospect
-from services.membership.member_record.events import (
+from services.membership.member_details.events import (
     LEAVE_REASONS,
     MemberJoined,
     MemberLeft,
@@ -29,7 +29,7 @@ from services.membership.member_record.events import (
     MemberTransferred,
     UndoneTransfer,
 )
-from services.membership.member_record.member import (
+from services.membership.member_details.member import (
     HOME_KINDS,
     Member,
     MemberResponse,
@@ -39,7 +39,7 @@ from services.membership.member_record.member import (
     changed_fields,
     check_any_field,
 )
-from services.membership.member_record.permissions import CheckReach
+from services.membership.member_details.permissions import CheckReach
 from services.membership.posts.assignments import (
     Refusals,
     corrected_assignment,

@@ -27,10 +27,10 @@ from infra.organisation.tree import Tree
 from infra.validation.fields import Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
-from services.membership.member_record.identities import LIKELY_INDEXES, NUMBER_INDEXES
-from services.membership.member_record.member import Member
-from services.membership.member_record.permissions import CheckReach
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.identities import LIKELY_INDEXES, NUMBER_INDEXES
+from services.membership.member_details.member import Member
+from services.membership.member_details.permissions import CheckReach
+from services.membership.member_details.vault import Vault
 
 REASONS = ("personal_number", "member_number", "email", "phone", "name_and_birth_date")
 """The details that two possible duplicates can have in common."""

@@ -21,10 +21,10 @@ from infra.validation.batch_results import BatchResponse
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from services.membership.dependencies import EntrypointsBase
-from services.membership.member_record.access_log import log_access
-from services.membership.member_record.audit_log import record
-from services.membership.member_record.identities import Duplicate, lock_identities
-from services.membership.member_record.member import (
+from services.membership.member_details.access_log import log_access
+from services.membership.member_details.audit_log import record
+from services.membership.member_details.identities import Duplicate, lock_identities
+from services.membership.member_details.member import (
     Member,
     MemberRequest,
     MemberResponse,
@@ -35,14 +35,14 @@ from services.membership.member_record.member import (
     describe_member,
     scope_to_update,
 )
-from services.membership.member_record.permissions import (
+from services.membership.member_details.permissions import (
     CONTACTS_SCOPE,
     PERSONAL_SCOPE,
     OptionalPurpose,
     RequiredPurpose,
 )
-from services.membership.member_record.queries import get_own_member
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.queries import get_own_member
+from services.membership.member_details.vault import Vault
 from services.membership.posts.assignments import VoidRequest
 from services.membership.register import corrections, duplicates, merges, union_contacts
 from services.membership.register.addresses import (

@@ -29,9 +29,9 @@ from services.membership.joining.prospects.use_cases import (
     lock_prospects,
     mark_joined,
 )
-from services.membership.member_record.events import MemberJoined
-from services.membership.member_record.formats import birth_date_of
-from services.membership.member_record.identities import (
+from services.membership.member_details.events import MemberJoined
+from services.membership.member_details.formats import birth_date_of
+from services.membership.member_details.identities import (
     Duplicate,
     Erased,
     ErasedPeople,
@@ -42,7 +42,7 @@ from services.membership.member_record.identities import (
     index_names,
     lock_identities,
 )
-from services.membership.member_record.member import (
+from services.membership.member_details.member import (
     HOME_KINDS,
     UPDATABLE_COLUMNS,
     Member,
@@ -50,9 +50,9 @@ from services.membership.member_record.member import (
     check_personal_dates,
     personal_part,
 )
-from services.membership.member_record.permissions import Reaches, reaches_all
-from services.membership.member_record.vault import Vault
-from services.membership.member_record.vocabulary import Words, check_known_words, known_words
+from services.membership.member_details.permissions import Reaches, reaches_all
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.vocabulary import Words, check_known_words, known_words
 from services.membership.posts.holders import SharedAddress, holders_addresses
 from services.membership.register.addresses import record_quietly
 

@@ -13,13 +13,13 @@ from infra.organisation.tree import Tree
 from infra.programme.vocabulary import SOURCES
 from infra.validation.fields import UnitCode, Word
 from infra.validation.schema import from_attributes
-from services.membership.member_record.events import (
+from services.membership.member_details.events import (
     LEAVE_REASONS,
     MemberJoined,
     MemberLeft,
     MemberTransferred,
 )
-from services.membership.member_record.member import Member, PastMembership, Revised, Transfer
+from services.membership.member_details.member import Member, PastMembership, Revised, Transfer
 from services.membership.posts.assignments import end_assignments, lock_open_assignments
 from services.membership.posts.holders import check_holders_address, check_may_change
 from services.membership.posts.mentorships import end_mentorships, lock_open_mentorships

@@ -18,10 +18,10 @@ from infra.organisation.tree import Tree
 from infra.validation.fields import Text
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.use_cases import reassign_prospect
-from services.membership.member_record.audit_log import record_posts
-from services.membership.member_record.contact_marks import merge_bounces
-from services.membership.member_record.events import MemberMerged, MembershipVoided, MergeVoided
-from services.membership.member_record.identities import (
+from services.membership.member_details.audit_log import record_posts
+from services.membership.member_details.contact_marks import merge_bounces
+from services.membership.member_details.events import MemberMerged, MembershipVoided, MergeVoided
+from services.membership.member_details.identities import (
     LIKELY_INDEXES,
     erase_identity_indexes,
     erase_name,
@@ -29,7 +29,7 @@ from services.membership.member_record.identities import (
     lock_identities,
     update_identity_indexes,
 )
-from services.membership.member_record.member import (
+from services.membership.member_details.member import (
     Member,
     Revised,
     check_revision,
@@ -39,9 +39,9 @@ from services.membership.member_record.member import (
     mergeable_values,
     merged_values,
 )
-from services.membership.member_record.officer_names import keep_officer_name
-from services.membership.member_record.permissions import CheckReach
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.officer_names import keep_officer_name
+from services.membership.member_details.permissions import CheckReach
+from services.membership.member_details.vault import Vault
 from services.membership.posts.assignments import (
     corrected_assignment,
     mark_first,

@@ -7,9 +7,9 @@ from infra import context
 from infra.errors import Conflict, invalid
 from infra.validation.date_checks import check_not_before
 from infra.validation.schema import provided_fields
-from services.membership.member_record.formats import birth_date_of
-from services.membership.member_record.identities import replace_name, update_identity_indexes
-from services.membership.member_record.member import (
+from services.membership.member_details.formats import birth_date_of
+from services.membership.member_details.identities import replace_name, update_identity_indexes
+from services.membership.member_details.member import (
     PERSONAL_FIELDS,
     UPDATABLE_COLUMNS,
     Member,
@@ -19,9 +19,9 @@ from services.membership.member_record.member import (
     confirm_member,
     personal_part,
 )
-from services.membership.member_record.officer_names import keep_officer_name
-from services.membership.member_record.vault import PersonalData, Vault
-from services.membership.member_record.vocabulary import check_words
+from services.membership.member_details.officer_names import keep_officer_name
+from services.membership.member_details.vault import PersonalData, Vault
+from services.membership.member_details.vocabulary import check_words
 from services.membership.posts.holders import check_holders_address, check_may_change
 from services.membership.register.addresses import Way, address_of, record_change, record_quietly
 

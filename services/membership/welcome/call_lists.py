@@ -40,10 +40,10 @@ from services.membership.joining.prospects.asks import latest_asks
 from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.joining.prospects.queries import is_to_contact
 from services.membership.joining.prospects.schemas import Wish
-from services.membership.member_record.access_log import Acted
-from services.membership.member_record.contact_marks import has_bounced, refuses_calls
-from services.membership.member_record.member import Member
-from services.membership.member_record.views import ContactResponse, MemberView, Names, contact_of
+from services.membership.member_details.access_log import Acted
+from services.membership.member_details.contact_marks import has_bounced, refuses_calls
+from services.membership.member_details.member import Member
+from services.membership.member_details.views import ContactResponse, MemberView, Names, contact_of
 from services.membership.posts.mentorships import Mentorship
 from services.membership.posts.models import Assignment
 from services.membership.welcome.calls import (

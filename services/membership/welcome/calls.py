@@ -36,10 +36,10 @@ from infra.validation.date_checks import check_not_before, check_not_future
 from infra.validation.fields import NewId, UnitCode, Word
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipFact
-from services.membership.member_record.access_log import Acted, acting_now
-from services.membership.member_record.member import Member, PastMembership, confirm_member
-from services.membership.member_record.permissions import CheckReach
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.access_log import Acted, acting_now
+from services.membership.member_details.member import Member, PastMembership, confirm_member
+from services.membership.member_details.permissions import CheckReach
+from services.membership.member_details.vault import Vault
 
 DAYS_TO_NEXT_CALL = {
     "reached": 14,

@@ -13,7 +13,7 @@ from infra.organisation.tree import Tree
 from infra.validation.fields import QueryCount, UnitCode
 from infra.validation.query_strings import UnitQuery
 from services.membership.joining.prospects.models import WITHDRAWN, Prospect
-from services.membership.member_record.member import Member, PastMembership
+from services.membership.member_details.member import Member, PastMembership
 from services.membership.posts.models import Assignment
 from services.membership.welcome.calls import TALKED_ANSWERS, MemberCall
 from services.membership.welcome.onboarding import CompletedTraining

@@ -12,13 +12,13 @@ from infra.service import subscribe
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
 from services.membership.dependencies import EntrypointsBase
-from services.membership.member_record.member import Member
-from services.membership.member_record.permissions import (
+from services.membership.member_details.member import Member
+from services.membership.member_details.permissions import (
     CONTACTS_SCOPE,
     OptionalPurpose,
     RequiredPurpose,
 )
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import count_facts, course_facts
 from services.membership.posts.assignments import VoidRequest
 from services.membership.register.lists.search import (

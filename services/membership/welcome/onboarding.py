@@ -17,8 +17,8 @@ from infra.programme.current import PROGRAMME
 from infra.validation.fields import Text, UnitCode, Version
 from infra.validation.schema import from_attributes
 from services.membership.joining.prospects.models import Prospect
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
 from services.membership.posts.assignments import first_assignment_day
 from services.membership.welcome.calls import TALKED_ANSWERS, WELCOME_WITHIN, calls_since_joining
 

@@ -23,13 +23,13 @@ from datetime import date
 from infra.country.phones import describe_formats
 from infra.errors import Invalid
 from infra.formats import ical
-from infra.tables.cells import restore
+from infra.spreadsheets.cells import restore
 from infra.validation.schema import load
 from services.access.pages import files
 from services.campaign.contact_detection import find_contact_details
 from services.membership.importing import sample
 from services.membership.importing.rows.schemas import FIELD_TYPES
-from services.membership.member_record.member import MemberPatch
+from services.membership.member_details.member import MemberPatch
 
 def patch(**values):
     try:

@@ -5,7 +5,7 @@ from typing import Any
 from uuid import UUID, uuid4
 
 from infra.database import Database
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.posts.assignments import AssignmentRequest, start_assignment
 from services.membership.posts.mentorships import Mentorship, MentorshipRequest, start_mentorship

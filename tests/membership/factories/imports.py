@@ -10,9 +10,9 @@ from infra.database.queries import get_row
 from infra.validation.schema import load
 from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.importing.rows.use_cases import RegisterImport
-from services.membership.member_record.member import Member
-from services.membership.member_record.permissions import reaches_all
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.member import Member
+from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
 from services.membership.register.merges import merge_members

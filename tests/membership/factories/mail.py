@@ -11,7 +11,7 @@ from infra.correspondence.recipients import (
 )
 from infra.database import Database
 from infra.organisation.units import load_tree
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from services.membership.register.correspondence.audience import list_audience
 from services.membership.register.correspondence.recipients import (
     BounceData,

@@ -8,7 +8,7 @@ from infra.database import Database
 from infra.security.caller import Person
 from infra.security.scopes import INCLUDED_SCOPES
 from services.access.posts.scopes import scopes_of
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from tests.membership.factories.assignments import assignment_request, create_assignment
 from tests.membership.factories.members import create_member
 

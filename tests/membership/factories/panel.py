@@ -13,7 +13,7 @@ from infra.database import Database
 from infra.events.outbox import OutboxRow
 from infra.organisation.units import load_tree
 from infra.security.encryption import Cipher
-from services.membership.member_record.vault import BlindIndex, Vault
+from services.membership.member_details.vault import BlindIndex, Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.panel.models import Wave
 from services.membership.panel.sampling import invite_sample

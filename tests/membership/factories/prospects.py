@@ -11,7 +11,7 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import get_prospect
 from services.membership.joining.prospects.schemas import AskRequest, ProspectRequest
 from services.membership.joining.prospects.use_cases import register_prospect
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 
 CONSENT = datetime(2024, 3, 1, 12, tzinfo=UTC)

@@ -30,9 +30,9 @@ from services.membership.importing.files import reader
 from services.membership.importing.files.member_rows import restore_row
 from services.membership.importing.models import FILE_ERASED, Import, ImportPiece, ImportRow
 from services.membership.importing.rows.schemas import RegisterRow
-from services.membership.member_record.access_log import Access
-from services.membership.member_record.member import Member, MemberPatch
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.access_log import Access
+from services.membership.member_details.member import Member, MemberPatch
+from services.membership.member_details.vault import Vault
 from services.membership.posts.assignments import (
     AssignmentRequest,
     end_assignment,
@@ -41,7 +41,7 @@ from services.membership.posts.assignments import (
 from services.membership.posts.models import Assignment
 from services.membership.privacy.erasure import erase_member
 from services.membership.register.updates import update_member
-from tests.infra.tables.spreadsheets import SAVED
+from tests.infra.spreadsheets.spreadsheets import SAVED
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import (
     JOINED,

@@ -19,9 +19,9 @@ from infra.security.caller import Caller
 from infra.security.scopes import SCOPES
 from services.membership.importing import sample
 from services.membership.importing.schemas import FilePartRequest, ImportRequest
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from services.membership.service import MembershipService
-from tests.infra.tables.spreadsheets import SAVED
+from tests.infra.spreadsheets.spreadsheets import SAVED
 from tests.membership.client import Client
 from tests.support.process import eventually
 from tests.support.uploads import WAIT_SECONDS, Uploader

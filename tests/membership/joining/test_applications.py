@@ -27,8 +27,8 @@ from services.membership.joining.applications import (
 )
 from services.membership.joining.interest_form import InterestRequest, register_interest
 from services.membership.joining.prospects.models import Prospect
-from services.membership.member_record.member import Member, MemberPatch
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.member import Member, MemberPatch
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.posts.assignments import AssignmentRequest, start_assignment
 from services.membership.privacy.erasure import erase_member, erase_prospect

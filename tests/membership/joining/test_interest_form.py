@@ -26,7 +26,7 @@ from services.membership.joining.interest_form import (
 from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.joining.prospects.retention import delete_old_prospects
 from services.membership.joining.prospects.use_cases import claim_prospect, lock_prospects
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.welcome.curious_to_active import describe_path
 from tests.membership.factories.members import published_events

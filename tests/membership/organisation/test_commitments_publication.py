@@ -7,7 +7,7 @@ from sqlalchemy import delete
 
 from infra.database import Database
 from services.membership.commitment_queue import EVER, FactChange, note_changes
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import count_facts
 from services.membership.organisation.commitments import publish_commitments
 from services.membership.posts.assignments import end_assignment, void_assignment

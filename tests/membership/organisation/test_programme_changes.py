@@ -13,7 +13,7 @@ from infra.organisation.units import load_tree
 from infra.programme.current import PROGRAMME
 from infra.programme.faults import ProgrammeError
 from infra.programme.model import Unit
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import count_facts
 from services.membership.organisation.commitments import fulfil_commitment, publish_commitments
 from services.membership.organisation.merges import merge_on_request

@@ -15,9 +15,9 @@ from infra.errors import Conflict, Invalid, NotFound
 from infra.events.event import Event
 from infra.organisation.units import load_tree
 from infra.validation.query_strings import UnitPageQuery
-from services.membership.member_record.member import Member, PastMembership
-from services.membership.member_record.permissions import reaches_all
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.member import Member, PastMembership
+from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import (
     ActivityData,
     activity_facts,

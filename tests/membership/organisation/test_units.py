@@ -12,8 +12,8 @@ from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import TreeVersion, Unit, VersionCache, load_tree
 from infra.programme.current import PROGRAMME
-from services.membership.member_record.member import SIDE_ORGANISATIONS, Member
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.member import SIDE_ORGANISATIONS, Member
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import (
     UnitPatch,
     UnitRequest,

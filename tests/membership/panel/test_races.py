@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.errors import Conflict
 from infra.organisation.units import load_tree
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from services.membership.panel.models import Wave
 from services.membership.panel.sampling import invite_sample
 from services.membership.panel.schemas import InvitationsRequest, PanelRequest

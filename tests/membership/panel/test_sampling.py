@@ -12,8 +12,8 @@ from infra import clock, context
 from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import load_tree
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
 from services.membership.panel.models import Tally, Wave
 from services.membership.panel.sampling import draw_members, invite_sample
 from services.membership.panel.schemas import InvitationsRequest

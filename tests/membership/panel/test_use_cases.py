@@ -16,7 +16,7 @@ from infra import clock
 from infra.database import Base, Database
 from infra.errors import Conflict, Invalid, NotFound
 from infra.validation.query_strings import Paging
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from services.membership.panel.models import QUESTIONS, Drawn, Tally, UsedToken, Wave
 from services.membership.panel.publication import answers_to_publish
 from services.membership.panel.tokens import hash_token, new_token

@@ -13,7 +13,7 @@ from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import load_tree
 from infra.validation.schema import from_attributes
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree, register_unit
 from services.membership.posts.assignments import (
     AssignmentRequest,

@@ -4,7 +4,7 @@ from uuid import UUID
 
 from infra.database import Database
 from infra.organisation.units import load_tree
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from services.membership.posts.assignments import (
     AssignmentsQuery,
     first_assignment_day,

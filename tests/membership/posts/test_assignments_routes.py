@@ -13,7 +13,7 @@ from infra.errors import Forbidden
 from infra.http.openapi import list_routes
 from infra.security.caller import Person
 from services.access.posts.scopes import scopes_of
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from services.membership.posts.assignments import end_assignments_of_unit
 from services.membership.service import MembershipService
 from tests.membership.client import PURPOSE, Client

@@ -2,8 +2,8 @@
 
 from infra.database import Database
 from infra.organisation.units import load_tree
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
 from services.membership.posts.counts import count_lists
 from services.membership.posts.mentorships import count_mentees
 from services.membership.posts.willingness import (

@@ -6,7 +6,7 @@ from uuid import uuid4
 import pytest
 
 from infra.database import Database
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from services.membership.posts.holders import SharedAddress
 from tests.membership.factories.assignments import assignment_request, create_assignment
 from tests.membership.factories.changes import Changes

@@ -11,7 +11,7 @@ from infra import clock
 from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import load_tree
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from services.membership.posts.mentorships import (
     Mentorship,
     MentorshipRequest,

@@ -11,9 +11,9 @@ from infra import clock
 from infra.database import Database
 from infra.database.paging import Page
 from infra.organisation.units import load_tree
-from services.membership.member_record.genders import set_gender
-from services.membership.member_record.member import Member, UnionRequest
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.genders import set_gender
+from services.membership.member_details.member import Member, UnionRequest
+from services.membership.member_details.vault import Vault
 from services.membership.posts.assignments import end_assignment
 from services.membership.posts.models import Assignment
 from services.membership.posts.nominations import (

@@ -10,8 +10,8 @@ from infra.database import Database
 from infra.errors import Forbidden, Invalid, TooManyRequests
 from infra.organisation.units import load_tree
 from infra.security.caller import Caller
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
 from services.membership.posts import nominees
 from services.membership.posts.nominees import Nomination, NominationRequest
 from services.membership.privacy.export import export_member

@@ -10,8 +10,8 @@ from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.errors import Conflict, Invalid
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
 from services.membership.posts.assignments import AssignmentRequest, start_assignment
 from services.membership.posts.mentorships import MentorshipRequest, start_mentorship
 from services.membership.register.memberships import LeaveRequest, end_membership

@@ -13,16 +13,16 @@ from infra.events.event import Event
 from infra.organisation.units import load_tree
 from infra.security.caller import Caller
 from infra.validation.query_strings import UnitPageQuery
-from services.membership.member_record.audit_log import (
+from services.membership.member_details.audit_log import (
     InvitationData,
     PasskeyData,
     record,
     record_invitation,
     record_passkey,
 )
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault
-from services.membership.member_record.views import OfficerResponse
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import OfficerResponse
 from services.membership.posts.assignments import (
     end_assignment,
     resume_assignments,

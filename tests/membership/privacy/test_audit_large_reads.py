@@ -13,9 +13,9 @@ from infra import clock, context
 from infra.database import Database
 from infra.errors import Forbidden
 from infra.organisation.units import load_tree
-from services.membership.member_record.access_log import log_access
-from services.membership.member_record.audit_log import AuditEntry
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.access_log import log_access
+from services.membership.member_details.audit_log import AuditEntry
+from services.membership.member_details.vault import Vault
 from services.membership.privacy.audit import check_readings
 from tests.membership.factories.assignments import assignment_request, create_assignment
 from tests.membership.factories.members import Row, published_events

@@ -11,9 +11,9 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.errors import NotFound
 from infra.formats import json
-from services.membership.member_record.access_log import log_access
-from services.membership.member_record.member import PERSONAL_FIELDS, Member, PastMembership
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.access_log import log_access
+from services.membership.member_details.member import PERSONAL_FIELDS, Member, PastMembership
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.export import EXPORTS, export_member
 from services.membership.register.memberships import TransferRequest, transfer_member

@@ -12,8 +12,8 @@ from infra.database import Database
 from infra.errors import Conflict, Invalid
 from infra.organisation.units import load_tree
 from infra.validation.query_strings import Paging
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
 from services.membership.posts.report_recipients import (
     HarassmentContacts,
     HarassmentReport,

@@ -15,10 +15,14 @@ from infra.database import Base, Database
 from infra.database.queries import get_row
 from infra.security.encryption import Cipher
 from services.membership.importing.erasure import ROW_INDEXES
-from services.membership.member_record.identities import IDENTIFYING_INDEXES, LIKELY_INDEXES, Erased
-from services.membership.member_record.member import Member
-from services.membership.member_record.permissions import reaches_all
-from services.membership.member_record.vault import (
+from services.membership.member_details.identities import (
+    IDENTIFYING_INDEXES,
+    LIKELY_INDEXES,
+    Erased,
+)
+from services.membership.member_details.member import Member
+from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.vault import (
     BlindIndex,
     BlindKey,
     Vault,

@@ -8,10 +8,10 @@ from infra import clock
 from infra.database import Database
 from infra.errors import Conflict, Forbidden
 from infra.organisation.units import load_tree
-from services.membership.member_record.identities import Erased
-from services.membership.member_record.member import Member
-from services.membership.member_record.officer_names import OfficerName, delete_old_names
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.identities import Erased
+from services.membership.member_details.member import Member
+from services.membership.member_details.officer_names import OfficerName, delete_old_names
+from services.membership.member_details.vault import Vault
 from services.membership.privacy.take_out import take_out
 from services.membership.register.lists.named_lists import is_on_list
 from services.membership.welcome.call_lists import awaits_welcome

@@ -11,10 +11,10 @@ from sqlalchemy import select, update
 from infra import clock
 from infra.database import Database
 from infra.errors import NotFound
-from services.membership.member_record.access_log import Access
-from services.membership.member_record.contact_marks import BouncedAddress
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.access_log import Access
+from services.membership.member_details.contact_marks import BouncedAddress
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
 from services.membership.privacy.export import export_member
 from services.membership.register.addresses import (
     RETENTION,

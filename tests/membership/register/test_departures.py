@@ -3,7 +3,7 @@
 from datetime import date
 
 from infra.database import Database
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from services.membership.posts.assignments import (
     AssignmentRequest,
     end_assignment,

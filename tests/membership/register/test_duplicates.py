@@ -10,9 +10,9 @@ from sqlalchemy.orm import Session
 
 from infra.errors import Forbidden, Invalid
 from infra.validation.query_strings import UnitPageQuery
-from services.membership.member_record.identities import erase_identity_indexes
-from services.membership.member_record.member import Member, MemberRequest
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.identities import erase_identity_indexes
+from services.membership.member_details.member import Member, MemberRequest
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register.duplicates import (
     MAX_SHARING,

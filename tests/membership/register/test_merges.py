@@ -12,14 +12,14 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from infra.validation.schema import schema_of
-from services.membership.member_record.identities import LIKELY_INDEXES, Duplicate
-from services.membership.member_record.member import (
+from services.membership.member_details.identities import LIKELY_INDEXES, Duplicate
+from services.membership.member_details.member import (
     Member,
     PastMembership,
     UnionRequest,
     revision_of,
 )
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register import joins as members_joins
 from services.membership.register.memberships import (

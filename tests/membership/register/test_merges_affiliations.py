@@ -4,9 +4,9 @@ import pytest
 
 from infra.database import Database
 from infra.database.queries import get_row
-from services.membership.member_record.member import Member
-from services.membership.member_record.queries import decrypt_member
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.member import Member
+from services.membership.member_details.queries import decrypt_member
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register.joins import join
 from services.membership.register.merges import merge_members

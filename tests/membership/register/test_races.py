@@ -12,10 +12,10 @@ from infra.database import Database
 from infra.errors import Conflict, Invalid
 from infra.organisation.units import load_tree
 from infra.validation.query_strings import UnitPageQuery
-from services.membership.member_record.identities import Duplicate, update_identity_indexes
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import PersonalData, Vault
-from services.membership.member_record.vocabulary import WordRequest, add_word
+from services.membership.member_details.identities import Duplicate, update_identity_indexes
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import PersonalData, Vault
+from services.membership.member_details.vocabulary import WordRequest, add_word
 from services.membership.organisation.units import (
     UnitPatch,
     change_unit,

@@ -14,9 +14,9 @@ from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
-from services.membership.member_record.events import LEAVE_REASONS
-from services.membership.member_record.member import Member, PastMembership
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.events import LEAVE_REASONS
+from services.membership.member_details.member import Member, PastMembership
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register.joins import join
 from services.membership.register.memberships import RejoinRequest, rejoin_member

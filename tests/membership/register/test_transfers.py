@@ -9,8 +9,8 @@ from sqlalchemy import select
 from infra import clock
 from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
-from services.membership.member_record.member import Member, Transfer
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.member import Member, Transfer
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree
 from services.membership.register.joins import join
 from tests.membership.factories.members import (

@@ -1,7 +1,7 @@
 from infra.database import Database
 from infra.organisation.units import load_tree
 from infra.validation.query_strings import UnitPageQuery
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from services.membership.register.union_contacts import list_union_contacts, set_union_consent
 from tests.membership.factories.mail import choose_calls
 from tests.membership.factories.members import create_member

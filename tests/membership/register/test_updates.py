@@ -13,14 +13,14 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
 from infra.validation.schema import load
-from services.membership.member_record.member import (
+from services.membership.member_details.member import (
     PERSONAL_FIELDS,
     UPDATABLE_COLUMNS,
     Member,
     MemberPatch,
     UnionRequest,
 )
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register.joins import join
 from services.membership.register.memberships import (

@@ -2,8 +2,8 @@ from datetime import date
 
 from infra.database import Database
 from infra.database.queries import get_row
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.posts.assignments import start_assignment
 from services.membership.register.corrections import void_leave

@@ -10,7 +10,7 @@ from infra import clock
 from infra.database import Database
 from services.membership.joining.prospects.asks import RecruitmentContact, void_ask
 from services.membership.joining.prospects.models import Prospect
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from services.membership.welcome.call_lists import (
     list_mentors,
 )

@@ -7,8 +7,8 @@ import pytest
 from infra.database import Database
 from infra.errors import Conflict, Invalid
 from infra.organisation.units import load_tree
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
 from services.membership.register.memberships import LeaveRequest, end_membership
 from services.membership.register.merges import merge_members, void_merge
 from services.membership.welcome.calls import (

@@ -10,10 +10,10 @@ from infra import clock, context
 from infra.database import Database
 from infra.organisation.units import load_tree
 from infra.security.caller import Person
-from services.membership.member_record.member import Member
-from services.membership.member_record.permissions import reaches_all
-from services.membership.member_record.vault import Vault
-from services.membership.member_record.views import MemberView
+from services.membership.member_details.member import Member
+from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import MemberView
 from services.membership.privacy.erasure import erase_member
 from services.membership.register.corrections import CorrectionRequest, correct_membership
 from services.membership.register.memberships import (

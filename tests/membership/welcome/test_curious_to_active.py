@@ -12,9 +12,9 @@ from infra.database.queries import get_row
 from infra.organisation.units import load_tree
 from services.membership.importing.rows.use_cases import import_joins
 from services.membership.joining.prospects.models import WITHDRAWN, Prospect
-from services.membership.member_record.member import Member
-from services.membership.member_record.permissions import reaches_all
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.member import Member
+from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.posts.models import Assignment
 from services.membership.register.memberships import RejoinRequest, rejoin_member

@@ -10,8 +10,8 @@ from sqlalchemy import func, select, update
 
 from infra.database import Database
 from infra.database.queries import get_row
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
 from services.membership.register.merges import merge_members
 from services.membership.welcome.onboarding import (
     AttendedData,

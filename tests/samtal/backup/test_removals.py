@@ -20,10 +20,10 @@ from samtal.backup import restore
 from services.access.links.evenings import Link
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
 from services.membership.joining.applications import Application, JoiningRequest, submit_form
-from services.membership.member_record.identities import Erased
-from services.membership.member_record.member import Member
-from services.membership.member_record.permissions import reaches_all
-from services.membership.member_record.vault import BlindIndex, Vault
+from services.membership.member_details.identities import Erased
+from services.membership.member_details.member import Member
+from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.vault import BlindIndex, Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.take_out import take_out

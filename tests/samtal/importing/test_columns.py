@@ -6,9 +6,9 @@ import click
 import pytest
 from click.testing import CliRunner, Result
 
-from infra.tables.columns import Columns, fields_of_row, header_test
-from infra.tables.errors import TableError
-from infra.tables.tables import Table, read
+from infra.spreadsheets.columns import Columns, fields_of_row, header_test
+from infra.spreadsheets.errors import TableError
+from infra.spreadsheets.tables import Table, read
 from samtal.importing.columns import choose_columns, column_notes
 
 FIELDS = ["personal_number", "name", "unit", "joined_on", "phone", "email", "paid_until"]

@@ -9,7 +9,7 @@ import pytest
 from stdnum.luhn import calc_check_digit
 
 from samtal.importing.upload import Upload
-from tests.infra.tables.spreadsheets import SAVED
+from tests.infra.spreadsheets.spreadsheets import SAVED
 from tests.samtal.in_process import operate
 from tests.support.process import Running, eventually
 

@@ -1,6 +1,6 @@
 """Tests that the import summary accounts for every rejected row."""
 
-from infra.tables.lists import MAX_LISTED, name_rows
+from infra.spreadsheets.lists import MAX_LISTED, name_rows
 from samtal.importing.summary import Summary
 
 

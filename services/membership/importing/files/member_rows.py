@@ -7,15 +7,15 @@ from typing import Any
 from uuid import UUID
 
 from infra.errors import Invalid, describe_errors
-from infra.tables.cells import DateOrder
-from infra.tables.columns import Columns, fields_of_row
-from infra.tables.fields import BodyFields
-from infra.tables.tables import Row, Table
+from infra.spreadsheets.cells import DateOrder
+from infra.spreadsheets.columns import Columns, fields_of_row
+from infra.spreadsheets.fields import BodyFields
+from infra.spreadsheets.tables import Row, Table
 from infra.validation.schema import load, provided_fields
 from services.membership.importing.files.items import MEMBER_KEYS, Items, RowRules
 from services.membership.importing.files.unit_names import Unit
 from services.membership.importing.rows.schemas import FIELD_TYPES, RegisterRow
-from services.membership.member_record.member import HOME_KINDS, UnionRequest
+from services.membership.member_details.member import HOME_KINDS, UnionRequest
 
 PARSERS: dict[str, Callable[[Any], Any]] = {
     **{name: date.fromisoformat for name, kind in FIELD_TYPES.items() if kind == "date"},

@@ -12,10 +12,10 @@ from typing import Any
 
 import orjson
 
-from infra.tables.cells import clean
-from infra.tables.errors import TableError
-from infra.tables.sheets import IsHeader, Sheet
-from infra.tables.tables import MIN_KNOWN_COLUMNS, find_header
+from infra.spreadsheets.cells import clean
+from infra.spreadsheets.errors import TableError
+from infra.spreadsheets.sheets import IsHeader, Sheet
+from infra.spreadsheets.tables import MIN_KNOWN_COLUMNS, find_header
 
 MARKING_HEADER = re.compile(r"skydda[dt]|sekretess(mark|\b)|protected", re.IGNORECASE)
 NOT_MARKED = ("", "-", "0", "n", "nej", "no", "falskt", "false")

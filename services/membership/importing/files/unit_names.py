@@ -9,11 +9,11 @@ from difflib import get_close_matches
 from pathlib import Path
 from typing import Any
 
-from infra.tables.lists import list_some
+from infra.spreadsheets.lists import list_some
 
 Unit = Mapping[str, Any]
 
-_AFFIX_FILE = Path(__file__).parent / "data" / "unit_affixes.toml"
+_AFFIX_FILE = Path(__file__).parent / "unit_affixes.toml"
 AFFIXES = {
     kind: re.compile(f"^(?:{'|'.join(words['before'])}) | (?:{'|'.join(words['after'])})$")
     for kind, words in tomllib.loads(_AFFIX_FILE.read_text("utf-8")).items()

@@ -12,16 +12,16 @@ from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_before
 from services.membership.importing.rows.first_chair import is_first_row
 from services.membership.importing.rows.schemas import RegisterRow
-from services.membership.member_record.formats import birth_date_of, fold_name
-from services.membership.member_record.member import (
+from services.membership.member_details.formats import birth_date_of, fold_name
+from services.membership.member_details.member import (
     PERSONAL_FIELDS,
     UPDATABLE_COLUMNS,
     Member,
     MemberPatch,
     personal_part,
 )
-from services.membership.member_record.permissions import Reaches
-from services.membership.member_record.vault import PersonalData, Vault
+from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.posts.assignments import AssignmentRequest, start_assignment
 from services.membership.posts.holders import APPOINT_SCOPE
 from services.membership.posts.models import Assignment

@@ -10,9 +10,9 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from services.membership.importing.rows.schemas import RegisterRow
-from services.membership.member_record.formats import typed_words
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.formats import typed_words
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
 
 SETUP = "samtal setup"
 """The member's `recruited_by`, until an import has found them."""

@@ -9,7 +9,7 @@ from infra.errors import Conflict
 from infra.organisation.tree import Tree
 from services.membership.importing.rows.first_chair import find_awaiting, is_first_row
 from services.membership.importing.rows.schemas import RegisterRow
-from services.membership.member_record.identities import (
+from services.membership.member_details.identities import (
     ERROR_TEXTS,
     NUMBER_INDEXES,
     Match,
@@ -17,9 +17,9 @@ from services.membership.member_record.identities import (
     blocks,
     identity_indexes_of,
 )
-from services.membership.member_record.member import Member, personal_part
-from services.membership.member_record.permissions import Reaches
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.member import Member, personal_part
+from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.vault import Vault
 
 
 class Ambiguous(Conflict):

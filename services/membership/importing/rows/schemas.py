@@ -9,11 +9,11 @@ from marshmallow.validate import Length
 from infra.errors import Invalid
 from infra.programme.current import PROGRAMME
 from infra.programme.vocabulary import SOURCES
-from infra.tables.fields import types_of
+from infra.spreadsheets.fields import types_of
 from infra.validation.fields import UnitCode, Word
 from infra.validation.schema import first_errors, provided_fields, schema_of
-from services.membership.member_record.events import LEAVE_REASONS
-from services.membership.member_record.member import SIDE_ORGANISATIONS, MemberPatch, MemberRequest
+from services.membership.member_details.events import LEAVE_REASONS
+from services.membership.member_details.member import SIDE_ORGANISATIONS, MemberPatch, MemberRequest
 
 POST_FIELDS = ("posts", "post_unit", "post_started_on")
 

@@ -22,15 +22,15 @@ from services.membership.importing.rows.changes import (
 from services.membership.importing.rows.first_chair import is_first_row
 from services.membership.importing.rows.matching import Ambiguous, find_members
 from services.membership.importing.rows.schemas import RegisterRow
-from services.membership.member_record.identities import (
+from services.membership.member_details.identities import (
     Erased,
     ErasedPeople,
     identifying_indexes,
     lock_identities,
 )
-from services.membership.member_record.member import Member, MemberRequest
-from services.membership.member_record.permissions import Reaches
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.member import Member, MemberRequest
+from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.vault import Vault
 from services.membership.register.joins import JoinRules, prepare_joins, store_joins
 
 

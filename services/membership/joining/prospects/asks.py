@@ -16,7 +16,7 @@ from infra.validation.schema import from_attributes
 from services.membership.joining.prospects.events import ProspectAsked, ProspectAskVoided
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.schemas import AskRequest
-from services.membership.member_record.access_log import Acted, acting_now
+from services.membership.member_details.access_log import Acted, acting_now
 
 
 class RecruitmentContact(Acted, Replayable):

@@ -4,7 +4,7 @@ from uuid import UUID
 
 from infra.validation.fields import UnitCode
 from services.membership.events import MembershipFact
-from services.membership.member_record.events import Source
+from services.membership.member_details.events import Source
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -17,9 +17,9 @@ from services.membership.joining.prospects.models import (
     Prospect,
 )
 from services.membership.joining.prospects.schemas import ProspectsQuery
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault
-from services.membership.member_record.vocabulary import has_word
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.vocabulary import has_word
 
 
 def get_prospect(session: Session, prospect_id: UUID, *, lock: bool = False) -> Prospect:

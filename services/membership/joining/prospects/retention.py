@@ -14,11 +14,11 @@ from services.membership.joining.prospects.asks import ASK_ORDER, RecruitmentCon
 from services.membership.joining.prospects.events import ProspectErased
 from services.membership.joining.prospects.models import DELETED, WITHDRAWN, InterestKey, Prospect
 from services.membership.joining.prospects.queries import shares_contact_details, without_members
-from services.membership.member_record.contact_marks import delete_marks
-from services.membership.member_record.identities import erase_prospect_names
-from services.membership.member_record.member import Member
-from services.membership.member_record.permissions import Reaches
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.contact_marks import delete_marks
+from services.membership.member_details.identities import erase_prospect_names
+from services.membership.member_details.member import Member
+from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.vault import Vault
 
 DELETABLE_STATUSES = ("registered", "asked", "declined")
 ERASED_VALUES: Mapping[str, object] = {

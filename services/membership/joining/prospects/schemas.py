@@ -9,11 +9,11 @@ from infra.validation.fields import Count, NewId, Text, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from services.membership.joining.prospects.models import ANSWERS, STATUSES, WISHES
-from services.membership.member_record.formats import CONSENT_PERIOD, Email, Phone, VocabularyWords
-from services.membership.member_record.member import Revised, UnionRequest, check_any_field
-from services.membership.member_record.queries import UnionQuery
-from services.membership.member_record.views import ContactResponse
-from services.membership.member_record.vocabulary import InterestQuery
+from services.membership.member_details.formats import CONSENT_PERIOD, Email, Phone, VocabularyWords
+from services.membership.member_details.member import Revised, UnionRequest, check_any_field
+from services.membership.member_details.queries import UnionQuery
+from services.membership.member_details.views import ContactResponse
+from services.membership.member_details.vocabulary import InterestQuery
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -26,13 +26,13 @@ from services.membership.joining.prospects.models import (
     Prospect,
 )
 from services.membership.joining.prospects.schemas import ProspectPatch, ProspectRequest
-from services.membership.member_record.contact_marks import copy_bounces
-from services.membership.member_record.formats import fold_name
-from services.membership.member_record.identities import ProspectNameWord, replace_prospect_name
-from services.membership.member_record.member import Member, changed_fields, union_data
-from services.membership.member_record.permissions import Reaches
-from services.membership.member_record.vault import Vault
-from services.membership.member_record.vocabulary import check_words
+from services.membership.member_details.contact_marks import copy_bounces
+from services.membership.member_details.formats import fold_name
+from services.membership.member_details.identities import ProspectNameWord, replace_prospect_name
+from services.membership.member_details.member import Member, changed_fields, union_data
+from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.vocabulary import check_words
 
 REGISTRATIONS_LOCK = 20191114
 

@@ -10,8 +10,8 @@ from infra.correspondence.recipients import (
     AudienceRequest,
 )
 from infra.organisation.tree import ROOT, Tree
-from services.membership.member_record.contact_marks import has_bounced
-from services.membership.member_record.member import Member
+from services.membership.member_details.contact_marks import has_bounced
+from services.membership.member_details.member import Member
 from services.membership.panel.models import Drawn
 from services.membership.register.lists.named_lists import has_words, lists_of_current_members
 

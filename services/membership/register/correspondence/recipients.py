@@ -33,11 +33,11 @@ from infra.database import insert_ignore
 from infra.errors import NotFound
 from infra.validation.fields import Version
 from services.membership.joining.prospects.models import Prospect
-from services.membership.member_record.access_log import log_access
-from services.membership.member_record.contact_marks import BouncedAddress, CallChoice, has_bounced
-from services.membership.member_record.formats import normalise_email
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.access_log import log_access
+from services.membership.member_details.contact_marks import BouncedAddress, CallChoice, has_bounced
+from services.membership.member_details.formats import normalise_email
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
 from services.membership.register.addresses import AddressChange
 
 REPORTING = "Reporting a change of address"

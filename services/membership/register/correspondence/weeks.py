@@ -23,8 +23,8 @@ from infra.organisation.units import Unit
 from infra.programme.current import PROGRAMME
 from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.joining.prospects.queries import is_to_contact
-from services.membership.member_record.contact_marks import refuses_calls
-from services.membership.member_record.member import Member
+from services.membership.member_details.contact_marks import refuses_calls
+from services.membership.member_details.member import Member
 from services.membership.posts.models import OFFICER_ROLES, Assignment
 from services.membership.posts.vacancies import vacancies_of_units
 from services.membership.posts.willingness import TaskConsent

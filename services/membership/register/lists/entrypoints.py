@@ -15,17 +15,17 @@ from infra.validation.schema import from_attributes
 from services.membership.dependencies import EntrypointsBase
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import check_prospect
-from services.membership.member_record.access_log import log_access
-from services.membership.member_record.member import Member
-from services.membership.member_record.permissions import (
+from services.membership.member_details.access_log import log_access
+from services.membership.member_details.member import Member
+from services.membership.member_details.permissions import (
     CONTACTS_SCOPE,
     EXPORT_SCOPE,
     NAMES_SCOPE,
     PERSONAL_SCOPE,
     RequiredPurpose,
 )
-from services.membership.member_record.vault import Vault
-from services.membership.member_record.views import contact_of
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import contact_of
 from services.membership.posts.oversight import report_export
 from services.membership.register.lists import fees, named_lists, profiles
 from services.membership.register.lists.fees import FEES_SCOPE

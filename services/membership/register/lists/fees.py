@@ -17,9 +17,9 @@ from infra.organisation.tree import Tree
 from infra.validation.fields import UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
-from services.membership.member_record.audit_log import record
-from services.membership.member_record.member import HOME_KINDS, Member, MemberPatch
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.audit_log import record
+from services.membership.member_details.member import HOME_KINDS, Member, MemberPatch
+from services.membership.member_details.vault import Vault
 from services.membership.register.lists.named_lists import MemberListQuery, page_of_ids
 from services.membership.register.updates import update_member
 

@@ -25,11 +25,11 @@ from infra.texts.sorting import name_key
 from infra.validation.fields import HEX_ID, UnitCode, Word
 from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import from_attributes
-from services.membership.member_record.contact_marks import has_bounced, refuses_calls
-from services.membership.member_record.events import LEAVE_REASONS
-from services.membership.member_record.member import HOME_KINDS, Member
-from services.membership.member_record.vault import Vault
-from services.membership.member_record.vocabulary import InterestQuery, VocabularyText, has_word
+from services.membership.member_details.contact_marks import has_bounced, refuses_calls
+from services.membership.member_details.events import LEAVE_REASONS
+from services.membership.member_details.member import HOME_KINDS, Member
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.vocabulary import InterestQuery, VocabularyText, has_word
 from services.membership.posts.models import Assignment
 from services.membership.posts.willingness import TaskConsent
 from services.membership.welcome.calls import has_talked

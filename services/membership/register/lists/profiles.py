@@ -18,12 +18,12 @@ from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Pro
 from services.membership.joining.prospects.queries import decrypt_prospect
 from services.membership.joining.prospects.schemas import ProspectResponse
 from services.membership.joining.prospects.use_cases import prospect_revision
-from services.membership.member_record.events import LEAVE_REASONS, Source
-from services.membership.member_record.member import STATUSES, Member, revision_of
-from services.membership.member_record.permissions import CONTACTS_SCOPE, Reaches
-from services.membership.member_record.queries import decrypt_member
-from services.membership.member_record.vault import Vault
-from services.membership.member_record.views import MemberView, PersonalResponse
+from services.membership.member_details.events import LEAVE_REASONS, Source
+from services.membership.member_details.member import STATUSES, Member, revision_of
+from services.membership.member_details.permissions import CONTACTS_SCOPE, Reaches
+from services.membership.member_details.queries import decrypt_member
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import MemberView, PersonalResponse
 from services.membership.posts.events import Role
 from services.membership.posts.mentorships import Mentorship
 from services.membership.posts.models import Assignment

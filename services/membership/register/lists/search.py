@@ -18,22 +18,22 @@ from infra.database.queries import is_within
 from infra.organisation.tree import Tree
 from infra.validation.fields import Text, UnitCode
 from services.membership.joining.prospects.models import Prospect
-from services.membership.member_record.formats import (
+from services.membership.member_details.formats import (
     Email,
     PersonalNumber,
     Phone,
     matches_name,
     typed_words,
 )
-from services.membership.member_record.identities import (
+from services.membership.member_details.identities import (
     LONG_PREFIX,
     SHORT_PREFIX,
     NameWord,
     ProspectNameWord,
 )
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault
-from services.membership.member_record.views import ContactResponse, ShownMemberResponse
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import ContactResponse, ShownMemberResponse
 
 MAX_FOUND = 50
 

@@ -14,10 +14,10 @@ from infra.correspondence.languages import LANGUAGES
 from infra.organisation.tree import Tree
 from infra.validation.fields import Word
 from infra.validation.schema import UNSET, from_attributes
-from services.membership.member_record.formats import Phone, PostalCode, VocabularyWords
-from services.membership.member_record.member import Member, check_any_field
-from services.membership.member_record.queries import get_own_member
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.formats import Phone, PostalCode, VocabularyWords
+from services.membership.member_details.member import Member, check_any_field
+from services.membership.member_details.queries import get_own_member
+from services.membership.member_details.vault import Vault
 
 OWN_FIELDS = ("name", "email", "phone", "street", "postal_code", "city", "language")
 

@@ -12,11 +12,11 @@ from infra.rpc.internal import internal
 from infra.texts import TEXTS
 from infra.validation.schema import provided_fields
 from services.membership.dependencies import EntrypointsBase
-from services.membership.member_record.identities import lock_identities
-from services.membership.member_record.member import MemberPatch
-from services.membership.member_record.queries import get_own_member
-from services.membership.member_record.vault import Vault
-from services.membership.member_record.vocabulary import (
+from services.membership.member_details.identities import lock_identities
+from services.membership.member_details.member import MemberPatch
+from services.membership.member_details.queries import get_own_member
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.vocabulary import (
     VocabularyQuery,
     VocabularyWord,
     WordResponse,

@@ -24,11 +24,11 @@ from infra.security.mailed_codes import (
     format_code,
     is_same_code,
 )
-from services.membership.member_record.attempts import mailbox_of, use_attempt
-from services.membership.member_record.formats import Email
-from services.membership.member_record.member import Member, MemberPatch
-from services.membership.member_record.permissions import CONTACTS_SCOPE
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.attempts import mailbox_of, use_attempt
+from services.membership.member_details.formats import Email
+from services.membership.member_details.member import Member, MemberPatch
+from services.membership.member_details.permissions import CONTACTS_SCOPE
+from services.membership.member_details.vault import Vault
 from services.membership.posts.holders import check_holders_address, check_may_change
 from services.membership.register.addresses import (
     REQUEST_RETENTION,

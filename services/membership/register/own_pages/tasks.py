@@ -11,7 +11,7 @@ from infra import clock
 from infra.errors import NotFound
 from infra.organisation.tree import ROOT, Tree
 from infra.validation.schema import from_attributes
-from services.membership.member_record.member import Member
+from services.membership.member_details.member import Member
 from services.membership.posts.assignments import (
     AssignmentRequest,
     end_assignment,

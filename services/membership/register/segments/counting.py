@@ -12,10 +12,10 @@ from infra.database import Base, Instant, insert_all
 from infra.events import outbox
 from infra.organisation.tree import Tree
 from infra.security.cell_suppression import Numbers
-from services.membership.member_record.formats import is_younger
-from services.membership.member_record.genders import GENDERS
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import PersonalData, Vault
+from services.membership.member_details.formats import is_younger
+from services.membership.member_details.genders import GENDERS
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.posts.models import Assignment
 from services.membership.register.segments.published_numbers import (
     Cell,

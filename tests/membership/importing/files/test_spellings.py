@@ -2,7 +2,7 @@ import pytest
 
 from infra.errors import Invalid
 from services.membership.importing.files.spellings import leave_reason
-from services.membership.member_record.events import LEAVE_REASONS
+from services.membership.member_details.events import LEAVE_REASONS
 
 
 @pytest.mark.parametrize(

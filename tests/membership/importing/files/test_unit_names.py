@@ -7,7 +7,7 @@ import pytest
 from infra.organisation.tree import KINDS
 from infra.programme.current import PROGRAMME
 from services.membership.importing.files.unit_names import UnitNames
-from services.membership.member_record.member import HOME_KINDS
+from services.membership.member_details.member import HOME_KINDS
 
 
 def association(code: str, name: str, *, is_open: bool = True) -> dict[str, object]:

@@ -4,7 +4,7 @@ import pytest
 
 from infra.database import Database
 from services.membership.importing.rows.first_chair import SETUP, is_same_name
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from tests.membership.factories.imports import LEAVE, Register
 
 CHAIR = {"name": "Kristina Öberg", "email": "oberg@example.org", "unit": "1266"}

@@ -9,8 +9,8 @@ import pytest
 from infra import clock
 from infra.database import Database
 from services.membership.importing.rows.schemas import POST_FIELDS, RegisterRow
-from services.membership.member_record.member import Member, MemberPatch
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.member import Member, MemberPatch
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree, register_unit
 from services.membership.register.updates import update_member
 from tests.membership.concurrency import locked

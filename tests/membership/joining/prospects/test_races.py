@@ -14,8 +14,8 @@ from services.membership.joining.prospects.queries import get_prospect, list_pro
 from services.membership.joining.prospects.retention import delete_old_prospects, delete_same_person
 from services.membership.joining.prospects.schemas import ProspectsQuery
 from services.membership.joining.prospects.use_cases import register_prospect
-from services.membership.member_record.permissions import reaches_all
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.vault import Vault
 from services.membership.register import joins as members_joins
 from services.membership.register.joins import join_all
 from services.membership.register.segments.counting import (

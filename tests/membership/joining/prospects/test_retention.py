@@ -20,7 +20,7 @@ from services.membership.joining.prospects.retention import (
     export_prospects,
 )
 from services.membership.joining.prospects.use_cases import reassign_prospect
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.welcome.curious_to_active import PathSteps, describe_path
 from tests.membership.factories.members import create_member

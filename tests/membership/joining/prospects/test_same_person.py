@@ -7,7 +7,7 @@ import pytest
 
 from infra.database import Database
 from services.membership.joining.prospects.queries import decrypt_prospect
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.vault import Vault
 from tests.membership.factories.members import published_events
 from tests.membership.factories.prospects import (
     CONSENT,

@@ -15,8 +15,8 @@ from services.membership.joining.prospects.queries import (
     list_prospects_to_contact,
 )
 from services.membership.joining.prospects.schemas import ProspectsQuery
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree, register_unit
 from services.membership.register.joins import join
 from services.membership.register.memberships import LeaveRequest, end_membership

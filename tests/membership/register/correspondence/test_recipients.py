@@ -9,9 +9,9 @@ from sqlalchemy import select
 from infra import clock
 from infra.database import Database
 from services.membership.joining.prospects.retention import delete_old_prospects, withdraw_prospect
-from services.membership.member_record.access_log import Access
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.access_log import Access
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
 from services.membership.privacy.erasure import erase_member
 from services.membership.register.merges import merge_members
 from tests.membership.concurrency import locked

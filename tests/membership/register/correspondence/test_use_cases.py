@@ -10,11 +10,11 @@ from infra.database import Database
 from infra.errors import Invalid
 from infra.organisation.units import load_tree
 from services.membership.joining.prospects.retention import withdraw_prospect
-from services.membership.member_record.contact_marks import BouncedAddress, CallChoice
-from services.membership.member_record.identities import update_identity_indexes
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault
-from services.membership.member_record.views import MemberView
+from services.membership.member_details.contact_marks import BouncedAddress, CallChoice
+from services.membership.member_details.identities import update_identity_indexes
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import MemberView
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.export import export_member
 from services.membership.register.merges import merge_members

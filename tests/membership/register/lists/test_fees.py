@@ -8,9 +8,9 @@ from infra import clock
 from infra.database import Database
 from infra.errors import Conflict
 from infra.organisation.units import load_tree
-from services.membership.member_record.audit_log import AuditEntry
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.audit_log import AuditEntry
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
 from services.membership.register.lists import fees
 from tests.membership.concurrency import locked
 from tests.membership.factories.changes import Changes

@@ -15,8 +15,8 @@ from infra.database.paging import Page
 from infra.errors import Invalid
 from infra.organisation.units import load_tree
 from infra.texts.sorting import name_key
-from services.membership.member_record.member import Member
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
 from services.membership.posts.models import Assignment
 from services.membership.posts.willingness import TaskConsent
 from services.membership.register.correspondence.audience import count_audience, list_audience

@@ -9,8 +9,8 @@ from infra import clock
 from infra.database import Database
 from infra.organisation.units import load_tree
 from services.membership.joining.prospects.retention import delete_old_prospects
-from services.membership.member_record.identities import ProspectNameWord
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.identities import ProspectNameWord
+from services.membership.member_details.vault import Vault
 from services.membership.register.lists.search import (
     SearchRequest,
     search_members,

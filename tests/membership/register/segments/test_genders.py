@@ -5,9 +5,9 @@ import pytest
 from infra.database import Database
 from infra.errors import Conflict
 from infra.validation.schema import load
-from services.membership.member_record.genders import set_gender
-from services.membership.member_record.member import Member, MemberPatch
-from services.membership.member_record.vault import Vault
+from services.membership.member_details.genders import set_gender
+from services.membership.member_details.member import Member, MemberPatch
+from services.membership.member_details.vault import Vault
 from services.membership.privacy.export import export_member
 from services.membership.register.updates import update_member
 from tests.membership.concurrency import locked

@@ -1,0 +1,42 @@
+"""Counts attempts for the daily limits of forms. Withdrawing a form does not undo its attempt."""
+
+from datetime import datetime, timedelta
+
+from sqlalchemy import LargeBinary, delete, func, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base, BigKey, Instant
+from services.membership.member_details.vault import Vault
+
+PERIOD = timedelta(days=1)
+
+
+class FormAttempt(Base):
+    """`mark` is a blind index of the limit's name, and of a mailbox, a client or a unit."""
+
+    __tablename__ = "form_attempt"
+
+    id: Mapped[int] = mapped_column(BigKey, primary_key=True, autoincrement=True)
+    mark: Mapped[bytes] = mapped_column(LargeBinary, index=True)
+    expires_at: Mapped[datetime] = mapped_column(Instant)
+
+
+def use_attempt(session: Session, vault: Vault, name: str, key: str, limit: int) -> bool:
+    """Count an attempt, or return False if the key has used its limit in the last 24 hours."""
+    mark, now = vault.index(f"attempt.{name}", key), clock.now()
+    used = select(func.count()).where(FormAttempt.mark == mark, FormAttempt.expires_at > now)
+    if session.scalars(used).one() >= limit:
+        return False
+    session.add(FormAttempt(mark=mark, expires_at=now + PERIOD))
+    return True
+
+
+def delete_expired_attempts(session: Session) -> None:
+    session.execute(delete(FormAttempt).where(FormAttempt.expires_at <= clock.now()))
+
+
+def mailbox_of(email: str) -> str:
+    """Many providers ignore dots and a `+tag`, so those spellings count as one mailbox."""
+    name, _, domain = email.casefold().rpartition("@")
+    return f"{name.partition('+')[0].replace('.', '')}@{domain}"

@@ -1,0 +1,156 @@
+"""Records who appointed, invited, changed an address, merged, exported, erased or read much."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Annotated, Protocol
+from uuid import UUID
+
+from sqlalchemy import String, or_, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock, context
+from infra.database import Base, Instant, insert_ignore
+from infra.events.event import Event
+from infra.ids import new_id
+from infra.organisation.posts import POSTS
+from infra.validation.fields import Text, UnitCode
+from services.membership.member_details.access_log import Acted, acting_as
+from services.membership.member_details.vault import Vault
+
+AUDIT_KINDS = (
+    "post_started",
+    "post_ended",
+    "post_voided",
+    "post_resumed",
+    "recipient_named",
+    "invitation_issued",
+    "passkeys_reset",
+    "setup_link_issued",
+    "passkey_registered",
+    "address_changed",
+    "member_merged",
+    "merge_voided",
+    "list_exported",
+    "member_confirmed",
+    "member_exported",
+    "member_erased",
+    "member_taken_out",
+    "prospect_exported",
+    "prospect_erased",
+    "reading_limit_passed",
+)
+
+KIND_OF_CAUSE = {"reset": "passkeys_reset", "setup": "setup_link_issued"}
+
+
+class AuditEntry(Acted, Base):
+    """Something that the chairs of `unit` and above can read about. It is never changed.
+
+    `member_id` is whom it was done to.
+    """
+
+    __tablename__ = "audit_entry"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    at: Mapped[datetime] = mapped_column(Instant)
+    kind: Mapped[str] = mapped_column(String(30))
+    unit: Mapped[str] = mapped_column(String(64))
+    member_id: Mapped[UUID | None]
+    post: Mapped[str | None] = mapped_column(String(40))
+
+
+@dataclass(frozen=True, kw_only=True)
+class InvitationData:
+    invitation_id: UUID
+    member_id: UUID
+    unit: UnitCode
+    cause: Annotated[str, Text()]
+    sender_id: UUID | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class PasskeyData:
+    passkey_id: UUID
+    member_id: UUID
+    unit: UnitCode
+
+
+class Held(Protocol):
+    @property
+    def member_id(self) -> UUID: ...
+    @property
+    def unit(self) -> str: ...
+    @property
+    def role(self) -> str: ...
+
+
+def record(
+    session: Session,
+    kind: str,
+    unit: str,
+    member_ids: Iterable[UUID | None],
+    post: str | None = None,
+) -> None:
+    """Record what the current request's caller did to each of these members. None is a list."""
+    actor = acting_as(context.current().caller or "service:membership")
+    session.add_all(
+        AuditEntry(
+            id=new_id(), at=clock.now(), kind=kind, unit=unit, member_id=each, post=post, **actor
+        )
+        for each in member_ids
+    )
+
+
+def record_posts(session: Session, kind: str, *assignments: Held) -> None:
+    """Record a change to those of the assignments that give rights."""
+    for each in assignments:
+        if each.role in POSTS:
+            record(session, kind, each.unit, [each.member_id], each.role)
+
+
+def record_invitation(session: Session, event: Event[InvitationData]) -> None:
+    kind = KIND_OF_CAUSE.get(event.data.cause, "invitation_issued")
+    _record_event(session, event, event.data.invitation_id, kind, event.data.sender_id)
+
+
+def record_passkey(session: Session, event: Event[PasskeyData]) -> None:
+    data = event.data
+    _record_event(session, event, data.passkey_id, "passkey_registered", data.member_id)
+
+
+def _record_event(
+    session: Session,
+    event: Event[InvitationData | PasskeyData],
+    entry_id: UUID,
+    kind: str,
+    actor_id: UUID | None,
+) -> None:
+    entry = {
+        "id": entry_id,
+        "at": datetime.fromisoformat(event.time),
+        "kind": kind,
+        "unit": event.data.unit,
+        "member_id": event.data.member_id,
+        "who": str(actor_id or "service:access"),
+        "who_posts": "" if actor_id else None,
+    }
+    insert_ignore(session, AuditEntry, [entry])
+
+
+def export_audit(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
+    """Return what was done to the member and by the member, without the other person."""
+    query = select(AuditEntry).where(
+        or_(AuditEntry.member_id == member_id, AuditEntry.who == str(member_id))
+    )
+    return [
+        {
+            "at": each.at,
+            "kind": each.kind,
+            "unit": each.unit,
+            "post": each.post,
+            "is_by_member": each.actor_id == member_id,
+            "is_about_member": each.member_id == member_id,
+        }
+        for each in session.scalars(query.order_by(AuditEntry.at, AuditEntry.id))
+    ]

@@ -1,0 +1,80 @@
+from functools import partial
+from operator import attrgetter
+
+from sqlalchemy.orm import Session
+
+from infra.database.paging import Page
+from infra.events.event import Event
+from infra.http import Created, route
+from infra.organisation.tree import ROOT, Tree
+from infra.service import subscribe
+from services.membership.dependencies import EntrypointsBase
+from services.membership.member_details import queries, vocabulary
+from services.membership.member_details.genders import GenderRequest, set_gender
+from services.membership.member_details.member import Member
+from services.membership.member_details.permissions import OptionalPurpose
+from services.membership.member_details.queries import MembersQuery, list_in_union
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import ShownMemberResponse
+from services.membership.member_details.vocabulary import (
+    TopicData,
+    VocabularyQuery,
+    VocabularyWord,
+    WordRequest,
+    WordResponse,
+    add_interests,
+)
+
+
+class MemberRecordEntrypoints(EntrypointsBase):
+    @route("GET", "/members", "membership:read", public=True)
+    def list_members(
+        self, session: Session, tree: Tree, query: MembersQuery, headers: OptionalPurpose
+    ) -> Page[ShownMemberResponse]:
+        """List the members of a unit and its descendants, newest members first.
+
+        A person who reads personal data here must have just used their passkey.
+        """
+        view = self.member_view(session, headers.purpose)
+        if headers.purpose:
+            self.caller.require_confirmation()
+        read = partial(queries.list_members, session, tree)
+        page = list_in_union(view.vault, query, read, attrgetter("personal"))
+        return Page(view.show_members(page.items, "list"), page.next)
+
+    @route("GET", "/members/<uuid:member_id>", "membership:read", public=True)
+    def get_member(
+        self, session: Session, member: Member, headers: OptionalPurpose
+    ) -> ShownMemberResponse:
+        """Read a member.
+
+        Reading personal data requires an `X-Purpose` header and the scope `membership:personal`.
+        """
+        view = self.member_view(session, headers.purpose)
+        return view.show_members([member], "read")[0]
+
+    @route("GET", "/vocabulary", "membership:read", response=WordResponse, public=True)
+    def list_vocabulary(self, session: Session, query: VocabularyQuery) -> Page[VocabularyWord]:
+        """List the vocabulary of interests and competences."""
+        return vocabulary.list_words(session, query)
+
+    @route("POST", "/vocabulary", "membership:write", response=WordResponse)
+    def add_vocabulary_word(self, session: Session, body: WordRequest) -> Created[VocabularyWord]:
+        """Add a word to the vocabulary of the whole party."""
+        self.authorise_unit(session, ROOT)
+        return Created(*vocabulary.add_word(session, body))
+
+    @route("PUT", "/members/<uuid:member_id>/gender", "membership:write", public=True)
+    def set_gender(
+        self, session: Session, vault: Vault, member: Member, body: GenderRequest
+    ) -> GenderRequest:
+        """Set a member's self-reported gender.
+
+        Gender is used only for aggregate statistics on elected officials.
+        """
+        set_gender(member, body.gender, vault)
+        return body
+
+    @subscribe("campaign.topic_added.v1")
+    def add_topics(self, session: Session, events: list[Event[TopicData]]) -> None:
+        add_interests(session, {event.data.word for event in events})

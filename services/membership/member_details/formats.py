@@ -1,0 +1,193 @@
+"""Validates and normalises a person's details."""
+
+import re
+import unicodedata
+from collections.abc import Callable, Collection
+from datetime import UTC, date, datetime
+from functools import lru_cache
+from typing import Annotated
+
+from email_validator import EmailNotValidError, validate_email
+from marshmallow import ValidationError, validate
+
+from infra.country.personal_numbers import PERSONAL_NUMBERS
+from infra.country.phones import normalise_phone
+from infra.country.postal_codes import normalise_postal_code
+from infra.programme.current import PROGRAMME
+from infra.texts.sorting import PLAIN_LETTERS
+from infra.validation.fields import Text, check_distinct
+from infra.validation.text_fields import PatternText
+from services.membership.member_details.vault import PersonalData
+
+MAX_EMAIL_LENGTH = 254
+SIMPLE_EMAIL = re.compile(r"(?=.{1,64}@)[a-z0-9]+(?:[._+-][a-z0-9]+)*@(?P<domain>[a-z0-9.-]+)\Z")
+"""Matches simple e-mail addresses, which can skip the full validation for speed.
+
+For these addresses, the part before the `@` is already normalised.
+"""
+
+
+WORD = re.compile(r"[^\W_]+")
+
+OTHER_SPELLING = str.maketrans({"æ": "ae", "œ": "oe", "þ": "th"})
+"""Alternative spellings, so that a search for "Kjaer" also finds "Kjær"."""
+
+
+JOINERS = str.maketrans("", "", "-\u2010\u2011\u2013'\u2019`\u00b4")
+"""Removes hyphens and apostrophes from names.
+
+This lets "Annakarin" find "Anna-Karin", and "OBrien" find "O'Brien".
+"""
+
+
+# Instants near the minimum or maximum date overflow when converted to UTC.
+CONSENT_PERIOD = validate.Range(
+    datetime(1900, 1, 1, tzinfo=UTC),
+    datetime(9000, 1, 1, tzinfo=UTC),
+    error="Use an instant between the years 1900 and 9000.",
+)
+
+SEPARATORS = r"\s\u2010-\u2015\u2212\-"
+"""Whitespace and dashes, including the Unicode dashes that word processors insert."""
+
+
+def normalise_personal_number(text: str) -> str:
+    """Return the spelling that is stored. Raises ValueError if the number is invalid."""
+    return PERSONAL_NUMBERS.normalise(text)
+
+
+def birth_date_of(birth_date: date | str | None, personal_number: str | None) -> date | None:
+    """Return the birth date, falling back to the date in the personal number."""
+    if isinstance(birth_date, str):
+        return date.fromisoformat(birth_date)
+    if birth_date is None and personal_number is not None:
+        return PERSONAL_NUMBERS.birth_date(personal_number)
+    return birth_date
+
+
+def is_younger(person: PersonalData, age: int, today: date) -> bool:
+    """Return whether the person is younger than the given age.
+
+    Returns False if the birth date is unknown.
+    """
+    born = birth_date_of(person["birth_date"], person["personal_number"])
+    if born is None:
+        return False
+    had_birthday = (today.month, today.day) >= (born.month, born.day)
+    return today.year - born.year - (not had_birthday) < age
+
+
+def normalise_email(text: str) -> str:
+    """Return the address with its domain in lower case. Raises ValueError if invalid."""
+    # Check the length first, because the library parses the whole input before rejecting it.
+    if len(text) > MAX_EMAIL_LENGTH:
+        raise ValueError("too long")
+    simple = SIMPLE_EMAIL.match(text)
+    if simple is not None and _is_normal_domain(simple["domain"]):
+        return text
+    try:
+        address = validate_email(text, check_deliverability=False).normalized
+    except EmailNotValidError:
+        raise ValueError("no e-mail address") from None
+    if address.casefold() != address.lower():
+        # Addresses are compared case-folded, so "ß" would match another mailbox's "ss".
+        raise ValueError("ambiguous letters")
+    return address
+
+
+def fold_name(name: str) -> str:
+    """Normalise a name for comparison, ignoring case, character width and spacing."""
+    caseless = unicodedata.normalize("NFKC", name).casefold()
+    return " ".join(unicodedata.normalize("NFKC", caseless).split())
+
+
+@lru_cache(1024)
+def _is_normal_domain(text: str) -> bool:
+    try:
+        return validate_email(f"a@{text}", check_deliverability=False).domain == text
+    except EmailNotValidError:
+        return False
+
+
+def typed_words(text: str) -> set[str]:
+    decomposed = unicodedata.normalize("NFKD", fold_name(text))
+    letters = "".join(each for each in decomposed if not unicodedata.combining(each))
+    return set(WORD.findall(letters.translate(PLAIN_LETTERS)))
+
+
+def words_of_name(name: str) -> set[str]:
+    """Return the words of a stored name in every spelling that should match it."""
+    spellings = (name, name.translate(JOINERS))
+    others = (fold_name(each).translate(OTHER_SPELLING) for each in spellings)
+    return {word for each in (*spellings, *others) for word in typed_words(each)}
+
+
+def matches_name(name: str, typed: Collection[str]) -> bool:
+    """Return whether every typed word is a prefix of some word in the name."""
+    words = words_of_name(name)
+    return all(any(word.startswith(start) for word in words) for start in typed)
+
+
+class NormalisedText(PatternText):
+    """A text field whose value is passed through `normalise`.
+
+    `normalise` must raise ValueError for invalid input.
+    """
+
+    def __init__(
+        self, pattern: str, normalise: Callable[[str], str], error: str, high: int
+    ) -> None:
+        def normalise_or_refuse(text: str) -> str:
+            try:
+                return normalise(text)
+            except ValueError:
+                raise ValidationError(error) from None
+
+        super().__init__(pattern, error, high, post_load=normalise_or_refuse)
+
+
+Email = Annotated[
+    str,
+    NormalisedText(
+        r"[^@\s]+@[^@\s.]+(?:\.[^@\s.]+)+\Z",
+        normalise_email,
+        "Not an e-mail address.",
+        MAX_EMAIL_LENGTH,
+    ),
+]
+
+Phone = Annotated[
+    str,
+    NormalisedText(
+        rf"\+?(?:[{SEPARATORS}()/.]{{0,3}}[0-9]){{5,15}}\Z",
+        normalise_phone,
+        "Not a telephone number.",
+        high=40,
+    ),
+]
+"""A telephone number, national unless it has a country code; stored as E.164."""
+
+
+PersonalNumber = Annotated[
+    str,
+    NormalisedText(
+        PERSONAL_NUMBERS.pattern, normalise_personal_number, PERSONAL_NUMBERS.advice, 25
+    ),
+]
+"""A personal number of the programme's country, in one spelling."""
+
+PostalCode = Annotated[str, Text(high=12, post_load=normalise_postal_code)]
+"""A postal code. It is stored in the country's usual form, or else as it is written."""
+
+
+def current_word(word: str) -> str:
+    """Return the replacement for an obsolete vocabulary term, or the term itself."""
+    return PROGRAMME.topic_aliases.get(word, word)
+
+
+VocabularyWords = Annotated[
+    list[Annotated[str, Text(high=50, post_load=current_word)]],
+    validate.Length(max=20),
+    check_distinct,
+]
+"""A list of vocabulary terms. Obsolete terms are replaced on load."""

@@ -1,0 +1,381 @@
+"""Blind indexes that recognise a person: as a duplicate, as erased, or by the start of a name."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from datetime import date, timedelta
+from typing import Protocol
+from uuid import UUID, uuid4
+
+from sqlalchemy import LargeBinary, String, delete, or_, select, update
+from sqlalchemy.orm import Mapped, Session, mapped_column, undefer
+
+from infra import clock, context
+from infra.chunks import in_chunks
+from infra.database import Base, advisory_lock, insert_ignore
+from infra.database.queries import get_row
+from infra.errors import Conflict
+from infra.organisation.tree import ROOT, Tree
+from infra.organisation.units import load_tree
+from services.membership.member_details.formats import birth_date_of, fold_name, words_of_name
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import PersonalData, Vault
+
+NUMBER_INDEXES = ("personal_number_mark", "member_number_mark")
+NAME_INDEXES = ("name_email_mark", "name_phone_mark")
+IDENTIFYING_INDEXES = (*NUMBER_INDEXES, *NAME_INDEXES)
+"""The blind index columns where an equal value means the same person.
+
+A match on NAME_INDEXES is ignored if the personal numbers differ, because relatives can share a
+name and a phone.
+
+The columns have no unique constraint. A constraint error could reveal a member whom the caller is
+not allowed to see.
+"""
+
+
+LIKELY_INDEXES = ("email_mark", "phone_mark", "name_birth_mark")
+"""A match in one of these columns only suggests a duplicate.
+
+Families share contact details, and names are not unique.
+"""
+
+
+ERROR_TEXTS = {
+    "personal_number_mark": ("personal_number", "this personal number"),
+    "name_email_mark": ("email", "this name and e-mail address"),
+    "name_phone_mark": ("phone", "this name and telephone number"),
+    "member_number_mark": ("member_number", "this member number"),
+}
+"""Maps each index to its request field and the phrase used in the error message."""
+
+
+IDENTITIES_LOCK = 20261226
+
+Indexes = Mapping[str, bytes | None]
+"""A person's blind indexes, keyed by column name."""
+
+
+Match = tuple[str, Member]
+"""A duplicate match, as (name of the matching index column, matching member)."""
+
+
+SHORT_PREFIX, LONG_PREFIX = 2, 4
+"""The indexed prefix lengths, in letters.
+
+Indexing every prefix would leak too much about each name.
+"""
+
+
+WORDS_PER_INSERT = 5000
+
+
+class Record(Protocol):
+    """The fields that `Member` and `ErasedIndex` have in common."""
+
+    @property
+    def unit(self) -> str: ...
+    @property
+    def identified_by(self) -> str | None: ...
+
+
+class Duplicate(Conflict):
+    """Raised when the person is already registered as a current or former member.
+
+    `member_id` is the first matching member. Show it only to callers who may read personal data.
+
+    `member_ids` holds all the matching members. Write an access log entry for each before sending
+    this error to a caller.
+    """
+
+    def __init__(self, matches: Sequence[Match]) -> None:
+        index, first = matches[0]
+        field, words = ERROR_TEXTS[index]
+        text = f"A present or former member has {words}. Former members can rejoin."
+        super().__init__("This person is already registered.", {field: [text]})
+        self.member_id = first.id
+        self.member_ids = {member.id for _, member in matches}
+
+
+class Matches:
+    """Finds members who share an identifying blind index with any of the given people.
+
+    Merged members are included.
+    """
+
+    def __init__(self, session: Session, people: Sequence[Indexes]) -> None:
+        self._members: dict[tuple[str, bytes | None], list[Member]] = defaultdict(list)
+        columns = [getattr(Member, name) for name in IDENTIFYING_INDEXES]
+        conditions = [
+            column.in_(values)
+            for column in columns
+            if (values := {indexes.get(column.key) for indexes in people} - {None})
+        ]
+        if conditions:
+            query = select(Member).where(or_(*conditions)).options(*map(undefer, columns))
+            for member in sorted(session.scalars(query), key=lambda each: each.id):
+                self.add(member)
+
+    def __bool__(self) -> bool:
+        return bool(self._members)
+
+    def add(self, member: Member) -> None:
+        for name, value in identifying_indexes(member).items():
+            if value is not None:
+                self._members[name, value].append(member)
+
+    def of(self, indexes: Indexes) -> list[Match]:
+        """Return the members who match this person, in the order of IDENTIFYING_INDEXES."""
+        number = indexes["personal_number_mark"]
+        return [
+            (name, member)
+            for name in IDENTIFYING_INDEXES
+            for member in self._members.get((name, indexes[name]), ())
+            if name in NUMBER_INDEXES
+            or number is None
+            or member.personal_number_mark in (None, number)
+        ]
+
+    def blocking(self, tree: Tree, unit: str, indexes: Indexes) -> list[Match]:
+        """Return the matches that prevent the caller from registering the person in `unit`."""
+        return [
+            (name, member)
+            for name, member in self.of(indexes)
+            if member.status != "merged" and blocks(tree, member, unit)
+        ]
+
+
+def caller_unit() -> str | None:
+    """Return the unit of the caller's token, or None for a party-wide token or a job."""
+    unit = context.current().unit
+    return None if unit == ROOT else unit
+
+
+def blocks(tree: Tree, record: Record, unit: str) -> bool:
+    """Return whether an existing record of the same person blocks a request in `unit`.
+
+    A blocked request fails as a duplicate. A record that the caller is not allowed to see never
+    blocks a request. The person can then be registered twice, and appears in the list of possible
+    duplicates.
+    """
+    if (top := caller_unit()) and not tree.within(record.unit, top):
+        return False
+    # A record created with a unit-scoped token could be fake. It therefore blocks requests only in
+    # its own unit and in the units that token covers.
+    author = record.identified_by
+    return author is None or record.unit == unit or tree.within(unit, author)
+
+
+def lock_identities(session: Session) -> None:
+    """Take the advisory lock that stops concurrent requests from creating duplicates.
+
+    Call this before locking any rows.
+    """
+    advisory_lock(session, IDENTITIES_LOCK)
+
+
+def identity_indexes_of(vault: Vault, person: PersonalData) -> dict[str, bytes | None]:
+    """Compute a person's blind indexes, keyed by column name."""
+    name, phone = fold_name(person.get("name", "")), person.get("phone")
+    born = birth_date_of(person.get("birth_date"), person.get("personal_number"))
+    email = (person.get("email") or "").casefold()
+    values = {
+        "personal_number": person.get("personal_number"),
+        "name_email": email and f"{name}/{email}",
+        "name_phone": phone and f"{name}/{phone}",
+        "email": email,
+        "phone": phone,
+        "name_birth": born and f"{name}/{born}",
+        "member_number": person.get("member_number"),
+    }
+    return {
+        f"{kind}_mark": vault.index(kind, value) if value else None
+        for kind, value in values.items()
+    }
+
+
+def identifying_indexes(member: Member) -> Indexes:
+    return {name: getattr(member, name) for name in IDENTIFYING_INDEXES}
+
+
+def update_identity_indexes(
+    session: Session,
+    vault: Vault,
+    member_id: UUID,
+    personal: PersonalData,
+    apart_from: UUID | None = None,
+) -> None:
+    """Recompute a member's blind indexes from their personal data.
+
+    Raises Duplicate if a changed value matches another member. `apart_from` is the id of a member
+    to ignore in that check.
+    """
+    lock_identities(session)
+    member = get_row(session, Member, member_id)
+    session.flush()
+    session.refresh(member, IDENTIFYING_INDEXES)
+    indexes = identity_indexes_of(vault, personal)
+    person = context.current().person
+    is_own_change = person is not None and person.member_id == member_id
+    is_unverified = is_own_change or member.confirmed_at is None
+    if is_unverified and indexes["name_phone_mark"] != member.name_phone_mark:
+        # Anybody can join under a stranger's name, and then enter the stranger's number.
+        indexes["name_phone_mark"] = None
+    new = {
+        name for name in IDENTIFYING_INDEXES if indexes[name] not in (None, getattr(member, name))
+    }
+    if new:
+        matches = Matches(session, [{name: indexes[name] for name in new}])
+        # For a caller, run the check even without a match. Otherwise the response time would reveal
+        # a match.
+        if matches or context.current().unit:
+            blocking = matches.blocking(load_tree(session), member.unit, indexes)
+            others = [
+                (name, other)
+                for name, other in blocking
+                if name in new and other.id not in (member_id, apart_from)
+            ]
+            if others:
+                raise Duplicate(others)
+        member.identified_by = caller_unit() or member.identified_by
+    session.execute(update(Member).where(Member.id == member_id).values(**indexes))
+
+
+def erase_identity_indexes(
+    session: Session, member_id: UUID, names: Iterable[str] = IDENTIFYING_INDEXES + LIKELY_INDEXES
+) -> None:
+    session.execute(update(Member).where(Member.id == member_id).values(dict.fromkeys(names)))
+
+
+class ErasedIndex(Base):
+    """A blind index (keyed hash) of an erased person, stored without the member id.
+
+    The row prevents an old import from registering the person again. A registration is still
+    allowed if its join date is `new_from` or later.
+
+    The columns `unit` and `identified_by` are used by `blocks`.
+    """
+
+    __tablename__ = "erased_index"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True, default=uuid4)
+    mark: Mapped[bytes] = mapped_column(LargeBinary)
+    new_from: Mapped[date]
+    unit: Mapped[str] = mapped_column(String(64))
+    identified_by: Mapped[str | None] = mapped_column(String(64))
+    was_taken_out: Mapped[bool]
+
+    def refuses(self, tree: Tree, unit: str, joined_on: date) -> bool:
+        # Refusing a protected person only in their own branch would tell which branch that is.
+        in_any_unit = self.was_taken_out and tree.within(self.unit, caller_unit() or ROOT)
+        return joined_on < self.new_from and (in_any_unit or blocks(tree, self, unit))
+
+
+class Erased(Conflict):
+    def __init__(self) -> None:
+        text = (
+            "This person was erased after that day. Remove them from your source. "
+            "If they have joined again, use the day of the new join."
+        )
+        super().__init__("This person has been erased.", {"joined_on": [text]})
+
+
+class ErasedPeople:
+    """Looks up which people in a batch have previously been erased."""
+
+    def __init__(self, session: Session, people: Sequence[Indexes]) -> None:
+        self._rows: dict[bytes | None, list[ErasedIndex]] = defaultdict(list)
+        marks = {indexes[name] for indexes in people for name in IDENTIFYING_INDEXES} - {None}
+        if marks:
+            for row in session.scalars(select(ErasedIndex).where(ErasedIndex.mark.in_(marks))):
+                self._rows[row.mark].append(row)
+
+    def includes(self, tree: Tree, member: Member, joined_on: date) -> bool:
+        """Return whether the person was erased and this registration would restore them.
+
+        A person who rejoins after the erased membership ended does not match.
+        """
+        return any(
+            row.refuses(tree, member.unit, joined_on)
+            for mark in identifying_indexes(member).values()
+            for row in self._rows.get(mark, ())
+        )
+
+
+def keep_erased_indexes(session: Session, member: Member, records: Sequence[Member]) -> None:
+    """Save a member's identifying blind indexes before the member is erased.
+
+    `records` holds the member and any duplicates merged into that member. Name-based indexes are
+    saved too, because an imported list may lack personal numbers and member numbers.
+    """
+    for record in records:
+        marks = set(identifying_indexes(record).values()) - {None}
+        last_join = max(member.joined_on, record.joined_on)
+        new_from = max(member.left_on or clock.today(), last_join + timedelta(days=1))
+        session.add_all(
+            ErasedIndex(
+                mark=mark,
+                new_from=new_from,
+                unit=record.unit,
+                identified_by=record.identified_by,
+                was_taken_out=member.status == "member",
+            )
+            for mark in marks
+        )
+
+
+class NameWord(Base):
+    """One indexed word prefix from a member's name. `mark` is the prefix's blind index."""
+
+    __tablename__ = "member_name_word"
+
+    mark: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
+    member_id: Mapped[UUID] = mapped_column(primary_key=True, index=True)
+
+
+class ProspectNameWord(Base):
+    __tablename__ = "prospect_name_word"
+
+    mark: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
+    prospect_id: Mapped[UUID] = mapped_column(primary_key=True, index=True)
+
+
+def marks_of_name(vault: Vault, name: str) -> set[bytes]:
+    """Return the blind indexes of the name's word prefixes."""
+    words = words_of_name(name)
+    prefixes = {word[:length] for word in words for length in (SHORT_PREFIX, LONG_PREFIX)}
+    return {vault.index("name_word", prefix) for prefix in prefixes}
+
+
+def mark_of_first_name(vault: Vault, name: str) -> bytes:
+    """Return the one of `marks_of_name` that tells relatives apart."""
+    first = min(words_of_name(name.partition(" ")[0]), default="")
+    return vault.index("name_word", first[:LONG_PREFIX])
+
+
+def index_names(session: Session, vault: Vault, names: Mapping[UUID, str]) -> None:
+    rows = (
+        {"mark": mark, "member_id": member_id}
+        for member_id, name in names.items()
+        for mark in marks_of_name(vault, name)
+    )
+    for part in in_chunks(rows, WORDS_PER_INSERT):
+        insert_ignore(session, NameWord, part, "member_id")
+
+
+def replace_name(session: Session, vault: Vault, member_id: UUID, name: str) -> None:
+    erase_name(session, member_id)
+    index_names(session, vault, {member_id: name})
+
+
+def erase_name(session: Session, member_id: UUID) -> None:
+    session.execute(delete(NameWord).where(NameWord.member_id == member_id))
+
+
+def replace_prospect_name(session: Session, vault: Vault, prospect_id: UUID, name: str) -> None:
+    erase_prospect_names(session, [prospect_id])
+    rows = [{"mark": mark, "prospect_id": prospect_id} for mark in marks_of_name(vault, name)]
+    insert_ignore(session, ProspectNameWord, rows, "prospect_id")
+
+
+def erase_prospect_names(session: Session, prospect_ids: Collection[UUID]) -> None:
+    session.execute(delete(ProspectNameWord).where(ProspectNameWord.prospect_id.in_(prospect_ids)))

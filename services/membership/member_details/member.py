@@ -1,0 +1,565 @@
+"""The member: the table, each field's rules, and the requests and responses with those fields."""
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+from datetime import date, datetime
+from hashlib import sha256
+from typing import Annotated, Any, TypeVar, cast
+from uuid import UUID
+
+import orjson
+from marshmallow import ValidationError
+from sqlalchemy import JSON, ColumnElement, ForeignKey, LargeBinary, String, false, types
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock, context
+from infra.correspondence.languages import LANGUAGES
+from infra.database import Base, BigKey, Instant
+from infra.errors import Conflict, invalid
+from infra.events import outbox
+from infra.organisation.tree import Tree, check_open_unit
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import SOURCES
+from infra.validation.date_checks import check_not_before, check_not_future
+from infra.validation.fields import Text, UnitCode, Word, check_distinct
+from infra.validation.schema import UNSET, from_attributes, provided_fields
+from services.membership.member_details.events import LEAVE_REASONS, MemberConfirmed
+from services.membership.member_details.formats import (
+    CONSENT_PERIOD,
+    Email,
+    PersonalNumber,
+    Phone,
+    PostalCode,
+    VocabularyWords,
+)
+from services.membership.member_details.permissions import CARING_SCOPES
+from services.membership.member_details.vault import PersonalData, UnionData
+
+SIDE_ORGANISATIONS = [unit.code for unit in PROGRAMME.units if unit.kind == "side_organisation"]
+
+STATUSES = ("member", "left", "erased", "merged")
+HOME_KINDS = ("branch", "association", "club")
+"""The kinds of unit that members belong to."""
+
+
+WELCOME, WRITE = "membership:welcome", "membership:write"
+
+
+class Member(Base):
+    """A current or former member, with their latest membership. See also FIELDS.
+
+    `joined_unit` is the unit they joined on `joined_on`. `unit` is their current unit, and
+    `moved_on` is the day of their latest transfer. `previous_left_on` is the end of the previous
+    membership.
+
+    `personal` holds the encrypted fields, and is empty once the member is erased. `digest` is a
+    hash of the registration request. Columns ending in `_mark` are blind indexes.
+
+    If a unit-scoped token set the member's identifying details, `identified_by` is that token's
+    unit. `registered_by` is the subject of the token that registered the member.
+
+    A record that `has_code_name` counts in place of a person who was taken out.
+
+    `revision` increases with each correction. Memberships that ended on or before
+    `unpublished_until` were imported from another register, and have no published events.
+    `imported_on` is the day when an import created the record.
+
+    `confirmed_at` is None while nobody has confirmed a member who joined by themselves.
+    """
+
+    __tablename__ = "member"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    unit: Mapped[str] = mapped_column(String(64))
+    joined_unit: Mapped[str] = mapped_column(String(64))
+    status: Mapped[str] = mapped_column(String(10))
+    joined_on: Mapped[date]
+    source: Mapped[str] = mapped_column(String(20))
+    recruited_by: Mapped[str | None] = mapped_column(String(64))
+    identified_by: Mapped[str | None] = mapped_column(String(64))
+    registered_by: Mapped[str | None] = mapped_column(types.Text)
+    prospect_id: Mapped[UUID | None]
+    moved_on: Mapped[date | None]
+    left_on: Mapped[date | None]
+    leave_reason: Mapped[str | None] = mapped_column(String(20))
+    previous_left_on: Mapped[date | None]
+    paid_until: Mapped[date | None]
+    merged_into: Mapped[UUID | None]
+    revision: Mapped[int | None]
+    unpublished_until: Mapped[date | None]
+    imported_on: Mapped[date | None]
+    confirmed_at: Mapped[datetime | None] = mapped_column(Instant)
+    interests: Mapped[list[str]] = mapped_column(JSON)
+    competences: Mapped[list[str]] = mapped_column(JSON)
+    has_code_name: Mapped[bool] = mapped_column(server_default=false())
+    personal: Mapped[bytes] = mapped_column(LargeBinary)
+    digest: Mapped[bytes | None] = mapped_column(LargeBinary)
+    personal_number_mark: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
+    name_email_mark: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
+    name_phone_mark: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
+    email_mark: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
+    phone_mark: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
+    name_birth_mark: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
+    member_number_mark: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
+
+    @classmethod
+    def is_current(cls) -> ColumnElement[bool]:
+        """SQL condition: the status is "member", written so that SQLite avoids the status index."""
+        return cls.status.not_in([status for status in STATUSES if status != "member"])
+
+    def check_no_code_name(self) -> None:
+        if self.has_code_name:
+            raise Conflict("The record has a code name. Keep all about the person outside Samtal.")
+
+    def is_published(self, left_on: date | None) -> bool:
+        """Whether events were published for the membership that ended on `left_on`, or is open."""
+        return left_on is None or self.unpublished_until is None or left_on > self.unpublished_until
+
+    @property
+    def reason(self) -> str | None:
+        """The reason for leaving. Responses use this name for `leave_reason`."""
+        return self.leave_reason
+
+    def leave(self, left_on: date, reason: str) -> bool:
+        """End the membership. Return False if it already ended with this date and reason."""
+        if self.status != "member":
+            if (self.left_on, self.leave_reason) != (left_on, reason):
+                raise Conflict(
+                    "The member left on another day or for another reason. Send a correction."
+                )
+            return False
+        self.check_leave_day(left_on)
+        self.status, self.left_on, self.leave_reason = "left", left_on, reason
+        return True
+
+    def move(self, tree: Tree, unit: str, on: date) -> None:
+        if self.status != "member":
+            raise Conflict("Former members cannot be transferred.")
+        if self.unit == unit:
+            raise Conflict("The member already belongs to this unit.")
+        self._check_day("on", on)
+        check_open_unit(tree, unit, HOME_KINDS)
+        self.unit, self.moved_on = unit, on
+
+    def rejoin(self, tree: Tree, unit: str, joined_on: date, source: str) -> None:
+        """Start a new membership for a former member.
+
+        The reason for leaving is not checked, because readmission is a human decision.
+        """
+        if self.status != "left" or self.left_on is None:
+            raise Conflict("Only former members can rejoin.")
+        check_not_future("joined_on", joined_on)
+        check_not_before("joined_on", joined_on, self.left_on, "the member left")
+        check_open_unit(tree, unit, HOME_KINDS)
+        self.status, self.previous_left_on = "member", self.left_on
+        self.unit = self.joined_unit = unit
+        self.joined_on, self.source = joined_on, source
+        self.confirmed_at = clock.now()
+        self.moved_on = self.left_on = self.leave_reason = self.paid_until = None
+
+    def check_home(self, tree: Tree) -> None:
+        """Raise Conflict if the member's unit is closed. Call this before restoring a member."""
+        if not tree.check_known(self.unit).open:
+            raise Conflict("The member's unit has closed. Let the person rejoin in an open unit.")
+
+    def check_leave_day(self, left_on: date) -> None:
+        self._check_day("left_on", left_on)
+        if left_on == self.previous_left_on:
+            raise invalid("left_on", "The previous membership ended on this day. Use a later one.")
+
+    def _check_day(self, field: str, day: date) -> None:
+        check_not_future(field, day)
+        check_not_before(field, day, self.joined_on, "the member joined")
+        if self.moved_on is not None:
+            check_not_before(field, day, self.moved_on, "the member's last transfer")
+
+
+def confirm_member(session: Session, member: Member) -> bool:
+    """Confirm a current member, who must be locked. Return whether that changed anything."""
+    if member.confirmed_at is not None or member.status != "member":
+        return False
+    member.confirmed_at = clock.now()
+    outbox.append(session, MemberConfirmed(member_id=member.id, confirmed_at=member.confirmed_at))
+    return True
+
+
+class PastMembership(Base):
+    """An earlier membership of a member who rejoined. `number` starts at 1."""
+
+    __tablename__ = "past_membership"
+
+    member_id: Mapped[UUID] = mapped_column(ForeignKey("member.id"), primary_key=True)
+    number: Mapped[int] = mapped_column(primary_key=True)
+    unit: Mapped[str] = mapped_column(String(64))
+    source: Mapped[str] = mapped_column(String(20))
+    joined_on: Mapped[date]
+    left_unit: Mapped[str] = mapped_column(String(64))
+    left_on: Mapped[date]
+    reason: Mapped[str] = mapped_column(String(20))
+
+
+class Transfer(Base):
+    """A member's move to another unit. Moves on the same day are ordered by id."""
+
+    __tablename__ = "transfer"
+
+    id: Mapped[int] = mapped_column(BigKey, primary_key=True, autoincrement=True)
+    member_id: Mapped[UUID] = mapped_column(ForeignKey("member.id"))
+    from_unit: Mapped[str] = mapped_column(String(64))
+    to_unit: Mapped[str] = mapped_column(String(64))
+    on: Mapped[date]
+
+
+def combine(value: Any, other: Any) -> Any:
+    """Return the union of two lists, or else the first value that is not None."""
+    if isinstance(value, list) and isinstance(other, list):
+        return value + [word for word in other if word not in value]
+    return other if value is None else value
+
+
+def latest(value: Any, other: Any) -> Any:
+    return max((day for day in (value, other) if day is not None), default=None)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Column:
+    """A column of `Member`."""
+
+    update: str | None = None
+    """The scope needed to change the column with PATCH, or None if PATCH cannot change it.
+
+    Every column that PATCH can change can also be set when the member is registered.
+    """
+
+    merge: Callable[[Any, Any], Any] | None = None
+    """The function that combines two members' values in a merge.
+
+    If it is None, the column is not merged.
+    """
+
+    exported: bool = True
+
+    erased: bool = False
+    """Whether to reset the column to `empty()` when the member is erased.
+
+    The same reset applies to a duplicate that is merged into another member.
+    """
+
+    empty: Callable[[], Any] = lambda: None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Encrypted:
+    """The rules for a field in the encrypted `Member.personal` column.
+
+    All such fields are merged with `combine`, exported and erased.
+    """
+
+    in_requests: bool = True
+    """Whether the field appears in registration requests, PATCH requests and responses."""
+
+
+FIELDS: Mapping[str, Column | Encrypted] = {
+    "name": Encrypted(),
+    "email": Encrypted(),
+    "phone": Encrypted(),
+    "street": Encrypted(),
+    "postal_code": Encrypted(),
+    "city": Encrypted(),
+    "language": Encrypted(),
+    "personal_number": Encrypted(),
+    "birth_date": Encrypted(),
+    "union": Encrypted(),
+    "affiliations": Encrypted(),
+    "member_number": Encrypted(),
+    "gender": Encrypted(in_requests=False),
+    "interests": Column(update=WELCOME, merge=combine, erased=True, empty=list),
+    "competences": Column(update=WELCOME, merge=combine, erased=True, empty=list),
+    "recruited_by": Column(update=WRITE, merge=combine, erased=True),
+    "paid_until": Column(update=WRITE, merge=latest, erased=True),
+    "prospect_id": Column(merge=combine, erased=True),
+    "personal": Column(exported=False, erased=True, empty=bytes),
+    "digest": Column(exported=False, erased=True),
+    # These columns are kept after erasure, because the membership statistics need them.
+    "id": Column(),
+    "unit": Column(),
+    "joined_unit": Column(),
+    "status": Column(),
+    "joined_on": Column(),
+    "source": Column(),
+    "has_code_name": Column(),
+    "identified_by": Column(),
+    "registered_by": Column(),
+    "moved_on": Column(),
+    "left_on": Column(),
+    "leave_reason": Column(),
+    "previous_left_on": Column(),
+    "merged_into": Column(),
+    "revision": Column(),
+    "unpublished_until": Column(),
+    "imported_on": Column(),
+    "confirmed_at": Column(),
+    # `identities.py` derives the blind indexes from the encrypted fields, and erases them.
+    "personal_number_mark": Column(exported=False),
+    "name_email_mark": Column(exported=False),
+    "name_phone_mark": Column(exported=False),
+    "email_mark": Column(exported=False),
+    "phone_mark": Column(exported=False),
+    "name_birth_mark": Column(exported=False),
+    "member_number_mark": Column(exported=False),
+}
+
+COLUMNS = {name: rule for name, rule in FIELDS.items() if isinstance(rule, Column)}
+ENCRYPTED = {name: rule for name, rule in FIELDS.items() if isinstance(rule, Encrypted)}
+PERSONAL_FIELDS = tuple(name for name, rule in ENCRYPTED.items() if rule.in_requests)
+UPDATABLE_COLUMNS = tuple(name for name, rule in COLUMNS.items() if rule.update)
+
+
+def scope_to_update(name: str) -> str:
+    """Return the scope needed to change a field with PATCH.
+
+    Encrypted fields also need `membership:personal`.
+    """
+    return (COLUMNS[name].update if name in COLUMNS else None) or WRITE
+
+
+def mergeable_values(member: Member) -> dict[str, Any]:
+    return {name: getattr(member, name) for name, rule in COLUMNS.items() if rule.merge}
+
+
+def merged_values(target: Mapping[str, Any], member: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the column values that the target member will have after a merge."""
+    return {
+        name: rule.merge(target[name], member[name]) for name, rule in COLUMNS.items() if rule.merge
+    }
+
+
+def erase_columns(member: Member, *, keep: str | None = None) -> None:
+    for name, rule in COLUMNS.items():
+        if rule.erased and name != keep:
+            setattr(member, name, rule.empty())
+
+
+def changed_fields(changes: object) -> dict[str, Any]:
+    """Return the member's fields that the request sets."""
+    return {name: value for name, value in provided_fields(changes).items() if name != "revision"}
+
+
+def check_any_field(changes: object) -> None:
+    if not changed_fields(changes):
+        raise ValidationError("Send at least one field.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class Revised:
+    revision: Annotated[str | None, Text(high=16)] = None
+    """The `revision` that you read. If the record has changed since, the response is 409."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnionRequest:
+    organisation: str
+    """The trade union's name."""
+    official: bool = False
+    """Whether the person holds an office in the union."""
+    consent_at: Annotated[datetime, CONSENT_PERIOD]
+    """When the person agreed that the party stores this."""
+
+    def __post_init__(self) -> None:
+        if not PROGRAMME.features.trade_unions:
+            raise ValidationError("This organisation stores no trade unions. Leave the field out.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class MemberRequest:
+    id: UUID | None = None
+    """The member's id. If you leave it out, it is derived from the request, or is random."""
+    unit: UnitCode
+    joined_on: date
+    """The first day of the membership."""
+    source: Annotated[str, Word(*SOURCES)]
+    """How the person came to the party."""
+    prospect_id: UUID | None = None
+    """The prospect who becomes this member, and so keeps their history."""
+    recruited_by: Annotated[str | None, Text(high=64)] = None
+    """An opaque reference to the recruiter, such as a member id."""
+    name: str
+    """The person's full name."""
+    email: Email | None = None
+    """The e-mail address."""
+    phone: Phone | None = None
+    """The telephone number. It is national unless it has a country code."""
+    street: str | None = None
+    """The street address."""
+    postal_code: PostalCode | None = None
+    """The postal code."""
+    city: str | None = None
+    """The postal town."""
+    language: Annotated[str | None, Word(*LANGUAGES)] = None
+    """The language of the member's mail. Null means the programme's first."""
+    personal_number: PersonalNumber | None = None
+    """The personal number, if the programme has such numbers."""
+    birth_date: date | None = None
+    """The date of birth."""
+    union: UnionRequest | None = None
+    """The person's trade union, which needs their consent."""
+    interests: VocabularyWords = field(default_factory=list)
+    """Interests from `GET /vocabulary`."""
+    competences: VocabularyWords = field(default_factory=list)
+    """Competences from `GET /vocabulary`."""
+    affiliations: Annotated[list[Annotated[str, Word(*SIDE_ORGANISATIONS)]], check_distinct] = (
+        field(default_factory=list)
+    )
+    """The side organisations that the member belongs to."""
+    paid_until: date | None = None
+    """The last day that the membership fee covers."""
+    member_number: Annotated[str | None, Text(high=40)] = None
+    """The member's number in another register."""
+    left_on: date | None = None
+    """Only for a former member from another register. Statistics leave such members out."""
+    reason: Annotated[str | None, Word(*LEAVE_REASONS)] = None
+    """Why the member left."""
+
+    def __post_init__(self) -> None:
+        if (self.left_on is None) != (self.reason is None):
+            message = "Send both `left_on` and `reason`, or neither."
+            raise ValidationError({"left_on": [message], "reason": [message]})
+
+
+@dataclass(frozen=True, kw_only=True)
+class MemberResponse:
+    """A member without personal data."""
+
+    id: UUID
+    unit: UnitCode
+    status: Annotated[str, Word(*STATUSES)]
+    """Whether the person is a member, has left, or was erased or merged."""
+    joined_on: date
+    """The first day of the membership."""
+    source: Annotated[str, Word(*SOURCES)]
+    """How the person came to the party."""
+    prospect_id: UUID | None
+    recruited_by: str | None
+    """An opaque reference to the recruiter, such as a member id."""
+    left_on: date | None
+    """The day on which the member left."""
+    reason: Annotated[str | None, Word(*LEAVE_REASONS)]
+    """Why the member left. Null without the scope `membership:contacts` or `membership:welcome`."""
+    previous_left_on: date | None
+    """The day on which the previous membership ended, if the member has rejoined."""
+    paid_until: date | None
+    """The last day that the membership fee covers."""
+    interests: list[Annotated[str, Text(high=50)]]
+    """Interests from `GET /vocabulary`."""
+    competences: list[Annotated[str, Text(high=50)]]
+    """Competences from `GET /vocabulary`."""
+    merged_into: UUID | None
+    """The id of the member who remains, if this one was merged as a duplicate."""
+    revision: str
+    """Changes whenever the member does. Send it with a change, so that nothing is overwritten."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class MemberPatch:
+    """Changes to a member. Null removes a value, and omitted fields stay unchanged."""
+
+    name: str = UNSET
+    """The person's full name."""
+    email: Email | None = UNSET
+    """The e-mail address."""
+    phone: Phone | None = UNSET
+    """The telephone number. It is national unless it has a country code."""
+    street: str | None = UNSET
+    """The street address."""
+    postal_code: PostalCode | None = UNSET
+    """The postal code."""
+    city: str | None = UNSET
+    """The postal town."""
+    language: Annotated[str | None, Word(*LANGUAGES)] = UNSET
+    """The language of the member's mail. Null means the programme's first."""
+    personal_number: PersonalNumber | None = UNSET
+    """The personal number, if the programme has such numbers."""
+    birth_date: date | None = UNSET
+    """The date of birth."""
+    union: UnionRequest | None = UNSET
+    """The person's trade union, which needs their consent."""
+    affiliations: Annotated[list[Annotated[str, Word(*SIDE_ORGANISATIONS)]], check_distinct] = UNSET
+    """The side organisations that the member belongs to."""
+    interests: VocabularyWords = UNSET
+    """Interests from `GET /vocabulary`."""
+    competences: VocabularyWords = UNSET
+    """Competences from `GET /vocabulary`."""
+    recruited_by: Annotated[str | None, Text(high=64)] = UNSET
+    """An opaque reference to the recruiter, such as a member id."""
+    paid_until: date | None = UNSET
+    """The last day that the membership fee covers."""
+    member_number: Annotated[str | None, Text(high=40)] = UNSET
+    """The member's number in another register."""
+
+    def __post_init__(self) -> None:
+        check_any_field(self)
+
+
+@dataclass(frozen=True, kw_only=True)
+class RevisedMemberPatch(MemberPatch, Revised):
+    """Changes to a member. Null removes a value, and omitted fields stay unchanged."""
+
+
+def personal_part(request: MemberRequest | MemberPatch) -> PersonalData:
+    """Return the personal data fields provided in the request, as JSON values."""
+    provided = provided_fields(request)
+    personal = cast(
+        "PersonalData", {name: provided[name] for name in PERSONAL_FIELDS if name in provided}
+    )
+    if request.birth_date:
+        personal["birth_date"] = request.birth_date.isoformat()
+    if request.union:
+        personal["union"] = union_data(request.union)
+    return personal
+
+
+def union_data(union: UnionRequest) -> UnionData:
+    return {
+        "organisation": union.organisation,
+        "official": union.official,
+        "consent_at": clock.rfc3339(union.consent_at),
+    }
+
+
+def check_personal_dates(request: MemberRequest | MemberPatch) -> None:
+    check_not_future("birth_date", request.birth_date or None)
+    if request.union:
+        check_not_future("union.consent_at", clock.day_of(request.union.consent_at))
+
+
+COMPARED_COLUMNS = tuple(name for name, rule in COLUMNS.items() if rule.exported)
+
+
+def revision_of(member: Member) -> str:
+    """Return a hash of the member's row, so that no writer has to remember a counter.
+
+    It includes the encrypted data, which no caller knows. So it cannot confirm a guess at a hidden
+    value. The column `Member.revision` is something else: it numbers corrections in events.
+    """
+    values = orjson.dumps([getattr(member, name) for name in COMPARED_COLUMNS])
+    return sha256(member.personal + values).hexdigest()[:16]
+
+
+def check_revision(member: Member, revision: str | None) -> None:
+    """Raise Conflict if a revision is given and is not the current one. Lock the member first."""
+    if revision not in (None, revision_of(member)):
+        conflict = Conflict(
+            "Somebody changed the member after you read it, so nothing was saved. "
+            "Read the member again, and repeat your change."
+        )
+        conflict.more["stale"] = True
+        raise conflict
+
+
+Response = TypeVar("Response", bound=MemberResponse)
+
+
+def describe_member(cls: type[Response], member: Member, **others: Any) -> Response:
+    if CARING_SCOPES.isdisjoint(context.current().scopes):
+        others["reason"] = None
+    return from_attributes(cls, member, revision=revision_of(member), **others)

@@ -1,0 +1,52 @@
+"""Keeps an officer's name for the logs, so that no rename, merge or erasure hides who acted."""
+
+from collections.abc import Collection, Mapping
+from datetime import date, timedelta
+from uuid import UUID
+
+from sqlalchemy import LargeBinary, delete, exists, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base, upsert_all
+from services.membership.member_details.audit_log import AuditEntry
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+
+RETENTION = timedelta(days=365)
+
+
+class OfficerName(Base):
+    """The encrypted name that the member `id` had until its first change after an appointment."""
+
+    __tablename__ = "officer_name"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    name: Mapped[bytes] = mapped_column(LargeBinary)
+    kept_until: Mapped[date]
+
+
+def keep_officer_name(session: Session, vault: Vault, member: Member) -> None:
+    """Call this before a member's name is changed or removed. A name that is kept stays."""
+    was_appointed = exists().where(
+        AuditEntry.member_id == member.id, AuditEntry.kind.in_(("post_started", "recipient_named"))
+    )
+    if member.personal and session.scalar(select(was_appointed)):
+        name = vault.encrypt({"name": vault.decrypt(member.personal)["name"]})
+        row = {"id": member.id, "name": name, "kept_until": clock.today() + RETENTION}
+        upsert_all(session, OfficerName, [row], "kept_until")
+
+
+def erase_officer_names(session: Session, member_ids: Collection[UUID]) -> None:
+    session.execute(delete(OfficerName).where(OfficerName.id.in_(member_ids)))
+
+
+def delete_old_names(session: Session) -> None:
+    session.execute(delete(OfficerName).where(OfficerName.kept_until < clock.today()))
+
+
+def export_officer_name(
+    session: Session, vault: Vault, member_id: UUID
+) -> list[Mapping[str, object]]:
+    kept = session.get(OfficerName, member_id)
+    return [{"name": vault.decrypt(kept.name).get("name")}] if kept else []

@@ -1,0 +1,153 @@
+"""Finds and lists members, also by their trade union, which is encrypted."""
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, replace
+from datetime import date
+from typing import Annotated, Any, TypeVar
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, Select, String, cast, select
+from sqlalchemy.orm import Session
+
+from infra import context
+from infra.database.paging import Page, page
+from infra.database.queries import agrees, is_within, matches
+from infra.errors import Forbidden, invalid
+from infra.organisation.tree import Tree
+from infra.validation.date_checks import check_not_before, check_not_future
+from infra.validation.fields import QueryFlag, Word
+from infra.validation.query_strings import Paging, UnitPageQuery
+from services.membership.member_details.member import PERSONAL_FIELDS, STATUSES, Member
+from services.membership.member_details.permissions import CONTACTS_SCOPE, PERSONAL_SCOPE
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.vocabulary import WordsQuery, has_word
+
+MAX_ROWS_PER_READ = 500
+
+Item = TypeVar("Item")
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnionQuery(Paging):
+    union: str | None = None
+    """Only people in this trade union. Needs `X-Purpose`, and a page may then be short."""
+    union_official: QueryFlag | None = None
+    """Whether the person holds an office in their union. Needs `X-Purpose`."""
+
+    @property
+    def filters_by_union(self) -> bool:
+        return self.union is not None or self.union_official is not None
+
+    @property
+    def scope(self) -> str:
+        """The scope that the caller needs when sending the `X-Purpose` header.
+
+        Filtering by trade union reveals union membership, so it requires the personal data scope.
+        """
+        return PERSONAL_SCOPE if self.filters_by_union else CONTACTS_SCOPE
+
+
+Query = TypeVar("Query", bound=UnionQuery)
+
+
+def list_in_union(
+    vault: Vault | None,
+    query: Query,
+    read: Callable[[Query], Page[Item]],
+    encrypted: Callable[[Item], bytes | None],
+) -> Page[Item]:
+    """Return one page of items, filtered by the trade union in the query.
+
+    The `read` callback fetches an unfiltered page. The `encrypted` callback returns an item's
+    encrypted personal data. Pages are fetched until an item matches or none are left.
+
+    Filtering raises Invalid if `vault` is None, which means that the `X-Purpose` header is missing.
+    """
+    if not query.filters_by_union:
+        return read(query)
+    if vault is None:
+        field = "union_official" if query.union is None else "union"
+        raise invalid(field, "Unions are personal data. Send your reason in the header X-Purpose.")
+    limit = query.limit
+    while True:
+        page = read(query)
+        personal = (vault.decrypt(encrypted(each) or b"") for each in page.items)
+        indexes = [index for index, data in enumerate(personal) if _is_in_union(data, query)]
+        if len(indexes) > limit:
+            # Re-read with a lower limit, so that the cursor points after the last item returned.
+            query = replace(query, limit=indexes[limit - 1] + 1)
+        elif indexes or page.next is None:
+            return Page([page.items[index] for index in indexes], page.next)
+        else:
+            # Double the limit, because scanning a large register in small pages would take minutes.
+            query = replace(query, cursor=page.next, limit=min(2 * query.limit, MAX_ROWS_PER_READ))
+
+
+def _is_in_union(personal: Mapping[str, Any], query: UnionQuery) -> bool:
+    union = personal.get("union")
+    return (
+        union is not None
+        and (query.union is None or union["organisation"].casefold() == query.union.casefold())
+        and query.union_official in (None, union["official"])
+    )
+
+
+@dataclass(frozen=True, kw_only=True)
+class MembersQuery(UnitPageQuery, WordsQuery, UnionQuery):
+    status: Annotated[str | None, Word(*STATUSES)] = None
+    """Only members with this status."""
+
+
+def get_own_member(session: Session, *, lock: bool = False) -> Member:
+    """Return the member who has signed in. Raises Forbidden for other callers and leavers."""
+    person = context.current().person
+    if person is None:
+        raise Forbidden("The token is not a person's. Sign in as a member.")
+    member = session.get(Member, person.member_id, with_for_update=lock or None)
+    if member is None or member.status != "member":
+        raise Forbidden("You are no longer a member. Contact your branch to join again.")
+    return member
+
+
+def lock_eligible_member(
+    session: Session, tree: Tree, member_id: UUID, unit: str, field: str, started_on: date
+) -> Member:
+    """Lock and return a member who is about to start a role in the unit.
+
+    Raises Invalid unless the id belongs to a current member of the unit or its descendants. The
+    message does not reveal whether the member exists.
+
+    Also raises Invalid unless `started_on` is between the member's join date and today.
+    """
+    member = session.get(Member, member_id, with_for_update=True)
+    if member is None or member.status != "member" or not tree.within(member.unit, unit):
+        raise invalid(field, "There is no such member in the unit.")
+    member.check_no_code_name()
+    check_not_future("started_on", started_on)
+    check_not_before("started_on", started_on, member.joined_on, "the member joined")
+    return member
+
+
+def decrypt_member(vault: Vault, member: Member) -> Mapping[str, object]:
+    """Return a member's personal data by field. All values are None after erasure."""
+    personal = vault.decrypt(member.personal)
+    return {name: personal.get(name) for name in PERSONAL_FIELDS}
+
+
+def list_members(session: Session, tree: Tree, query: MembersQuery) -> Page[Member]:
+    """Return the members of a unit and its descendants, newest members first."""
+    statement: Select[Member] = select(Member).where(
+        is_within(Member.unit, tree, query.unit),
+        *matches(Member, query, "status"),
+        *member_has_words(session, query),
+    )
+    return page(session, statement, (Member.joined_on, Member.id), query)
+
+
+def member_has_words(session: Session, query: WordsQuery) -> tuple[ColumnElement[bool], ...]:
+    is_unmapped = cast(Member.interests, String) + cast(Member.competences, String) == "[][]"
+    return (
+        has_word(session, Member.interests, "interest", query.interest),
+        has_word(session, Member.competences, "competence", query.competence),
+        agrees(~is_unmapped, query.mapped),
+    )

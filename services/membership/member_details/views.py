@@ -1,0 +1,215 @@
+"""Shows personal data to a caller who states a purpose, and names the officers who acted."""
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, fields
+from datetime import date, datetime
+from typing import Annotated, Any
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.correspondence.languages import LANGUAGES
+from infra.organisation.tree import Tree
+from infra.validation.fields import Word
+from infra.validation.schema import UNSET
+from services.membership.member_details.access_log import Acted, log_access
+from services.membership.member_details.member import (
+    SIDE_ORGANISATIONS,
+    Member,
+    MemberResponse,
+    describe_member,
+)
+from services.membership.member_details.officer_names import OfficerName
+from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.queries import decrypt_member
+from services.membership.member_details.vault import Vault
+
+
+@dataclass(frozen=True, kw_only=True)
+class ContactResponse:
+    """A person's contact details, without any other personal data."""
+
+    name: str | None
+    """The person's full name."""
+    phone: str | None
+    """The telephone number. It is national unless it has a country code."""
+    email: str | None
+    """The e-mail address."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnionResponse:
+    organisation: str
+    """The trade union's name."""
+    official: bool
+    """Whether the person holds an office in the union."""
+    consent_at: datetime
+    """When the person agreed that the party stores this."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class PersonalResponse:
+    """A member's personal data. After erasure, all fields are null."""
+
+    name: str | None
+    """The person's full name."""
+    email: str | None
+    """The e-mail address."""
+    phone: str | None
+    """The telephone number. It is national unless it has a country code."""
+    street: str | None
+    """The street address."""
+    postal_code: str | None
+    """The postal code."""
+    city: str | None
+    """The postal town."""
+    language: Annotated[str | None, Word(*LANGUAGES)]
+    """The language of the member's mail. Null means the programme's first."""
+    personal_number: str | None
+    """The personal number, if the programme has such numbers."""
+    birth_date: date | None
+    """The date of birth."""
+    union: UnionResponse | None
+    """The person's trade union, which needs their consent."""
+    affiliations: list[Annotated[str, Word(*SIDE_ORGANISATIONS)]] | None
+    """The side organisations that the member belongs to."""
+    member_number: str | None
+    """The member's number in another register."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ShownMemberResponse(MemberResponse):
+    """A person's record, optionally with personal data."""
+
+    personal: PersonalResponse = UNSET
+    """Personal data. It needs `X-Purpose` and the scope `membership:personal`."""
+
+
+def contact_of(personal: Mapping[str, Any]) -> ContactResponse:
+    return ContactResponse(
+        **{each.name: personal.get(each.name) for each in fields(ContactResponse)}
+    )
+
+
+@dataclass(frozen=True)
+class MemberView:
+    """Builds member responses, and logs each access to personal data.
+
+    `vault` is None unless the caller may see contact details. The `whole` flag is true if the
+    caller may see all other personal data too.
+    """
+
+    session: Session
+    who: str
+    purpose: str | None
+    vault: Vault | None
+    whole: bool
+
+    def show_members(self, members: Sequence[Member], what: str) -> list[ShownMemberResponse]:
+        """Return member responses, with personal data if the caller stated a purpose.
+
+        `what` is the kind of access to record in the access log.
+        """
+        self.log({member.id for member in members}, what)
+        responses = []
+        for member in members:
+            personal = UNSET
+            if self.vault is not None and self.whole:
+                personal = decrypt_member(self.vault, member)
+            responses.append(describe_member(ShownMemberResponse, member, personal=personal))
+        return responses
+
+    def contacts(
+        self, member_ids: Collection[UUID], reaches: Reaches
+    ) -> Mapping[UUID, ContactResponse]:
+        """Return the members' contact details by id, and log the access.
+
+        A member's value is UNSET if the caller may not see that member. All values are UNSET if the
+        caller gave no purpose for reading personal data.
+        """
+        contacts = dict.fromkeys(member_ids, UNSET)
+        if self.vault is not None:
+            query = select(Member.id, Member.unit, Member.personal)
+            for member in self.session.execute(query.where(Member.id.in_(member_ids))):
+                if reaches(member.unit):
+                    contacts[member.id] = contact_of(self.vault.decrypt(member.personal))
+            self.log([each for each, contact in contacts.items() if contact], "list")
+        return contacts
+
+    def names(self, member_ids: Collection[UUID], reaches: Reaches) -> Mapping[UUID, str | None]:
+        """As `contacts`, but return only the names."""
+        contacts = self.contacts(member_ids, reaches)
+        return {each: contact.name if contact else UNSET for each, contact in contacts.items()}
+
+    def log(self, ids: Collection[UUID], what: str) -> None:
+        """Log the access to these members if the caller stated a purpose."""
+        if self.purpose is not None:
+            log_access(self.session, who=self.who, members=ids, purpose=self.purpose, what=what)
+
+
+@dataclass(frozen=True, kw_only=True)
+class OfficerResponse:
+    """A person who acted, with the posts that they used and the unit of those.
+
+    For a year after a rename, merge or erasure, `name` includes the earlier name. After that, an
+    erased person has none. Somebody who acted only as a member has no posts and no unit.
+    """
+
+    name: str | None
+    posts: list[str]
+    unit: str | None
+    unit_name: str | None
+
+
+class Names:
+    """The names of some members. A merged duplicate has the name of the member who remains.
+
+    An officer is named to the people whom their action concerns, so these names are not logged as
+    read.
+    """
+
+    def __init__(self, session: Session, vault: Vault, ids: Iterable[UUID | None]) -> None:
+        self._vault = vault
+        self._members = _remaining_members(session, {each for each in ids if each})
+        kept = select(OfficerName.id, OfficerName.name).where(OfficerName.id.in_(self._members))
+        self._kept: dict[UUID | None, bytes] = dict(session.execute(kept).all())
+
+    def unit_of(self, member_id: UUID) -> str:
+        return self._members[member_id].unit
+
+    def of(self, member_id: UUID | None) -> str | None:
+        """Return the name, unless the member is erased."""
+        member = self._members.get(member_id) if member_id else None
+        if member is None:
+            return None
+        name: str | None = self._vault.decrypt(member.personal).get("name")
+        return name
+
+    def of_actor(self, member_id: UUID | None) -> str | None:
+        """Return the name, with an officer's earlier one in brackets or in its place."""
+        name = self.of(member_id)
+        kept: str | None = self._vault.decrypt(self._kept.get(member_id, b"")).get("name")
+        return f"{name} ({kept})" if name and kept and name != kept else name or kept
+
+    def officer(self, tree: Tree, row: Acted) -> OfficerResponse | None:
+        """Describe the person who acted. Returns None if a system did."""
+        if row.who_posts is None:
+            return None
+        unit = tree.get(row.who_unit or "")
+        return OfficerResponse(
+            name=self.of_actor(row.actor_id),
+            posts=row.who_posts.split(),
+            unit=row.who_unit,
+            unit_name=unit.name if unit else None,
+        )
+
+
+def _remaining_members(session: Session, ids: Collection[UUID]) -> dict[UUID, Member]:
+    if not ids:
+        return {}
+    members = session.scalars(select(Member).where(Member.id.in_(ids))).all()
+    targets = _remaining_members(
+        session, {each.merged_into for each in members if each.merged_into}
+    )
+    return {each.id: targets[each.merged_into] if each.merged_into else each for each in members}

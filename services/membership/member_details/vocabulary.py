@@ -1,0 +1,224 @@
+"""The party's shared vocabulary of interests and competences."""
+
+import json
+import unicodedata
+from collections.abc import Iterable
+from dataclasses import dataclass
+from enum import StrEnum
+from typing import Annotated
+from weakref import WeakKeyDictionary
+
+from marshmallow import ValidationError
+from sqlalchemy import ColumnElement, Enum, String, cast, or_, select, true
+from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
+
+from infra.database import Base, insert_ignore
+from infra.database.paging import Page, page_of_items
+from infra.errors import Conflict, Invalid, invalid
+from infra.programme.current import PROGRAMME
+from infra.validation.fields import QueryFlag, Text, Word
+from infra.validation.query_strings import Paging
+from services.membership.member_details.formats import current_word
+
+KIND_OF_FIELD = {"interests": "interest", "competences": "competence"}
+"""Maps each request field to the kind of vocabulary word it holds."""
+
+
+Words = set[tuple[str, str]]
+"""A set of (kind, word) pairs."""
+
+
+_cached: WeakKeyDictionary[object, Words] = WeakKeyDictionary()
+"""A cache of vocabulary words per database.
+
+Words are never removed, so it needs no invalidation.
+"""
+
+
+class WordKind(StrEnum):
+    """The kind of a vocabulary word.
+
+    This is an enum so that a pagination cursor with an unknown kind is rejected.
+    """
+
+    INTEREST = "interest"
+    COMPETENCE = "competence"
+
+
+WORD_KINDS = tuple(kind.value for kind in WordKind)
+
+PROGRAMME_LABELS = {
+    (kind.value, word): names[PROGRAMME.language][0].upper() + names[PROGRAMME.language][1:]
+    for kind, words in zip(WordKind, (PROGRAMME.topics, PROGRAMME.competences), strict=True)
+    for word, names in words.items()
+}
+
+
+class VocabularyWord(Base):
+    """An interest or competence in the vocabulary. `label` is its display name.
+
+    Only the words that were added to the programme's are stored.
+    """
+
+    __tablename__ = "vocabulary_word"
+
+    kind: Mapped[WordKind] = mapped_column(
+        Enum(WordKind, native_enum=False, length=20, values_callable=lambda _: WORD_KINDS),
+        primary_key=True,
+    )
+    word: Mapped[str] = mapped_column(String(50), primary_key=True)
+    label: Mapped[str] = mapped_column(String(100))
+
+
+def is_word(text: str) -> bool:
+    """Return whether the text is a valid vocabulary word.
+
+    A word has lower-case letters of any script and digits, optionally separated by hyphens,
+    underscores or spaces. It must be in Unicode NFC, so that equal words compare equal.
+    """
+    plain = text == text.strip("-_ ") and text == text.lower()
+    letters = (each in "-_ " or unicodedata.category(each)[0] in "LMN" for each in text)
+    return plain and text != "" and unicodedata.is_normalized("NFC", text) and all(letters)
+
+
+def _check_word(text: str) -> None:
+    if not is_word(text):
+        raise ValidationError("Write it in lower case, with letters, digits and - _ or a space.")
+
+
+VocabularyText = Annotated[str, Text(high=50), _check_word]
+
+
+@dataclass(frozen=True, kw_only=True)
+class TopicData:
+    word: Annotated[str, Text(1, 50)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class WordRequest:
+    """A word to add to the vocabulary. `label` defaults to the word itself."""
+
+    kind: Annotated[str, Word(*WORD_KINDS)]
+    word: VocabularyText
+    label: Annotated[str | None, Text(high=100)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class WordResponse:
+    kind: Annotated[str, Word(*WORD_KINDS)]
+    """Whether the word is an interest or a competence."""
+    word: Annotated[str, Text(high=50)]
+    """The value to use in requests."""
+    label: Annotated[str, Text(high=100)]
+    """The text to show."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class VocabularyQuery(Paging):
+    kind: Annotated[str | None, Word(*WORD_KINDS)] = None
+    """Only words of this kind."""
+
+
+def add_word(session: Session, request: WordRequest) -> tuple[VocabularyWord, bool]:
+    label = request.label or request.word
+    word = VocabularyWord(kind=request.kind, word=request.word, label=label)
+    is_known = (request.kind, request.word) in PROGRAMME_LABELS
+    new = not is_known and bool(insert_ignore(session, VocabularyWord, [word], "word"))
+    stored = _all_words(session)[request.kind, request.word]
+    if stored.label != label:
+        raise Conflict(
+            "The vocabulary has this word with another label. Use that label, or add another word."
+        )
+    return stored, new
+
+
+def add_interests(session: Session, words: Iterable[str]) -> None:
+    """Add these topics to the vocabulary as interests, ignoring duplicates."""
+    rows = [{"kind": "interest", "word": word, "label": word.capitalize()} for word in words]
+    insert_ignore(session, VocabularyWord, rows, "word")
+
+
+def list_words(session: Session, query: VocabularyQuery) -> Page[VocabularyWord]:
+    words = [word for word in _all_words(session).values() if query.kind in (None, word.kind)]
+    return page_of_items(words, (VocabularyWord.kind, VocabularyWord.word), query)
+
+
+def _all_words(session: Session) -> dict[tuple[str, str], VocabularyWord]:
+    words = {(str(each.kind), each.word): each for each in session.scalars(select(VocabularyWord))}
+    for (kind, word), label in PROGRAMME_LABELS.items():
+        words[kind, word] = VocabularyWord(kind=WordKind(kind), word=word, label=label)
+    return words
+
+
+def check_words(session: Session, request: object, stored: object = None) -> None:
+    """Raise Invalid if `interests` or `competences` has a word outside the vocabulary.
+
+    The words of the `stored` record stay valid, although the programme may have dropped them.
+    """
+    kept = {word for field in KIND_OF_FIELD for word in _words(stored, field)}
+    check_known_words(known_words(session, [request]) | kept, request)
+
+
+def known_words(session: Session, requests: Iterable[object]) -> Words:
+    """Return the words in these requests that exist in the vocabulary.
+
+    Runs at most one query.
+    """
+    used = {
+        word for request in requests for field in KIND_OF_FIELD for word in _words(request, field)
+    }
+    cached = _cached.setdefault(session.get_bind(), set(PROGRAMME_LABELS))
+    if not used <= cached:
+        words = session.execute(select(VocabularyWord.kind, VocabularyWord.word))
+        cached.update((kind, word) for kind, word in words)
+    return used & cached
+
+
+def check_known_words(known: Words, request: object) -> None:
+    """Like `check_words`, but check against a precomputed result of `known_words`."""
+    wrong = [field for field in KIND_OF_FIELD if not _words(request, field) <= known]
+    if wrong:
+        message = "Holds a word that is not in the vocabulary. GET /vocabulary lists the words."
+        raise Invalid("Unknown words.", {field: [message] for field in wrong})
+
+
+def _words(request: object, field: str) -> Words:
+    return {(KIND_OF_FIELD[field], word) for word in getattr(request, field, None) or ()}
+
+
+@dataclass(frozen=True, kw_only=True)
+class InterestQuery:
+    interest: Annotated[VocabularyText, Text(high=50, post_load=current_word)] | None = None
+    """Only those with this interest."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class WordsQuery(InterestQuery):
+    competence: VocabularyText | None = None
+    """Only members with this competence."""
+    mapped: QueryFlag | None = None
+    """Whether the member has at least one interest or competence."""
+
+
+def check_word(session: Session, kind: str, word: str | None) -> None:
+    if word is None or (kind, word) in PROGRAMME_LABELS:
+        return
+    if session.get(VocabularyWord, (kind, word)) is None:
+        message = "This word is not in the vocabulary. GET /vocabulary lists the words."
+        raise invalid(kind, message)
+
+
+def has_word(
+    session: Session, column: InstrumentedAttribute[list[str]], kind: str, word: str | None
+) -> ColumnElement[bool]:
+    """Return an SQL condition that the JSON list in `column` contains `word`.
+
+    If `word` is None, every row matches. Raises Invalid if the word is not in the vocabulary.
+    """
+    check_word(session, kind, word)
+    if word is None:
+        return true()
+    # The stored JSON may have non-ASCII letters such as å either escaped or unescaped, so match
+    # both forms.
+    texts = (f'"{word}"', json.dumps(word))
+    return or_(*(cast(column, String).contains(text, autoescape=True) for text in texts))

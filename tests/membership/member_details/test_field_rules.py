@@ -1,0 +1,58 @@
+"""Tests that the declared member fields match the model, requests and responses."""
+
+from dataclasses import fields
+from typing import Any
+
+from sqlalchemy import LargeBinary
+
+from services.membership.member_details.member import (
+    COLUMNS,
+    ENCRYPTED,
+    PERSONAL_FIELDS,
+    UPDATABLE_COLUMNS,
+    Member,
+    MemberPatch,
+    MemberRequest,
+    MemberResponse,
+)
+from services.membership.member_details.vault import PersonalData
+from services.membership.member_details.views import ContactResponse, PersonalResponse
+
+SET_BY_JOIN_ONLY = {"id", "unit", "joined_on", "source", "prospect_id", "left_on", "leave_reason"}
+
+
+def field_names(schema: Any) -> set[str]:
+    """Return the schema's field names, with `reason` renamed to `leave_reason`."""
+    return {"leave_reason" if each.name == "reason" else each.name for each in fields(schema)}
+
+
+def test_every_member_column_has_a_field_rule() -> None:
+    assert set(COLUMNS) == {column.key for column in Member.__table__.columns}
+
+
+def test_every_personal_data_field_is_declared_as_encrypted() -> None:
+    assert set(PersonalData.__annotations__) <= set(ENCRYPTED)
+
+
+def test_patch_schema_contains_exactly_the_updatable_fields() -> None:
+    assert field_names(MemberPatch) == {*PERSONAL_FIELDS, *UPDATABLE_COLUMNS}
+
+
+def test_join_request_has_only_fields_that_are_stored() -> None:
+    assert field_names(MemberRequest) == {*PERSONAL_FIELDS, *UPDATABLE_COLUMNS, *SET_BY_JOIN_ONLY}
+
+
+def test_responses_show_only_declared_fields() -> None:
+    assert field_names(MemberResponse) <= set(COLUMNS)
+    assert field_names(ContactResponse) <= set(PERSONAL_FIELDS)
+
+
+def test_responses_show_every_updatable_field() -> None:
+    assert field_names(PersonalResponse) == set(PERSONAL_FIELDS)
+    assert set(UPDATABLE_COLUMNS) <= field_names(MemberResponse)
+
+
+def test_export_omits_only_binary_columns() -> None:
+    binary = {each.key for each in Member.__table__.columns if isinstance(each.type, LargeBinary)}
+
+    assert {name for name, rule in COLUMNS.items() if not rule.exported} == binary

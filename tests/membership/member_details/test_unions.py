@@ -1,0 +1,85 @@
+"""Tests filtering lists by trade union, which requires a stated purpose."""
+
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+import pytest
+
+from infra.database import Database
+from infra.database.paging import Page
+from infra.errors import Invalid
+from infra.organisation.units import load_tree
+from services.membership.joining.prospects.models import Prospect
+from services.membership.joining.prospects.queries import list_prospects_to_contact
+from services.membership.joining.prospects.schemas import ProspectsQuery
+from services.membership.member_details.member import UnionRequest
+from services.membership.member_details.queries import list_in_union
+from services.membership.member_details.vault import Vault
+from tests.membership.factories.prospects import create_prospect
+from tests.support.typed_requests import request_of
+
+CONSENT = datetime(2024, 3, 1, tzinfo=UTC)
+
+
+def union_request(organisation: str, *, official: bool) -> UnionRequest:
+    return UnionRequest(organisation=organisation, official=official, consent_at=CONSENT)
+
+
+def prospect_pages(database: Database, vault: Vault | None, **changes: Any) -> list[list[Prospect]]:
+    """Return the prospect ids grouped by page, with two prospects per page."""
+    query = request_of(ProspectsQuery, {"unit": "1280", "limit": 2, **changes})
+    pages = []
+    with database.read_only() as session:
+        tree = load_tree(session)
+        while True:
+            page = list_in_union(
+                vault,
+                query,
+                lambda each: list_prospects_to_contact(session, tree, each),
+                lambda each: each.personal,
+            )
+            pages.append([each.id for each in page.items])
+            if page.next is None:
+                return pages
+            query = request_of(ProspectsQuery, {**vars(query), "cursor": page.next})
+
+
+def test_filtering_by_union_returns_no_empty_page_except_last(
+    database: Database, vault: Vault
+) -> None:
+    unions = [None] * 5 + [
+        union_request("Kommunal", official=True),
+        union_request("IF Metall", official=False),
+    ]
+    ids = [
+        create_prospect(database, vault, union=each, consent_at=CONSENT + timedelta(days=day)).id
+        for day, each in enumerate(unions)
+    ]
+
+    assert prospect_pages(database, vault, union="kommunal") == [[ids[5]], []]
+    assert prospect_pages(database, vault, union_official=False) == [[ids[6]]]
+    assert len(prospect_pages(database, None)) == 4
+
+
+def test_small_limit_does_not_cause_one_query_per_row(vault: Vault) -> None:
+    in_union = vault.encrypt({"union": {"organisation": "Kommunal", "official": False}})
+    rows = [b""] * 2000 + [in_union] * 3
+    reads = []
+
+    def read(query: ProspectsQuery) -> Page[int]:
+        reads.append(query)
+        first = int(query.cursor or 0)
+        last = min(first + query.limit, len(rows))
+        return Page(list(range(first, last)), str(last) if last < len(rows) else None)
+
+    query = request_of(ProspectsQuery, {"unit": "1280", "limit": 1, "union": "Kommunal"})
+    page = list_in_union(vault, query, read, rows.__getitem__)
+
+    assert (page.items, page.next) == ([2000], "2001")
+    assert len(reads) < 20
+
+
+def test_filtering_by_trade_union_requires_purpose(database: Database) -> None:
+    with pytest.raises(Invalid) as refused:
+        prospect_pages(database, None, union="Kommunal")
+    assert set(refused.value.errors) == {"union"}

@@ -3,7 +3,9 @@
 import codecs
 
 from infra.formats import csv
-from infra.spreadsheets.columns import PROBLEM_COLUMN
+
+PROBLEM_COLUMN = "problem"
+"""The extra column in a file of rejected rows. It is ignored on re-import."""
 
 
 def header_line(columns: list[str], delimiter: str = ",") -> bytes:

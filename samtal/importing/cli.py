@@ -9,7 +9,6 @@ import click
 from infra import config
 from infra.organisation.tree import ROOT
 from infra.spreadsheets.cells import UNCLEAR_ORDER, restore_unit_code
-from infra.spreadsheets.columns import NAME_PARTS, Columns, check_columns, header_test
 from infra.spreadsheets.errors import TableError
 from infra.spreadsheets.fields import types_of
 from infra.spreadsheets.tables import Layout, Table, read
@@ -29,6 +28,12 @@ from samtal.importing.summary import Summary
 from samtal.importing.upload import Upload
 from samtal.terminal import progress
 from services.campaign.conversations.schemas import ConversationRequest
+from services.membership.importing.files.columns import (
+    NAME_PARTS,
+    Columns,
+    check_columns,
+    header_test,
+)
 from services.membership.importing.files.items import RowRules
 from services.membership.importing.files.unit_names import UnitNames
 from services.membership.member_details.member import HOME_KINDS

@@ -9,15 +9,15 @@ import click
 import orjson
 from rich.table import Table as RichTable
 
-from infra.spreadsheets.columns import (
+from infra.spreadsheets.tables import Table
+from samtal.terminal import stdout_console
+from services.membership.importing.files.columns import (
     Columns,
     check_columns,
     fields_of_row,
     propose_columns,
     with_name_parts,
 )
-from infra.spreadsheets.tables import Table
-from samtal.terminal import stdout_console
 
 PREVIEW_ROWS = 10
 

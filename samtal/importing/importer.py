@@ -9,12 +9,12 @@ import orjson
 
 from infra.errors import describe_errors, invalid
 from infra.organisation.tree import ROOT
-from infra.spreadsheets.columns import Columns
 from infra.spreadsheets.fields import BodyFields
 from infra.spreadsheets.rejects import header_line, rejected_line
 from infra.spreadsheets.tables import Row, Table
 from samtal.client import BATCH_SIZE, Client, Refused, Unreachable
 from samtal.importing.summary import Summary
+from services.membership.importing.files.columns import Columns
 from services.membership.importing.files.items import PURPOSE, Item, Items, RowRules
 
 MAX_BATCH_BYTES = 4_000_000

@@ -85,7 +85,7 @@ class Traffic:
 
 def write_next_release(folder: Path) -> None:
     """Copy the code to `folder` and add migrations that each add one column."""
-    for package in ("infra", "samtal", "services", "web"):
+    for package in ("infra", "programmes", "samtal", "services", "web"):
         shutil.copytree(PROJECT / package, folder / package)
     for part, table in CHANGED_TABLES.items():
         versions = folder / part / "migrations" / "versions"

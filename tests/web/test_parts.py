@@ -9,7 +9,8 @@ from playwright.sync_api import Page, Route, expect
 from tests.web.conftest import DESK, check, wait_until_loaded
 
 SCREEN = """async () => {
-  const web = (name) => import(new URL(`../${name}.js`, document.scripts[0].src));
+  const main = document.querySelector("script[src]").src;
+  const web = (name) => import(new URL(`../${name}.js`, main));
   const names = ["api/client", "parts/drawing", "frame/frame", "parts/form", "parts/html",
     "parts/dialog", "parts/layout", "parts/table", "texts/formats"];
   Object.assign(window, ...(await Promise.all(names.map(web))));

@@ -8,12 +8,12 @@ from infra.database.paging import Page, page
 from infra.database.queries import is_within
 from infra.organisation.tree import Tree
 from infra.security.caller import Caller
-from infra.spreadsheets.columns import Columns, fields_of_row, with_name_parts
 from infra.spreadsheets.rejects import header_line, rejected_line
 from infra.spreadsheets.tables import Row
 from infra.validation.query_strings import Paging, UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.membership.importing import schemas
+from services.membership.importing.files.columns import Columns, fields_of_row, with_name_parts
 from services.membership.importing.files.items import MEMBER_KEYS
 from services.membership.importing.files.reader import NO_TABLE
 from services.membership.importing.models import FILE_ERASED, Details, Import, ImportRow, RowContent

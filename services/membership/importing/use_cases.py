@@ -12,9 +12,9 @@ from infra.database.queries import is_within
 from infra.errors import Conflict, TooLarge, invalid
 from infra.organisation.tree import Tree
 from infra.security.caller import Caller
-from infra.spreadsheets.columns import check_columns
 from infra.spreadsheets.errors import TableError
 from services.membership.importing import schemas
+from services.membership.importing.files.columns import check_columns
 from services.membership.importing.files.items import MEMBER_KEYS
 from services.membership.importing.files.reader import NO_TABLE
 from services.membership.importing.models import (

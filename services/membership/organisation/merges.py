@@ -29,8 +29,8 @@ from services.membership.organisation.units import (
 )
 from services.membership.posts.assignments import end_assignments, lock_open_assignments
 from services.membership.posts.holders import IS_HOLDER, check_may_change
-from services.membership.posts.mentorships import Mentorship, end_mentorships
 from services.membership.posts.models import Assignment
+from services.membership.welcome.mentorships import Mentorship, end_mentorships
 
 MEMBERS_PER_PART = 500
 

@@ -1,1 +1,1 @@
-"""Posts, volunteer tasks, mentors and nominations."""
+"""Posts, volunteer tasks and nominations."""

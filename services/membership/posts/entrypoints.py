@@ -25,22 +25,18 @@ from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import ContactResponse
 from services.membership.posts import (
     assignments,
-    counts,
-    mentorships,
     nominations,
     nominees,
     tasks,
     willingness,
 )
-from services.membership.posts.assignments import AssignmentsQuery, EndRequest, list_assignments
-from services.membership.posts.counts import count_lists
 from services.membership.posts.holders import APPOINT_SCOPE, check_still_holder
-from services.membership.posts.mentorships import Mentorship
 from services.membership.posts.models import Assignment
 from services.membership.posts.nominees import NOMINATIONS_SCOPE, Nomination, NominationResponse
 from services.membership.posts.tasks import LocalTask, list_open_tasks
 from services.membership.posts.willingness import TaskConsent, list_willing, set_consent
 from services.membership.register.segments import published_numbers
+from services.membership.welcome.task_counts import TaskCounts, count_lists
 
 
 class PostEntrypoints(EntrypointsBase, KeyRevocations):
@@ -134,72 +130,6 @@ class PostEntrypoints(EntrypointsBase, KeyRevocations):
         ]
         return Page(items, page.next)
 
-    @route("POST", "/mentorships", "membership:welcome", response=mentorships.MentorshipResponse)
-    def start_mentorship(
-        self, session: Session, tree: Tree, body: mentorships.MentorshipRequest
-    ) -> Created[Mentorship]:
-        """Start a mentorship."""
-        return Created(*mentorships.start_mentorship(session, tree, body))
-
-    @route(
-        "POST",
-        "/mentorships/<uuid:mentorship_id>/end",
-        "membership:welcome",
-        response=mentorships.MentorshipResponse,
-    )
-    def end_mentorship(
-        self, session: Session, mentorship: Mentorship, body: EndRequest
-    ) -> Mentorship:
-        """End a mentorship."""
-        mentorships.end_mentorship(session, mentorship, body.ended_on)
-        return mentorship
-
-    @route("GET", "/mentorships", "membership:read")
-    def list_mentorships(
-        self,
-        session: Session,
-        tree: Tree,
-        query: mentorships.MentorshipsQuery,
-        headers: OptionalPurpose,
-    ) -> Page[mentorships.ListedMentorship]:
-        """List the mentorships of a unit and its descendants, latest start first."""
-        view = self.member_view(session, headers.purpose, NAMES_SCOPE)
-        page = mentorships.list_mentorships(session, tree, query)
-        ids = {each for row in page.items for each in (row.mentor_id, row.mentee_id)}
-        names = view.names(ids, partial(self.caller.reaches, tree))
-        items = [
-            from_attributes(
-                mentorships.ListedMentorship,
-                each,
-                mentor_name=names[each.mentor_id],
-                mentee_name=names[each.mentee_id],
-            )
-            for each in page.items
-        ]
-        return Page(items, page.next)
-
-    @route("GET", "/mentors", "membership:read")
-    def list_mentors(
-        self, session: Session, tree: Tree, query: UnitPageQuery, headers: OptionalPurpose
-    ) -> Page[mentorships.ListedMentor]:
-        """List the mentors of a unit and its descendants, with their number of mentees."""
-        view = self.member_view(session, headers.purpose, NAMES_SCOPE)
-        mentors = AssignmentsQuery(**vars(query), role="mentor", open=True)
-        page = list_assignments(session, tree, mentors)
-        ids = {each.member_id for each in page.items}
-        names = view.names(ids, partial(self.caller.reaches, tree))
-        mentees = mentorships.count_mentees(session, tree, query.unit, ids)
-        items = [
-            from_attributes(
-                mentorships.ListedMentor,
-                each,
-                name=names[each.member_id],
-                mentees=mentees[each.member_id],
-            )
-            for each in page.items
-        ]
-        return Page(items, page.next)
-
     @route("POST", "/tasks", "membership:welcome", response=tasks.TaskRequest)
     def add_task(self, session: Session, tree: Tree, body: tasks.TaskRequest) -> Created[LocalTask]:
         """Define a task for a unit."""
@@ -229,7 +159,7 @@ class PostEntrypoints(EntrypointsBase, KeyRevocations):
         return list_open_tasks(session, tree, query)
 
     @route("GET", "/tasks/counts", "membership:read")
-    def get_task_counts(self, session: Session, tree: Tree, query: UnitQuery) -> counts.TaskCounts:
+    def get_task_counts(self, session: Session, tree: Tree, query: UnitQuery) -> TaskCounts:
         """Count tasks, mentors and nominations. This reads no personal data."""
         return count_lists(session, tree, query.unit)
 

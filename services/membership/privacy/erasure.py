@@ -30,7 +30,6 @@ from services.membership.member_details.permissions import Reaches
 from services.membership.panel.use_cases import erase_panel
 from services.membership.posts.assignments import erase_assignments
 from services.membership.posts.holders import check_may_change
-from services.membership.posts.mentorships import erase_mentorships
 from services.membership.posts.nominees import erase_nominations
 from services.membership.posts.report_recipients import remove_recipient
 from services.membership.posts.willingness import erase_consents
@@ -40,6 +39,7 @@ from services.membership.register.duplicates import merged_ids_of
 from services.membership.register.merges import erase_details
 from services.membership.register.union_contacts import erase_union_consent
 from services.membership.welcome.calls import erase_calls
+from services.membership.welcome.mentorships import erase_mentorships
 from services.membership.welcome.onboarding import erase_journey
 
 ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (

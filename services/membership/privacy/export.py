@@ -37,7 +37,6 @@ from services.membership.member_details.officer_names import export_officer_name
 from services.membership.member_details.vault import Vault
 from services.membership.panel.use_cases import export_panel
 from services.membership.posts.assignments import export_assignments
-from services.membership.posts.mentorships import export_mentorships
 from services.membership.posts.nominees import export_nominations
 from services.membership.posts.willingness import export_consents
 from services.membership.privacy.readers import export_accesses, is_by_officer
@@ -47,6 +46,7 @@ from services.membership.register.duplicates import merged_ids_of
 from services.membership.register.merges import export_details
 from services.membership.register.union_contacts import export_union_consent
 from services.membership.welcome.calls import export_calls
+from services.membership.welcome.mentorships import export_mentorships
 from services.membership.welcome.onboarding import export_journey
 
 ExportRows = Callable[[Session, Vault, UUID], list[Mapping[str, object]]]

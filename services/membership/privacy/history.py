@@ -14,9 +14,9 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.member import Member, PastMembership, Transfer
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import Names
-from services.membership.posts.mentorships import Mentorship
 from services.membership.posts.models import Assignment
 from services.membership.welcome.calls import MemberCall
+from services.membership.welcome.mentorships import Mentorship
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -47,10 +47,10 @@ from services.membership.posts.assignments import (
     resume_assignments,
 )
 from services.membership.posts.holders import check_holders_address, check_may_change
-from services.membership.posts.mentorships import resume_mentorships
 from services.membership.posts.models import Assignment
 from services.membership.register.memberships import end_assignments_and_mentorships
 from services.membership.welcome.calls import publish_welcomes
+from services.membership.welcome.mentorships import resume_mentorships
 from services.membership.welcome.onboarding import erase_owed_training
 
 COLUMNS = {

@@ -22,12 +22,12 @@ from services.membership.member_details.events import (
 from services.membership.member_details.member import Member, PastMembership, Revised, Transfer
 from services.membership.posts.assignments import end_assignments, lock_open_assignments
 from services.membership.posts.holders import check_holders_address, check_may_change
-from services.membership.posts.mentorships import end_mentorships, lock_open_mentorships
 from services.membership.posts.models import Term
 from services.membership.posts.report_recipients import remove_recipient
 from services.membership.posts.willingness import erase_consents
 from services.membership.register.union_contacts import erase_union_consent
 from services.membership.welcome.calls import publish_welcomes
+from services.membership.welcome.mentorships import end_mentorships, lock_open_mentorships
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -53,11 +53,6 @@ from services.membership.posts.holders import (
     check_holders_address,
     check_may_change,
 )
-from services.membership.posts.mentorships import (
-    Mentorship,
-    reassign_mentorships,
-    resume_mentorships,
-)
 from services.membership.posts.models import Assignment
 from services.membership.posts.nominees import Nomination, reassign_nominations
 from services.membership.posts.willingness import reassign_consents
@@ -72,6 +67,11 @@ from services.membership.register.duplicates import (
 )
 from services.membership.register.memberships import end_assignments_and_mentorships
 from services.membership.welcome.calls import MemberCall, publish_welcomes, reassign_calls
+from services.membership.welcome.mentorships import (
+    Mentorship,
+    reassign_mentorships,
+    resume_mentorships,
+)
 from services.membership.welcome.onboarding import merge_journeys
 
 RETENTION = timedelta(days=30)

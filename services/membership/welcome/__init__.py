@@ -1,1 +1,1 @@
-"""Whom to call, the calls, and a new member's steps to a first task."""
+"""Whom to call, the calls, mentors, and a new member's steps to a first task."""

@@ -44,7 +44,6 @@ from services.membership.member_details.access_log import Acted
 from services.membership.member_details.contact_marks import has_bounced, refuses_calls
 from services.membership.member_details.member import Member
 from services.membership.member_details.views import ContactResponse, MemberView, Names, contact_of
-from services.membership.posts.mentorships import Mentorship
 from services.membership.posts.models import Assignment
 from services.membership.welcome.calls import (
     ANSWERS,
@@ -55,6 +54,7 @@ from services.membership.welcome.calls import (
     is_latest_call,
     latest_calls,
 )
+from services.membership.welcome.mentorships import Mentorship
 from services.membership.welcome.onboarding import (
     NO_DUE_DAY,
     OWED_MONTHS,

@@ -9,18 +9,24 @@ from infra.events.event import Event
 from infra.http import Created, route
 from infra.organisation.tree import Tree
 from infra.service import subscribe
-from infra.validation.query_strings import UnitQuery
+from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from infra.validation.schema import from_attributes
 from services.membership.dependencies import EntrypointsBase
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import (
     CONTACTS_SCOPE,
+    NAMES_SCOPE,
     OptionalPurpose,
     RequiredPurpose,
 )
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import count_facts, course_facts
-from services.membership.posts.assignments import VoidRequest
+from services.membership.posts.assignments import (
+    AssignmentsQuery,
+    EndRequest,
+    VoidRequest,
+    list_assignments,
+)
 from services.membership.register.lists.search import (
     MAX_FOUND,
     PersonSearchRequest,
@@ -28,7 +34,7 @@ from services.membership.register.lists.search import (
     search_members,
     search_prospects,
 )
-from services.membership.welcome import call_lists
+from services.membership.welcome import call_lists, mentorships
 from services.membership.welcome.call_lists import describe_people
 from services.membership.welcome.calls import (
     MemberCall,
@@ -38,6 +44,7 @@ from services.membership.welcome.calls import (
     void_call,
 )
 from services.membership.welcome.curious_to_active import PathQuery, PathResponse, describe_path
+from services.membership.welcome.mentorships import Mentorship
 from services.membership.welcome.onboarding import (
     AttendedData,
     CompletedData,
@@ -147,6 +154,72 @@ class WelcomeEntrypoints(EntrypointsBase):
         The response also says how many new members of the two years before are still members.
         """
         return describe_path(session, tree, query.unit, query.year or clock.today().year)
+
+    @route("POST", "/mentorships", "membership:welcome", response=mentorships.MentorshipResponse)
+    def start_mentorship(
+        self, session: Session, tree: Tree, body: mentorships.MentorshipRequest
+    ) -> Created[Mentorship]:
+        """Start a mentorship."""
+        return Created(*mentorships.start_mentorship(session, tree, body))
+
+    @route(
+        "POST",
+        "/mentorships/<uuid:mentorship_id>/end",
+        "membership:welcome",
+        response=mentorships.MentorshipResponse,
+    )
+    def end_mentorship(
+        self, session: Session, mentorship: Mentorship, body: EndRequest
+    ) -> Mentorship:
+        """End a mentorship."""
+        mentorships.end_mentorship(session, mentorship, body.ended_on)
+        return mentorship
+
+    @route("GET", "/mentorships", "membership:read")
+    def list_mentorships(
+        self,
+        session: Session,
+        tree: Tree,
+        query: mentorships.MentorshipsQuery,
+        headers: OptionalPurpose,
+    ) -> Page[mentorships.ListedMentorship]:
+        """List the mentorships of a unit and its descendants, latest start first."""
+        view = self.member_view(session, headers.purpose, NAMES_SCOPE)
+        page = mentorships.list_mentorships(session, tree, query)
+        ids = {each for row in page.items for each in (row.mentor_id, row.mentee_id)}
+        names = view.names(ids, partial(self.caller.reaches, tree))
+        items = [
+            from_attributes(
+                mentorships.ListedMentorship,
+                each,
+                mentor_name=names[each.mentor_id],
+                mentee_name=names[each.mentee_id],
+            )
+            for each in page.items
+        ]
+        return Page(items, page.next)
+
+    @route("GET", "/mentors", "membership:read")
+    def list_mentors(
+        self, session: Session, tree: Tree, query: UnitPageQuery, headers: OptionalPurpose
+    ) -> Page[mentorships.ListedMentor]:
+        """List the mentors of a unit and its descendants, with their number of mentees."""
+        view = self.member_view(session, headers.purpose, NAMES_SCOPE)
+        mentors = AssignmentsQuery(**vars(query), role="mentor", open=True)
+        page = list_assignments(session, tree, mentors)
+        ids = {each.member_id for each in page.items}
+        names = view.names(ids, partial(self.caller.reaches, tree))
+        mentees = mentorships.count_mentees(session, tree, query.unit, ids)
+        items = [
+            from_attributes(
+                mentorships.ListedMentor,
+                each,
+                name=names[each.member_id],
+                mentees=mentees[each.member_id],
+            )
+            for each in page.items
+        ]
+        return Page(items, page.next)
 
     @subscribe("training.obligation_opened.v1")
     @subscribe("training.obligation_met.v1")

@@ -8,10 +8,10 @@ import pytest
 from xlsxwriter import Workbook
 
 from infra.spreadsheets import tables
-from infra.spreadsheets.columns import header_test
 from infra.spreadsheets.errors import TableError
 from infra.spreadsheets.tables import Layout, Table
 from infra.spreadsheets.workbooks import HIDDEN_ROW, NO_MARKUP
+from services.membership.importing.files.columns import header_test
 from tests.infra.spreadsheets import spreadsheets
 from tests.infra.spreadsheets.spreadsheets import SAVED
 

@@ -8,8 +8,8 @@ from infra.database import Database
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.posts.assignments import AssignmentRequest, start_assignment
-from services.membership.posts.mentorships import Mentorship, MentorshipRequest, start_mentorship
 from services.membership.posts.models import Assignment
+from services.membership.welcome.mentorships import Mentorship, MentorshipRequest, start_mentorship
 from tests.membership.factories.members import clear_outbox, seed_member
 
 CONSENT = datetime(2024, 6, 1, 12, tzinfo=UTC)

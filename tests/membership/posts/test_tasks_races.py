@@ -13,8 +13,8 @@ from infra.errors import Conflict, Invalid
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.posts.assignments import AssignmentRequest, start_assignment
-from services.membership.posts.mentorships import MentorshipRequest, start_mentorship
 from services.membership.register.memberships import LeaveRequest, end_membership
+from services.membership.welcome.mentorships import MentorshipRequest, start_mentorship
 from tests.membership.concurrency import locked, locked_tree
 from tests.membership.factories.assignments import (
     assignment_request,

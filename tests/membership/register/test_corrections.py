@@ -14,13 +14,13 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.posts.assignments import lock_open_assignments
-from services.membership.posts.mentorships import lock_open_mentorships
 from services.membership.register.corrections import (
     CorrectionRequest,
     correct_membership,
     void_leave,
 )
 from services.membership.register.memberships import RejoinRequest, rejoin_member
+from services.membership.welcome.mentorships import lock_open_mentorships
 from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import (
     STARTED,

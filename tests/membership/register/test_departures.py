@@ -9,8 +9,8 @@ from services.membership.posts.assignments import (
     end_assignment,
     lock_open_assignments,
 )
-from services.membership.posts.mentorships import lock_open_mentorships
 from services.membership.posts.models import Assignment
+from services.membership.welcome.mentorships import lock_open_mentorships
 from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import (
     STARTED,

@@ -14,7 +14,6 @@ from services.membership.member_details.queries import decrypt_member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.posts.assignments import lock_open_assignments
-from services.membership.posts.mentorships import lock_open_mentorships
 from services.membership.posts.models import Assignment
 from services.membership.privacy.erasure import erase_member
 from services.membership.register.corrections import CorrectionRequest, correct_membership
@@ -25,6 +24,7 @@ from services.membership.register.merges import (
     void_merge,
 )
 from services.membership.register.updates import update_member
+from services.membership.welcome.mentorships import lock_open_mentorships
 from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import (
     assignment_request,

@@ -12,9 +12,9 @@ from infra.errors import Invalid, describe_errors, invalid
 from infra.organisation.tree import KINDS, ROOT
 from infra.programme.current import PROGRAMME
 from infra.spreadsheets.cells import DateOrder, restore_unit_code
-from infra.spreadsheets.columns import Columns, check_whole_name, fields_of_row
 from infra.spreadsheets.fields import BodyFields
 from infra.spreadsheets.tables import Row, Table
+from services.membership.importing.files.columns import Columns, check_whole_name, fields_of_row
 from services.membership.importing.files.spellings import language, leave_reason, post
 from services.membership.importing.files.unit_names import Unit, UnitNames
 from services.membership.member_details.formats import fold_name, normalise_personal_number

@@ -8,10 +8,10 @@ from uuid import UUID
 
 from infra.errors import Invalid, describe_errors
 from infra.spreadsheets.cells import DateOrder
-from infra.spreadsheets.columns import Columns, fields_of_row
 from infra.spreadsheets.fields import BodyFields
 from infra.spreadsheets.tables import Row, Table
 from infra.validation.schema import load, provided_fields
+from services.membership.importing.files.columns import Columns, fields_of_row
 from services.membership.importing.files.items import MEMBER_KEYS, Items, RowRules
 from services.membership.importing.files.unit_names import Unit
 from services.membership.importing.rows.schemas import FIELD_TYPES, RegisterRow

@@ -14,10 +14,10 @@ from typing import Any, NotRequired, TypedDict
 import orjson
 
 from infra.spreadsheets.cells import DateOrder
-from infra.spreadsheets.columns import Columns, header_test, propose_columns
 from infra.spreadsheets.errors import TableError
 from infra.spreadsheets.files import MemoryFile
 from infra.spreadsheets.tables import Layout, Table, find_table, read_sheets
+from services.membership.importing.files.columns import Columns, header_test, propose_columns
 from services.membership.importing.files.protected_rows import read_copy, screened_copy
 
 MAX_MEMORY_BYTES = 320 * 2**20

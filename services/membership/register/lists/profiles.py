@@ -25,9 +25,9 @@ from services.membership.member_details.queries import decrypt_member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView, PersonalResponse
 from services.membership.posts.events import Role
-from services.membership.posts.mentorships import Mentorship
 from services.membership.posts.models import Assignment
 from services.membership.welcome.call_lists import PersonToCall, describe_people
+from services.membership.welcome.mentorships import Mentorship
 
 MAX_NAMES = 500
 

@@ -4,14 +4,14 @@ from infra.database import Database
 from infra.organisation.units import load_tree
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.posts.counts import count_lists
-from services.membership.posts.mentorships import count_mentees
 from services.membership.posts.willingness import (
     WillingnessRequest,
     WillingQuery,
     list_willing,
     set_consent,
 )
+from services.membership.welcome.mentorships import count_mentees
+from services.membership.welcome.task_counts import count_lists
 from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import (
     CONSENT,

@@ -12,7 +12,8 @@ from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import load_tree
 from services.membership.member_details.vault import Vault
-from services.membership.posts.mentorships import (
+from services.membership.privacy.history import task_history
+from services.membership.welcome.mentorships import (
     Mentorship,
     MentorshipRequest,
     MentorshipsQuery,
@@ -23,7 +24,6 @@ from services.membership.posts.mentorships import (
     lock_open_mentorships,
     reassign_mentorships,
 )
-from services.membership.privacy.history import task_history
 from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import (
     STARTED,

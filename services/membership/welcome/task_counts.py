@@ -8,11 +8,11 @@ from sqlalchemy.orm import Session
 
 from infra.organisation.tree import Tree
 from services.membership.posts.assignments import AssignmentsQuery, select_assignments
-from services.membership.posts.mentorships import MentorshipsQuery, select_mentorships
 from services.membership.posts.nominations import NominationsQuery, select_ending_mandates
 from services.membership.posts.nominees import select_nominations
 from services.membership.posts.tasks import select_open_tasks
 from services.membership.posts.willingness import TaskConsent, select_willing
+from services.membership.welcome.mentorships import MentorshipsQuery, select_mentorships
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -7,6 +7,7 @@ from itertools import combinations
 from infra.errors import invalid
 from infra.programme.current import PROGRAMME
 from infra.spreadsheets.errors import TableError
+from infra.spreadsheets.rejects import PROBLEM_COLUMN
 from infra.spreadsheets.sheets import IsHeader
 from infra.spreadsheets.tables import Row
 from infra.texts import CATALOGUES
@@ -66,9 +67,6 @@ HEADERS = {
     "topics": ("ämnen",),
 }
 """Alternative column headers for each field. The field's own name always matches."""
-
-PROBLEM_COLUMN = "problem"
-"""The extra column in a file of rejected rows. It is ignored on re-import."""
 
 Columns = Mapping[str, str]
 """Maps column headers to field names. An empty field name skips the column."""

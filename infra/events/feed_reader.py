@@ -86,6 +86,20 @@ class FeedReader:
                 cursor.behind = True
                 self._save(cursor)
 
+    def run_all(self, should_continue: Callable[[], bool]) -> bool:
+        """Read every feed that is behind, and return whether all of them answered.
+
+        A source that is down does not hold up the others.
+        """
+        have_answered = True
+        for source in self.behind():
+            try:
+                self.run(source, should_continue)
+            except OSError:
+                # The feed has logged its outage.
+                have_answered = False
+        return have_answered
+
     def run(self, source: str, should_continue: Callable[[], bool]) -> None:
         """Pass a feed's unread events to the subscription, up to the feed's current end.
 

@@ -76,14 +76,9 @@ class Consumer:
             self._fell_behind.clear()
             should_continue = partial(self._is_current, self._declarations)
             try:
-                for source in self._reader.behind():
-                    self._reader.run(source, should_continue)
-                wait = None
+                wait = None if self._reader.run_all(should_continue) else FEED_RETRY_SECONDS
             except DATABASE_ERRORS as error:
                 self._database.failed(error)
-                wait = FEED_RETRY_SECONDS
-            except OSError:
-                # The feed has logged its outage.
                 wait = FEED_RETRY_SECONDS
             self._fell_behind.wait(wait)
 

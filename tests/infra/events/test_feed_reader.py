@@ -1,7 +1,7 @@
 """Tests how a subscriber catches up by reading a publisher's event feed."""
 
 from dataclasses import dataclass
-from unittest.mock import patch
+from unittest.mock import Mock, patch
 
 import pytest
 
@@ -57,6 +57,18 @@ def test_reader_yields_to_other_threads_between_batches(database: Database) -> N
     with patch("infra.events.feed_reader.time", sleep=lambda _: steps.append("requests")):
         catch_up(FeedReader(takes.subscription, {"sample": LocalFeed(database)}, batch_size=2))
     assert steps == ["batch", "requests", "batch"]
+
+
+def test_source_that_is_down_does_not_hold_up_the_others(database: Database) -> None:
+    takes = Takes(database)
+    takes.subscription.add(Handler("absent.thing_happened.v1", ThingData, takes.handle))
+    published(database, 1)
+    feeds = {"absent": Mock(read=Mock(side_effect=OSError)), "sample": LocalFeed(database)}
+    reader = FeedReader(takes.subscription, feeds)
+    assert reader.behind() == ["absent", "sample"]
+
+    assert not reader.run_all(lambda: True)
+    assert reader.behind() == ["absent"]
 
 
 def test_reader_respects_subscription_batch_size(database: Database) -> None:

@@ -6,7 +6,7 @@ The membership service owns the tree. Other services copy it from `unit_register
 
 import time
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, fields, replace
 from datetime import date
 from typing import Annotated, Generic, TypeVar, cast
 from weakref import WeakKeyDictionary
@@ -62,6 +62,8 @@ class Unit(Base):
     open: Mapped[bool]
     version: Mapped[int]
     valid_from: Mapped[date]
+    successor: Mapped[str | None] = mapped_column(String(64))
+    """The unit that this one was merged into, in the services that call `resolve_merge`."""
 
 
 class TreeVersion(Base):
@@ -168,6 +170,20 @@ def copy(session: Session, events: Iterable[Event[UnitData]]) -> list[tuple[Unit
             latest[unit.code] = unit
             changes.append((before, unit))
     changed_units = [latest[code] for code in {unit.code for _, unit in changes}]
-    columns = [column.key for column in Unit.__table__.columns if column.key != "code"]
+    columns = [each.name for each in fields(UnitData) if each.name != "code"]
     upsert_all(session, Unit, changed_units, *columns)
     return changes
+
+
+def resolve_merge(session: Session, merge: UnitMergeData) -> UnitMergeData:
+    """Record a merge, and return it with the unit that finally took over.
+
+    That differs from `merge.into` if a later merge of that unit was handled first.
+    """
+    changed(session)
+    session.execute(update(Unit).where(Unit.code == merge.code).values(successor=merge.into))
+    closed = select(Unit.code, Unit.successor).where(~Unit.open, Unit.code != merge.code)
+    successors, into = dict(session.execute(closed).all()), merge.into
+    while successor := successors.pop(into, None):
+        into = successor
+    return replace(merge, into=into)

@@ -5,7 +5,7 @@ from sqlalchemy.orm import Session
 from infra.events.event import Event
 from infra.organisation.departures import LeftData, MemberData
 from infra.organisation.merges import MergeData
-from infra.organisation.units import UnitMergeData
+from infra.organisation.units import UnitMergeData, resolve_merge
 from infra.privacy.schemas import History, PersonExport, PersonRequest
 from infra.privacy.sections import read_sections
 from infra.rpc.internal import internal
@@ -74,7 +74,7 @@ class MemberEntrypoints(KeyRevocations):
     @subscribe("membership.unit_merged.v1")
     def hand_over_unit(self, session: Session, events: list[Event[UnitMergeData]]) -> None:
         for event in events:
-            hand_over(session, event.data)
+            hand_over(session, resolve_merge(session, event.data))
 
     @subscribe("membership.assignment_started.v1", StartedSeatData)
     @subscribe("membership.assignment_ended.v1", EndedSeatData)

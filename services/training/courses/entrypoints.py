@@ -12,7 +12,7 @@ from infra.events.event import Event
 from infra.formats.ical import CONTENT_TYPE, render
 from infra.http import Created, Raw, route
 from infra.organisation.tree import Tree
-from infra.organisation.units import UnitMergeData
+from infra.organisation.units import UnitMergeData, resolve_merge
 from infra.programme.current import PROGRAMME
 from infra.programme.faults import ProgrammeError
 from infra.security.caller import Caller
@@ -46,7 +46,7 @@ class CourseEntrypoints(Service):
     @subscribe("membership.unit_merged.v1")
     def hand_over_courses(self, session: Session, events: list[Event[UnitMergeData]]) -> None:
         for event in events:
-            hand_over_courses(session, event.data)
+            hand_over_courses(session, resolve_merge(session, event.data))
 
     @route("POST", "/courses", "training:write")
     def create_course(

@@ -2,7 +2,7 @@ from datetime import date
 
 from sqlalchemy.orm import Session
 
-from infra.organisation.units import UnitMergeData
+from infra.organisation.units import Unit, UnitMergeData, resolve_merge
 from services.campaign.members.unit_merges import hand_over
 from tests.campaign.factories.activities import make_activity, past_times
 
@@ -15,3 +15,13 @@ def test_successor_gets_coming_meetings_except_board_meetings(session: Session) 
 
     assert (coming.unit, coming.version, past.unit) == ("1281", 2, "1280")
     assert (board.unit, board.status) == ("1280", "cancelled")
+
+
+def test_late_merge_follows_its_successors_own_merge(session: Session) -> None:
+    day = date(2026, 6, 2)
+    session.get_one(Unit, "1281").open = False
+    resolve_merge(session, UnitMergeData(code="1281", into="1282", merged_on=day))
+
+    late = resolve_merge(session, UnitMergeData(code="1280", into="1281", merged_on=day))
+
+    assert late.into == "1282"

@@ -123,6 +123,7 @@ def upgrade() -> None:
         sa.Column("open", sa.Boolean, nullable=False),
         sa.Column("version", sa.Integer, nullable=False),
         sa.Column("valid_from", sa.Date, nullable=False),
+        sa.Column("successor", sa.String(64)),
     )
     op.create_index("ix_unit_parent", "unit", ["parent"])
 

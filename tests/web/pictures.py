@@ -105,7 +105,7 @@ def unsubscribe_link() -> str:
 def take_all(browser: Browser) -> None:
     with visit(browser, "chair") as page:
         take(page, "overview", "/")
-        for name in ("goals", "calls", "meetings", "doors", "plan", "posts", "mailings"):
+        for name in ("goals", "calls", "meetings", "doors", "plan", "posts", "mailings", "fees"):
             take(page, name, f"/{name}")
         take(page, "members", "/members?list=new")
         take(page, "meeting", first_row(page, "/meetings"))

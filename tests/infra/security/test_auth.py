@@ -37,7 +37,8 @@ def test_signed_token_carries_subject_scopes_and_unit() -> None:
     token = tokens.sign("kim", "campaign:read campaign:write", "skane", 60)
     holder = tokens.caller(f"Bearer {token}")
     assert (holder.subject, holder.unit) == ("kim", "skane")
-    assert holder.scopes == {f"campaign:{each}" for each in ("read", "guides", "write", "report")}
+    included = ("read", "guides", "calendar", "write", "report", "meetings")
+    assert holder.scopes == {f"campaign:{each}" for each in included}
 
 
 def test_signed_token_says_when_it_was_issued() -> None:

@@ -66,7 +66,7 @@ def test_comparing_leavers_between_units_needs_party_wide_token(system: System) 
 def test_grafana_lists_only_goals_with_district_data() -> None:
     dashboard = json.loads((PROJECT / "infra/deploy/grafana/dashboards/goals.json").read_bytes())
     queries = {each["name"]: each["query"] for each in dashboard["templating"]["list"]}
-    assert 'unit!="SE"' in queries["goal"]
+    assert 'unit!="$root"' in queries["goal"]
 
 
 def test_prometheus_exports_leaver_count_only_for_whole_party(system: System) -> None:

@@ -239,8 +239,8 @@ def _goal_target(goal: Goal) -> Iterator[tuple[str, str]]:
             yield name, f"The goal is a count. Write a whole number from 0 to {MAX_TARGET}."
     if goal.counter in COUNTERS_OF_UNITS:
         message = "Does not apply, since the number of units gives the target. Remove it."
-        given = {"target": goal.target is not None, "must_exceed": goal.must_exceed}
-        yield from ((name, message) for name, is_given in given.items() if is_given)
+        is_set = {"target": goal.target is not None, "must_exceed": goal.must_exceed}
+        yield from ((name, message) for name in is_set if is_set[name])
     elif goal.must_exceed and goal.counter in ("left", "obligations"):
         yield "must_exceed", "Does not apply to this counter. Remove it."
     if goal.must_grow and (goal.is_share or goal.counter in (*COUNTERS_OF_UNITS, "left")):

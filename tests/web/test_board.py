@@ -24,7 +24,7 @@ from tests.web.test_tasks import choose, open_tab
 def test_no_place_in_the_menu_refuses_the_post(
     page: Page, embedded: System, post: str, places: list[str]
 ) -> None:
-    sign_in(page, embedded, post, "1763")
+    sign_in(page, embedded, post, "1783")
     with_refusals: list[str] = []
     page.on("response", lambda each: with_refusals.append(each.url) if each.status == 403 else None)
 
@@ -38,7 +38,7 @@ def test_no_place_in_the_menu_refuses_the_post(
 
 
 def test_treasurer_records_undoes_and_corrects_a_payment(page: Page, embedded: System) -> None:
-    unit, dialog = "1764", page.get_by_role("dialog")
+    unit, dialog = "1784", page.get_by_role("dialog")
     member = Member(embedded, unit, name="Sune Sen", paid_until=str(today() - timedelta(days=9)))
     sign_in(page, embedded, "treasurer", unit)
     page.goto("/fees")
@@ -58,7 +58,7 @@ def test_treasurer_records_undoes_and_corrects_a_payment(page: Page, embedded: S
 
 
 def test_member_nominates_and_committee_finds_the_nominee(page: Page, embedded: System) -> None:
-    unit, dialog = "1765", page.get_by_role("dialog")
+    unit, dialog = "1785", page.get_by_role("dialog")
     nominee = Member(embedded, unit, name="Nora Norén")
     sign_in(page, embedded, "member", unit, name="Frida Förslag")
     page.goto("/me/help")

@@ -108,13 +108,13 @@ def _read_units(folder: Path) -> list[Unit]:
 
 
 def _numbered_rows(folder: Path, text: str, delimiter: str) -> Iterator[tuple[int, list[str]]]:
-    rows, number = csv.reader(io.StringIO(text), delimiter=delimiter), 0
+    rows, number = csv.reader(io.StringIO(text), delimiter=delimiter, strict=True), 0
     try:
         for row in rows:
             number = rows.line_num
             yield number, row
     except csv.Error:
-        fault = Fault(f"row {number + 1}", "A cell is too long. Close its quotes.", UNITS_FILE)
+        fault = Fault(f"row {number + 1}", "Put quotes around the whole cell.", UNITS_FILE)
         raise ProgrammeError(folder, [fault]) from None
 
 

@@ -20,7 +20,7 @@ from infra.programme.loader import OPTIONAL_FILES, find_folder, load_programme
         ("courses.toml", 'kind = "member_', 'kind = "', "courses.member_education.kind"),
         ("programme.toml", "course.academy", "course.x", "commitments.campaign.academy.fact"),
         ("programme.toml", '["sv", "en"]', '["sv", "sv"]', "languages"),
-        pytest.param("units.csv", "code,", '"' + "x" * 140_000, "row 1", id="open quote"),
+        ("units.csv", "code,", '"code,', "row 1"),
         ("programme.toml", 'jobb = "arbete"', 'jobb = "work"', "topic_aliases.jobb"),
         ("programme.toml", "\nskola = ", "\nSkola = ", "topics.Skola"),
         ("programme.toml", ", conference = true", "", "meeting_kinds"),

@@ -28,6 +28,12 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
         yield cluster
 
 
+@pytest.fixture
+def caller(cluster: Stack) -> Caller:
+    """Replaces the shared one, which would start a second stack under the same name."""
+    return Caller(cluster)
+
+
 def log(caller: Caller, count: int) -> None:
     for _ in range(count):
         report = {"id": str(uuid4()), "unit": BRANCH, "arena": "door", "held_on": DAY}

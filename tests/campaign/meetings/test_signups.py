@@ -115,6 +115,12 @@ def test_remote_signup_takes_no_seat_at_hybrid_activity(session: Session) -> Non
     assert waiting.status == "waiting"
 
 
+def test_public_signup_is_remote_at_a_remote_activity(session: Session) -> None:
+    activity, signup_id = make_activity(session, mode="remote", link=LINK), uuid4()
+    sign_up_prospect(session, activity.id, uuid4(), signup_id)
+    assert session.get_one(activities_signups.Signup, signup_id).remote
+
+
 def test_remote_field_is_rejected_unless_activity_is_hybrid(session: Session) -> None:
     remote = make_activity(session, mode="remote", link=LINK, limit=1)
 

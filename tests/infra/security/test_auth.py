@@ -41,6 +41,18 @@ def test_signed_token_carries_subject_scopes_and_unit() -> None:
     assert holder.scopes == {f"campaign:{each}" for each in included}
 
 
+def test_system_token_names_no_person_or_resource() -> None:
+    tokens = Tokens(Secrets(token_key=TOKEN_KEY))
+    holder = tokens.caller(f"Bearer {tokens.sign('kim', 'events:read', 'SE', 60)}")
+    assert (holder.person, holder.resource) == (None, None)
+
+
+@pytest.mark.parametrize(("subject", "unit"), [("service:mail", "SE"), ("kim", "*")])
+def test_star_means_the_root_only_for_a_service(subject: str, unit: str) -> None:
+    tokens = Tokens(Secrets(token_key=TOKEN_KEY))
+    assert tokens.caller(f"Bearer {tokens.sign(subject, 'events:read', '*', 60)}").unit == unit
+
+
 def test_signed_token_says_when_it_was_issued() -> None:
     tokens, before = Tokens(Secrets(token_key=TOKEN_KEY)), int(time.time())
     holder = tokens.caller(f"Bearer {tokens.sign('kim', 'events:read', 'SE', 60)}")

@@ -20,6 +20,7 @@ from services.membership.register.corrections import CorrectionRequest, correct_
 from services.membership.register.merges import (
     MergeDetails,
     delete_old_details,
+    has_voidable_merge,
     merge_members,
     void_merge,
 )
@@ -53,6 +54,17 @@ def state(database: Database, vault: Vault, member_id: UUID) -> dict[str, object
         row = get_row(session, Member, member_id)
         names = ("status", "unit", "joined_on", "interests", "recruited_by", "paid_until")
         return {name: getattr(row, name) for name in names} | decrypt_member(vault, row)
+
+
+def test_target_has_a_voidable_merge_until_it_is_voided(database: Database, vault: Vault) -> None:
+    anna, bo = seed_member(database, vault), seed_member(database, vault)
+    merge(database, vault, anna, bo)
+    with database.read_only() as session:
+        assert [has_voidable_merge(session, each) for each in (anna, bo)] == [False, True]
+
+    void(database, vault, anna)
+    with database.read_only() as session:
+        assert not has_voidable_merge(session, bo)
 
 
 def test_voiding_merge_restores_details_and_assignments(database: Database, vault: Vault) -> None:

@@ -64,6 +64,9 @@ class Member(Base):
     `unpublished_until` were imported from another register, and have no published events.
     `imported_on` is the day when an import created the record.
 
+    `filed_on` is the day when a file with fees first had the member. It is set only if they lack a
+    number or a payment. `missing_since` is the day since which complete files have lacked them.
+
     `confirmed_at` is None while nobody has confirmed a member who joined by themselves.
     """
 
@@ -88,6 +91,8 @@ class Member(Base):
     revision: Mapped[int | None]
     unpublished_until: Mapped[date | None]
     imported_on: Mapped[date | None]
+    filed_on: Mapped[date | None]
+    missing_since: Mapped[date | None]
     confirmed_at: Mapped[datetime | None] = mapped_column(Instant)
     interests: Mapped[list[str]] = mapped_column(JSON)
     competences: Mapped[list[str]] = mapped_column(JSON)
@@ -156,6 +161,7 @@ class Member(Base):
         self.joined_on, self.source = joined_on, source
         self.confirmed_at = clock.now()
         self.moved_on = self.left_on = self.leave_reason = self.paid_until = None
+        self.missing_since = None
 
     def check_home(self, tree: Tree) -> None:
         """Raise Conflict if the member's unit is closed. Call this before restoring a member."""
@@ -277,6 +283,8 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "competences": Column(update=WELCOME, merge=combine, erased=True, empty=list),
     "recruited_by": Column(update=WRITE, merge=combine, erased=True),
     "paid_until": Column(update=WRITE, merge=latest, erased=True),
+    "filed_on": Column(merge=combine, erased=True),
+    "missing_since": Column(erased=True),
     "prospect_id": Column(merge=combine, erased=True),
     "personal": Column(exported=False, erased=True, empty=bytes),
     "digest": Column(exported=False, erased=True),

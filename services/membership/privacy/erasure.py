@@ -36,6 +36,7 @@ from services.membership.posts.willingness import erase_consents
 from services.membership.privacy.references import erase_references
 from services.membership.register.addresses import erase_address_changes
 from services.membership.register.duplicates import merged_ids_of
+from services.membership.register.fee_system.changes import erase_changes
 from services.membership.register.merges import erase_details
 from services.membership.register.union_contacts import erase_union_consent
 from services.membership.welcome.calls import erase_calls
@@ -58,6 +59,7 @@ ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     erase_marks,
     erase_details,
     erase_address_changes,
+    erase_changes,
     erase_references,
 )
 """Each function erases one feature's data about a member. The access log and the audit are kept."""

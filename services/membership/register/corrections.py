@@ -48,6 +48,7 @@ from services.membership.posts.assignments import (
 )
 from services.membership.posts.holders import check_holders_address, check_may_change
 from services.membership.posts.models import Assignment
+from services.membership.register.fee_system.changes import note_membership
 from services.membership.register.memberships import end_assignments_and_mentorships
 from services.membership.welcome.calls import publish_welcomes
 from services.membership.welcome.mentorships import resume_mentorships
@@ -304,7 +305,7 @@ def corrected(session: Session, member: Member) -> Iterator[None]:
     member.revision = (member.revision or 0) + 1
     published = _present_memberships(session, member)
     outbox.append(session, *published)
-    with publish_welcomes(session, member):
+    with publish_welcomes(session, member), note_membership(session, member):
         yield
         session.flush()
         publish_memberships(session, member, _present_memberships(session, member))

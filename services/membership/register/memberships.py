@@ -25,6 +25,7 @@ from services.membership.posts.holders import check_holders_address, check_may_c
 from services.membership.posts.models import Term
 from services.membership.posts.report_recipients import remove_recipient
 from services.membership.posts.willingness import erase_consents
+from services.membership.register.fee_system.changes import note_membership
 from services.membership.register.union_contacts import erase_union_consent
 from services.membership.welcome.calls import publish_welcomes
 from services.membership.welcome.mentorships import end_mentorships, lock_open_mentorships
@@ -75,7 +76,8 @@ def end_membership(session: Session, member: Member, request: LeaveRequest) -> t
             return member, False
     if member.status == "member":
         check_may_change(session, member)
-    new = member.leave(left_on, reason)
+    with note_membership(session, member):
+        new = member.leave(left_on, reason)
     if new:
         outbox.append(
             session,
@@ -126,7 +128,8 @@ def transfer_member(
         return member, False
     check_may_change(session, member)
     from_unit = member.unit
-    member.move(tree, unit, on)
+    with note_membership(session, member):
+        member.move(tree, unit, on)
     session.add(Transfer(member_id=member.id, from_unit=from_unit, to_unit=unit, on=on))
     outbox.append(
         session,
@@ -158,7 +161,7 @@ def rejoin_member(
     check_may_change(session, member)
     member.check_no_code_name()
     past = _past_membership(session, member)
-    with publish_welcomes(session, member):
+    with publish_welcomes(session, member), note_membership(session, member):
         member.rejoin(tree, request.unit, request.joined_on, request.source)
         session.add(past)
     # Consents and the harassment contact role ended when the member left. They were kept only in

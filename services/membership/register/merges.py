@@ -65,6 +65,7 @@ from services.membership.register.corrections import (
 from services.membership.register.duplicates import (
     mark_different,
 )
+from services.membership.register.fee_system.changes import details_of, note_details
 from services.membership.register.memberships import end_assignments_and_mentorships
 from services.membership.welcome.calls import MemberCall, publish_welcomes, reassign_calls
 from services.membership.welcome.mentorships import (
@@ -199,6 +200,9 @@ def _move_details(session: Session, vault: Vault, member: Member, target: Member
     """Copy the details that `target` lacks from the duplicate, then clear the duplicate."""
     before, own = vault.decrypt(target.personal), vault.decrypt(member.personal)
     personal = before.copy()
+    # The fee system has the details of the record that has its number.
+    is_own_filed = own.get("member_number") and not before.get("member_number")
+    filed = details_of(member, own) if is_own_filed else details_of(target, before)
     # Parts of two postal addresses would make a third.
     skipped = POSTAL_ADDRESS if any(before.get(name) for name in POSTAL_ADDRESS) else ()
     for name in own.keys() - skipped:
@@ -211,6 +215,7 @@ def _move_details(session: Session, vault: Vault, member: Member, target: Member
     target.personal = vault.encrypt(personal)
     for name, value in merged_values(mergeable_values(target), mergeable_values(member)).items():
         setattr(target, name, value)
+    note_details(session, vault, target.id, filed, details_of(target, personal))
     # Keep the digest, so that a replay of the original registration request is still recognised.
     erase_columns(member, keep="digest")
 

@@ -1,5 +1,7 @@
 """Updates the details of a member, field by field."""
 
+from contextlib import nullcontext
+
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
@@ -24,6 +26,7 @@ from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.member_details.vocabulary import check_words
 from services.membership.posts.holders import check_holders_address, check_may_change
 from services.membership.register.addresses import Way, address_of, record_change, record_quietly
+from services.membership.register.fee_system.changes import note_update
 
 GUARDED_FIELDS = ("email", "name", "personal_number", "member_number")
 """The fields of a post holder that not every registrar may change.
@@ -45,6 +48,12 @@ def update_member(
     if member.status not in ("member", "left"):
         raise Conflict("The member has been erased or merged.")
     member.check_no_code_name()
+    with nullcontext() if way == "import" else note_update(session, vault, member):
+        _update(session, member, changes, vault, way)
+    return member
+
+
+def _update(session: Session, member: Member, changes: MemberPatch, vault: Vault, way: Way) -> None:
     check_words(session, changes, member)
     check_personal_dates(changes)
     check_not_before(
@@ -74,7 +83,6 @@ def update_member(
             changed - {"email"} and context.current().caller != str(member.id)
         ):
             record_quietly(session, [member.id], "details")
-    return member
 
 
 def changes_personal_data(changes: MemberPatch) -> bool:

@@ -3,7 +3,8 @@
 /** @import { Screen } from "../../types.js" */
 /** @import { Column } from "../../parts/table.js" */
 import { get, put } from "../../api/client.js";
-import { addressWith } from "../../parts/address.js";
+import { hasScope } from "../../api/session.js";
+import { addressOf, addressWith } from "../../parts/address.js";
 import { loadStyles } from "../../parts/drawing.js";
 import { openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
@@ -16,12 +17,13 @@ import { dayCell, withUnit } from "../../subjects/posts/cells.js";
 import { t } from "../../texts/app/index.js";
 import { addDays, formatDay, today } from "../../texts/formats.js";
 import { storedText } from "../../texts/stored/index.js";
+import { endMemberships, feeSystemCard } from "./fee_system.js";
 
 await loadStyles(new URL("list.css", import.meta.url));
 
 /** @typedef {Membership["ListedFee"]} Fee */
 
-const LISTS = /** @type {const} */ (["unpaid", "unknown", "paid"]);
+const LISTS = /** @type {const} */ (["unpaid", "never_paid", "missing", "unknown", "paid"]);
 const purpose = storedText("purpose.fees");
 
 /** A payment in the last two months of a year is usually for the next. */
@@ -81,17 +83,18 @@ function chooseDay(event) {
 const dayField = () => html`<label class="ds-field fee-day"><span class="ds-label">${t("fees.day")}</span>
   <input class="ds-input" type="date" min=${today()} .value=${paidUntil} @input=${chooseDay}></label>`;
 
-/** @type {Screen} */
-export default function fees({ unit, query }) {
-  const name = LISTS.find((each) => each === query.get("list")) ?? "unpaid";
-  const counts = load(() => get("/membership/fees/counts", { query: { unit: unit.code } }));
-  const rows = loadPages((cursor) =>
-    get("/membership/fees", { query: { unit: unit.code, fee_list: name, limit: 50, cursor }, purpose }),
-  );
+/**
+ * @param {(typeof LISTS)[number]} name
+ * @param {import("../../types.js").Unit} unit
+ * @param {boolean} mayEnd
+ * @returns {Column<Fee>[]}
+ */
+function columnsOf(name, unit, mayEnd) {
   /** @param {Fee} each */
   const nameCell = (each) =>
     withUnit(
-      html`${each.name} ${each.is_confirmed ? nothing : tag(t("fees.unconfirmed"), "warning")}`,
+      html`${mayEnd ? html`<a href=${addressOf(`/members/${each.id}`)}>${each.name}</a>` : each.name}
+        ${each.is_confirmed ? nothing : tag(t("fees.unconfirmed"), "warning")}`,
       each.unit,
       unit,
     );
@@ -100,34 +103,68 @@ export default function fees({ unit, query }) {
     name === "paid"
       ? button(t("tasks.change"), () => openFee(each, each.paid_until), { variant: "tertiary", about: each.name })
       : button(t("fees.has_paid"), () => recordPayment(each), { icon: "check", about: each.name });
-  /** @type {Column<Fee>[]} */
-  const columns = [
+  return [
     { label: t("posts.who"), cell: nameCell },
-    name === "unknown"
+    name === "unknown" || name === "never_paid"
       ? { label: t("fees.joined"), cell: (each) => dayCell(each.joined_on) }
       : { label: t("person.paid_until"), cell: (each) => dayCell(each.paid_until) },
-    { cell: action },
+    name === "missing"
+      ? { label: t("fees.missing_since"), cell: (each) => dayCell(each.missing_since) }
+      : { cell: action },
   ];
+}
+
+/**
+ * Says what the list of the missing is, and offers to end the ticked memberships.
+ * @param {Fee[]} ticked
+ * @param {Set<string> | null} selected Null if the user may end none.
+ */
+function missingBar(ticked, selected) {
+  const count = ticked.length;
+  const content =
+    selected && count
+      ? html`<b role="status">${t("members.chosen", { count })}</b>
+        ${button(t("fees.end.open"), () => endMemberships(ticked, selected))}`
+      : html`<span class="soft">${t(selected ? "fees.missing_tick" : "fees.missing_about")}</span>`;
+  return html`<div class="buttons list-actions ${count ? "chosen" : ""}">${content}</div>`;
+}
+
+/** @type {Screen} */
+export default function fees({ session, unit, query }) {
+  const name = LISTS.find((each) => each === query.get("list")) ?? "unpaid";
+  const mayEnd = name === "missing" && hasScope(session.scopes, "membership:write");
+  const counts = load(() => get("/membership/fees/counts", { query: { unit: unit.code } }));
+  const rows = loadPages((cursor) =>
+    get("/membership/fees", { query: { unit: unit.code, fee_list: name, limit: 50, cursor }, purpose }),
+  );
+  /** @type {Table<Fee>} */
   const table = new Table({
     label: t(`fees.list.${name}`),
     key: (each) => each.id,
-    columns,
+    columns: columnsOf(name, unit, mayEnd),
     empty: empty(t(`fees.empty.${name}`)),
+    ...(mayEnd && { selectAs: (each) => each.name }),
   });
   const entries = () =>
-    LISTS.map((each) => ({
+    LISTS.filter((each) => each !== "unknown" || each === name || counts.value?.unknown).map((each) => ({
       label: t(`fees.list.${each}`),
       address: addressWith({ list: each === "unpaid" ? null : each }),
       isCurrent: each === name,
       count: counts.value?.[each],
     }));
+  const tools = () => {
+    const items = rows.value?.items ?? [];
+    if (!items.length || name === "paid") return nothing;
+    const ticked = items.filter(({ id }) => table.selected.has(id));
+    return name === "missing" ? missingBar(ticked, mayEnd ? table.selected : null) : dayField();
+  };
   const actions = button(t("fees.find"), () => findMember(unit.code), { variant: "primary", icon: "search" });
-  const content = () => html`${tabs(t("members.lists"), entries())}
-    ${name !== "paid" && rows.value?.items.length ? dayField() : nothing}
+  const content = () => html`${tabs(t("members.lists"), entries())}${tools()}
     ${part(rows, ({ items, more }) => table.view(items, { more, total: counts.value?.[name] }))}`;
   return () =>
     page(
       { title: t("fees.title"), subtitle: unit.name, actions },
-      html`${card({}, content())}<p class="soft">${t("members.logged")}</p>`,
+      html`${feeSystemCard(unit, counts.value?.lacking, hasScope(session.scopes, "membership:export"))}
+        ${card({}, content())}<p class="soft">${t("members.logged")}</p>`,
     );
 }

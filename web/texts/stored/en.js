@@ -8,6 +8,7 @@ export default {
   "purpose.duplicates": "Comparing possible duplicates",
   "purpose.export": "Export of a list of members",
   "purpose.fee_calls": "Calls about the membership fee",
+  "purpose.fee_system": "Export to the fee system",
   "purpose.fees": "Membership fees",
   "purpose.follow_up": "Following up calls",
   "purpose.import": "Import of the register",

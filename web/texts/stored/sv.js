@@ -8,6 +8,7 @@ export default {
   "purpose.duplicates": "Jämföra möjliga dubbletter",
   "purpose.export": "Export av medlemslista",
   "purpose.fee_calls": "Samtal om medlemsavgiften",
+  "purpose.fee_system": "Export till avgiftssystemet",
   "purpose.fees": "Medlemsavgifter",
   "purpose.follow_up": "Uppföljning av samtal",
   "purpose.import": "Inläsning av registret",

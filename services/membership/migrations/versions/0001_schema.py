@@ -104,6 +104,8 @@ def upgrade() -> None:
         sa.Column("revision", sa.Integer),
         sa.Column("unpublished_until", sa.Date),
         sa.Column("imported_on", sa.Date),
+        sa.Column("filed_on", sa.Date),
+        sa.Column("missing_since", sa.Date),
         sa.Column("confirmed_at", INSTANT),
         sa.Column("identified_by", sa.String(64)),
         sa.Column("registered_by", sa.Text),
@@ -172,6 +174,15 @@ def upgrade() -> None:
         sa.Column("former", sa.LargeBinary),
     )
     op.create_index("address_change_by_member", "address_change", ["member_id", "at"])
+    op.create_table(
+        "unsent_change",
+        sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), primary_key=True),
+        sa.Column("field", sa.String(20), primary_key=True),
+        sa.Column("former", sa.String(64), primary_key=True),
+        sa.Column("changed_on", sa.Date, nullable=False),
+        sa.Column("status", sa.String(10), nullable=False),
+    )
+    op.create_index("unsent_change_by_former", "unsent_change", ["former"])
     op.create_table(
         "address_request",
         sa.Column("id", sa.Uuid, primary_key=True),

@@ -1,5 +1,5 @@
 from collections.abc import Iterable
-from typing import Annotated
+from typing import Annotated, Any
 from uuid import UUID
 
 from sqlalchemy.orm import Session
@@ -27,6 +27,8 @@ from services.membership.member_details.permissions import (
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import contact_of
 from services.membership.posts.oversight import report_export
+from services.membership.register.fee_system import outgoing
+from services.membership.register.fee_system.outgoing import FeeSystemQuery
 from services.membership.register.lists import fees, named_lists, profiles
 from services.membership.register.lists.fees import FEES_SCOPE
 from services.membership.register.lists.named_lists import describe_members
@@ -178,7 +180,54 @@ class ListEntrypoints(EntrypointsBase):
     @route("GET", "/fees/counts", FEES_SCOPE)
     def get_fee_counts(self, session: Session, tree: Tree, query: UnitQuery) -> fees.FeeCounts:
         """Count the members on each fee list. This reads no personal data."""
-        return fees.count_fees(session, tree, query.unit)
+        return fees.count_fees(session, tree, query.unit, self.caller.scopes)
+
+    @route("GET", "/fee-system/changes", EXPORT_SCOPE, public=True)
+    def list_fee_system_changes(
+        self, tree: Tree, vault: Vault, query: FeeSystemQuery, headers: RequiredPurpose
+    ) -> Page[outgoing.FeeSystemChange]:
+        """List the joiners and changes that the fee system lacks. It needs `membership:personal`.
+
+        A joiner is listed until they have a member number, and a change until an imported file has
+        it. This is an export: it is audited and mailed to a chair, and each member's log has it.
+        """
+        self.caller.require(PERSONAL_SCOPE)
+        self.caller.require_confirmation()
+        # Each page is reported, since a caller could invent a cursor to skip the first.
+        return self._send_changes(tree, vault, query, headers.purpose, is_reported=True)
+
+    @route("GET", "/fee-system/changes.xlsx", FEES_SCOPE)
+    def export_fee_system_changes(
+        self, tree: Tree, vault: Vault, query: UnitQuery, headers: RequiredPurpose
+    ) -> Raw:
+        """Export what the fee system lacks as an Excel file, by the rules of an export.
+
+        Without `membership:export` and `membership:personal`, it has only current members, with
+        their numbers and what the fee lists show.
+        """
+        self.caller.require_confirmation()
+        columns = outgoing.columns_of(outgoing.fields_for(self.caller.scopes))
+
+        def read(cursor: str | None) -> Page[list[Any]]:
+            paging = FeeSystemQuery(unit=query.unit, limit=exports.PAGE_ROWS, cursor=cursor)
+            page = self._send_changes(tree, vault, paging, headers.purpose, is_reported=not cursor)
+            return Page([outgoing.row_of(tree, each, columns) for each in page.items], page.next)
+
+        with self.database.read_only() as session:
+            outgoing.check_size(session, tree, query.unit, self.caller.scopes)
+        return exports.as_workbook([outgoing.HEADINGS[name] for name in columns], read)
+
+    def _send_changes(
+        self, tree: Tree, vault: Vault, query: FeeSystemQuery, purpose: str, *, is_reported: bool
+    ) -> Page[outgoing.FeeSystemChange]:
+        caller = self.caller
+        with self.database.transaction() as session:
+            page = outgoing.send_changes(session, tree, vault, query, caller.scopes)
+            ids = [each.id for each in page.items]
+            log_access(session, who=caller.subject, members=ids, purpose=purpose, what="export")
+            if ids and is_reported:
+                report_export(session, tree, caller, query.unit)
+        return page
 
     @route("PUT", "/members/<uuid:member_id>/fee", FEES_SCOPE)
     def set_fee(

@@ -1,6 +1,6 @@
 """The fee lists, and the recording of a payment. Neither shows more than a name and the days."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Literal
@@ -20,6 +20,7 @@ from infra.validation.schema import from_attributes
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.member import HOME_KINDS, Member, MemberPatch
 from services.membership.member_details.vault import Vault
+from services.membership.register.fee_system.outgoing import count_lacking
 from services.membership.register.lists.named_lists import MemberListQuery, page_of_ids
 from services.membership.register.updates import update_member
 
@@ -28,17 +29,25 @@ FEES_SCOPE = "membership:fees"
 
 @dataclass(frozen=True, kw_only=True)
 class FeesQuery(UnitPageQuery):
-    fee_list: Literal["unpaid", "unknown", "paid"] | None = None
+    fee_list: Literal["unpaid", "never_paid", "unknown", "paid", "missing"] | None = None
     member_id: UUID | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class FeeCounts:
-    """`unpaid` members have a fee that has run out. `unknown` ones have no recorded payment."""
+    """`unpaid` members have a fee that has run out. The next two lists have no recorded payment.
+
+    `never_paid` members joined in Samtal, or had no fee in a file with fees. Of the `unknown` ones,
+    nothing says whether they have paid. `missing` members were not in the latest complete file.
+    `lacking` is how many rows the caller's download for the fee system has.
+    """
 
     unpaid: int
+    never_paid: int
     unknown: int
     paid: int
+    missing: int
+    lacking: int
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -55,14 +64,19 @@ class ListedFee(Fee):
     unit: UnitCode
     joined_on: date
     is_confirmed: bool
+    missing_since: date | None
 
 
 def _lists() -> dict[str, ColumnElement[bool]]:
     today = clock.today()
+    joined_here = Member.imported_on.is_(None) & (Member.source != "import")
+    is_known = joined_here | Member.filed_on.is_not(None)
     return {
         "unpaid": Member.paid_until < today,
-        "unknown": Member.paid_until.is_(None),
+        "never_paid": Member.paid_until.is_(None) & is_known,
+        "unknown": Member.paid_until.is_(None) & ~is_known,
         "paid": Member.paid_until >= today,
+        "missing": Member.missing_since.is_not(None),
     }
 
 
@@ -70,10 +84,11 @@ def _owes_fees(tree: Tree, unit: str) -> ColumnElement[bool]:
     return is_within(Member.unit, tree, unit) & Member.is_current() & ~Member.has_code_name
 
 
-def count_fees(session: Session, tree: Tree, unit: str) -> FeeCounts:
+def count_fees(session: Session, tree: Tree, unit: str, scopes: Collection[str]) -> FeeCounts:
     counts = (func.count().filter(each).label(name) for name, each in _lists().items())
     query = select(*counts).select_from(Member).where(_owes_fees(tree, unit))
-    return from_attributes(FeeCounts, session.execute(query).one())
+    lacking = count_lacking(session, tree, unit, scopes)
+    return from_attributes(FeeCounts, session.execute(query).one(), lacking=lacking)
 
 
 def list_fees(session: Session, tree: Tree, vault: Vault, query: FeesQuery) -> Page[ListedFee]:

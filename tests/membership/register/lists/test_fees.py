@@ -34,22 +34,28 @@ def test_fee_lists_have_the_current_members_that_they_count(do: Changes) -> None
     for name in ("Ulf", "Ada"):
         do.join(name=name, paid_until=today - timedelta(days=1))
     do.join(name="Nils")
+    veteran = do.join(name="Vera", source="import")
     code_named = do.join()
     do.leave(do.join())
     with do.database.transaction() as session:
         locked(session, Member, code_named).has_code_name = True
+        locked(session, Member, veteran).missing_since = today
 
     with do.database.read_only() as session:
         tree = load_tree(session)
         lists = [
             fees.list_fees(session, tree, do.vault, fees.FeesQuery(unit="1280", fee_list=name))
-            for name in ("unpaid", "unknown", "paid")
+            for name in ("unpaid", "never_paid", "unknown", "paid", "missing")
         ]
-        assert fees.count_fees(session, tree, "SE") == fees.FeeCounts(unpaid=2, unknown=1, paid=1)
+        assert fees.count_fees(session, tree, "SE", ()) == fees.FeeCounts(
+            unpaid=2, never_paid=1, unknown=1, paid=1, missing=1, lacking=5
+        )
     assert [[each.name for each in page.items] for page in lists] == [
         ["Ada", "Ulf"],
         ["Nils"],
+        ["Vera"],
         ["Pia"],
+        ["Vera"],
     ]
 
 

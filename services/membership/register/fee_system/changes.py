@@ -1,0 +1,139 @@
+"""Remembers the values that were replaced in Samtal, until the fee system's file has the new ones.
+
+A file that still has a replaced value is behind. A file with any other value has news.
+"""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import contextmanager
+from datetime import date
+from typing import Any, cast
+from uuid import UUID
+
+import orjson
+from sqlalchemy import ForeignKey, String, delete, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base
+from services.membership.member_details.identities import identity_indexes_of
+from services.membership.member_details.member import (
+    PERSONAL_FIELDS,
+    UPDATABLE_COLUMNS,
+    Member,
+)
+from services.membership.member_details.vault import PersonalData, Vault
+
+PLAIN_FIELDS = ("unit", "joined_on", "left_on", "paid_until")
+"""These are not encrypted in the member's row either."""
+
+FORMER_IDENTITY = "name_email_mark"
+
+Replaced = Mapping[str, Collection[str]]
+"""One member's replaced values by field, each as `mark_of` returns it."""
+
+
+class UnsentChange(Base):
+    """A value that was replaced in Samtal. `former` is a blind index, except in PLAIN_FIELDS.
+
+    `status` is `sent` after a download. It is `assumed` once a later file has the member but no
+    column for the field. Such a change is no longer listed, but a file still cannot undo it.
+
+    A member without a number also keeps their former name and address here, for the file to find.
+    """
+
+    __tablename__ = "unsent_change"
+
+    member_id: Mapped[UUID] = mapped_column(ForeignKey("member.id"), primary_key=True)
+    field: Mapped[str] = mapped_column(String(20), primary_key=True)
+    former: Mapped[str] = mapped_column(String(64), primary_key=True)
+    changed_on: Mapped[date]
+    status: Mapped[str] = mapped_column(String(10))
+
+
+def mark_of(vault: Vault, member_id: UUID, field: str, value: object) -> str:
+    if field in PLAIN_FIELDS:
+        return str(value or "")
+    text = orjson.dumps((sorted(value) if isinstance(value, list) else value) or None).decode()
+    return vault.index("unsent", f"{member_id}/{field}/{text}").hex()
+
+
+def details_of(member: Member, personal: PersonalData) -> dict[str, Any]:
+    """Return the values that `update_member` can change."""
+    columns = {name: getattr(member, name) for name in UPDATABLE_COLUMNS}
+    return {name: personal.get(name) for name in PERSONAL_FIELDS} | columns
+
+
+@contextmanager
+def note_update(session: Session, vault: Vault, member: Member) -> Iterator[None]:
+    """Note what the block changes in the member's details."""
+    before = details_of(member, vault.decrypt(member.personal))
+    yield
+    after = details_of(member, vault.decrypt(member.personal))
+    note_details(session, vault, member.id, before, after)
+
+
+def note_details(
+    session: Session,
+    vault: Vault,
+    member_id: UUID,
+    before: Mapping[str, Any],
+    after: Mapping[str, Any],
+) -> None:
+    """Note the differences between two results of `details_of`."""
+    formers = {
+        name: mark_of(vault, member_id, name, value)
+        for name, value in before.items()
+        if (value or None) != (after[name] or None)
+    }
+    # Not by telephone number, since anybody can enter a stranger's.
+    if not before["member_number"] and formers.keys() & {"name", "email"}:
+        mark = identity_indexes_of(vault, cast("PersonalData", before))[FORMER_IDENTITY]
+        formers |= {FORMER_IDENTITY: mark.hex()} if mark else {}
+    _store(session, member_id, formers)
+
+
+@contextmanager
+def note_membership(session: Session, member: Member) -> Iterator[None]:
+    """Note what the block changes in the member's PLAIN_FIELDS."""
+    before = {name: getattr(member, name) for name in PLAIN_FIELDS}
+    yield
+    formers = {
+        name: str(value or "") for name, value in before.items() if value != getattr(member, name)
+    }
+    if member.missing_since:
+        # The fee system has dropped the member already. If it lists them again, that is news.
+        formers.pop("left_on", None)
+    _store(session, member.id, formers)
+
+
+def _store(session: Session, member_id: UUID, formers: Mapping[str, str]) -> None:
+    for field, former in formers.items():
+        key = {"member_id": member_id, "field": field, "former": former}
+        session.merge(UnsentChange(**key, changed_on=clock.today(), status="new"))
+
+
+def read_replaced(session: Session, member_ids: Collection[UUID]) -> dict[UUID, Replaced]:
+    """Return the replaced values of those members who have any."""
+    replaced: dict[UUID, dict[str, set[str]]] = defaultdict(lambda: defaultdict(set))
+    query = select(UnsentChange.member_id, UnsentChange.field, UnsentChange.former)
+    for member_id, field, former in session.execute(
+        query.where(UnsentChange.member_id.in_(member_ids))
+    ):
+        replaced[member_id][field].add(former)
+    return {member_id: dict(fields) for member_id, fields in replaced.items()}
+
+
+def delete_changes(session: Session, member_id: UUID, fields: Collection[str]) -> None:
+    of_member = delete(UnsentChange).filter_by(member_id=member_id)
+    session.execute(of_member.where(UnsentChange.field.in_(fields)))
+
+
+def erase_changes(session: Session, member_id: UUID) -> None:
+    session.execute(delete(UnsentChange).filter_by(member_id=member_id))
+
+
+def export_changes(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
+    query = select(UnsentChange.changed_on, UnsentChange.field).filter_by(member_id=member_id)
+    query = query.where(UnsentChange.field != FORMER_IDENTITY)
+    return [row._asdict() for row in session.execute(query.order_by(*query.selected_columns))]

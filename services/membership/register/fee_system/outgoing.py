@@ -1,0 +1,166 @@
+"""Lists the joiners and changes that the fee system lacks. It shows what the caller may read."""
+
+from collections import defaultdict
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Annotated, Any
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, func, select, true, update
+from sqlalchemy.orm import Session
+
+from infra.database.paging import Page, page
+from infra.database.queries import is_within
+from infra.errors import invalid
+from infra.organisation.tree import Tree
+from infra.programme.current import PROGRAMME
+from infra.texts import TEXTS
+from infra.validation.fields import UnitCode, Word
+from infra.validation.query_strings import Paging, UnitQuery
+from services.membership.member_details.events import LEAVE_REASONS
+from services.membership.member_details.member import Member
+from services.membership.member_details.permissions import EXPORT_SCOPE, PERSONAL_SCOPE
+from services.membership.member_details.vault import Vault
+from services.membership.register.fee_system.changes import UnsentChange
+from services.membership.register.lists.named_lists import MAX_EXPORTED_MEMBERS
+
+TREASURERS_FIELDS = ("name", "unit", "joined_on", "paid_until")
+"""What the fee lists show too."""
+
+CONTACT_FIELDS = ("email", "phone", "street", "postal_code", "city")
+ALL_FIELDS = (*TREASURERS_FIELDS, *CONTACT_FIELDS, "birth_date", "personal_number", "left_on")
+
+HEADINGS = TEXTS["member_list"] | TEXTS["fee_system"]
+
+
+@dataclass(frozen=True, kw_only=True)
+class FeeSystemQuery(UnitQuery, Paging):
+    since: date | None = None
+    """Leave out the changes before this day. Joiners are always listed."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class FeeSystemChange:
+    """A member whom the fee system lacks, or whose details are newer in Samtal."""
+
+    id: UUID
+    member_number: str | None
+    """The member's number in the fee system."""
+    is_new: bool
+    """Whether the fee system lacks the member."""
+    changed: list[Annotated[str, Word(*ALL_FIELDS)]]
+    """The fields that have changed in Samtal. `left_on` also changes when a member returns."""
+    name: str
+    """The person's full name."""
+    unit: UnitCode
+    joined_on: date
+    """The first day of the membership."""
+    paid_until: date | None
+    """The last day that the membership fee covers."""
+    email: str | None = None
+    """The e-mail address."""
+    phone: str | None = None
+    """The telephone number."""
+    street: str | None = None
+    """The street address."""
+    postal_code: str | None = None
+    """The postal code."""
+    city: str | None = None
+    """The postal town."""
+    birth_date: str | None = None
+    """The date of birth, as exact as it is known."""
+    personal_number: str | None = None
+    """The personal number, if the programme has such numbers."""
+    left_on: date | None = None
+    """The day on which the member left."""
+    reason: Annotated[str | None, Word(*LEAVE_REASONS)] = None
+    """Why the member left."""
+
+
+def fields_for(scopes: Collection[str]) -> tuple[str, ...]:
+    return ALL_FIELDS if EXPORT_SCOPE in scopes and PERSONAL_SCOPE in scopes else TREASURERS_FIELDS
+
+
+def is_joiner() -> ColumnElement[bool]:
+    """Build a filter for those who have no member number, and were in no file with fees."""
+    return Member.member_number_mark.is_(None) & Member.filed_on.is_(None)
+
+
+def _is_listed(fields: Collection[str], since: date | None) -> ColumnElement[bool]:
+    is_recent = UnsentChange.changed_on >= since if since else true()
+    return UnsentChange.field.in_(fields) & (UnsentChange.status != "assumed") & is_recent
+
+
+def _is_lacking(tree: Tree, query: FeeSystemQuery, fields: Collection[str]) -> ColumnElement[bool]:
+    statuses = ("member", "left") if "left_on" in fields else ("member",)
+    changed = select(UnsentChange.member_id).where(_is_listed(fields, query.since))
+    has_change = Member.id.in_(changed) & Member.missing_since.is_(None)
+    return (
+        is_within(Member.unit, tree, query.unit)
+        & Member.status.in_(statuses)
+        & ~Member.has_code_name
+        & ((is_joiner() & (Member.status == "member")) | has_change)
+    )
+
+
+def count_lacking(session: Session, tree: Tree, unit: str, scopes: Collection[str]) -> int:
+    is_lacking = _is_lacking(tree, FeeSystemQuery(unit=unit), fields_for(scopes))
+    return session.scalars(select(func.count()).select_from(Member).where(is_lacking)).one()
+
+
+def check_size(session: Session, tree: Tree, unit: str, scopes: Collection[str]) -> None:
+    """Raise Invalid before anything is marked as sent, if the download would be too large."""
+    if count_lacking(session, tree, unit, scopes) > MAX_EXPORTED_MEMBERS:
+        remedy = "Import the fee system's file first, or choose a smaller unit."
+        raise invalid("unit", f"An export has at most {MAX_EXPORTED_MEMBERS:,} members. {remedy}")
+
+
+def send_changes(
+    session: Session, tree: Tree, vault: Vault, query: FeeSystemQuery, scopes: Collection[str]
+) -> Page[FeeSystemChange]:
+    """Return a page, and mark its changes as sent. The route logs the access."""
+    fields = fields_for(scopes)
+    statement = select(Member).where(_is_lacking(tree, query, fields))
+    members = page(session, statement, (Member.id,), query, ascending=True)
+    ids = [member.id for member in members.items]
+    joiners = set(session.scalars(select(Member.id).where(Member.id.in_(ids), is_joiner())))
+    is_sent = UnsentChange.member_id.in_(ids) & _is_listed(fields, query.since)
+    changed = defaultdict(set)
+    for change in session.scalars(select(UnsentChange).where(is_sent)):
+        changed[change.member_id].add(change.field)
+    session.execute(update(UnsentChange).where(is_sent).values(status="sent"))
+    items = []
+    for member in members.items:
+        personal = vault.decrypt(member.personal)
+        values = {name: getattr(member, name, personal.get(name)) for name in fields}
+        change_of_member = FeeSystemChange(
+            id=member.id,
+            member_number=personal.get("member_number"),
+            is_new=member.id in joiners and member.status == "member",
+            changed=[name for name in fields if name in changed[member.id]],
+            reason=member.leave_reason if "left_on" in fields else None,
+            **values,
+        )
+        items.append(change_of_member)
+    return Page(items, members.next)
+
+
+def columns_of(fields: Sequence[str]) -> list[str]:
+    """Return the download's columns. An import recognises their headings."""
+    columns = ["change", "member_number", *fields, *(["reason"] if "left_on" in fields else [])]
+    columns.insert(columns.index("unit"), "unit_name")
+    if PROGRAMME.country.personal_number is None and "personal_number" in columns:
+        columns.remove("personal_number")
+    return [*columns, "id"]
+
+
+def row_of(tree: Tree, change: FeeSystemChange, columns: Sequence[str]) -> list[Any]:
+    changed = ", ".join(HEADINGS[name] for name in change.changed)
+    words = {
+        "change": HEADINGS["joiner"] if change.is_new else changed,
+        "unit_name": tree.check_known(change.unit).name,
+        "reason": change.reason and TEXTS["leave_reasons"][change.reason].partition(",")[0],
+        "id": str(change.id),
+    }
+    return [(vars(change) | words)[name] for name in columns]

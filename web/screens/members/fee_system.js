@@ -1,0 +1,101 @@
+/** The monthly routine with the fee system: its file comes in, and what it lacks goes out. */
+
+/** @import { Unit } from "../../types.js" */
+import { download, post } from "../../api/client.js";
+import { addressOf } from "../../parts/address.js";
+import { openForm } from "../../parts/form.js";
+import { html } from "../../parts/html.js";
+import { button, card } from "../../parts/layout.js";
+import { askAndAct } from "../../parts/notice.js";
+import { t } from "../../texts/app/index.js";
+import { today } from "../../texts/formats.js";
+import { storedText } from "../../texts/stored/index.js";
+
+const REASONS = /** @type {const} */ (["unpaid", "own_request", "death", "exclusion"]);
+
+/**
+ * @param {Unit} unit
+ * @param {number} count
+ * @param {boolean} hasDetails
+ */
+function downloadChanges(unit, count, hasDetails) {
+  const question = {
+    title: t("members.export_ask", { count }),
+    consequence: t(hasDetails ? "fees.system.has_details" : "fees.system.has_names"),
+    action: t("fees.system.download"),
+    isDestructive: false,
+  };
+  return askAndAct(question, async () => {
+    const options = { query: { unit: unit.code }, purpose: storedText("purpose.fee_system") };
+    await download("/membership/fee-system/changes.xlsx", options, `${t("fees.system.file")}-${today()}.xlsx`);
+    return { done: t("fees.system.downloaded") };
+  });
+}
+
+/**
+ * @param {Unit} unit
+ * @param {number | undefined} count How many members the download has.
+ * @param {boolean} hasDetails Whether the user may export contact details.
+ */
+export function feeSystemCard(unit, count, hasDetails) {
+  const save = () => downloadChanges(unit, count ?? 0, hasDetails);
+  const lacking = count ? t("fees.system.lacks", { count }) : t("fees.system.lacks_nothing");
+  return card(
+    { title: t("fees.system.title") },
+    html`<div class="fee-system"><p>${count === undefined ? "" : lacking}</p>
+      <div class="buttons">${button(t("fees.system.import"), addressOf("/members/import"))}
+        ${count ? button(t("fees.system.download"), save, { icon: "download" }) : ""}</div></div>`,
+  );
+}
+
+/**
+ * Ends one membership after another. One that is refused, such as a post holder's, stops no other.
+ * @param {{id: string, name: string}[]} members
+ * @param {Membership["LeaveRequest"]} body
+ */
+async function endAll(members, body) {
+  /** @type {string[]} */
+  const ended = [];
+  const refused = [];
+  for (const { id, name } of members) {
+    try {
+      await post("/membership/members/{member_id}/leave", { path: { member_id: id }, body });
+      ended.push(id);
+    } catch (error) {
+      refused.push({ name, error });
+    }
+  }
+  if (refused[0] && !ended.length) throw refused[0].error;
+  const undo = async () => {
+    for (const member_id of ended)
+      await post("/membership/members/{member_id}/leave/void", {
+        path: { member_id },
+        body: { left_on: body.left_on },
+      });
+  };
+  const names = refused.map(({ name }) => name).join(", ");
+  const rest = names ? t("fees.end.refused", { names }) : "";
+  return { done: `${t("fees.end.done", { count: ended.length })} ${rest}`.trim(), undo };
+}
+
+/**
+ * Asks why, and then ends the memberships of the ticked members.
+ * @param {{id: string, name: string}[]} members
+ * @param {Set<string>} selected
+ */
+export function endMemberships(members, selected) {
+  const reasons = REASONS.map((value) => ({ value, label: t(`members.reason.${value}`) }));
+  const count = members.length;
+  return openForm({
+    title: t("fees.end.ask", { count }),
+    submit: t("fees.end.submit", { count }),
+    fields: (fields) => html`<p>${t("fees.end.about")}</p>
+      ${fields.choices("reason", t("person.reason"), reasons, { value: "unpaid" })}`,
+    save: async (values) => {
+      const reason = REASONS.find((each) => each === values.text("reason")) ?? "unpaid";
+      const outcome = await endAll(members, { left_on: today(), reason });
+      selected.clear();
+      return outcome;
+    },
+  });
+}

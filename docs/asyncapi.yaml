@@ -990,6 +990,23 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  membership.prospect_linked.v1:
+    address: prospect_linked
+    title: membership.prospect_linked.v1
+    description: Exchange `membership.events`, routing key `prospect_linked`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.prospect_linked.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   membership.prospect_registered.v1:
     address: prospect_registered
     title: membership.prospect_registered.v1
@@ -2191,6 +2208,19 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  membership.publishes.membership.prospect_linked.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.prospect_linked.v1'
+    messages:
+    - $ref: '#/channels/membership.prospect_linked.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   membership.publishes.membership.prospect_registered.v1:
     action: send
     channel:
@@ -3340,6 +3370,24 @@ operations:
     tags:
     - name: mail
     description: Reads `prospect_id`.
+  campaign.follow_prospects.membership.prospect_linked.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.prospect_linked.v1'
+    messages:
+    - $ref: '#/channels/membership.prospect_linked.v1/messages/event'
+    tags:
+    - name: campaign
+    description: Reads `prospect_id`, `member_id`.
+  mail.follow_prospects.membership.prospect_linked.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.prospect_linked.v1'
+    messages:
+    - $ref: '#/channels/membership.prospect_linked.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `prospect_id`, `member_id`.
   metrics.count_others.membership.prospect_registered.v1:
     action: receive
     channel:
@@ -5955,6 +6003,42 @@ components:
           traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.prospect_linked.v1:
+      name: membership.prospect_linked.v1
+      title: prospect_linked
+      summary: A prospect proved to be a member who just joined. Their sign-ups and choices follow.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.prospect_linked.v1
+            dataschema:
+              const: urn:samtal:membership.prospect_linked.v1
+            data:
+              $ref: '#/components/schemas/membership.prospect_linked.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.prospect_linked.v1
+          subject: prospect/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.prospect_linked.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.prospect_registered.v1:
@@ -9232,6 +9316,22 @@ components:
           format: uuid
       required:
       - prospect_id
+    membership.prospect_linked.v1:
+      title: membership.prospect_linked.v1
+      description: A prospect proved to be a member who just joined. Their sign-ups and choices follow.
+        One person can be several prospects. The one that `member_joined` names gets no such event.
+      x-subject: prospect/{prospect_id}
+      type: object
+      properties:
+        prospect_id:
+          type: string
+          format: uuid
+        member_id:
+          type: string
+          format: uuid
+      required:
+      - prospect_id
+      - member_id
     membership.prospect_registered.v1:
       title: membership.prospect_registered.v1
       description: A person agreed on `registered_on` to be contacted about membership.

@@ -60,6 +60,18 @@ class Identities:
 
 
 @dataclass(frozen=True, kw_only=True)
+class JoinerRequest:
+    """The key of a form for joining, which has just been confirmed with its code."""
+
+    key: Annotated[str, Text(22, 100)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Joiner:
+    member_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
 class SecretMessage:
     """A sign-in code, or the link of an invitation to the `post` in `unit`.
 

@@ -24,7 +24,7 @@ from samtal.migrate import open_database
 from services.access.links.evenings import Link, gives_access
 from services.access.links.revocations import revoke_keys
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
-from services.membership.joining.applications import Application
+from services.membership.joining.applications.models import Application
 from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Prospect
 from services.membership.member_details.identities import ErasedIndex
 from services.membership.member_details.member import Member

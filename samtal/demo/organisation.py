@@ -46,13 +46,20 @@ def units(plan: Plan) -> Iterator[Fact]:
     for code, (name, _) in ASSOCIATIONS.items():
         body = {"code": code, "name": name, "kind": "association", "parent": plan.demo.code}
         steps.append(Request("membership", "/units", {**body, "on": "1952-01-01"}))
-    yield Fact(plan.started_on, [*steps, _name_party])
+    yield Fact(plan.started_on, [*steps, _name_party, _set_fee])
 
 
 def _name_party(client: Client) -> None:
     settings = client.get("access", "/organisation")
     if settings["name"] is None:
         client.put("access", "/organisation", {**settings, "name": PARTY_NAME})
+
+
+def _set_fee(client: Client) -> None:
+    rule = client.get("membership", "/joining/rule")
+    if rule["fee_text"] is None:
+        fee = {"fee_text": "200 kr om året.", "payment_url": "https://example.org/betala"}
+        client.put("membership", "/joining/rule", rule | fee)
 
 
 def party_targets(plan: Plan, year: int) -> dict[str, int]:

@@ -117,6 +117,7 @@ def application(plan: Plan, members: list[Member]) -> Iterator[Fact]:
     """Yield a relative who applies with a member's address, which the registrar must approve."""
     person = next(m.person for m in members if not m.is_active and not m.left_on)
     form = {"unit": plan.demo.code, "name": f"Tuva {person['name'].split()[-1]}"}
+    form["birth_date"] = f"{plan.started_on.year - 19}-03-14"
     yield Fact(plan.started_on, [partial(_apply, {**form, "email": person["email"]})])
 
 

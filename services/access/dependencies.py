@@ -11,6 +11,8 @@ from infra.correspondence.sign_in import (
     Identities,
     IdentitiesRequest,
     Identity,
+    Joiner,
+    JoinerRequest,
     SecretMessage,
 )
 from infra.errors import Forbidden, Unauthorized, Unavailable
@@ -39,6 +41,9 @@ class AccessBase(Service):
         """Return the identities of current members. Other ids are left out."""
         request = IdentitiesRequest(member_ids=[*member_ids], with_names=named)
         return self._call("membership", "get_identities", request, Identities).members
+
+    def identify_joiner(self, request: JoinerRequest) -> Joiner:
+        return self._call("membership", "identify_joiner", request, Joiner)
 
     def send_secret(self, message: SecretMessage) -> None:
         self._call("mail", "send_secret", message, Accepted)

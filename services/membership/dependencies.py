@@ -20,7 +20,7 @@ from infra.rpc.client import RpcClient
 from infra.security.encryption import Cipher
 from infra.service import Provider, Service
 from infra.validation.schema import dump, schema_of
-from services.membership.member_details.access_log import log_access
+from services.membership.member_details.confirmation import MATCHING, UndecidedMatch, log_comparison
 from services.membership.member_details.identities import Duplicate
 from services.membership.member_details.permissions import PERSONAL_SCOPE
 from services.membership.member_details.vault import Vault, Vaults, check_key
@@ -111,20 +111,25 @@ class EntrypointsBase(Service):
 
     @contextmanager
     def log_refusal(self, purpose: str | None) -> Iterator[None]:
-        """Log the members whom a Duplicate reveals, after the block has rolled back."""
+        """Log the members whom a refusal reveals, after the block has rolled back."""
         try:
             yield
         except Duplicate as duplicate:
             self.log_duplicates([duplicate], purpose or self.refusal_purpose)
             raise
+        except UndecidedMatch as match:
+            self.log_duplicates([match], MATCHING)
+            raise
 
-    def log_duplicates(self, duplicates: Iterable[Duplicate], purpose: str) -> None:
-        """Write an access log entry for each member that these Duplicate errors revealed."""
+    def log_duplicates(
+        self, duplicates: Iterable[Duplicate | UndecidedMatch], purpose: str
+    ) -> None:
+        """Write an access log entry for each member that these errors revealed."""
         ids = {member_id for duplicate in duplicates for member_id in duplicate.member_ids}
         if ids:
             who = self.caller.subject
             with self.database.transaction() as session:
-                log_access(session, who=who, members=ids, purpose=purpose, what="duplicate")
+                log_comparison(session, who=who, members=ids, purpose=purpose, what="duplicate")
 
     def ask_services(
         self, services: Sequence[str], method: str, request: object, cls: type[Reply]

@@ -204,6 +204,7 @@ def use_public_form(site: Site, person: Person) -> str:
         assert site.tell("POST", "membership", "/interest", body | wrong).status_code == status
     assert site.tell("POST", "membership", "/interest/withdraw", {"key": key}).ok
     del body["wish"]
+    body["birth_date"] = "1990-05-17"
     for wrong, status in (({"language": person.name}, 422), ({}, 200)):
         assert site.tell("POST", "membership", "/joining", body | wrong).status_code == status
     return key

@@ -12,6 +12,7 @@ from tests.access.client import Device, Member, ok
 from tests.attacks.officers import send
 from tests.conftest import System
 from tests.contract.given import Given
+from tests.membership.client import PURPOSE, Client
 from tests.support.secret_mail import code_sent_to, texts_sent_to
 
 DISTRICT, BRANCH = "uppsala-lan", "0305"
@@ -81,6 +82,37 @@ def test_stranger_stays_outside_until_officer_confirms(given: Given, system: Sys
     ok(system.call("POST", "membership", f"{path}/confirm", {}))
     # The consultation opened before the confirmation.
     assert try_all() == (list(PAGES), list(actions)[:-1])
+
+
+def test_joining_signs_in_once_to_own_pages_only(given: Given, system: System) -> None:
+    confirmation, phone = given.membership.joining_code(unit=BRANCH), Device(system)
+    key = {"key": confirmation["key"]}
+    assert phone.post("/access/sign-in/joining", key).status_code == 422
+    ok(system.call("POST", "membership", "/joining/confirm", confirmation))
+    ok(phone.post("/access/sign-in/joining", key))
+    grant = ok(phone.post("/access/me/token"))
+    assert (grant["method"], grant["posts"]) == ("code", [])
+    assert ok(send(system, grant["token"], "membership GET /me"))["confirmed_at"] is None
+    assert send(system, grant["token"], f"membership GET /members?unit={BRANCH}").status_code == 403
+    assert Device(system).post("/access/sign-in/joining", key).status_code == 422
+
+
+def test_undecided_match_holds_call_and_refuses_officer(given: Given, system: System) -> None:
+    phone, token = f"+4670{uuid4().int % 10**7:07}", system.token()
+    earlier = given.membership.member(phone=phone)
+    member_id = given.membership.unconfirmed_member(unit=BRANCH, phone=phone)
+    path, log = f"/members/{member_id}", f"/members/{earlier}/export"
+    refusal = system.call("POST", "membership", f"{path}/confirm", {})
+    assert (refusal.status_code, earlier in refusal.text) == (409, False)
+    export = Client.of(system.running["membership"]).get(log, token, PURPOSE)
+    assert "Jämförelse av en ny medlem" in str(export)
+    ok(
+        system.call(
+            "POST", "membership", f"{path}/calls", {"called_on": TODAY, "answer": "reached"}
+        )
+    )
+    waiting = f"membership GET /member-list?unit={BRANCH}&member_list=unconfirmed"
+    assert member_id in str(ok(send(system, token, waiting)))
 
 
 @pytest.mark.parametrize(

@@ -225,6 +225,7 @@ EVENTS: dict[str, Body] = {
     "membership.prospect_ask_voided.v1": {"prospect_id": "id", "unit": "unit", "asked_on": "day"},
     "membership.prospect_asked.v1": {"prospect_id": "id", "unit": "unit", "asked_on": "day"},
     "membership.prospect_erased.v1": {"prospect_id": "id"},
+    "membership.prospect_linked.v1": {"prospect_id": "id", "member_id": "id"},
     "membership.prospect_signed_up.v1": {
         "prospect_id": "id",
         "activity_id": "id",
@@ -559,6 +560,7 @@ def drive(given: Given) -> None:
         assert api.send(op, path or given.path_values(op), given.body(op)).ok, name
     export = api.operation("membership GET /member-list.xlsx")
     assert api.send(export, query=given.query(export)).ok
+    given.membership.link_prospect()
     drive_welcome(given)
     drive_seats(given)
     drive_bounce(given)

@@ -14,7 +14,7 @@ from infra.organisation.tree import Tree
 from infra.organisation.units import load_tree
 from infra.security.caller import Caller
 from infra.security.scopes import SCOPES
-from services.membership.joining.applications import DecisionRequest
+from services.membership.joining.applications.schemas import DecisionRequest
 from services.membership.member_details import identities
 from services.membership.member_details.member import RevisedMemberPatch
 from services.membership.member_details.permissions import OptionalPurpose

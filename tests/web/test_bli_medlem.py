@@ -23,13 +23,14 @@ from tests.web.test_meetings import click, field, save
 from tests.web.test_mot_oss import plan_meeting, prospects, send
 from tests.web.test_sign_in import ask_for_code, enter
 
-EDA, TORSBY = "1730", "1737"
+EDA, TORSBY, KIL = "1730", "1737", "1715"
 """Branches that no other test uses."""
 
 
 def send_details(page: Page, name: str, address: str) -> None:
     page.get_by_label("För- och efternamn").fill(name)
     page.get_by_label("E-post").fill(address)
+    page.get_by_label("Födelsedatum").fill("2004-03-17")
     page.get_by_label("Jag vill bli medlem").check()
     page.get_by_role("button", name="Skicka kod").click()
     expect(page.locator("h1")).to_have_text("Titta i din e-post")
@@ -116,6 +117,8 @@ def test_curious_person_comes_to_a_meeting_and_joins(
 
     page.get_by_role("link", name="Bli medlem").click()
     expect(page.get_by_label("Kommun där du bor")).to_have_value(EDA)
+    expect(page.get_by_label("För- och efternamn")).to_have_value("Bo Ström")
+    assert "Str" not in page.url
     send_details(page, "Bo Ström", address)
     code = joining_code_sent_to(embedded, address)
     assert goal(embedded, EDA)["value"] == 0
@@ -127,7 +130,10 @@ def test_curious_person_comes_to_a_meeting_and_joins(
     expect(page.locator("h1")).to_have_text("Välkommen som medlem!")
     wait_for_mail(embedded, address, "Välkommen som medlem")
 
+    expect(page.get_by_role("link", name="Till Min sida")).to_be_visible()
     page.get_by_role("button", name="Någon mer vill bli medlem").click()
+    expect(page.get_by_label("För- och efternamn")).to_have_value("")
+    assert not [each for each in page.context.cookies() if "session" in each["name"]]
     send_details(page, "Bo Ström", address)
     wait_for_mail(embedded, address, "Du är redan medlem")
 
@@ -147,7 +153,7 @@ def test_curious_person_comes_to_a_meeting_and_joins(
 
 @pytest.fixture
 def visitor(browser: Browser, embedded: System) -> Iterator[Page]:
-    """A second browser. Afterwards, joining needs no approval again."""
+    """A second browser. Afterwards, joining needs no approval again, and has no fee."""
     with new_page(browser, embedded) as page:
         yield page
         ok(embedded.call("PUT", "membership", "/joining/rule", {"needs_approval": False}))
@@ -186,3 +192,58 @@ def test_registrar_approves_one_applicant_and_declines_another(
     wait_for_mail(embedded, addresses["Ida Ek"], "Välkommen som medlem")
     wait_for_mail(embedded, addresses["<b>Robot</b>"], "har inte godkänts")
     assert goal(embedded, TORSBY)["value"] == 1
+
+
+def test_joiner_ends_signed_in_with_all_signups_and_registrar_decides(
+    page: Page, visitor: Page, embedded: System
+) -> None:
+    sign_in(page, embedded, unit="SE")
+    page.goto("/settings?tab=joining")
+    page.get_by_label("Vad kostar medlemskapet?").fill("200 kr om året.")
+    page.get_by_label("Betalsida").fill("https://example.org/betala")
+    page.get_by_role("button", name="Spara").click()
+    expect(page.get_by_role("button", name="Ångra")).to_be_visible()
+    address, name = f"{uuid4().hex[:8]}@example.se", "Gun Postsson"
+    old = {"unit": KIL, "joined_on": "2010-02-01", "source": "import", "name": name}
+    for each in ("070-174 06 31", "070-174 06 32"):
+        details = {"email": f"{uuid4().hex[:8]}@example.se", "phone": each}
+        ok(embedded.call("POST", "membership", "/members", old | details))
+    for title, phone in (("Bokcirkel", "070-174 06 33"), ("Filmkväll", None)):
+        form: dict[str, Any] = {
+            "key": uuid4().hex,
+            "unit": KIL,
+            "wish": "come",
+            "consent": True,
+        }
+        form |= {"name": name, "email": address, "phone": phone}
+        form["activity_id"] = plan_meeting(embedded, KIL, title)
+        ok(embedded.call("POST", "membership", "/interest", form))
+
+    visitor.goto(f"/bli-medlem/{KIL}")
+    expect(visitor.get_by_text("200 kr om året.")).to_be_visible()
+    visitor.get_by_label("Fackförbund (").fill("Kommunal")
+    visitor.get_by_label("får spara vilket fackförbund").check()
+    check(visitor)
+    send_details(visitor, name, address)
+    enter_code(visitor, joining_code_sent_to(embedded, address))
+    pay = visitor.get_by_role("link", name="Betala avgiften")
+    expect(pay).to_have_attribute("href", "https://example.org/betala")
+    embedded.settle()
+    visitor.get_by_role("link", name="Till Min sida").click()
+    expect(visitor.locator("h1")).to_have_text("Hej Gun")
+    expect(pay).to_be_visible()
+    visitor.goto("/me/calendar")
+    expect(visitor.get_by_role("button", name=re.compile("^Avanmäl"))).to_have_count(2)
+    assert prospects(embedded, KIL) == []
+
+    page.goto(f"/applications?unit={KIL}")
+    expect(page.get_by_text("Namn och arbetarekommun")).to_have_count(2)
+    check(page)
+    for decision, action, left in (
+        ("Två personer", "Två personer", 1),
+        ("Samma person", "Slå ihop", 0),
+    ):
+        page.get_by_role("button", name=f"{decision}: {name}").first.click()
+        page.get_by_role("dialog").get_by_role("button", name=action).click()
+        expect(page.get_by_text("Namn och arbetarekommun")).to_have_count(left)
+    assert goal(embedded, KIL)["value"] == 0

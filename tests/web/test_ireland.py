@@ -216,6 +216,8 @@ def join(curious: Visitor, system: System) -> None:
     page.get_by_role("link", name="Become a member").click()
     expect(page.get_by_label("County where you live")).to_have_value("galway")
     curious.fill({"First and last name": "Sean Doyle", "E-mail": "sean@example.org"})
+    curious.fill({"Date of birth": "2004-03-17"})
+    expect(page.get_by_label("Trade union")).to_have_count(0)
     page.get_by_label("I want to join, and the movement may store my details.").check()
     curious.click("Send code")
     curious.fill({"Twelve-digit code": joining_code_sent_to(system, "sean@example.org")})

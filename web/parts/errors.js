@@ -30,6 +30,7 @@ export function describeError(error) {
   if (isAboutSession(error, 401))
     return html`${t("error.signed_out")} <a href="/start" target="_blank">${t("error.sign_in")}</a>`;
   if (error.more.needs === "confirmation") return t("error.unconfirmed");
+  if (error.more.undecided_match) return t("error.undecided_match");
   if (error.status === 403) return t("error.forbidden");
   if (error.status === 404) return t("error.gone");
   // The service's English sentence often has the remedy.

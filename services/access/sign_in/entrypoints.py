@@ -7,6 +7,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.config import OpenIdClient
+from infra.correspondence.sign_in import JoinerRequest
 from infra.database.paging import Page
 from infra.errors import Conflict, Forbidden, Invalid, NotFound, Unavailable, invalid
 from infra.http import Raw, route
@@ -93,6 +94,21 @@ class SignInEntrypoints(AccessBase):
             proof = Proof(members[0].member_id, "code", opened_at=code.expires_at - codes.LIFETIME)
             header = open_session(session, self.settings, headers, proof)
         return with_cookie(codes.VerifyResponse(is_signed_in=True, people=[]), header)
+
+    @route("POST", "/sign-in/joining", None, response=SignedIn)
+    def sign_in_after_joining(self, headers: BrowserHeaders, body: JoinerRequest) -> Raw:
+        """Sign in the unconfirmed member whom `POST /membership/joining/confirm` has just made.
+
+        This works once. As with a code, the session opens the member's own pages, and no post.
+        """
+        headers.check_site()
+        codes.CLIENT_LIMIT.count_client(self.database, self.settings)
+        # From before the check, so that a concurrent change of address ends the session.
+        opened_at = clock.now()
+        proof = Proof(self.identify_joiner(body).member_id, "code", opened_at=opened_at)
+        with self.database.transaction() as session:
+            header = open_session(session, self.settings, headers, proof)
+        return with_cookie(SignedIn(member_id=proof.member_id), header)
 
     @route("POST", "/sign-in/passkey/options", None)
     def begin_passkey_sign_in(

@@ -59,6 +59,12 @@ class WithdrawnData:
 
 
 @dataclass(frozen=True, kw_only=True)
+class LinkedData:
+    prospect_id: UUID
+    member_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
 class JoinedProspectData(JoinedData):
     confirmed_at: datetime | None = None
     prospect_id: UUID | None = None
@@ -87,10 +93,10 @@ def follow_memberships(session: Session, events: Sequence[Event[JoinedData | Lef
         MemberCalendar.delete_all(session, changes.rejoined)
     for event in events:
         if isinstance(event.data, JoinedProspectData) and event.data.prospect_id:
-            _follow_prospect(session, event.data.prospect_id, event.data.member_id)
+            follow_prospect(session, event.data.prospect_id, event.data.member_id)
 
 
-def _follow_prospect(session: Session, prospect_id: UUID, member_id: UUID) -> None:
+def follow_prospect(session: Session, prospect_id: UUID, member_id: UUID) -> None:
     """Move a prospect's sign-ups to the member that the prospect became.
 
     The join event can arrive late. If the member has been erased since joining, the sign-ups are

@@ -18,10 +18,12 @@ from services.campaign.members.changes import (
     ConfirmedData,
     ErasedData,
     JoinedProspectData,
+    LinkedData,
     TransferredData,
     WithdrawnData,
     erase_members,
     follow_memberships,
+    follow_prospect,
     merge_members,
 )
 from services.campaign.members.privacy import SECTIONS, history_of
@@ -56,6 +58,11 @@ class MemberEntrypoints(KeyRevocations):
         store_confirmations(
             session, [(each.data.member_id, each.data.confirmed_at) for each in events]
         )
+
+    @subscribe("membership.prospect_linked.v1")
+    def follow_prospects(self, session: Session, events: list[Event[LinkedData]]) -> None:
+        for event in events:
+            follow_prospect(session, event.data.prospect_id, event.data.member_id)
 
     @subscribe("membership.member_confirmed.v1")
     def confirm_members(self, session: Session, events: list[Event[ConfirmedData]]) -> None:

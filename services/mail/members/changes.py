@@ -26,6 +26,11 @@ class ProspectData:
     prospect_id: UUID
 
 
+@dataclass(frozen=True, kw_only=True)
+class LinkedData(ProspectData):
+    member_id: UUID
+
+
 def apply_merges(session: Session, events: Sequence[Event[MergeData]]) -> None:
     """Apply merges and their reversals. After a reversal, the survivor keeps the choices."""
     lock_choices(session)

@@ -12,9 +12,11 @@ from infra.service import subscribe
 from infra.service.key_revocations import KeyRevocations, RevokedKeys
 from services.mail.members.changes import (
     ErasedData,
+    LinkedData,
     ProspectData,
     apply_merges,
     erase_people,
+    merge_joined_prospects,
     revoke_unsubscribe_keys,
 )
 from services.mail.members.privacy import SECTIONS, history_of
@@ -50,6 +52,11 @@ class MemberEntrypoints(KeyRevocations):
             apply_merges(session, cast("list[Event[MergeData]]", merges))
         if erased := {each.data.member_id for each in events if isinstance(each.data, ErasedData)}:
             erase_people(session, erased)
+
+    @subscribe("membership.prospect_linked.v1")
+    def follow_prospects(self, session: Session, events: list[Event[LinkedData]]) -> None:
+        links = {event.data.prospect_id: event.data.member_id for event in events}
+        merge_joined_prospects(session, links)
 
     @subscribe("membership.prospect_erased.v1")
     @subscribe("membership.prospect_withdrawn.v1")

@@ -7,6 +7,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock, context
 from infra.correspondence.recipients import ApplicantLetter, ApplicantRequest
+from infra.correspondence.sign_in import Joiner, JoinerRequest
 from infra.database.paging import Page
 from infra.errors import invalid
 from infra.http import Created, route
@@ -16,8 +17,19 @@ from infra.service.job import job
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, provided_fields
 from services.membership.dependencies import EntrypointsBase
-from services.membership.joining import applications, interest_form
-from services.membership.joining.applications import Application, check_application, delete_expired
+from services.membership.joining import interest_form
+from services.membership.joining.applications import forms, settings
+from services.membership.joining.applications.forms import check_application, delete_expired
+from services.membership.joining.applications.models import Application
+from services.membership.joining.applications.queries import letter_to, list_waiting
+from services.membership.joining.applications.schemas import (
+    ApplicationsResponse,
+    ApplicationStatus,
+    ConfirmationRequest,
+    DecisionRequest,
+    JoiningRequest,
+    JoiningResponse,
+)
 from services.membership.joining.interest_form import wishes_of
 from services.membership.joining.prospects import queries, retention, schemas, use_cases
 from services.membership.joining.prospects.asks import (
@@ -35,6 +47,7 @@ from services.membership.joining.prospects.queries import (
 from services.membership.joining.prospects.use_cases import change_prospect, prospect_revision
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.attempts import delete_expired_attempts
+from services.membership.member_details.confirmation import log_comparison
 from services.membership.member_details.permissions import (
     PERSONAL_SCOPE,
     OptionalPurpose,
@@ -192,8 +205,8 @@ class JoiningEntrypoints(EntrypointsBase):
 
     @route("POST", "/joining", None, max_body=MAX_BODY)
     def submit_joining_form(
-        self, session: Session, vault: Vault, body: applications.JoiningRequest
-    ) -> applications.JoiningResponse:
+        self, session: Session, vault: Vault, body: JoiningRequest
+    ) -> JoiningResponse:
         """Ask to join, and get a code of twelve digits by mail. It works for 30 minutes.
 
         The response is the same for a member, whose mail has no code. A mailbox gets three mails a
@@ -202,15 +215,14 @@ class JoiningEntrypoints(EntrypointsBase):
         """
         client = context.current().client
         tree = self.unit_tree(session)
-        applications.submit_form(session, tree, vault, body, client.address if client else "")
-        return applications.JoiningResponse()
+        forms.submit_form(session, tree, vault, body, client.address if client else "")
+        return JoiningResponse()
 
     @route("POST", "/joining/confirm", None, max_body=MAX_BODY)
-    def confirm_joining_form(
-        self, vault: Vault, body: applications.ConfirmationRequest
-    ) -> applications.ApplicationStatus:
-        """Confirm a form with its code. The person joins, or waits for a registrar.
+    def confirm_joining_form(self, vault: Vault, body: ConfirmationRequest) -> ApplicationStatus:
+        """Confirm a form with a code. The person joins, or waits for a registrar.
 
+        Every code that went to the address in the last 30 minutes works.
         The problem of a wrong code has `attempts_left`. At 0, send the form again.
         """
         with self.database.transaction() as session:
@@ -221,36 +233,45 @@ class JoiningEntrypoints(EntrypointsBase):
             problem = invalid("code", f"The code is wrong or too old. {remedy}")
             problem.more["attempts_left"] = attempts_left
             raise problem
-        return from_attributes(applications.ApplicationStatus, application)
+        return from_attributes(ApplicationStatus, application)
+
+    @route("GET", "/joining/fee", None)
+    def get_joining_fee(self, session: Session) -> settings.JoiningFee:
+        """Tell what membership costs, and where a new member pays."""
+        return from_attributes(settings.JoiningFee, settings.get_rule(session))
 
     @route("GET", "/joining/rule", "membership:appoint")
-    def get_joining_rule(self, session: Session) -> applications.JoiningRule:
-        """Tell whether a registrar must approve new members. Needs a party-wide token."""
+    def get_joining_rule(self, session: Session) -> settings.JoiningRule:
+        """Show the fee, and whether new members need approval. Needs a party-wide token."""
         self.authorise_unit(session, ROOT)
-        return applications.JoiningRule(needs_approval=applications.needs_approval(session))
+        return settings.get_rule(session)
 
     @route("PUT", "/joining/rule", "membership:appoint")
     def set_joining_rule(
-        self, session: Session, body: applications.JoiningRule
-    ) -> applications.JoiningRule:
-        """Say whether a registrar must approve new members. Needs a party-wide token.
+        self, session: Session, body: settings.JoiningRule
+    ) -> settings.JoiningRule:
+        """Set the fee, and whether new members need approval. Needs a party-wide token.
 
         Applications that already wait go on waiting.
         """
         self.authorise_unit(session, ROOT)
-        applications.set_approval(session, body.needs_approval)
+        settings.set_rule(session, body)
         return body
 
     @route("GET", "/applications", PERSONAL_SCOPE)
     def list_applications(
         self, session: Session, tree: Tree, query: UnitPageQuery, headers: OptionalPurpose
-    ) -> applications.ApplicationsResponse:
+    ) -> ApplicationsResponse:
         """List the applications that wait in a unit and its descendants, oldest first."""
         view = self.member_view(session, headers.purpose)
-        response = applications.list_waiting(session, tree, view.vault, query)
+        response = list_waiting(session, tree, view.vault, query)
         view.log([each.id for each in response.items], "list")
-        known = (each.applicant.known for each in response.items if each.applicant)
-        view.log({each.member_id for each in known if each}, "duplicate")
+        if purpose := headers.purpose:
+            applicants = [each.applicant for each in response.items if each.applicant]
+            ids = {
+                one.member_id for each in applicants for one in (each.known, *each.likely) if one
+            }
+            log_comparison(session, who=view.who, members=ids, purpose=purpose, what="duplicate")
         return response
 
     @route("POST", "/applications/<uuid:application_id>/approve", "membership:write")
@@ -260,22 +281,22 @@ class JoiningEntrypoints(EntrypointsBase):
         tree: Tree,
         vault: Vault,
         application: Annotated[Application, check_application],
-        body: applications.DecisionRequest,
-    ) -> applications.ApplicationStatus:
+        body: DecisionRequest,
+    ) -> ApplicationStatus:
         """Make the applicant a member from today. A former member rejoins with their old record."""
         admissions.approve(session, tree, vault, application)
-        return from_attributes(applications.ApplicationStatus, application)
+        return from_attributes(ApplicationStatus, application)
 
     @route("POST", "/applications/<uuid:application_id>/decline", "membership:write")
     def decline_application(
         self,
         session: Session,
         application: Annotated[Application, check_application],
-        body: applications.DecisionRequest,
-    ) -> applications.ApplicationStatus:
+        body: DecisionRequest,
+    ) -> ApplicationStatus:
         """Decline an application. The applicant is told by mail, and it is deleted in a week."""
-        applications.decline(session, application)
-        return from_attributes(applications.ApplicationStatus, application)
+        forms.decline(session, application)
+        return from_attributes(ApplicationStatus, application)
 
     @internal("membership:mail")
     def internal_get_applicant_letter(self, body: ApplicantRequest) -> ApplicantLetter:
@@ -283,7 +304,14 @@ class JoiningEntrypoints(EntrypointsBase):
         vault = self.open_vault()
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)
-            return applications.letter_to(session, tree, vault, body.application_id)
+            return letter_to(session, tree, vault, body.application_id)
+
+    @internal("membership:identify")
+    def internal_identify_joiner(self, body: JoinerRequest) -> Joiner:
+        """Tell once which unconfirmed member the form with this key has just made."""
+        with self.database.transaction() as session:
+            self.authorise_unit(session, ROOT)
+            return Joiner(member_id=forms.use_sign_in(session, body.key))
 
     @job(3600)
     def delete_old_prospects(self) -> bool:

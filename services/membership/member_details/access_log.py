@@ -29,6 +29,9 @@ ACCESS_KINDS = (
 """
 
 
+WITHHELD = "withheld"
+"""The kind of an entry that its member is not shown, since it would reveal another member."""
+
 COUNTED_KINDS = ("read", "list", "search")
 """The kinds that show people's details, and so count towards a reader's daily limit."""
 
@@ -123,5 +126,5 @@ def is_over_limit(session: Session, who: str, day: date) -> bool:
 
 def accesses_to_member(session: Session, ids: Collection[UUID], query: Paging) -> Page[Access]:
     """Return a page of access log entries for these member ids, newest first."""
-    statement = select(Access).where(Access.member_id.in_(ids))
+    statement = select(Access).where(Access.member_id.in_(ids), Access.what != WITHHELD)
     return page(session, statement, (Access.id,), query)

@@ -10,20 +10,19 @@ from uuid import UUID
 import orjson
 from marshmallow import ValidationError
 from sqlalchemy import JSON, ColumnElement, ForeignKey, LargeBinary, String, false, types
-from sqlalchemy.orm import Mapped, Session, mapped_column
+from sqlalchemy.orm import Mapped, mapped_column
 
 from infra import clock, context
 from infra.correspondence.languages import LANGUAGES
 from infra.database import Base, BigKey, Instant
 from infra.errors import Conflict, invalid
-from infra.events import outbox
 from infra.organisation.tree import Tree, check_open_unit
 from infra.programme.current import PROGRAMME
 from infra.programme.vocabulary import SOURCES
 from infra.validation.date_checks import check_not_before, check_not_future
 from infra.validation.fields import Text, UnitCode, Word, check_distinct
 from infra.validation.schema import UNSET, from_attributes, provided_fields
-from services.membership.member_details.events import LEAVE_REASONS, MemberConfirmed
+from services.membership.member_details.events import LEAVE_REASONS
 from services.membership.member_details.formats import (
     CONSENT_PERIOD,
     Email,
@@ -178,15 +177,6 @@ class Member(Base):
         check_not_before(field, day, self.joined_on, "the member joined")
         if self.moved_on is not None:
             check_not_before(field, day, self.moved_on, "the member's last transfer")
-
-
-def confirm_member(session: Session, member: Member) -> bool:
-    """Confirm a current member, who must be locked. Return whether that changed anything."""
-    if member.confirmed_at is not None or member.status != "member":
-        return False
-    member.confirmed_at = clock.now()
-    outbox.append(session, MemberConfirmed(member_id=member.id, confirmed_at=member.confirmed_at))
-    return True
 
 
 class PastMembership(Base):

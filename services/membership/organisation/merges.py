@@ -16,7 +16,7 @@ from infra.organisation.units import Unit, load_tree
 from infra.validation.fields import UnitCode
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipFact
-from services.membership.joining.applications import Application
+from services.membership.joining.applications.models import Application
 from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.member_details.events import MemberTransferred
 from services.membership.member_details.member import Member, Transfer

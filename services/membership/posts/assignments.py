@@ -29,7 +29,8 @@ from infra.validation.schema import UNSET, from_attributes
 from infra.validation.text_fields import Label
 from services.membership.commitment_queue import EVER, note_changes
 from services.membership.member_details.audit_log import record_posts
-from services.membership.member_details.member import Member, confirm_member
+from services.membership.member_details.confirmation import check_matches_decided, confirm_member
+from services.membership.member_details.member import Member
 from services.membership.member_details.queries import lock_eligible_member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import ContactResponse
@@ -310,6 +311,7 @@ def _check_start(
         task = lock_task_of_unit(session, request.task_id, request.unit)
         assignment.title = request.title or task.title
     check_post_is_free(session, assignment)
+    check_matches_decided(session, member)
     if request.role in POSTS:
         check_own_address(session, member.id, "member_id")
     earlier = exists().where(Assignment.member_id == member.id, ~Assignment.voided)

@@ -10,7 +10,7 @@ from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.events import outbox
 from services.membership.importing.erasure import erase_from_imports
-from services.membership.joining.applications import erase_applications
+from services.membership.joining.applications.forms import erase_applications
 from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Prospect
 from services.membership.joining.prospects.retention import (
     delete_prospect,
@@ -18,6 +18,7 @@ from services.membership.joining.prospects.retention import (
     erase_prospects,
 )
 from services.membership.member_details.audit_log import record
+from services.membership.member_details.confirmation import erase_matches
 from services.membership.member_details.contact_marks import erase_marks
 from services.membership.member_details.events import MemberErased
 from services.membership.member_details.identities import (
@@ -57,6 +58,7 @@ ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     erase_journey,
     erase_panel,
     erase_marks,
+    erase_matches,
     erase_details,
     erase_address_changes,
     erase_changes,

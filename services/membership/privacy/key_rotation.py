@@ -12,7 +12,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Session
 from infra.database import Base, Database, update_all
 from infra.security.encryption import Cipher
 from services.membership.importing.models import Import, ImportPiece, ImportRow
-from services.membership.joining.applications import Application
+from services.membership.joining.applications.models import Application
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import OfficerName

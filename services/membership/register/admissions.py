@@ -4,6 +4,8 @@ Take `lock_identities` before locking an application that may be admitted.
 """
 
 from contextlib import suppress
+from datetime import date
+from typing import Any
 from uuid import UUID
 
 from sqlalchemy import select
@@ -13,27 +15,36 @@ from infra import clock
 from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.organisation.tree import Tree
-from infra.security.mailed_codes import WRONG_GUESSES, is_same_code
+from infra.security.mailed_codes import WRONG_GUESSES
 from infra.security.url_keys import digest
-from infra.validation.schema import UNSET
-from services.membership.joining.applications import (
-    Application,
-    ConfirmationRequest,
-    Details,
-    code_of,
-    details_of,
-    find_member,
-    find_prospect,
+from services.membership.joining.applications.forms import (
     has_too_many_joins,
+    is_mailed_code,
     lock_by_key,
-    needs_approval,
 )
+from services.membership.joining.applications.matching import (
+    find_likely_members,
+    find_member,
+    lock_own_prospects,
+)
+from services.membership.joining.applications.models import Application, details_of
+from services.membership.joining.applications.schemas import ConfirmationRequest
+from services.membership.joining.applications.settings import get_rule
+from services.membership.joining.prospects.use_cases import link_prospects
+from services.membership.member_details.confirmation import LikelyMatch
+from services.membership.member_details.genders import set_gender
 from services.membership.member_details.identities import Erased, lock_identities
-from services.membership.member_details.member import Member, MemberPatch, MemberRequest
+from services.membership.member_details.member import (
+    Member,
+    MemberPatch,
+    MemberRequest,
+    UnionRequest,
+)
 from services.membership.member_details.vault import Vault
 from services.membership.register.addresses import record_quietly
 from services.membership.register.joins import JoinRules, prepare_joins, store_joins
 from services.membership.register.memberships import RejoinRequest, rejoin_member
+from services.membership.register.merges import POSTAL_ADDRESS
 from services.membership.register.updates import update_member
 
 
@@ -45,25 +56,27 @@ def confirm_form(
     It waits for a registrar if the party says so, if the address is or was another record's, or if
     many have joined from the same network address.
     """
-    found = session.scalar(select(Application.id).filter_by(key_digest=digest(request.key)))
-    is_right = found is not None and is_same_code(request.code, code_of(vault, found))
+    unlocked = session.scalar(select(Application).filter_by(key_digest=digest(request.key)))
+    if unlocked is None:
+        return None, 0
+    is_right = is_mailed_code(session, vault, unlocked, request.code)
     if is_right:
         # Anybody can send guesses, and they must not hold up the register.
         lock_identities(session)
     application = lock_by_key(session, request.key)
-    if application is None:
-        return None, 0
-    if application.status != "unconfirmed":
-        return (application if is_right else None), 0
+    if application is None or application.status != "unconfirmed":
+        return application, 0
     if not application.attempts_left:
         return None, 0
-    if not (is_right and application.mailbox_mark):
+    if not is_right:
         application.attempts += 1
         WRONG_GUESSES.inc()
         return None, application.attempts_left
     application.set_status("waiting")
     known = find_member(session, tree, vault, application)
-    must_wait = needs_approval(session) or has_too_many_joins(session, application.client_mark)
+    must_wait = get_rule(session).needs_approval or has_too_many_joins(
+        session, application.client_mark
+    )
     if known.relation == "member" if known else not must_wait:
         # Somebody who was erased today can join from tomorrow on.
         with suppress(Erased):
@@ -79,59 +92,86 @@ def approve(
         return
     if application.status != "waiting":
         raise Conflict("The application was declined. Ask the person to apply again.")
-    details = details_of(vault, application)
     known = find_member(session, tree, vault, application)
     if known is None or known.relation == "same_address":
-        request = _member_request(session, vault, application, details)
-        _admit(session, tree, vault, request, is_confirmed=by_officer)
+        _admit(session, tree, vault, application, by_officer=by_officer)
     elif known.relation == "former_member":
         _readmit(session, tree, vault, application, known.member_id)
     application.set_status("joined")
 
 
 def _admit(
-    session: Session, tree: Tree, vault: Vault, request: MemberRequest, *, is_confirmed: bool
+    session: Session, tree: Tree, vault: Vault, application: Application, *, by_officer: bool
 ) -> None:
-    [new] = prepare_joins(session, vault, [request])
-    # Anybody can put a stranger's name and phone into an application, so those identify nobody.
-    new.member.name_phone_mark = None
-    if not is_confirmed:
-        new.member.confirmed_at = None
-    _, created = JoinRules(session, tree, [new]).accept(new)
-    if created:
-        store_joins(session, vault, [new])
-        record_quietly(session, [new.member.id], "joining")
-
-
-def _member_request(
-    session: Session, vault: Vault, application: Application, details: Details
-) -> MemberRequest:
-    prospect = find_prospect(session, vault, details)
-    return MemberRequest(
+    """Register a new member. Their record is the same with and without a likely match."""
+    details = details_of(vault, application)
+    prospects = lock_own_prospects(session, vault, details)
+    request = MemberRequest(
         id=application.id,
         unit=application.unit,
         joined_on=clock.today(),
-        source=prospect.source if prospect else details["source"],
-        prospect_id=prospect.id if prospect else None,
-        interests=prospect.interests if prospect else [],
-        name=details["name"],
-        email=details["email"],
-        phone=details["phone"],
-        language=details["language"],
+        source=prospects[0].source if prospects else details["source"],
+        prospect_id=prospects[0].id if prospects else None,
+        interests=[*dict.fromkeys(word for each in prospects for word in each.interests)],
+        **_personal_fields(vault, application),
     )
+    likely = find_likely_members(session, tree, vault, application)
+    [new] = prepare_joins(session, vault, [request])
+    member = new.member
+    # Anybody can put a stranger's name and phone into an application, so those identify nobody.
+    member.name_phone_mark = None
+    set_gender(member, details["gender"], vault)
+    if likely or not by_officer:
+        member.confirmed_at = None
+    _, created = JoinRules(session, tree, [new]).accept(new)
+    if not created:
+        return
+    store_joins(session, vault, [new])
+    record_quietly(session, [member.id], "joining")
+    link_prospects(session, prospects[1:], member)
+    session.add_all(
+        LikelyMatch(
+            member_id=member.id, earlier_id=each.id, reasons=reasons, holds_confirmation=by_officer
+        )
+        for each, reasons in likely.items()
+    )
+    if not by_officer:
+        application.sign_in_mark = application.email_mark
+
+
+def _personal_fields(vault: Vault, application: Application) -> dict[str, Any]:
+    details = details_of(vault, application)
+    union = details["union"]
+    return {
+        "name": details["name"],
+        "email": details["email"],
+        "phone": details["phone"],
+        "language": details["language"],
+        "birth_date": date.fromisoformat(details["birth_date"]),
+        "street": details["street"],
+        "postal_code": details["postal_code"],
+        "city": details["city"],
+        "union": union and UnionRequest(organisation=union, consent_at=application.sent_at),
+    }
 
 
 def _readmit(
     session: Session, tree: Tree, vault: Vault, application: Application, member_id: UUID
 ) -> None:
+    """Let a former member rejoin. What the form left empty stays as it was."""
     details = details_of(vault, application)
-    changes = MemberPatch(
-        phone=details["phone"] or UNSET,
-        language=details["language"],
-    )
     request = RejoinRequest(
         unit=application.unit, joined_on=clock.today(), source=details["source"]
     )
     member = get_row(session, Member, member_id, lock=True)
     rejoin_member(session, tree, member, request)
-    update_member(session, member, changes, vault)
+    fields = _personal_fields(vault, application)
+    names = [name for name in ("phone", "language", "union") if fields[name]]
+    if any(fields[name] for name in POSTAL_ADDRESS):
+        names += POSTAL_ADDRESS
+    known = vault.decrypt(member.personal)
+    if not (known.get("birth_date") or known.get("personal_number")):
+        names.append("birth_date")
+    update_member(session, member, MemberPatch(**{name: fields[name] for name in names}), vault)
+    set_gender(member, details["gender"] or known.get("gender"), vault)
+    link_prospects(session, lock_own_prospects(session, vault, details), member)

@@ -27,6 +27,7 @@ from infra.organisation.tree import Tree
 from infra.validation.fields import Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
+from services.membership.member_details.confirmation import LikelyMatch
 from services.membership.member_details.identities import LIKELY_INDEXES, NUMBER_INDEXES
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import CheckReach
@@ -109,7 +110,9 @@ def _open_pairs(tree: Tree, unit: str) -> Select[Any]:
     are_different = exists().where(
         DifferentMembers.first == pairs.c.first, DifferentMembers.second == pairs.c.second
     )
-    return select(*key, *reasons).where(~are_different).group_by(*key)
+    # Likely matches have a list of their own, whose readers the person who joined does not see.
+    are_matched = exists().where(LikelyMatch.member_id.in_(key), LikelyMatch.earlier_id.in_(key))
+    return select(*key, *reasons).where(~are_different, ~are_matched).group_by(*key)
 
 
 def _pairs(reason: str, tree: Tree, unit: str) -> Select[UUID, UUID, str]:

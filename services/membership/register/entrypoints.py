@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.config import DEMO_CALLER
 from infra.database.idempotent_create import Outcome
+from infra.database.queries import get_row
 from infra.errors import Conflict, Forbidden, invalid
 from infra.http import Created, route
 from infra.http.batch import Batch, BatchItems, LoadedItems, store_items
@@ -23,6 +24,12 @@ from infra.validation.schema import UNSET
 from services.membership.dependencies import EntrypointsBase
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.audit_log import record
+from services.membership.member_details.confirmation import (
+    LikelyMatch,
+    check_matches_decided,
+    confirm_member,
+    log_comparison,
+)
 from services.membership.member_details.identities import Duplicate, lock_identities
 from services.membership.member_details.member import (
     Member,
@@ -31,7 +38,6 @@ from services.membership.member_details.member import (
     RevisedMemberPatch,
     changed_fields,
     check_revision,
-    confirm_member,
     describe_member,
     scope_to_update,
 )
@@ -44,7 +50,13 @@ from services.membership.member_details.permissions import (
 from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.vault import Vault
 from services.membership.posts.assignments import VoidRequest
-from services.membership.register import corrections, duplicates, merges, union_contacts
+from services.membership.register import (
+    corrections,
+    duplicates,
+    likely_matches,
+    merges,
+    union_contacts,
+)
 from services.membership.register.addresses import (
     AddressResponse,
     delete_old_addresses,
@@ -183,7 +195,11 @@ class RegisterEntrypoints(EntrypointsBase):
     def confirm_member(
         self, session: Session, member: Member, body: EmptyRequest
     ) -> MemberResponse:
-        """Confirm a member who joined by themselves. A payment or a welcome call does the same."""
+        """Confirm a member who joined by themselves. A payment or a welcome call does the same.
+
+        While a likely match is undecided, the response is 409 with `undecided_match`.
+        """
+        check_matches_decided(session, member)
         if confirm_member(session, member):
             record(session, "member_confirmed", member.unit, [member.id])
         return describe_member(MemberResponse, member)
@@ -301,7 +317,7 @@ class RegisterEntrypoints(EntrypointsBase):
             who, purpose = self.caller.subject, headers.purpose or COMPARING
             # Names count towards the daily limit for reading, as those in any list do.
             what = "list" if names else "duplicate"
-            log_access(session, who=who, members=members, purpose=purpose, what=what)
+            log_comparison(session, who=who, members=members, purpose=purpose, what=what)
         pairs = [
             PairResponse(
                 first=row.first,
@@ -312,6 +328,50 @@ class RegisterEntrypoints(EntrypointsBase):
             for row in page.items
         ]
         return PairsResponse(items=pairs, next=page.next, total=total)
+
+    @route("GET", "/matches", PERSONAL_SCOPE)
+    def list_matches(
+        self, session: Session, tree: Tree, query: UnitPageQuery, headers: OptionalPurpose
+    ) -> likely_matches.MatchesResponse:
+        """List those who joined by themselves and may already be in the register, oldest first.
+
+        Both records are in the unit or its descendants.
+        """
+        vault = self.member_view(session, headers.purpose).vault
+        response = likely_matches.list_matches(session, tree, vault, query)
+        if purpose := headers.purpose:
+            ids = {one.id for each in response.items for one in (each.member, each.earlier) if one}
+            who = self.caller.subject
+            log_comparison(session, who=who, members=ids, purpose=purpose, what="list")
+        return response
+
+    @route(
+        "POST", "/matches/<uuid:match_id>/merge", "membership:write", checks_itself=("match_id",)
+    )
+    def merge_match(
+        self, session: Session, tree: Tree, vault: Vault, match_id: UUID, body: EmptyRequest
+    ) -> likely_matches.MatchDecision:
+        """Decide that it is one person, by the rules of a merge.
+
+        The earlier record remains, with the new contact details. A former member rejoins.
+        """
+        self.caller.require(PERSONAL_SCOPE)
+        self.refusal_purpose = "Merging members"
+        lock_identities(session)
+        match = get_row(session, LikelyMatch, match_id, lock=True)
+        must_reach = partial(self.caller.must_reach, tree)
+        return likely_matches.merge_match(session, tree, vault, match, must_reach)
+
+    @route(
+        "POST", "/matches/<uuid:match_id>/dismiss", "membership:write", checks_itself=("match_id",)
+    )
+    def dismiss_match(
+        self, session: Session, tree: Tree, match_id: UUID, body: EmptyRequest
+    ) -> likely_matches.MatchDecision:
+        """Decide that they are two people. An earlier payment or call now confirms the new one."""
+        lock_identities(session)
+        match = get_row(session, LikelyMatch, match_id, lock=True)
+        return likely_matches.dismiss_match(session, match, partial(self.caller.must_reach, tree))
 
     @route("POST", "/duplicates/dismiss", "membership:write")
     def dismiss_duplicate(self, session: Session, body: DifferentRequest) -> DifferentRequest:

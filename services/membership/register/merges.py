@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from typing import Annotated, Any
 from uuid import UUID
 
-from sqlalchemy import Date, LargeBinary, Uuid, delete, exists, or_, select, update
+from sqlalchemy import Date, LargeBinary, Uuid, delete, exists, or_, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
@@ -19,6 +19,11 @@ from infra.validation.fields import Text
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.use_cases import reassign_prospect
 from services.membership.member_details.audit_log import record_posts
+from services.membership.member_details.confirmation import (
+    confirm_member,
+    copy_matches,
+    release_confirmation,
+)
 from services.membership.member_details.contact_marks import merge_bounces
 from services.membership.member_details.events import MemberMerged, MembershipVoided, MergeVoided
 from services.membership.member_details.identities import (
@@ -34,7 +39,6 @@ from services.membership.member_details.member import (
     Revised,
     check_revision,
     combine,
-    confirm_member,
     erase_columns,
     mergeable_values,
     merged_values,
@@ -84,6 +88,7 @@ REFERENCES = {
     "calls": MemberCall.member_id,
     "nominators": Nomination.nominator_id,
     "nominees": Nomination.nominee_id,
+    "prospects": Prospect.member_id,
 }
 """The foreign keys that a merge moves from the merged member to the target."""
 
@@ -100,6 +105,7 @@ REASSIGN_FUNCTIONS: tuple[Callable[[Session, UUID, UUID], None], ...] = (
     reassign_calls,
     merge_journeys,
     merge_bounces,
+    copy_matches,
 )
 """Each function moves one feature's rows from the merged member to the target."""
 
@@ -160,15 +166,16 @@ def merge_members(
     store_details(session, vault, member, target)
     record_merge(session, vault, member, target, "merge")
     _move_details(session, vault, member, target)
-    if member.confirmed_at is not None:
-        # From now on: with the earlier time, both records could answer an open consultation.
-        confirm_member(session, target)
     with publish_welcomes(session, member, target):
         for reassign in REASSIGN_FUNCTIONS:
             reassign(session, member_id, into_id)
     if target.left_on is not None:
         end_assignments_and_mentorships(session, into_id, target.left_on)
     member.status, member.merged_into = "merged", into_id
+    if member.confirmed_at is not None:
+        # From now on: with the earlier time, both records could answer an open consultation.
+        confirm_member(session, target)
+    release_confirmation(session, target)
     check_holders_address(session, target)
     return member, True
 
@@ -292,7 +299,9 @@ def _restore_details(
     before, own = details["target"], details["member"]
     personal = vault.decrypt(target.personal)
     for name, value in own["personal"].items():
-        if personal.get(name) == combine(before["personal"].get(name), value):
+        # Deciding a likely match also gives the target the duplicate's newer contact details.
+        is_taken = value is not None and personal.get(name) == value
+        if is_taken or personal.get(name) == combine(before["personal"].get(name), value):
             personal[name] = before["personal"].get(name)
     update_identity_indexes(session, vault, target.id, personal)
     # The person may have been registered again since the merge.
@@ -323,7 +332,7 @@ def _with_types(details: Mapping[str, Any]) -> dict[str, Any]:
 def _return_references(
     session: Session, member: Member, target: Member, details: Mapping[str, Any]
 ) -> None:
-    """Move assignments, mentorships, calls and the prospect record back to the restored member."""
+    """Move assignments, mentorships, calls and prospect records back to the restored member."""
     for name, column in REFERENCES.items():
         ids = [UUID(each) for each in details[name]]
         query = select(column.class_).where(column.class_.id.in_(ids), column == target.id)
@@ -337,8 +346,6 @@ def _return_references(
                 record_posts(session, "post_started", *held)
             else:
                 setattr(row, column.key, member.id)
-    of_member = update(Prospect).where(Prospect.id == member.prospect_id)
-    session.execute(of_member.values(member_id=member.id))
 
 
 def store_details(session: Session, vault: Vault, member: Member, target: Member) -> None:

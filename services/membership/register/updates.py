@@ -9,6 +9,7 @@ from infra import context
 from infra.errors import Conflict, invalid
 from infra.validation.date_checks import check_not_before
 from infra.validation.schema import provided_fields
+from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.formats import birth_date_of
 from services.membership.member_details.identities import replace_name, update_identity_indexes
 from services.membership.member_details.member import (
@@ -18,7 +19,6 @@ from services.membership.member_details.member import (
     MemberPatch,
     PastMembership,
     check_personal_dates,
-    confirm_member,
     personal_part,
 )
 from services.membership.member_details.officer_names import keep_officer_name

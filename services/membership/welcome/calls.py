@@ -37,7 +37,8 @@ from infra.validation.fields import NewId, UnitCode, Word
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipFact
 from services.membership.member_details.access_log import Acted, acting_now
-from services.membership.member_details.member import Member, PastMembership, confirm_member
+from services.membership.member_details.confirmation import confirm_member
+from services.membership.member_details.member import Member, PastMembership
 from services.membership.member_details.permissions import CheckReach
 from services.membership.member_details.vault import Vault
 

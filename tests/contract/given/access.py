@@ -111,6 +111,12 @@ def _mailed_code(given: Given) -> Body:
     return {"code": code_sent_to(member.system, member.email), "member_id": member.member_id}
 
 
+def _joined(given: Given) -> Body:
+    confirmation = given.membership.joining_code()
+    given.membership.write("POST", "/joining/confirm", confirmation)
+    return {"key": confirmation["key"]}
+
+
 def _passkey_answer(given: Given) -> Body:
     options = ok(given.officer.post("/access/sign-in/passkey/options"))["options"]
     return {"credential": given.officer.authenticator.get(options), "is_own_device": True}
@@ -184,6 +190,7 @@ EXAMPLES = {
         lambda _: {"email": f"{uuid4().hex}@example.se"}, replay="differs"
     ),
     "access POST /sign-in/code/verify": Example(_mailed_code, replay="differs"),
+    "access POST /sign-in/joining": Example(_joined, replay="differs"),
     "access POST /sign-in/passkey": Example(_passkey_answer, replay="differs"),
     "access POST /sign-in/passkey/options": Example(empty, replay="differs"),
     "access POST /sign-out": Example(empty, replay="harmless"),

@@ -42,6 +42,7 @@ class MembershipFactory(Factory):
         # The training service marks this member's obligations as overdue within a minute.
         self.overdue_id = self.member(joined_on=str(LONG_AGO))
         self.alike = [self.member(email="familjen@example.se") for _ in range(2)]
+        self.match()
         self.task()
         self.mentor_id = self.member()
         mentor = {"member_id": self.mentor_id, "unit": self.given.home, "role": "mentor"}
@@ -122,6 +123,21 @@ class MembershipFactory(Factory):
         events = self.api.feed("membership", head)
         [joined] = (each for each in events if each["type"] == "membership.member_joined.v1")
         return str(joined["data"]["member_id"])
+
+    def link_prospect(self) -> None:
+        """Join with an address that two prospects have."""
+        address = f"{uuid4().hex}@example.se"
+        for _ in range(2):
+            self.write("POST", "/interest", _interest(self.given) | {"email": address})
+        self.unconfirmed_member(email=address)
+
+    def match(self) -> str:
+        """Join with a member's telephone number, and return the id of the likely match."""
+        phone = f"+4670{uuid4().int % 10**7:07}"
+        self.member(phone=phone)
+        self.unconfirmed_member(phone=phone)
+        path = f"/matches?unit={self.given.home}&limit=500"
+        return str(ok(self.api.system.call("GET", "membership", path))["items"][-1]["id"])
 
     def application(self) -> str:
         """Apply with a member's address, so that a registrar must decide. Return the id."""
@@ -383,9 +399,17 @@ def _joining(given: Given) -> Body:
     return {
         "key": uuid4().hex,
         "unit": given.home,
-        "name": "Kim Väst",
+        # A name in common with a member would make a likely match.
+        "name": f"{letters_only()} {letters_only()}",
         "email": f"{uuid4().hex}@example.se",
         "phone": f"+4670{uuid4().int % 10**7:07}",
+        "birth_date": "1990-05-17",
+        "street": "Provgatan 1",
+        "postal_code": "211 20",
+        "city": "Malmö",
+        "gender": "woman",
+        "union": "Kommunal",
+        "union_consent": True,
         "language": "sv",
         "consent": True,
         "source": "digital",
@@ -423,6 +447,7 @@ IN_PATHS: PathValues = {
     "commitment": lambda _: "organise.delegate_roles",
     "follow_up_id": lambda given: given.membership.follow_up(),
     "import_id": lambda given: given.membership.previewed_import,
+    "match_id": lambda given: given.membership.match(),
     "member_id": lambda given: given.membership.member(),
     "mentorship_id": lambda given: given.membership.mentorship(),
     "nomination_id": lambda given: given.membership.nomination(),
@@ -531,7 +556,16 @@ EXAMPLES = {
     "membership POST /joining/confirm": Example(
         lambda given: given.membership.joining_code(), replay="harmless"
     ),
-    "membership PUT /joining/rule": Example(lambda _: {"needs_approval": False}, replay="harmless"),
+    "membership PUT /joining/rule": Example(
+        lambda _: {
+            "needs_approval": False,
+            "fee_text": "200 kr",
+            "payment_url": "https://example.org/pay",
+        },
+        replay="harmless",
+    ),
+    "membership POST /matches/{match_id}/dismiss": Example(empty, replay="harmless"),
+    "membership POST /matches/{match_id}/merge": Example(empty, replay="harmless"),
     "membership PATCH /me": Example(
         lambda _: {
             "phone": "070-174 06 05",

@@ -1,104 +1,50 @@
 """Joining by the public form, with a plain session."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import Any
-from uuid import UUID, uuid4
+from uuid import uuid4
 
 import pytest
+from marshmallow import ValidationError
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock, context
-from infra.correspondence.recipients import ApplicantLetter
-from infra.errors import Conflict, NotFound, TooManyRequests
-from infra.events.outbox import OutboxRow
+from infra.errors import Conflict, Invalid, NotFound, TooManyRequests
 from infra.security.caller import Person
 from infra.validation.query_strings import UnitPageQuery
 from services.membership.importing.rows.matching import find_members
 from services.membership.importing.rows.schemas import RegisterRow
-from services.membership.joining import applications
-from services.membership.joining.applications import (
-    Application,
-    ConfirmationRequest,
-    JoiningRequest,
-    code_of,
-    letter_to,
-    list_waiting,
-)
-from services.membership.joining.interest_form import InterestRequest, register_interest
+from services.membership.joining.applications import forms
+from services.membership.joining.applications.models import Application
+from services.membership.joining.applications.queries import list_waiting
 from services.membership.joining.prospects.models import Prospect
+from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.member import Member, MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.posts.assignments import AssignmentRequest, start_assignment
 from services.membership.privacy.erasure import erase_member, erase_prospect
 from services.membership.privacy.take_out import take_out
-from services.membership.register import admissions
-from services.membership.register.joins import join
-from services.membership.register.memberships import LeaveRequest, end_membership
 from services.membership.register.updates import update_member
 from tests.membership.concurrency import locked
-from tests.membership.factories.members import join_request
+from tests.membership.joining.applicants import (
+    ASA,
+    BORN,
+    Form,
+    leave,
+    members,
+    published,
+    register,
+    require_approval,
+    show_interest,
+)
 from tests.support.secret_mail import other_than
-
-ASA: dict[str, Any] = {"name": "Åsa Öberg", "email": "asa@example.se", "phone": "+46701740605"}
-
-
-class Form:
-    """A form that has been sent."""
-
-    def __init__(self, session: Session, vault: Vault, client: str = "", **changes: Any) -> None:
-        self.session, self.vault, self.tree = session, vault, lock_tree(session)
-        values = {"key": uuid4().hex, "unit": "1280", "consent": True, **ASA, **changes}
-        self.request = JoiningRequest(**values)
-        applications.submit_form(session, self.tree, vault, self.request, client)
-        self.row = session.scalars(select(Application).order_by(Application.id.desc())).all()[0]
-        self.code = code_of(vault, self.row.id)
-
-    def confirm(self, code: str | None = None) -> str | int:
-        """Return the status, or the attempts that are left."""
-        request = ConfirmationRequest(key=self.request.key, code=code or self.code)
-        row, attempts_left = admissions.confirm_form(self.session, self.tree, self.vault, request)
-        return row.status if row else attempts_left
-
-    def letter(self) -> ApplicantLetter:
-        return letter_to(self.session, self.tree, self.vault, self.row.id)
-
-    def approve(self) -> None:
-        admissions.approve(self.session, self.tree, self.vault, self.row)
-
-
-def members(session: Session) -> list[Member]:
-    return list(session.scalars(select(Member)))
-
-
-def published(session: Session, name: str) -> int:
-    session.flush()
-    return len(session.scalars(select(OutboxRow.id).where(OutboxRow.name.contains(name))).all())
-
-
-def register(session: Session, vault: Vault, **changes: Any) -> Member:
-    member, _ = join(session, lock_tree(session), join_request(**ASA | changes), vault)
-    return session.get_one(Member, member.id)
-
-
-def leave(session: Session, member_id: UUID) -> None:
-    end_membership(
-        session,
-        locked(session, Member, member_id),
-        LeaveRequest(left_on=clock.today(), reason="own_request"),
-    )
-
-
-def show_interest(session: Session, vault: Vault, **changes: Any) -> str:
-    values = {"key": uuid4().hex, "unit": "1281", "wish": "come", "consent": True, **ASA, **changes}
-    register_interest(session, lock_tree(session), InterestRequest(**values), vault)
-    return str(values["key"])
 
 
 def test_code_makes_a_member_once(session: Session, vault: Vault) -> None:
     form = Form(session, vault, language="en")
-    applications.submit_form(session, form.tree, vault, form.request, "")
+    forms.submit_form(session, form.tree, vault, form.request, "")
     assert (members(session), published(session, "application_submitted")) == ([], 1)
     letter = form.letter()
     assert (letter.recipient.first_name, letter.recipient.language) == (None, "en")
@@ -123,7 +69,7 @@ def test_five_wrong_codes_end_the_form(session: Session, vault: Vault) -> None:
 def test_unconfirmed_form_expires_and_is_deleted(
     session: Session, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    applications.set_approval(session, True)
+    require_approval(session)
     form, waiting = Form(session, vault), Form(session, vault, email="bo@example.se")
     assert waiting.confirm() == "waiting"
     now = clock.now()
@@ -132,16 +78,16 @@ def test_unconfirmed_form_expires_and_is_deleted(
     with pytest.raises(NotFound):
         form.letter()
     monkeypatch.setattr(clock, "now", lambda: now + timedelta(days=1, minutes=1))
-    applications.delete_expired(session)
+    forms.delete_expired(session)
     kept = session.execute(select(Application.id, Application.client_mark))
     assert [tuple(each) for each in kept] == [(waiting.row.id, None)]
 
 
 def test_mailbox_gets_three_mails_however_it_is_spelled(session: Session, vault: Vault) -> None:
     names = ("asa", "ASA", "a.sa", "asa+1", "asa+2")
-    forms = [Form(session, vault, client=name, email=f"{name}@example.se") for name in names]
+    sent = [Form(session, vault, client=name, email=f"{name}@example.se") for name in names]
     assert published(session, "application_submitted") == 3
-    assert forms[-1].confirm() == 4
+    assert sent[-1].confirm() == 4
 
 
 @pytest.mark.parametrize(
@@ -159,8 +105,8 @@ def test_only_unconfirmed_forms_fill_a_limit(
     limit: str,
     other: dict[str, Any],
 ) -> None:
-    monkeypatch.setattr(applications, limit, 1)
-    monkeypatch.setattr(applications, "MAX_PER_CLIENT_IN_FULL_UNIT", 1)
+    monkeypatch.setattr(forms, limit, 1)
+    monkeypatch.setattr(forms, "MAX_PER_CLIENT_IN_FULL_UNIT", 1)
     Form(session, vault).confirm()
     Form(session, vault, email="bo@example.se")
     with pytest.raises(TooManyRequests):
@@ -171,9 +117,9 @@ def test_only_unconfirmed_forms_fill_a_limit(
 def test_many_joins_from_one_client_wait_for_a_registrar(
     session: Session, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(applications, "MAX_DAILY_JOINS_PER_CLIENT", 1)
-    forms = [Form(session, vault, client, email=f"{uuid4()}@example.se") for client in "aab"]
-    assert [form.confirm() for form in forms] == ["joined", "waiting", "joined"]
+    monkeypatch.setattr(forms, "MAX_DAILY_JOINS_PER_CLIENT", 1)
+    sent = [Form(session, vault, client, email=f"{uuid4()}@example.se") for client in "aab"]
+    assert [form.confirm() for form in sent] == ["joined", "waiting", "joined"]
 
 
 def test_form_added_to_a_strangers_record_does_not_take_it(session: Session, vault: Vault) -> None:
@@ -204,17 +150,109 @@ def test_strangers_name_and_number_reveal_nothing(session: Session, vault: Vault
     assert member.name_phone_mark is None
 
 
-@pytest.mark.parametrize("proof", ["address", "key"])
-def test_prospect_keeps_history_and_relative_does_not(
-    session: Session, vault: Vault, proof: str
-) -> None:
-    key = show_interest(session, vault, email=ASA["email"] if proof == "address" else None)
-    sent: dict[str, Any] = {"interest_key": key if proof == "key" else None}
-    relative, form = Form(session, vault, name="Bo Öberg", **sent), Form(session, vault, **sent)
+def test_key_gives_prospect_to_sender_and_not_to_relative(session: Session, vault: Vault) -> None:
+    key = show_interest(session, vault, email=None)
+    relative = Form(session, vault, name="Bo Öberg", interest_key=key)
+    form = Form(session, vault, interest_key=key)
     assert [relative.confirm(), form.confirm()] == ["joined", "waiting"]
     form.approve()
     prospect = session.scalars(select(Prospect).execution_options(populate_existing=True)).one()
     assert (prospect.status, prospect.member_id) == ("joined", form.row.id)
+
+
+@pytest.mark.parametrize("is_former", [False, True])
+def test_all_prospects_with_the_address_follow_the_member(
+    session: Session, vault: Vault, is_former: bool
+) -> None:
+    if is_former:
+        leave(session, register(session, vault).id)
+    for changes in ({}, {"phone": None}, {"unit": "0180"}, {"name": "Åsis"}):
+        show_interest(session, vault, **changes)
+    show_interest(session, vault, email="other@example.se")
+    form = Form(session, vault)
+    form.confirm()
+    form.approve()
+    (member,) = members(session)
+    assert published(session, "prospect_linked") == (4 if is_former else 3)
+    prospects = session.execute(select(Prospect.member_id, Prospect.personal.is_(None))).all()
+    assert [*map(tuple, prospects)].count((member.id, True)) == len(prospects) - 1
+
+
+def test_form_stores_birth_date_address_gender_and_union(session: Session, vault: Vault) -> None:
+    details = {"street": "Storgatan 1", "postal_code": "211 20", "city": "Malmö", "gender": "woman"}
+    form = Form(session, vault, "", union="Kommunal", union_consent=True, **details)
+    form.confirm()
+    personal = vault.decrypt(members(session)[0].personal)
+    assert personal.items() >= {**details, "birth_date": str(BORN)}.items()
+    consent_at = clock.rfc3339(form.row.sent_at)
+    union = {"organisation": "Kommunal", "official": False, "consent_at": consent_at}
+    assert personal["union"] == union
+
+
+@pytest.mark.parametrize(
+    ("changes", "field"),
+    [
+        ({"union": "Kommunal"}, "union_consent"),
+        ({"birth_date": date(2999, 1, 1)}, "birth_date"),
+        ({"birth_date": date(80, 5, 17)}, "birth_date"),
+    ],
+)
+def test_form_is_refused_before_any_mail(
+    session: Session, vault: Vault, changes: dict[str, Any], field: str
+) -> None:
+    with pytest.raises(ValidationError) as refusal:
+        Form(session, vault, **changes)
+    assert refusal.value.field_name == field
+
+
+@pytest.mark.parametrize("index", [0, 2])
+def test_every_mailed_code_confirms_the_latest_form(
+    session: Session, vault: Vault, index: int
+) -> None:
+    sent = [Form(session, vault, city=city) for city in ("Ett", "Två", "Tre", "Fyra")]
+    assert sent[-1].confirm(sent[index].code) == "joined"
+    assert [vault.decrypt(each.personal)["city"] for each in members(session)] == ["Fyra"]
+
+
+def test_old_code_or_another_spellings_code_confirms_nothing(
+    session: Session, vault: Vault
+) -> None:
+    old, other = Form(session, vault), Form(session, vault, email="a.sa@example.se")
+    old.row.sent_at -= timedelta(minutes=31)
+    form = Form(session, vault)
+    assert [form.confirm(old.code), form.confirm(other.code)] == [4, 3]
+
+
+def test_key_signs_in_once_after_the_code(session: Session, vault: Vault) -> None:
+    form = Form(session, vault)
+    with pytest.raises(Invalid):
+        forms.use_sign_in(session, form.request.key)
+    form.confirm()
+    assert forms.use_sign_in(session, form.request.key) == form.row.id
+    form.confirm()
+    with pytest.raises(Invalid):
+        forms.use_sign_in(session, form.request.key)
+
+
+@pytest.mark.parametrize("case", ["member", "approved", "confirmed", "new_address", "late"])
+def test_key_signs_in_only_the_new_unconfirmed_member(
+    session: Session, vault: Vault, case: str
+) -> None:
+    require_approval(session, case == "approved")
+    form = Form(session, vault)
+    if case == "member":
+        register(session, vault)
+    form.confirm()
+    form.approve()
+    (member,) = members(session)
+    if case == "confirmed":
+        confirm_member(session, member)
+    if case == "new_address":
+        update_member(session, member, MemberPatch(email="ny@example.se"), vault)
+    if case == "late":
+        form.row.sent_at -= timedelta(minutes=36)
+    with pytest.raises(Invalid):
+        forms.use_sign_in(session, form.request.key)
 
 
 def test_former_member_rejoins_with_old_record_after_approval(
@@ -240,7 +278,7 @@ def test_person_erased_on_their_first_day_waits(session: Session, vault: Vault) 
 def test_erasure_empties_own_applications_within_reach(
     session: Session, vault: Vault, is_member: bool
 ) -> None:
-    applications.set_approval(session, True)
+    require_approval(session)
     erased = Form(session, vault, name="åsa Ek")
     assert erased.confirm() == "waiting"
     kept = {Form(session, vault, name="Bo Öberg").row.id, Form(session, vault, unit="0180").row.id}
@@ -261,7 +299,7 @@ def test_erasure_empties_own_applications_within_reach(
 
 @pytest.mark.parametrize("needs_approval", [True, False])
 def test_only_approval_confirms(session: Session, vault: Vault, needs_approval: bool) -> None:
-    applications.set_approval(session, needs_approval)
+    require_approval(session, needs_approval)
     form = Form(session, vault)
     form.confirm()
     form.approve()
@@ -289,18 +327,18 @@ def test_edited_stranger_matches_no_row_by_phone(session: Session, vault: Vault)
 def test_declined_applicant_is_told_once_and_cannot_be_approved(
     session: Session, vault: Vault
 ) -> None:
-    applications.set_approval(session, True)
+    require_approval(session)
     form = Form(session, vault)
     form.confirm()
     for _ in range(2):
-        applications.decline(session, form.row)
+        forms.decline(session, form.row)
     assert (published(session, "application_declined"), form.letter().code) == (1, None)
     with pytest.raises(Conflict):
         form.approve()
 
 
 def test_list_has_confirmed_forms_and_their_relations(session: Session, vault: Vault) -> None:
-    applications.set_approval(session, True)
+    require_approval(session)
     register(session, vault)
     Form(session, vault, email="bo@example.se").confirm()
     Form(session, vault, email="cia@example.se")

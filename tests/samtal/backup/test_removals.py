@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
-from datetime import timedelta
+from datetime import date, timedelta
 from pathlib import Path
 from typing import Any
 from unittest.mock import patch
@@ -19,7 +19,9 @@ from infra.events.outbox import OutboxRow
 from samtal.backup import restore
 from services.access.links.evenings import Link
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
-from services.membership.joining.applications import Application, JoiningRequest, submit_form
+from services.membership.joining.applications.forms import submit_form
+from services.membership.joining.applications.models import Application
+from services.membership.joining.applications.schemas import JoiningRequest
 from services.membership.member_details.identities import Erased
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import reaches_all
@@ -133,7 +135,7 @@ def test_member_is_taken_out_again(samtal: Installation, tmp_path: Path) -> None
 def test_member_who_joined_after_the_backup_stays_out(samtal: Installation, tmp_path: Path) -> None:
     person: dict[str, Any] = {"name": "Åsa Öberg", "email": "asa@example.se", "unit": BRANCH}
     with transaction(samtal, "membership") as session:
-        form = JoiningRequest(key=uuid4().hex, consent=True, **person)
+        form = JoiningRequest(key=uuid4().hex, consent=True, birth_date=date(1980, 5, 17), **person)
         submit_form(session, lock_tree(session), VAULT, form, "")
         session.scalars(select(Application)).one().set_status("waiting")
     samtal.samtal("backup", tmp_path / "later")

@@ -12,7 +12,7 @@ import { columns } from "./cards.js";
 import { nearCard } from "./meetings.js";
 import { nextStepCard } from "./next_step.js";
 import { questionsCard } from "./questions.js";
-import { unconfirmedNotice } from "./unconfirmed.js";
+import { paymentCard, unconfirmedNotice } from "./unconfirmed.js";
 
 /** @type {Screen} */
 export default function home({ session }) {
@@ -21,9 +21,11 @@ export default function home({ session }) {
   const first = [nextStepCard(), nearCard()];
   /** @type {Card[]} */
   const second = [questionsCard()];
+  const payment = paymentCard();
   return () => {
     const name = own.value?.name?.split(" ")[0];
-    const notice = own.value?.confirmed_at === null ? unconfirmedNotice() : nothing;
+    const notice =
+      own.value?.confirmed_at === null ? [unconfirmedNotice(), own.value.paid_until ? nothing : payment()] : nothing;
     return page(
       { title: name ? t("me.hello", { name }) : t("me.title"), tabTitle: t("me.title") },
       html`${lockedPosts(session)}${notice}${columns(first, second)}`,

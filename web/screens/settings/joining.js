@@ -1,4 +1,4 @@
-/** The setting for whether a registrar approves those who join by themselves. */
+/** The settings for those who join by themselves: the fee, and whether a registrar approves. */
 
 import { get, put } from "../../api/client.js";
 import { Form } from "../../parts/form.js";
@@ -8,8 +8,8 @@ import { load, part } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { addresses } from "../../texts/programme.js";
 
-/** @param {boolean} needs_approval */
-const store = (needs_approval) => put("/membership/joining/rule", { body: { needs_approval } });
+/** @param {Membership["JoiningRule"]} body */
+const store = (body) => put("/membership/joining/rule", { body });
 
 /** @param {Membership["JoiningRule"]} stored */
 function ruleForm(stored) {
@@ -19,13 +19,17 @@ function ruleForm(stored) {
     hint: t(`join.rule.${value}_hint`),
   }));
   return new Form({
-    fields: (fields) =>
-      fields.choices("rule", t("join.rule.question"), choices, {
-        value: stored.needs_approval ? "approval" : "at_once",
-      }),
+    fields: (fields) => html`
+      ${fields.textarea("fee_text", t("join.rule.fee"), { value: stored.fee_text, isOptional: true, maxLength: 300, rows: 2, hint: t("join.rule.fee_hint") })}
+      ${fields.input("payment_url", t("join.rule.payment"), { value: stored.payment_url, isOptional: true, maxLength: 500, hint: t("join.rule.payment_hint"), invalid: t("join.rule.payment_invalid") })}
+      ${fields.choices("rule", t("join.rule.question"), choices, { value: stored.needs_approval ? "approval" : "at_once" })}`,
     save: async (values) => {
-      await store(values.text("rule") === "approval");
-      return { done: t("settings.saved"), undo: () => store(stored.needs_approval) };
+      await store({
+        needs_approval: values.text("rule") === "approval",
+        fee_text: values.optional("fee_text"),
+        payment_url: values.optional("payment_url"),
+      });
+      return { done: t("settings.saved"), undo: () => store(stored) };
     },
   });
 }

@@ -45,6 +45,7 @@ export default {
   "applications.former_member": "Was a member before",
   "applications.kept":
     "Everybody here has confirmed their e-mail address. An unanswered application is deleted after 90 days.",
+  "applications.likely": "May be in the register",
   "applications.member": "Is already a member",
   "applications.none":
     "Nobody is waiting. People who join on the web come here if {party.the} requires approval, or if their e-mail address is already in the register.",
@@ -677,7 +678,8 @@ export default {
     "No possible duplicates. Members appear here if they share a number, an e-mail address, a telephone, or both name and date of birth.",
   "duplicates.other_numbers": "They have different personal numbers, so they are probably two people.",
   "duplicates.paid_until": "Paid until",
-  "fees.confirms": "This person joined by themselves. A payment confirms the membership, and that cannot be undone.",
+  "fees.confirms":
+    "This person joined by themselves. A payment confirms the membership, unless the {post.register} must first compare it with an earlier one. That cannot be undone.",
   "fees.day": "A new payment lasts until",
   "fees.empty.missing": "Nobody is missing. This list follows the fee system’s latest complete file.",
   "fees.empty.never_paid": "Nobody is known to have never paid.",
@@ -1190,7 +1192,12 @@ export default {
   "join.rule.at_once": "At once, when the code is confirmed",
   "join.rule.at_once_hint":
     "Former members, and people who share an e-mail address with somebody in the register, still wait for approval.",
+  "join.rule.fee": "What does membership cost?",
+  "join.rule.fee_hint": "The form shows this before anybody joins. Say so also if it is free.",
   "join.rule.open": "Open the form",
+  "join.rule.payment": "Payment page",
+  "join.rule.payment_hint": "The fee system's page, to which new members are led.",
+  "join.rule.payment_invalid": "Enter an address that begins with https://.",
   "join.rule.question": "When does somebody become a member?",
   "join.rule.title": "Joining on the web",
 
@@ -1316,6 +1323,29 @@ export default {
   "mailings.when": "Started",
   "mailings.will_get": { one: "{count} member will get it", other: "{count} members will get it" },
 
+  "matches.about":
+    "They joined on the web, and stay unconfirmed until you decide. Anybody can type another person's name, so check by the earlier record's telephone or address.",
+  "matches.born": "Born {day}",
+  "matches.dismiss": "Two people",
+  "matches.dismiss_about":
+    "{name} keeps the new record. A payment or a welcome call then confirms it, also one that has already happened. This cannot be undone.",
+  "matches.dismiss_title": "Are they two people?",
+  "matches.earlier": "In the register",
+  "matches.merge": "Same person",
+  "matches.merge_about":
+    "The earlier record of {name} remains, with the new contact details. Whoever reads {email} can then sign in to it.",
+  "matches.merge_action": "Merge",
+  "matches.merge_former": "The person is a member again, in {unit}.",
+  "matches.merge_present": "The person stays in {unit}, and does not count as a recruit.",
+  "matches.merge_title": "Is it the same person?",
+  "matches.new": "Joined now",
+  "matches.reason.name_and_address": "Name and address",
+  "matches.reason.name_and_birth_date": "Name and date of birth",
+  "matches.reason.name_and_branch": "Name and {branch.one}",
+  "matches.reason.phone": "Telephone",
+  "matches.reasons": "In common",
+  "matches.title": "May already be in the register",
+
   "me.access.duplicate": "Looked for duplicates",
   "me.access.export": "Exported",
   "me.access.history": "Read your history",
@@ -1347,6 +1377,7 @@ export default {
   "me.export": "Your data",
   "me.export_about":
     "Everything that {party.the} stores about you, as a file. Proposals, grades and sign-ins are left out for 30 days after a merge of duplicates.",
+  "me.first_fee": "Your fee",
   "me.hand_back": "Hand back",
   "me.hand_back_about": "The task becomes open, so that somebody else can take it.",
   "me.hand_back_title": "Hand the task back?",
@@ -1388,6 +1419,7 @@ export default {
   "me.passkey_added": "The passkey is added.",
   "me.passkey_removed": "The passkey is removed.",
   "me.passkeys": "Passkeys",
+  "me.pay": "Pay the fee",
   "me.phone": "Telephone",
   "me.posts": "My posts",
   "me.read_again": "Read the introduction again",

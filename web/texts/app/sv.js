@@ -43,6 +43,7 @@ export default {
   "applications.decline_title": "Avslå ansökan från {name}?",
   "applications.former_member": "Har varit medlem förut",
   "applications.kept": "Alla här har bekräftat sin e-postadress. En ansökan utan besked tas bort efter 90 dagar.",
+  "applications.likely": "Kan finnas i registret",
   "applications.member": "Är redan medlem",
   "applications.none":
     "Ingen väntar. Hit kommer de som går med på webben, om {party.the} kräver godkännande eller om deras e-postadress redan finns i registret.",
@@ -670,7 +671,8 @@ export default {
     "Inga möjliga dubbletter. Här visas medlemmar med samma nummer, e-post eller telefon, eller samma namn och födelsedatum.",
   "duplicates.other_numbers": "De har olika personnummer, så de är troligen två personer.",
   "duplicates.paid_until": "Betald till",
-  "fees.confirms": "Personen gick med på egen hand. En betalning bekräftar medlemskapet, och det går inte att ångra.",
+  "fees.confirms":
+    "Personen gick med på egen hand. En betalning bekräftar medlemskapet, om inte en {post.register} först måste jämföra det med ett tidigare. Det går inte att ångra.",
   "fees.day": "En ny betalning gäller till",
   "fees.empty.missing": "Ingen saknas. Listan följer avgiftssystemets senaste fullständiga fil.",
   "fees.empty.never_paid": "Ingen saknar sin första betalning.",
@@ -1181,7 +1183,12 @@ export default {
   "join.rule.at_once": "Direkt, när koden är bekräftad",
   "join.rule.at_once_hint":
     "Tidigare medlemmar, och den som delar e-postadress med någon i registret, väntar ändå på godkännande.",
+  "join.rule.fee": "Vad kostar medlemskapet?",
+  "join.rule.fee_hint": "Formuläret visar det här innan någon går med. Skriv det också om det är gratis.",
   "join.rule.open": "Öppna formuläret",
+  "join.rule.payment": "Betalsida",
+  "join.rule.payment_hint": "Avgiftssystemets sida, dit nya medlemmar leds.",
+  "join.rule.payment_invalid": "Skriv en adress som börjar med https://.",
   "join.rule.question": "När blir någon medlem?",
   "join.rule.title": "Gå med på webben",
 
@@ -1307,6 +1314,29 @@ export default {
   "mailings.when": "Startade",
   "mailings.will_get": { one: "{count} medlem får mejlet", other: "{count} medlemmar får mejlet" },
 
+  "matches.about":
+    "De gick med på webben, och är obekräftade tills du har avgjort. Vem som helst kan skriva någon annans namn, så kontrollera via telefonen eller adressen i den tidigare posten.",
+  "matches.born": "Född {day}",
+  "matches.dismiss": "Två personer",
+  "matches.dismiss_about":
+    "{name} behåller den nya posten. En betalning eller ett välkomstsamtal bekräftar den då, också om det redan har skett. Det går inte att ångra.",
+  "matches.dismiss_title": "Är det två personer?",
+  "matches.earlier": "I registret",
+  "matches.merge": "Samma person",
+  "matches.merge_about":
+    "Den tidigare posten för {name} blir kvar, med de nya kontaktuppgifterna. Den som läser {email} kan då logga in på den.",
+  "matches.merge_action": "Slå ihop",
+  "matches.merge_former": "Personen blir medlem igen, i {unit}.",
+  "matches.merge_present": "Personen hör fortfarande till {unit}, och räknas inte som värvad.",
+  "matches.merge_title": "Är det samma person?",
+  "matches.new": "Gick med nu",
+  "matches.reason.name_and_address": "Namn och adress",
+  "matches.reason.name_and_birth_date": "Namn och födelsedag",
+  "matches.reason.name_and_branch": "Namn och {branch.one}",
+  "matches.reason.phone": "Telefon",
+  "matches.reasons": "Gemensamt",
+  "matches.title": "Kan redan finnas i registret",
+
   "me.access.duplicate": "Letade efter dubbletter",
   "me.access.export": "Exporterade",
   "me.access.history": "Läste din historik",
@@ -1338,6 +1368,7 @@ export default {
   "me.export": "Registerutdrag",
   "me.export_about":
     "Allt som {party.the} har sparat om dig, som en fil. Förslag, betyg och inloggningar saknas i 30 dagar efter att dubbletter har slagits ihop.",
+  "me.first_fee": "Din avgift",
   "me.hand_back": "Lämna tillbaka",
   "me.hand_back_about": "Uppdraget blir ledigt, så att någon annan kan ta det.",
   "me.hand_back_title": "Lämna tillbaka uppdraget?",
@@ -1379,6 +1410,7 @@ export default {
   "me.passkey_added": "Nyckeln är tillagd.",
   "me.passkey_removed": "Nyckeln är borttagen.",
   "me.passkeys": "Nycklar",
+  "me.pay": "Betala avgiften",
   "me.phone": "Telefon",
   "me.posts": "Mina uppdrag",
   "me.read_again": "Läs introduktionen igen",

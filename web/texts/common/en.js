@@ -106,6 +106,8 @@ export default {
   "error.signed_out": "You are no longer signed in.",
   "error.stale": "No connection right now. This may be out of date.",
   "error.unconfirmed": "Nothing was done, since you have not confirmed who you are.",
+  "error.undecided_match":
+    "The person may already be in the register. The {post.register} must decide that first, under Applications. If they are not listed there, ask the {post.register} of the level above.",
   "error.unreachable": "This cannot be loaded right now. The page tries again by itself.",
 
   "form.already_saved": "Your first attempt seems to have been saved. Close the form and have a look.",

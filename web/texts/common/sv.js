@@ -106,6 +106,8 @@ export default {
   "error.signed_out": "Du är inte längre inloggad.",
   "error.stale": "Ingen kontakt just nu. Det här kan vara inaktuellt.",
   "error.unconfirmed": "Inget är gjort, eftersom du inte har bekräftat vem du är.",
+  "error.undecided_match":
+    "Personen kan redan finnas i registret. En {post.register} måste först avgöra det, under Ansökningar. Står personen inte där får du fråga en {post.register} på nivån ovanför.",
   "error.unreachable": "Det här går inte att hämta just nu. Sidan försöker igen av sig själv.",
 
   "form.already_saved": "Ditt första försök verkar ha sparats. Stäng formuläret och se efter.",

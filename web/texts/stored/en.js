@@ -13,6 +13,7 @@ export default {
   "purpose.follow_up": "Following up calls",
   "purpose.import": "Import of the register",
   "purpose.list": "List of members",
+  "purpose.matches": "Comparing a new member with the register",
   "purpose.mentor_choice": "Choosing a mentor",
   "purpose.mentorships": "Mentorships",
   "purpose.newcomers": "Calls to new members",

@@ -13,6 +13,7 @@ export default {
   "purpose.follow_up": "Uppföljning av samtal",
   "purpose.import": "Inläsning av registret",
   "purpose.list": "Medlemslista",
+  "purpose.matches": "Jämförelse av en ny medlem med registret",
   "purpose.mentor_choice": "Val av mentor",
   "purpose.mentorships": "Mentorskap",
   "purpose.newcomers": "Samtal med nya medlemmar",

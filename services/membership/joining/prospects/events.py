@@ -36,6 +36,17 @@ class ProspectAskVoided(MembershipFact, subject="prospect/{prospect_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
+class ProspectLinked(MembershipFact, subject="prospect/{prospect_id}"):
+    """A prospect proved to be a member who just joined. Their sign-ups and choices follow.
+
+    One person can be several prospects. The one that `member_joined` names gets no such event.
+    """
+
+    prospect_id: UUID
+    member_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
 class ProspectErased(MembershipFact, subject="prospect/{prospect_id}"):
     """A prospect was erased, on request or by retention. Subscribers must forget the id.
 

@@ -17,7 +17,7 @@ from infra.events import outbox
 from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_future
 from infra.validation.schema import from_attributes
-from services.membership.joining.prospects.events import ProspectRegistered
+from services.membership.joining.prospects.events import ProspectLinked, ProspectRegistered
 from services.membership.joining.prospects.models import (
     OPEN_STATUSES,
     PUBLIC_FIELDS,
@@ -257,6 +257,17 @@ def mark_joined(session: Session, members: Collection[UUID]) -> None:
         )
         .execution_options(synchronize_session=False)
     )
+
+
+def link_prospects(session: Session, prospects: Collection[Prospect], member: Member) -> None:
+    """As `mark_joined`, for the locked prospects whom the member's join does not name."""
+    copy_bounces(session, {each.id: member.id for each in prospects})
+    for model in (InterestKey, ProspectNameWord):
+        session.execute(delete(model).where(model.prospect_id.in_([each.id for each in prospects])))
+    for each in prospects:
+        each.status, each.member_id, each.joined_on = "joined", member.id, member.joined_on
+        each.declined_on = each.personal = each.email_mark = each.phone_mark = None
+        outbox.append(session, ProspectLinked(prospect_id=each.id, member_id=member.id))
 
 
 def reassign_prospect(session: Session, from_id: UUID, into_id: UUID) -> None:

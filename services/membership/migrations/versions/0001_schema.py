@@ -349,11 +349,13 @@ def upgrade() -> None:
         sa.Column("first_name_mark", sa.LargeBinary),
         sa.Column("mailbox_mark", sa.LargeBinary),
         sa.Column("client_mark", sa.LargeBinary),
+        sa.Column("sign_in_mark", sa.LargeBinary),
         sa.Column("attempts", sa.Integer, nullable=False),
         sa.Column("sent_at", INSTANT, nullable=False),
         sa.Column("expires_at", INSTANT, nullable=False),
     )
     op.create_index("ix_application_key_digest", "application", ["key_digest"], unique=True)
+    op.create_index("ix_application_email_mark", "application", ["email_mark"])
     op.create_index("ix_application_unit", "application", ["unit"])
     op.create_index("ix_application_mailbox_mark", "application", ["mailbox_mark"])
     op.create_index("ix_application_client_mark", "application", ["client_mark"])
@@ -368,7 +370,20 @@ def upgrade() -> None:
         "joining_settings",
         sa.Column("id", sa.Integer, primary_key=True),
         sa.Column("needs_approval", sa.Boolean, nullable=False),
+        sa.Column("fee_text", sa.String(300)),
+        sa.Column("payment_url", sa.String(500)),
     )
+    op.create_table(
+        "likely_match",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("member_id", sa.Uuid, nullable=False),
+        sa.Column("earlier_id", sa.Uuid, nullable=False),
+        sa.Column("reasons", sa.JSON, nullable=False),
+        sa.Column("is_dismissed", sa.Boolean, nullable=False),
+        sa.Column("holds_confirmation", sa.Boolean, nullable=False),
+    )
+    op.create_index("ix_likely_match_member_id", "likely_match", ["member_id"])
+    op.create_index("ix_likely_match_earlier_id", "likely_match", ["earlier_id"])
     op.create_table(
         "journey",
         sa.Column("member_id", sa.Uuid, primary_key=True),

@@ -13,6 +13,7 @@ import { t } from "../../../texts/app/index.js";
 import { formatDay } from "../../../texts/formats.js";
 import { storedText } from "../../../texts/stored/index.js";
 import { posterButton } from "../poster.js";
+import { matchesCard } from "./matches.js";
 
 /** @typedef {Membership["ApplicationResponse"]} Application */
 
@@ -43,8 +44,13 @@ function who({ applicant }) {
   const known = applicant?.known;
   const match =
     known && html`<a href=${addressOf(`/members/${known.member_id}`)}>${t(`applications.${known.relation}`)}</a>`;
+  const likely = applicant?.likely.map(({ member_id, reasons }) => {
+    const shared = reasons.map((each) => t(`matches.reason.${each}`)).join(", ");
+    const link = html`<a href=${addressOf(`/members/${member_id}`)}>${t("applications.likely")}</a>`;
+    return html`<small class="detail">${link}: ${shared}</small>`;
+  });
   return html`<b>${applicant?.name}</b>
-    ${match ? html`<small class="detail">${match}</small>` : nothing}`;
+    ${match ? html`<small class="detail">${match}</small>` : nothing}${likely}`;
 }
 
 /** @param {Application} application */
@@ -88,5 +94,6 @@ export default function applications({ unit }) {
     actions: posterButton(unit),
   };
   const list = () => part(waiting, ({ items, more }) => table.view(items, { total, more }));
-  return () => page(heading, html`${card({}, list())}<p class="soft">${t("applications.kept")}</p>`);
+  const matches = matchesCard(unit);
+  return () => page(heading, html`${matches()}${card({}, list())}<p class="soft">${t("applications.kept")}</p>`);
 }

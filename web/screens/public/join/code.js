@@ -2,7 +2,7 @@
 
 /** @import { Fields } from "../../../parts/fields.js" */
 import { post } from "../../../api/client.js";
-import { ApiError } from "../../../api/requests.js";
+import { ApiError, send, Unreachable } from "../../../api/requests.js";
 import { IS_DEMO } from "../../../api/session.js";
 import { Invalid } from "../../../parts/errors.js";
 import { Form } from "../../../parts/form.js";
@@ -26,10 +26,21 @@ function explainCode(error) {
   throw new Invalid({ code: t(error.more.attempts_left ? "join.wrong_code" : "join.old_code") });
 }
 
+/** Returns whether the new member is signed in. If not, they are a member all the same. @param {string} key */
+async function signIn(key) {
+  try {
+    await send("/access/sign-in/joining", { key });
+    return true;
+  } catch (error) {
+    if (error instanceof ApiError || error instanceof Unreachable) return false;
+    throw error;
+  }
+}
+
 /**
  * Returns the function that draws the step.
  * @param {() => string} key
- * @param {(status: Membership["ApplicationStatus"]["status"]) => void} onConfirmed
+ * @param {(status: Membership["ApplicationStatus"]["status"], isSignedIn: boolean) => void} onConfirmed
  * @param {() => void} goBack
  */
 export function codeForm(key, onConfirmed, goBack) {
@@ -41,7 +52,7 @@ export function codeForm(key, onConfirmed, goBack) {
         const body = { key: key(), code: values.text("code").replace(/\D/g, "") };
         if (body.code.length !== 12) throw new Invalid({ code: t("join.all_digits") });
         const { status } = await post("/membership/joining/confirm", { body, token: null }).catch(explainCode);
-        onConfirmed(status);
+        onConfirmed(status, status === "joined" && (await signIn(body.key)));
       },
     });
   let form = create();

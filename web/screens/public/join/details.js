@@ -6,26 +6,34 @@ import { post } from "../../../api/client.js";
 import { newId } from "../../../api/requests.js";
 import { Invalid } from "../../../parts/errors.js";
 import { Form } from "../../../parts/form.js";
-import { html } from "../../../parts/html.js";
+import { html, nothing } from "../../../parts/html.js";
 import { button, card } from "../../../parts/layout.js";
+import { today } from "../../../texts/formats.js";
 import { language } from "../../../texts/language.js";
 import { addresses, programme } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
-import { askForContact, explainLimit, idInLink, receipts } from "../meet/interest.js";
+import { askForContact, explainLimit, idInLink, receipts, visitor } from "../meet/interest.js";
+
+const GENDERS = /** @type {const} */ (["woman", "man"]);
+const MAX_DAILY_MAILS = 3;
 
 export class Details {
   /** What was sent, for somebody who comes back to correct it. @type {Membership["JoiningRequest"] | undefined} */
   sent;
   /** A form that got no response is sent with the same key again. @type {{key: string, content: string} | null} */
   #unanswered = null;
+  /** The address of each form that this page has sent. @type {string[]} */
+  #addresses = [];
 
   /**
    * @param {Resource<Access["Branch"][]>} branches
+   * @param {Resource<Membership["JoiningFee"]>} fee
    * @param {string | undefined} unit
    * @param {(key: string, unit: string) => void} onSent
    */
-  constructor(branches, unit, onSent) {
+  constructor(branches, fee, unit, onSent) {
     this.branches = branches;
+    this.fee = fee;
     this.unit = unit;
     this.onSent = onSent;
     this.form = new Form({
@@ -33,6 +41,11 @@ export class Details {
       fields: (fields) => this.#fields(fields),
       save: (values) => this.#send(values),
     });
+  }
+
+  /** Whether the latest form was beyond the address's mails for the day. The API must not tell. */
+  get isUnmailed() {
+    return this.#addresses.filter((each) => each === this.#addresses.at(-1)).length > MAX_DAILY_MAILS;
   }
 
   view() {
@@ -43,21 +56,49 @@ export class Details {
   /** @param {Fields} fields */
   #fields(fields) {
     const { sent } = this;
+    const known = sent ?? visitor();
+    const fee = this.fee.value?.fee_text;
     const choices = (this.branches.value ?? []).map(({ code, name }) => ({ value: code, label: name }));
     const onChange = (/** @type {string} */ unit) => {
       this.unit = unit;
     };
     return html`
-      ${fields.input("name", t("join.name"), { value: sent?.name, maxLength: 100, autocomplete: "name", invalid: t("meet.name_invalid") })}
-      ${fields.input("email", t("meet.email"), { value: sent?.email, type: "email", autocomplete: "email", invalid: t("form.email") })}
-      ${fields.input("phone", t("meet.phone"), { value: sent?.phone, type: "tel", autocomplete: "tel", isOptional: true, invalid: t("meet.phone_invalid", { example: programme.phones.example }) })}
+      ${fields.input("name", t("join.name"), { value: known.name, maxLength: 100, autocomplete: "name", invalid: t("meet.name_invalid") })}
+      ${fields.input("email", t("meet.email"), { value: known.email, type: "email", autocomplete: "email", invalid: t("form.email") })}
+      ${fields.input("phone", t("meet.phone"), { value: known.phone, type: "tel", autocomplete: "tel", isOptional: true, invalid: t("meet.phone_invalid", { example: programme.phones.example }) })}
+      ${fields.input("birth_date", t("join.birth_date"), { value: sent?.birth_date, type: "date", min: "1900-01-01", max: today(), autocomplete: "bday" })}
       ${fields.select("unit", t("join.municipality"), [{ value: "", label: "" }, ...choices], { value: this.unit, onChange })}
+      ${this.#optionalFields(fields)}
       <p class="soft">${t("join.protected")}</p>
+      ${fee ? html`<p class="ds-alert" data-color="info"><b>${t("join.fee")}</b> ${fee}</p>` : nothing}
       ${fields.checkbox("consent", t("join.consent"), { value: sent?.consent, hint: t("join.consent_hint") })}`;
+  }
+
+  /** @param {Fields} fields */
+  #optionalFields(fields) {
+    const { sent } = this;
+    const optional = { isOptional: true, maxLength: 100 };
+    const genders = [
+      { value: "", label: "" },
+      ...GENDERS.map((value) => ({ value, label: t(`join.gender.${value}`) })),
+    ];
+    const union = () => html`
+      ${fields.input("union", t("join.union"), { ...optional, value: sent?.union })}
+      ${fields.checkbox("union_consent", t("join.union_consent"), { value: sent?.union_consent, hint: t("join.union_hint") })}`;
+    return html`
+      ${fields.input("street", t("join.street"), { ...optional, value: sent?.street, autocomplete: "street-address" })}
+      <div class="pair">
+        ${fields.input("postal_code", t("join.postal_code"), { ...optional, maxLength: 12, value: sent?.postal_code, autocomplete: "postal-code" })}
+        ${fields.input("city", t("join.city"), { ...optional, value: sent?.city, autocomplete: "address-level2" })}
+      </div>
+      ${fields.select("gender", t("join.gender"), genders, { isOptional: true, value: sent?.gender })}
+      ${programme.features.trade_unions ? union() : nothing}`;
   }
 
   /** @param {Values} values */
   async #send(values) {
+    if (values.text("union") && !values.isTicked("union_consent"))
+      throw new Invalid({ union_consent: t("join.no_union_consent") });
     if (!values.isTicked("consent")) throw new Invalid({ consent: t("join.no_consent") });
     /** @type {Omit<Membership["JoiningRequest"], "key">} */
     const request = {
@@ -65,6 +106,13 @@ export class Details {
       name: values.text("name"),
       email: values.text("email"),
       phone: values.optional("phone"),
+      birth_date: values.text("birth_date"),
+      street: values.optional("street"),
+      postal_code: values.optional("postal_code"),
+      city: values.optional("city"),
+      gender: GENDERS.find((each) => each === values.text("gender")) ?? null,
+      union: values.optional("union"),
+      union_consent: values.isTicked("union_consent"),
       consent: true,
       language,
       source: idInLink("c") ? "conversation" : "digital",
@@ -76,6 +124,7 @@ export class Details {
     await post("/membership/joining", { body, token: null }).catch(explainLimit);
     this.#unanswered = null;
     this.sent = body;
+    this.#addresses.push(body.email.toLowerCase());
     this.onSent(body.key, body.unit);
   }
 

@@ -1,6 +1,8 @@
 /** Joining: details, a mailed code, done. */
 
 /** @import { Content, PublicContext, Screen } from "../../../types.js" */
+import { get } from "../../../api/client.js";
+import { forgetSession } from "../../../api/session.js";
 import { loadStyles, redraw } from "../../../parts/drawing.js";
 import { html, keyed, nothing } from "../../../parts/html.js";
 import { button, card, page } from "../../../parts/layout.js";
@@ -9,13 +11,13 @@ import { nameIn } from "../../../parts/organisation.js";
 import { addresses } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
 import { branchCodeIn, readBranches } from "../meet/branches.js";
-import { forgetReceipts } from "../meet/interest.js";
+import { forgetReceipts, forgetVisitor } from "../meet/interest.js";
 import { codeForm } from "./code.js";
 import { Details } from "./details.js";
 
 await loadStyles(new URL("join.css", import.meta.url));
 
-/** @typedef {{key: string, unit: string, status: "sent" | Membership["ApplicationStatus"]["status"]}} Progress */
+/** @typedef {{key: string, unit: string, status: "sent" | Membership["ApplicationStatus"]["status"], isSignedIn?: boolean}} Progress */
 
 /** A phone may drop the page while its owner reads mail. This survives that, and holds no name or address. */
 const PROGRESS = "joining";
@@ -26,6 +28,7 @@ const readProgress = () => JSON.parse(sessionStorage.getItem(PROGRESS) ?? "null"
 /** @param {Progress | null} progress */
 function goTo(progress) {
   sessionStorage.setItem(PROGRESS, JSON.stringify(progress));
+  if (progress && progress.status !== "sent") forgetVisitor();
   if (progress?.status === "joined") forgetReceipts();
   redraw();
   const heading = document.querySelector("h1");
@@ -42,22 +45,36 @@ function goTo(progress) {
 const step = (title, subtitle, content) =>
   keyed(title, html`<div class="join">${page({ title, tabTitle: t("join.title"), subtitle }, content)}</div>`);
 
+/** The next person at a shared screen must not get this one's pages. @param {Progress} progress */
+async function startAfresh({ isSignedIn }) {
+  if (isSignedIn) await forgetSession();
+  location.reload();
+}
+
 /**
  * @param {Progress} progress
  * @param {string} place
+ * @param {Membership["JoiningFee"]} fee
  */
-function lastStep({ status, unit }, place) {
-  const hasJoined = status === "joined";
+function lastStep(progress, place, { fee_text, payment_url }) {
+  const hasJoined = progress.status === "joined";
+  const payment = hasJoined && payment_url;
+  const look = /** @type {const} */ ({ variant: payment ? "secondary" : "primary" });
+  const ownPage = progress.isSignedIn
+    ? button(t("join.to_own_page"), "/me", look)
+    : button(t("join.sign_in"), "/start?next=%2Fme", look);
   const content = html`
+    ${hasJoined && fee_text ? html`<p><b>${t("join.fee")}</b> ${fee_text}</p>` : nothing}
+    ${payment ? html`<div class="buttons">${button(t("join.pay"), payment, { variant: "primary" })}</div>` : nothing}
     <p>${t(hasJoined ? "join.done_next" : "join.waiting_next")}</p>
     <div class="buttons">
-      ${hasJoined ? button(t("join.sign_in"), "/start?next=%2Fme", { variant: "primary" }) : nothing}
-      ${button(t("meet.to_meetings"), `${addresses.meet}/${unit}`)}
+      ${hasJoined ? ownPage : nothing}
+      ${button(t("meet.to_meetings"), `${addresses.meet}/${progress.unit}`)}
     </div>`;
   return step(
     t(hasJoined ? "join.done" : "join.waiting"),
     t(hasJoined ? "join.done_about" : "join.waiting_about", { organisation: nameIn(place) }),
-    html`${card({}, content)}${button(t("join.another"), () => location.reload(), { variant: "tertiary" })}`,
+    html`${card({}, content)}${button(t("join.another"), () => startAfresh(progress), { variant: "tertiary" })}`,
   );
 }
 
@@ -67,19 +84,22 @@ export default function join({ path }) {
   if (readProgress()?.status !== "sent") sessionStorage.removeItem(PROGRESS);
   const code = path.unit && branchCodeIn(path.unit);
   const branches = load(() => readBranches(code));
-  const details = new Details(branches, code, (key, unit) => goTo({ key, unit, status: "sent" }));
+  const fee = load(() => get("/membership/joining/fee", { token: null }));
+  const details = new Details(branches, fee, code, (key, unit) => goTo({ key, unit, status: "sent" }));
   const confirmation = codeForm(
     () => readProgress()?.key ?? "",
-    (status) => goTo({ .../** @type {Progress} */ (readProgress()), status }),
+    (status, isSignedIn) => goTo({ .../** @type {Progress} */ (readProgress()), status, isSignedIn }),
     () => goTo(null),
   );
-  return () =>
-    part(branches, (all) => {
-      const progress = readProgress();
-      if (!progress) return step(t("join.title"), t("join.about"), details.view());
-      if (progress.status !== "sent")
-        return lastStep(progress, all.find((each) => each.code === progress.unit)?.name ?? "");
-      const email = details.sent?.email ?? t("join.your_address");
-      return step(t("join.code_title"), t("join.code_sent", { email }), confirmation());
-    });
+  /** @type {(all: Access["Branch"][], stated: Membership["JoiningFee"]) => Content} */
+  function view(all, stated) {
+    const progress = readProgress();
+    if (!progress) return step(t("join.title"), t("join.about"), details.view());
+    if (progress.status !== "sent")
+      return lastStep(progress, all.find((each) => each.code === progress.unit)?.name ?? "", stated);
+    const email = details.sent?.email ?? t("join.your_address");
+    const about = t(details.isUnmailed ? "join.code_not_sent" : "join.code_sent", { email });
+    return step(t("join.code_title"), about, confirmation());
+  }
+  return () => part(branches, (all) => part(fee, (stated) => view(all, stated)));
 }

@@ -21,6 +21,13 @@ const RECEIPTS = "receipts";
 /** What this tab has sent, the latest first. A receipt holds no name or number. @returns {Receipt[]} */
 export const receipts = () => JSON.parse(sessionStorage.getItem(RECEIPTS) ?? "[]");
 
+const VISITOR = "visitor";
+
+/** What the visitor typed last, for the tab's next form. @returns {{name?: string, phone?: string | null, email?: string | null}} */
+export const visitor = () => JSON.parse(sessionStorage.getItem(VISITOR) ?? "{}");
+
+export const forgetVisitor = () => sessionStorage.removeItem(VISITOR);
+
 /** Joining ends the requests, so their links would delete nothing. */
 export const forgetReceipts = () => sessionStorage.removeItem(RECEIPTS);
 
@@ -31,6 +38,7 @@ export const idInLink = (name) =>
 /** Deletes the request that was sent with the key. @param {string} key */
 export async function withdraw(key) {
   await post("/membership/interest/withdraw", { body: { key }, token: null });
+  forgetVisitor();
   sessionStorage.setItem(RECEIPTS, JSON.stringify(receipts().filter((receipt) => receipt.key !== key)));
 }
 
@@ -70,10 +78,10 @@ export function explainLimit(error) {
  * @param {string} place
  */
 const personFields = (fields, place) => html`
-  ${fields.input("name", t("meet.name"), { maxLength: 100, autocomplete: "name", invalid: t("meet.name_invalid") })}
+  ${fields.input("name", t("meet.name"), { value: visitor().name, maxLength: 100, autocomplete: "name", invalid: t("meet.name_invalid") })}
   <p class="soft">${t("meet.contact_hint")}</p>
-  ${fields.input("phone", t("meet.phone"), { type: "tel", autocomplete: "tel", isOptional: true, invalid: t("meet.phone_invalid", { example: programme.phones.example }) })}
-  ${fields.input("email", t("meet.email"), { type: "email", autocomplete: "email", isOptional: true, invalid: t("form.email") })}
+  ${fields.input("phone", t("meet.phone"), { value: visitor().phone, type: "tel", autocomplete: "tel", isOptional: true, invalid: t("meet.phone_invalid", { example: programme.phones.example }) })}
+  ${fields.input("email", t("meet.email"), { value: visitor().email, type: "email", autocomplete: "email", isOptional: true, invalid: t("form.email") })}
   ${fields.checkbox("consent", t("meet.consent", { organisation: nameIn(place) }), { hint: t("meet.consent_hint") })}`;
 
 /**
@@ -91,6 +99,7 @@ export async function askForContact({ code: unit, name: place }, wish, meeting) 
     const origin = { activity_id: meeting?.id ?? null, conversation_id: idInLink("c") };
     const key = await register({ unit, wish, ...person, consent: true, ...origin }).catch(explainLimit);
     sessionStorage.setItem(RECEIPTS, JSON.stringify([{ key, unit, wish, meeting }, ...receipts()]));
+    sessionStorage.setItem(VISITOR, JSON.stringify(person));
     isSent = true;
   };
   await openForm({

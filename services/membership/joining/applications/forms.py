@@ -1,0 +1,229 @@
+"""Stores the forms within their limits, checks their codes, and deletes them."""
+
+from datetime import timedelta
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, delete, func, select, update
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database import advisory_lock
+from infra.database.queries import is_within
+from infra.errors import Conflict, NotFound, TooManyRequests, invalid
+from infra.events import outbox
+from infra.ids import new_id
+from infra.organisation.tree import Tree, check_open_unit
+from infra.organisation.units import load_tree
+from infra.security.caller import Caller
+from infra.security.mailed_codes import MAX_ATTEMPTS, format_code, is_same_code
+from infra.security.url_keys import digest
+from services.membership.joining.applications.models import (
+    CODE_LIFETIME,
+    RETENTION,
+    Application,
+    ApplicationDeclined,
+    ApplicationSubmitted,
+    Details,
+    details_of,
+    mark_of_email,
+)
+from services.membership.joining.applications.schemas import JoiningRequest
+from services.membership.joining.prospects.models import Prospect
+from services.membership.member_details.attempts import mailbox_of
+from services.membership.member_details.identities import (
+    NameWord,
+    ProspectNameWord,
+    caller_unit,
+    mark_of_first_name,
+)
+from services.membership.member_details.member import HOME_KINDS, Member
+from services.membership.member_details.vault import Vault
+
+FORMS_LOCK = 20261249
+
+MAX_DAILY_MAILS = 3
+
+MAX_UNCONFIRMED_PER_CLIENT = 100
+"""Confirmed forms don't count, so a whole meeting can join from one network address."""
+
+
+MAX_UNCONFIRMED_PER_UNIT = 500
+MAX_PER_CLIENT_IN_FULL_UNIT = 3
+"""A full unit stays open to clients with few forms, so that a robot cannot close it to others."""
+
+
+MAX_DAILY_JOINS_PER_CLIENT = 100
+"""Further applicants wait for a registrar, since a robot can have any number of mailboxes."""
+
+
+RETRY_SECONDS = 3600
+
+SIGN_IN_GRACE = timedelta(minutes=5)
+
+
+def submit_form(
+    session: Session, tree: Tree, vault: Vault, request: JoiningRequest, client: str
+) -> None:
+    """Store a form, and ask for its mail. The call is idempotent, and never looks at the register.
+
+    A form beyond its mailbox's limit is stored like any other, but gets no mail. An error would
+    tell a stranger that the address has been used here.
+    """
+    details = Details(
+        name=request.name,
+        email=request.email,
+        phone=request.phone,
+        birth_date=request.birth_date.isoformat(),
+        street=request.street,
+        postal_code=request.postal_code,
+        city=request.city,
+        gender=request.gender,
+        union=request.union,
+        language=request.language,
+        source=request.source,
+        interest_key=digest(request.interest_key).hex() if request.interest_key else None,
+    )
+    advisory_lock(session, FORMS_LOCK)
+    if stored := lock_by_key(session, request.key):
+        if stored.unit != request.unit or details_of(vault, stored) not in (details, {}):
+            message = "The key belongs to another form. Send a new key."
+            raise Conflict(message, {"key": [message]})
+        return
+    check_open_unit(tree, request.unit, HOME_KINDS)
+    client_mark = vault.index("client", client)
+    check_unconfirmed_limits(session, request.unit, client_mark)
+    application = Application(
+        id=new_id(),
+        key_digest=digest(request.key),
+        unit=request.unit,
+        personal=vault.encrypt(details),
+        email_mark=mark_of_email(vault, details),
+        first_name_mark=mark_of_first_name(vault, request.name),
+        mailbox_mark=free_mailbox_mark(session, vault, request.email),
+        client_mark=client_mark,
+        attempts=0,
+        sent_at=clock.now(),
+    )
+    application.set_status("unconfirmed")
+    session.add(application)
+    if application.mailbox_mark:
+        outbox.append(session, ApplicationSubmitted(application_id=application.id))
+
+
+def check_application(caller: Caller, tree: Tree, application: Application) -> None:
+    """Raise unless the caller may decide on the application."""
+    caller.must_reach(tree, application.unit)
+    if application.status == "unconfirmed":
+        raise NotFound("There is no such application.")
+
+
+def decline(session: Session, application: Application) -> None:
+    if application.status == "joined":
+        raise Conflict("The applicant has joined. End the membership instead.")
+    if application.status == "waiting":
+        application.set_status("declined")
+        outbox.append(session, ApplicationDeclined(application_id=application.id))
+
+
+def delete_expired(session: Session) -> None:
+    session.execute(delete(Application).where(Application.expires_at <= clock.now()))
+    is_old = Application.sent_at <= clock.now() - RETENTION["unconfirmed"]
+    marked = update(Application).where(is_old, Application.client_mark.is_not(None))
+    session.execute(marked.values(client_mark=None))
+
+
+def erase_applications(session: Session, person: Member | Prospect) -> None:
+    """Empty the forms with the person's address and first name. Relatives share addresses.
+
+    Forms outside the caller's unit stay, or an invented record could cancel anybody's.
+    An emptied form is like one whose code was never entered, so it still counts for the limits.
+    """
+    if person.email_mark is None:
+        return
+    names = select(NameWord.mark).filter_by(member_id=person.id)
+    if isinstance(person, Prospect):
+        names = select(ProspectNameWord.mark).filter_by(prospect_id=person.id)
+    forms = update(Application).filter_by(email_mark=person.email_mark)
+    if top := caller_unit():
+        forms = forms.where(is_within(Application.unit, load_tree(session), top))
+    session.execute(
+        forms.where(Application.first_name_mark.in_(names)).values(
+            personal=None,
+            email_mark=None,
+            first_name_mark=None,
+            status="unconfirmed",
+            attempts=MAX_ATTEMPTS,
+            expires_at=clock.now() + RETENTION["unconfirmed"],
+        )
+    )
+
+
+def lock_by_key(session: Session, key: str) -> Application | None:
+    query = select(Application).where(Application.key_digest == digest(key))
+    return session.scalar(query.with_for_update().execution_options(populate_existing=True))
+
+
+def check_unconfirmed_limits(session: Session, unit: str, client_mark: bytes) -> None:
+    """Raise TooManyRequests if the client has too many unconfirmed forms in a day."""
+    is_open = Application.status == "unconfirmed"
+    is_full = (
+        _count_recent_forms(session, is_open & (Application.unit == unit))
+        >= MAX_UNCONFIRMED_PER_UNIT
+    )
+    limit = MAX_PER_CLIENT_IN_FULL_UNIT if is_full else MAX_UNCONFIRMED_PER_CLIENT
+    if _count_recent_forms(session, is_open & (Application.client_mark == client_mark)) >= limit:
+        error = TooManyRequests("Too many forms are unconfirmed. Try again tomorrow.")
+        error.headers["Retry-After"] = str(RETRY_SECONDS)
+        raise error
+
+
+def has_too_many_joins(session: Session, client_mark: bytes | None) -> bool:
+    has_joined = (Application.client_mark == client_mark) & (Application.status == "joined")
+    return _count_recent_forms(session, has_joined) >= MAX_DAILY_JOINS_PER_CLIENT
+
+
+def free_mailbox_mark(session: Session, vault: Vault, email: str) -> bytes | None:
+    """Return the mailbox's blind index, or None if it has had its mails for the day."""
+    mark = vault.index("mailbox", mailbox_of(email))
+    return (
+        mark
+        if _count_recent_forms(session, Application.mailbox_mark == mark) < MAX_DAILY_MAILS
+        else None
+    )
+
+
+def _count_recent_forms(session: Session, where: ColumnElement[bool]) -> int:
+    is_recent = Application.sent_at > clock.now() - RETENTION["unconfirmed"]
+    return session.scalars(select(func.count()).where(where, is_recent)).one()
+
+
+def code_of(vault: Vault, application_id: UUID) -> str:
+    """Derive the code from the id with a secret key, so that it is stored nowhere."""
+    return format_code(vault.index("joining.code", str(application_id)))
+
+
+def is_mailed_code(session: Session, vault: Vault, application: Application, code: str) -> bool:
+    """Whether the code went to the form's address in the last 30 minutes, for any open form.
+
+    A mail can be late, and a form beyond the mailbox's limit gets none.
+    """
+    mailed = select(Application.id).where(
+        Application.email_mark == application.email_mark,
+        Application.mailbox_mark.is_not(None),
+        Application.status == "unconfirmed",
+        Application.sent_at > clock.now() - CODE_LIFETIME,
+    )
+    return any(is_same_code(code, code_of(vault, each)) for each in session.scalars(mailed).all())
+
+
+def use_sign_in(session: Session, key: str) -> UUID:
+    """Return the unconfirmed member whom the form has just made. This works once."""
+    application = lock_by_key(session, key)
+    if application and application.sign_in_mark:
+        mark, application.sign_in_mark = application.sign_in_mark, None
+        member = session.get_one(Member, application.id)
+        is_in_time = clock.now() < application.sent_at + CODE_LIFETIME + SIGN_IN_GRACE
+        is_as_joined = member.email_mark == mark and member.confirmed_at is None
+        if is_in_time and is_as_joined and member.status == "member":
+            return member.id
+    raise invalid("key", "This key signs nobody in. Sign in with a mailed code.")

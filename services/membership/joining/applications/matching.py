@@ -1,0 +1,159 @@
+"""Finds the records that the register already has of an applicant.
+
+Only the confirmed address, or an earlier form's key, identifies an applicant. Anybody can type a
+stranger's name and birthday, so those only make a likely match, which a registrar decides.
+"""
+
+from sqlalchemy import ColumnElement, exists, func, select
+from sqlalchemy.orm import Session
+
+from infra.database.queries import is_within
+from infra.organisation.tree import Tree
+from services.membership.joining.applications.models import (
+    Application,
+    Details,
+    details_of,
+    mark_of_email,
+)
+from services.membership.joining.applications.schemas import KnownMember
+from services.membership.joining.prospects.models import InterestKey, Prospect
+from services.membership.joining.prospects.queries import without_members
+from services.membership.member_details.confirmation import Reason
+from services.membership.member_details.formats import (
+    birth_date_of,
+    fold_name,
+    typed_words,
+    words_of_name,
+)
+from services.membership.member_details.identities import (
+    LONG_PREFIX,
+    NameWord,
+    blocks,
+    caller_unit,
+)
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import PersonalData, Vault
+
+MAX_SHARING_PHONE = 10
+"""A more common number is an office's or a placeholder, and suggests nobody."""
+
+
+def find_member(
+    session: Session, tree: Tree, vault: Vault, application: Application
+) -> KnownMember | None:
+    """Return the closest match among the members with the address whom the caller can see.
+
+    A namesake whom an unrelated unit entered could be invented, and only shares the address.
+    """
+    details = details_of(vault, application)
+    query = select(Member).where(Member.email_mark == mark_of_email(vault, details))
+    top = caller_unit()
+    members = [
+        member
+        for member in session.scalars(query.order_by(Member.id))
+        if top is None or tree.within(member.unit, top)
+    ]
+    name = fold_name(details["name"])
+    namesakes = [each for each in members if fold_name(_name(vault, each.personal)) == name]
+    for member in namesakes:
+        if member.status == "member" and blocks(tree, member, application.unit):
+            return KnownMember(member_id=member.id, relation="member")
+    for member in namesakes:
+        if member.status == "left":
+            return KnownMember(member_id=member.id, relation="former_member")
+    for member in members:
+        if member.status in ("member", "left"):
+            return KnownMember(member_id=member.id, relation="same_address")
+    return None
+
+
+def lock_own_prospects(session: Session, vault: Vault, details: Details) -> list[Prospect]:
+    """Return the prospects with the applicant's address or key, in any unit, earliest first.
+
+    Anybody who knows a prospect's details can add a form to their record. So a key counts only if
+    the record has nothing from another form, or from an officer's registration. People share
+    browsers, so the first name must then be the same too.
+    """
+    email_mark = mark_of_email(vault, details)
+    is_same = Prospect.email_mark == email_mark
+    if key := details["interest_key"]:
+        is_own = InterestKey.digest == bytes.fromhex(key)
+        sent = select(InterestKey.prospect_id).where(is_own)
+        has_others = exists().where(InterestKey.prospect_id == Prospect.id, ~is_own)
+        is_same |= Prospect.id.in_(sent) & ~has_others & ~Prospect.confirmed
+    query = select(Prospect).where(is_same, Prospect.personal.is_not(None)).order_by(Prospect.id)
+    first_name = fold_name(details["name"]).split()[:1]
+    prospects = [
+        each
+        for each in session.scalars(query.with_for_update()).all()
+        if each.email_mark == email_mark
+        or fold_name(_name(vault, each.personal)).split()[:1] == first_name
+    ]
+    own_ids = without_members(session, [each.id for each in prospects])
+    own = (each for each in prospects if each.id in own_ids)
+    return sorted(own, key=lambda each: each.registered_on)
+
+
+def find_likely_members(
+    session: Session, tree: Tree, vault: Vault, application: Application
+) -> dict[Member, list[Reason]]:
+    """Return the present and former members in any unit who may be the applicant, and why."""
+    details = details_of(vault, application)
+    branches = (
+        each for each in tree.path(application.unit) if tree.check_known(each).kind == "branch"
+    )
+    branch = next(branches, application.unit)
+    others = select(Member).where(
+        Member.status.in_(("member", "left")), ~Member.has_code_name, Member.id != application.id
+    )
+    likely: dict[Member, list[Reason]] = {}
+    for member in session.scalars(others.where(_shares_name(tree, vault, details["name"], branch))):
+        is_in_branch = tree.within(member.unit, branch)
+        if reasons := _compare(details, vault.decrypt(member.personal), is_in_branch=is_in_branch):
+            likely[member] = reasons
+    if phone := details["phone"]:
+        sharing = others.where(Member.phone_mark == vault.index("phone", phone))
+        members = session.scalars(sharing.limit(MAX_SHARING_PHONE + 1)).all()
+        for member in members if len(members) <= MAX_SHARING_PHONE else ():
+            likely.setdefault(member, []).append("phone")
+    return likely
+
+
+def _shares_name(tree: Tree, vault: Vault, name: str, branch: str) -> ColumnElement[bool]:
+    """SQL condition: a word of the name begins alike within the branch, or two do anywhere.
+
+    This keeps the number of members to decrypt small.
+    """
+    marks = {vault.index("name_word", word[:LONG_PREFIX]) for word in words_of_name(name)}
+    one = select(NameWord.member_id).where(NameWord.mark.in_(marks))
+    two = one.group_by(NameWord.member_id).having(func.count() > 1)
+    return Member.id.in_(one) & (is_within(Member.unit, tree, branch) | Member.id.in_(two))
+
+
+def _compare(details: Details, known: PersonalData, *, is_in_branch: bool) -> list[Reason]:
+    """With the same birthday, one name in common is enough, since people change surnames."""
+    born = birth_date_of(known.get("birth_date"), known.get("personal_number"))
+    if born is not None and born.isoformat() != details["birth_date"]:
+        return []
+    typed, stored = details["name"], known["name"]
+    is_namesake = _is_part_of(typed, stored) or _is_part_of(stored, typed)
+    street = typed_words(details["street"] or "")
+    is_neighbour = (street and street == typed_words(known.get("street") or "")) or (
+        details["postal_code"] and details["postal_code"] == known.get("postal_code")
+    )
+    evidence: dict[Reason, object] = {
+        "name_and_birth_date": born and words_of_name(typed) & words_of_name(stored),
+        "name_and_address": is_namesake and is_neighbour,
+        "name_and_branch": is_namesake and is_in_branch,
+    }
+    return [reason for reason, holds in evidence.items() if holds]
+
+
+def _is_part_of(name: str, full_name: str) -> bool:
+    """Order, accents and middle names do not count. A first name alone is too little."""
+    words = typed_words(name)
+    return len(words) > 1 and words <= words_of_name(full_name)
+
+
+def _name(vault: Vault, personal: bytes | None) -> str:
+    return str(vault.decrypt(personal or b"").get("name") or "")

@@ -1,0 +1,108 @@
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import TypedDict
+from uuid import UUID
+
+from sqlalchemy import LargeBinary, String
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.correspondence.languages import Language
+from infra.database import Base, Instant
+from infra.security.mailed_codes import MAX_ATTEMPTS
+from services.membership.events import MembershipFact
+from services.membership.member_details.identities import (
+    lock_identities,
+)
+from services.membership.member_details.vault import Vault
+
+CODE_LIFETIME = timedelta(minutes=30)
+
+RETENTION = {
+    "unconfirmed": timedelta(days=1),
+    "waiting": timedelta(days=90),
+    "joined": timedelta(days=1),
+    "declined": timedelta(days=7),
+}
+"""How long an application is kept in each status. The limits count the forms of the last day."""
+
+
+class Details(TypedDict):
+    """What the applicant sent, stored as encrypted JSON. `interest_key` is a hexadecimal digest."""
+
+    name: str
+    email: str
+    phone: str | None
+    birth_date: str
+    street: str | None
+    postal_code: str | None
+    city: str | None
+    gender: str | None
+    union: str | None
+    language: Language
+    source: str
+    interest_key: str | None
+
+
+class Application(Base):
+    """A form from somebody who wants to join. A new member gets its id, and so its access log.
+
+    `key_digest` is the hash of the key with which the browser confirms it. `personal` holds the
+    Details until the applicant has joined. `mailbox_mark` is a blind index of the mailbox that got
+    the code, and None if no mail was sent. `client_mark` is one of the sender's network address,
+    and is kept for a day. An erasure finds the form by `email_mark` and `first_name_mark`.
+
+    `sign_in_mark` is the blind index of the confirmed address, while the key can still sign in.
+    """
+
+    __tablename__ = "application"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    key_digest: Mapped[bytes] = mapped_column(LargeBinary, unique=True, index=True)
+    unit: Mapped[str] = mapped_column(String(64), index=True)
+    status: Mapped[str] = mapped_column(String(12))
+    personal: Mapped[bytes | None] = mapped_column(LargeBinary)
+    email_mark: Mapped[bytes | None] = mapped_column(LargeBinary, index=True)
+    first_name_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
+    mailbox_mark: Mapped[bytes | None] = mapped_column(LargeBinary, index=True)
+    client_mark: Mapped[bytes | None] = mapped_column(LargeBinary, index=True)
+    sign_in_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
+    attempts: Mapped[int]
+    sent_at: Mapped[datetime] = mapped_column(Instant)
+    expires_at: Mapped[datetime] = mapped_column(Instant)
+
+    @classmethod
+    def before_lock(cls, session: Session) -> None:
+        lock_identities(session)
+
+    @property
+    def attempts_left(self) -> int:
+        return MAX_ATTEMPTS - self.attempts if clock.now() < self.sent_at + CODE_LIFETIME else 0
+
+    def set_status(self, status: str) -> None:
+        self.status, self.expires_at = status, clock.now() + RETENTION[status]
+        if status == "joined":
+            self.personal = self.email_mark = self.first_name_mark = None
+
+
+def details_of(vault: Vault, application: Application) -> Details:
+    details: Details = vault.decrypt(application.personal or b"")
+    return details
+
+
+def mark_of_email(vault: Vault, details: Details) -> bytes:
+    return vault.index("email", details["email"].casefold())
+
+
+@dataclass(frozen=True, kw_only=True)
+class ApplicationSubmitted(MembershipFact, subject="application/{application_id}"):
+    """Somebody sent the form for joining, and waits for a mail. It is unverified: count nothing."""
+
+    application_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class ApplicationDeclined(MembershipFact, subject="application/{application_id}"):
+    """A registrar declined a confirmed application for membership."""
+
+    application_id: UUID

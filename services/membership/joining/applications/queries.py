@@ -1,0 +1,91 @@
+"""What mail and the registrars read about applications."""
+
+from uuid import UUID
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.correspondence.recipients import ApplicantLetter, Recipient
+from infra.database.paging import page
+from infra.database.queries import get_row, is_within
+from infra.errors import NotFound
+from infra.organisation.tree import Tree
+from infra.validation.query_strings import UnitPageQuery
+from services.membership.joining.applications.forms import code_of
+from services.membership.joining.applications.matching import find_likely_members, find_member
+from services.membership.joining.applications.models import Application, details_of
+from services.membership.joining.applications.schemas import (
+    Applicant,
+    ApplicationResponse,
+    ApplicationsResponse,
+    LikelyMember,
+)
+from services.membership.member_details.identities import (
+    caller_unit,
+)
+from services.membership.member_details.vault import Vault
+
+
+def letter_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) -> ApplicantLetter:
+    """Return the address, and the code unless the applicant is a member or was declined."""
+    application = get_row(session, Application, application_id)
+    is_open = application.status == "unconfirmed" and application.attempts_left > 0
+    if not (is_open or application.status == "declined"):
+        raise NotFound("The application needs no mail any more.")
+    details = details_of(vault, application)
+    known = find_member(session, tree, vault, application)
+    relation = known.relation if known else None
+    recipient = Recipient(
+        person_id=application.id,
+        unit=application.unit,
+        # Anybody can type a name into the form, so no message repeats it.
+        first_name=None,
+        email=details["email"],
+        address_id=application.id,
+        language=details["language"],
+    )
+    code = code_of(vault, application.id) if is_open and relation != "member" else None
+    return ApplicantLetter(recipient=recipient, code=code, is_shared=relation == "same_address")
+
+
+def list_waiting(
+    session: Session, tree: Tree, vault: Vault | None, query: UnitPageQuery
+) -> ApplicationsResponse:
+    """Return a page of the waiting applications, oldest first. Without a vault, it names nobody."""
+    where = (
+        Application.status == "waiting",
+        is_within(Application.unit, tree, query.unit),
+    )
+    waiting = page(
+        session, select(Application).where(*where), (Application.id,), query, ascending=True
+    )
+    items = [
+        ApplicationResponse(
+            id=each.id,
+            unit=each.unit,
+            unit_name=tree.check_known(each.unit).name,
+            sent_on=clock.day_of(each.sent_at),
+            applicant=_applicant(session, tree, vault, each) if vault else None,
+        )
+        for each in waiting.items
+    ]
+    total = session.scalars(select(func.count()).where(*where)).one()
+    return ApplicationsResponse(items=items, next=waiting.next, total=total)
+
+
+def _applicant(session: Session, tree: Tree, vault: Vault, application: Application) -> Applicant:
+    details = details_of(vault, application)
+    known, top = find_member(session, tree, vault, application), caller_unit()
+    likely = [
+        LikelyMember(member_id=member.id, reasons=reasons)
+        for member, reasons in find_likely_members(session, tree, vault, application).items()
+        if top is None or tree.within(member.unit, top)
+    ]
+    return Applicant(
+        name=details["name"],
+        email=details["email"],
+        phone=details["phone"],
+        known=known,
+        likely=[each for each in likely if not known or each.member_id != known.member_id],
+    )

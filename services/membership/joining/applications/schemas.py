@@ -1,0 +1,127 @@
+from dataclasses import dataclass
+from datetime import date
+from typing import Annotated, Literal
+from uuid import UUID
+
+from marshmallow import ValidationError
+
+from infra import clock
+from infra.correspondence.languages import DEFAULT_LANGUAGE, Language
+from infra.programme.current import PROGRAMME
+from infra.security.mailed_codes import TypedCode
+from infra.validation.fields import Text, UnitCode, Word
+from services.membership.joining.interest_form import Key
+from services.membership.member_details.confirmation import Reason
+from services.membership.member_details.formats import Email, Phone, PostalCode
+from services.membership.member_details.genders import GENDERS
+
+EARLIEST_BIRTH = date(1900, 1, 1)
+
+
+@dataclass(frozen=True, kw_only=True)
+class JoiningRequest:
+    """A person's own request to join. The page generates `key`, and confirms the form with it.
+
+    `interest_key` is the key of an earlier `POST /interest`. It proves that this is that prospect,
+    if it is the prospect's only form.
+    """
+
+    key: Key
+    unit: UnitCode
+    name: Annotated[str, Text(high=100)]
+    email: Email
+    phone: Phone | None = None
+    birth_date: date
+    street: Annotated[str | None, Text(high=100)] = None
+    postal_code: PostalCode | None = None
+    city: Annotated[str | None, Text(high=100)] = None
+    gender: Annotated[str | None, Word(*GENDERS)] = None
+    union: Annotated[str | None, Text(high=100)] = None
+    """The name of the person's trade union. It needs `union_consent`."""
+    union_consent: bool = False
+    language: Language = DEFAULT_LANGUAGE
+    consent: bool
+    source: Literal["digital", "conversation"] = "digital"
+    interest_key: Key | None = None
+
+    def __post_init__(self) -> None:
+        if not self.consent:
+            raise ValidationError("The person must agree that this is stored.", "consent")
+        if not EARLIEST_BIRTH <= self.birth_date <= clock.today():
+            raise ValidationError("Use a day between the year 1900 and today.", "birth_date")
+        if self.union and not PROGRAMME.features.trade_unions:
+            message = "This organisation stores no trade unions. Leave the field out."
+            raise ValidationError(message, "union")
+        if self.union and not self.union_consent:
+            message = "The person must agree that the union is stored. Else leave it out."
+            raise ValidationError(message, "union_consent")
+
+
+@dataclass(frozen=True, kw_only=True)
+class JoiningResponse:
+    """An empty object, so that the response does not reveal whether the person is a member."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConfirmationRequest:
+    key: Key
+    code: TypedCode
+
+
+@dataclass(frozen=True, kw_only=True)
+class DecisionRequest:
+    """An empty object."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ApplicationStatus:
+    """A `waiting` application needs a registrar's decision."""
+
+    status: Literal["waiting", "joined", "declined"]
+
+
+@dataclass(frozen=True, kw_only=True)
+class KnownMember:
+    """A member with the applicant's address: the same person, or somebody who shares it."""
+
+    member_id: UUID
+    relation: Literal["member", "former_member", "same_address"]
+
+
+@dataclass(frozen=True, kw_only=True)
+class LikelyMember:
+    """A present or former member who may be the applicant."""
+
+    member_id: UUID
+    reasons: list[Reason]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Applicant:
+    """`known` and `likely` have only members whom the caller can see."""
+
+    name: str
+    email: str
+    phone: str | None
+    known: KnownMember | None
+    likely: list[LikelyMember]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ApplicationResponse:
+    """`applicant` is null without an `X-Purpose` header."""
+
+    id: UUID
+    unit: UnitCode
+    unit_name: str
+    sent_on: date
+    applicant: Applicant | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ApplicationsResponse:
+    """A page of applications, and the `total` of all pages."""
+
+    items: list[ApplicationResponse]
+    next: str | None
+    total: int

@@ -1,0 +1,51 @@
+"""The party's rule for joining, and its fee."""
+
+from dataclasses import dataclass
+from typing import Annotated
+
+from marshmallow import validate
+from sqlalchemy import String
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra.database import Base, upsert_all
+from infra.validation.fields import Text
+from infra.validation.schema import from_attributes
+
+
+class JoiningSettings(Base):
+    """The party's rule for joining. There is one row, or none if it was never changed."""
+
+    __tablename__ = "joining_settings"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    needs_approval: Mapped[bool]
+    fee_text: Mapped[str | None] = mapped_column(String(300))
+    payment_url: Mapped[str | None] = mapped_column(String(500))
+
+
+@dataclass(frozen=True, kw_only=True)
+class JoiningFee:
+    """What the form says about the fee, and the page of the fee system where new members pay."""
+
+    fee_text: Annotated[str | None, Text(high=300)] = None
+    payment_url: Annotated[
+        str | None,
+        Text(high=500, metadata={"example": "https://party.example/pay"}),
+        validate.URL(schemes={"https"}, error="Not an https:// address."),
+    ] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class JoiningRule(JoiningFee):
+    """With `needs_approval`, nobody joins by the public form until a registrar approves."""
+
+    needs_approval: bool
+
+
+def get_rule(session: Session) -> JoiningRule:
+    stored = session.get(JoiningSettings, 1)
+    return from_attributes(JoiningRule, stored) if stored else JoiningRule(needs_approval=False)
+
+
+def set_rule(session: Session, rule: JoiningRule) -> None:
+    upsert_all(session, JoiningSettings, [{"id": 1, **vars(rule)}], *vars(rule))

@@ -1,0 +1,139 @@
+"""Confirms members who joined by themselves, unless a likely match waits for a registrar.
+
+A match tells that somebody else is or was a member. So no page, log or export shows it to the
+person who joined.
+"""
+
+from collections.abc import Collection
+from typing import Literal
+from uuid import UUID
+
+from sqlalchemy import JSON, ColumnElement, delete, exists, or_, select
+from sqlalchemy.orm import Mapped, Session, aliased, mapped_column
+
+from infra import clock, context
+from infra.database import Base
+from infra.errors import Conflict
+from infra.events import outbox
+from infra.ids import new_id
+from infra.texts import TEXTS
+from services.membership.member_details.access_log import WITHHELD, log_access
+from services.membership.member_details.events import MemberConfirmed
+from services.membership.member_details.member import Member
+
+Reason = Literal["name_and_birth_date", "name_and_address", "name_and_branch", "phone"]
+
+MATCHING = TEXTS["purposes"]["match"]
+
+
+class LikelyMatch(Base):
+    """A member who joined by themselves, and an earlier record that may be the same person's.
+
+    `holds_confirmation` is true if a payment or a call would have confirmed the member.
+    """
+
+    __tablename__ = "likely_match"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True, default=new_id)
+    member_id: Mapped[UUID] = mapped_column(index=True)
+    earlier_id: Mapped[UUID] = mapped_column(index=True)
+    reasons: Mapped[list[Reason]] = mapped_column(JSON)
+    is_dismissed: Mapped[bool] = mapped_column(default=False)
+    holds_confirmation: Mapped[bool] = mapped_column(default=False)
+
+    @classmethod
+    def is_undecided(cls) -> ColumnElement[bool]:
+        """A merge decides a match, and voiding the merge opens it again."""
+        earlier = aliased(Member)
+        remains = exists().where(earlier.id == cls.earlier_id, earlier.status != "merged")
+        return ~cls.is_dismissed & remains
+
+
+class UndecidedMatch(Conflict):
+    """Log the access to `member_ids` before sending this error to a caller."""
+
+    def __init__(self, member_ids: Collection[UUID]) -> None:
+        super().__init__(
+            "A registrar must first decide whether this person is already in the register. "
+            "If your unit's applications do not list them, ask a registrar higher up."
+        )
+        self.member_ids = member_ids
+        self.more["undecided_match"] = True
+
+
+def undecided_matches(session: Session, member: Member) -> list[LikelyMatch]:
+    if member.confirmed_at is not None:
+        return []
+    query = select(LikelyMatch).filter_by(member_id=member.id)
+    return list(session.scalars(query.where(LikelyMatch.is_undecided())))
+
+
+def check_matches_decided(session: Session, member: Member) -> None:
+    if matches := undecided_matches(session, member):
+        raise UndecidedMatch([each.earlier_id for each in matches])
+
+
+def confirm_member(session: Session, member: Member) -> bool:
+    """Confirm a current member, who must be locked. Return whether that changed anything.
+
+    With an undecided match, the confirmation is held until the decision.
+    """
+    if member.confirmed_at is not None or member.status != "member":
+        return False
+    if matches := undecided_matches(session, member):
+        # The caller can see that the member stays unconfirmed, and infer the match.
+        revealed = [each.earlier_id for each in matches if not each.holds_confirmation]
+        who = context.current().caller or "service:membership"
+        log_comparison(session, who=who, members=revealed, purpose=MATCHING, what="duplicate")
+        for each in matches:
+            each.holds_confirmation = True
+        return False
+    member.confirmed_at = clock.now()
+    outbox.append(session, MemberConfirmed(member_id=member.id, confirmed_at=member.confirmed_at))
+    return True
+
+
+def release_confirmation(session: Session, member: Member) -> bool:
+    """Confirm a locked member whose confirmation was held, if no match is left to decide."""
+    held = exists().where(LikelyMatch.member_id == member.id, LikelyMatch.holds_confirmation)
+    return bool(session.scalar(select(held))) and confirm_member(session, member)
+
+
+def log_comparison(
+    session: Session, *, who: str, members: Collection[UUID], purpose: str, what: str
+) -> None:
+    """Log that members were read as possible duplicates. The unconfirmed ones are not told."""
+    query = select(Member.id).where(Member.id.in_(members), Member.confirmed_at.is_(None))
+    unconfirmed = set(session.scalars(query))
+    log_access(session, who=who, members=unconfirmed, purpose=purpose, what=WITHHELD)
+    log_access(session, who=who, members=set(members) - unconfirmed, purpose=purpose, what=what)
+
+
+def copy_matches(session: Session, from_id: UUID, into_id: UUID) -> None:
+    """Give a merge's target the duplicate's matches. The duplicate keeps its own, for a void."""
+    is_confirmed = session.get_one(Member, into_id).confirmed_at is not None
+    of_target = session.scalars(select(LikelyMatch).where(_concerns(into_id)))
+    known = {into_id, *(one for each in of_target for one in (each.member_id, each.earlier_id))}
+    matches = select(LikelyMatch).where(_concerns(from_id), LikelyMatch.is_undecided())
+    for each in session.scalars(matches).all():
+        if each.earlier_id == from_id and each.member_id not in known:
+            pair = {"member_id": each.member_id, "earlier_id": into_id}
+        elif each.member_id == from_id and each.earlier_id not in known and not is_confirmed:
+            pair = {"member_id": into_id, "earlier_id": each.earlier_id}
+        else:
+            continue
+        session.add(LikelyMatch(**pair, reasons=each.reasons))
+
+
+def erase_matches(session: Session, member_id: UUID) -> None:
+    """Delete the member's matches, and confirm those who waited only for them."""
+    held = select(LikelyMatch.member_id).filter_by(earlier_id=member_id, holds_confirmation=True)
+    waiting = select(Member).where(Member.id.in_(held)).order_by(Member.id)
+    members = session.scalars(waiting.with_for_update()).all()
+    session.execute(delete(LikelyMatch).where(_concerns(member_id)))
+    for member in members:
+        confirm_member(session, member)
+
+
+def _concerns(member_id: UUID) -> ColumnElement[bool]:
+    return or_(LikelyMatch.member_id == member_id, LikelyMatch.earlier_id == member_id)

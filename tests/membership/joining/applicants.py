@@ -1,0 +1,91 @@
+"""People who send the public forms, with a plain session."""
+
+from datetime import date
+from typing import Any
+from uuid import UUID, uuid4
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.correspondence.recipients import ApplicantLetter
+from infra.events.outbox import OutboxRow
+from services.membership.joining.applications import forms
+from services.membership.joining.applications.forms import code_of
+from services.membership.joining.applications.models import Application
+from services.membership.joining.applications.queries import letter_to
+from services.membership.joining.applications.schemas import ConfirmationRequest, JoiningRequest
+from services.membership.joining.applications.settings import JoiningRule, set_rule
+from services.membership.joining.interest_form import InterestRequest, register_interest
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+from services.membership.organisation.units import lock_tree
+from services.membership.register import admissions
+from services.membership.register.joins import join
+from services.membership.register.memberships import LeaveRequest, end_membership
+from tests.membership.concurrency import locked
+from tests.membership.factories.members import join_request
+
+BORN = date(1980, 5, 17)
+ASA: dict[str, Any] = {"name": "Åsa Öberg", "email": "asa@example.se", "phone": "+46701740605"}
+
+
+class Form:
+    """A form that has been sent."""
+
+    def __init__(self, session: Session, vault: Vault, client: str = "", **changes: Any) -> None:
+        self.session, self.vault, self.tree = session, vault, lock_tree(session)
+        values: dict[str, Any] = {
+            "key": uuid4().hex,
+            "unit": "1280",
+            "consent": True,
+            "birth_date": BORN,
+        }
+        self.request = JoiningRequest(**values | ASA | changes)
+        forms.submit_form(session, self.tree, vault, self.request, client)
+        self.row = session.scalars(select(Application).order_by(Application.id.desc())).all()[0]
+        self.code = code_of(vault, self.row.id)
+
+    def confirm(self, code: str | None = None) -> str | int:
+        """Return the status, or the attempts that are left."""
+        request = ConfirmationRequest(key=self.request.key, code=code or self.code)
+        row, attempts_left = admissions.confirm_form(self.session, self.tree, self.vault, request)
+        return row.status if row else attempts_left
+
+    def letter(self) -> ApplicantLetter:
+        return letter_to(self.session, self.tree, self.vault, self.row.id)
+
+    def approve(self) -> None:
+        admissions.approve(self.session, self.tree, self.vault, self.row)
+
+
+def members(session: Session) -> list[Member]:
+    return list(session.scalars(select(Member)))
+
+
+def published(session: Session, name: str) -> int:
+    session.flush()
+    return len(session.scalars(select(OutboxRow.id).where(OutboxRow.name.contains(name))).all())
+
+
+def register(session: Session, vault: Vault, **changes: Any) -> Member:
+    member, _ = join(session, lock_tree(session), join_request(**ASA | changes), vault)
+    return session.get_one(Member, member.id)
+
+
+def leave(session: Session, member_id: UUID) -> None:
+    end_membership(
+        session,
+        locked(session, Member, member_id),
+        LeaveRequest(left_on=clock.today(), reason="own_request"),
+    )
+
+
+def show_interest(session: Session, vault: Vault, **changes: Any) -> str:
+    values = {"key": uuid4().hex, "unit": "1281", "wish": "come", "consent": True, **ASA, **changes}
+    register_interest(session, lock_tree(session), InterestRequest(**values), vault)
+    return str(values["key"])
+
+
+def require_approval(session: Session, is_needed: bool = True) -> None:
+    set_rule(session, JoiningRule(needs_approval=is_needed))

@@ -118,8 +118,10 @@ class MembershipFactory(Factory):
 
     def unconfirmed_member(self, **changes: Any) -> str:
         """Join with the public form, and return the member's id."""
+        # Once the code's mail is sent, the feed has all earlier joins.
+        confirmation = self.joining_code(**changes)
         head = self.api.head("membership")
-        self.write("POST", "/joining/confirm", self.joining_code(**changes))
+        self.write("POST", "/joining/confirm", confirmation)
         events = self.api.feed("membership", head)
         [joined] = (each for each in events if each["type"] == "membership.member_joined.v1")
         return str(joined["data"]["member_id"])

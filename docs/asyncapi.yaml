@@ -5457,6 +5457,7 @@ components:
             prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             has_code_name: false
             imported: false
+            imported_on: '2026-05-01'
             confirmed_at: '2026-05-01T16:20:31.482913Z'
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
@@ -8433,12 +8434,12 @@ components:
       - role
       - ended_on
       - first
-      - days_since_joined
     membership.assignment_started.v1:
       title: membership.assignment_started.v1
       description: A member started an assignment (a role or a task) in a unit. `first` is true for the
-        member's first assignment. `days_since_joined` counts from the member's latest join date. `imported`
-        is true if it came from a file, and its holder is then not invited.
+        member's first assignment. `days_since_joined` counts from the member's latest join date, and
+        is omitted if that day is unknown. `imported` is true if the assignment came from a file, and
+        its holder is then not invited.
       x-subject: assignment/{assignment_id}
       type: object
       properties:
@@ -8494,7 +8495,6 @@ components:
       - role
       - started_on
       - first
-      - days_since_joined
     membership.assignment_voided.v1:
       title: membership.assignment_voided.v1
       description: The earlier events about an assignment were wrong. Subscribers should undo its start
@@ -8556,7 +8556,6 @@ components:
       - role
       - started_on
       - first
-      - days_since_joined
       - revision
     membership.commitment_fulfilled.v1:
       title: membership.commitment_fulfilled.v1
@@ -8677,11 +8676,14 @@ components:
       - member_id
     membership.member_joined.v1:
       title: membership.member_joined.v1
-      description: A person joined or rejoined the party. `rejoined` is true for a former member. `was_prospect`
-        is true if the person was a prospect before joining. `prospect_id` is omitted when a correction
-        republishes this event. `has_code_name` is true if a correction concerns a record that is owed
-        no education. `imported` is true if the membership came from a file. Such a member gets no welcome
-        by mail. `confirmed_at` is omitted while a person who joined by themselves is unconfirmed.
+      description: A person joined or rejoined the party. `joined_on` is a day, a month or a year. It
+        is omitted if it is unknown, and such a member is no recruit. Only a member with an exact day
+        is owed a welcome. `rejoined` is true for a former member. `was_prospect` is true if the person
+        was a prospect before joining. `prospect_id` is omitted when a correction republishes this event.
+        `has_code_name` is true if a correction concerns a record that is owed no education. `imported`
+        is true if the membership came from a file. Such a member gets no welcome by mail. `imported_on`
+        is the day on which a membership that began elsewhere entered the register. `confirmed_at` is
+        omitted while a person who joined by themselves is unconfirmed.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -8701,7 +8703,11 @@ components:
           - 1280-rosengard
         joined_on:
           type: string
-          format: date
+          pattern: ^[0-9]{4}(-[0-9]{2}){0,2}$
+          examples:
+          - '2026-05-01'
+          - 2026-05
+          - '2026'
         source:
           type: string
           enum:
@@ -8730,13 +8736,15 @@ components:
           type: boolean
         imported:
           type: boolean
+        imported_on:
+          type: string
+          format: date
         confirmed_at:
           type: string
           format: date-time
       required:
       - member_id
       - unit
-      - joined_on
       - source
       - rejoined
     membership.member_left.v1:
@@ -8809,7 +8817,11 @@ components:
           - 1280-rosengard
         joined_on:
           type: string
-          format: date
+          pattern: ^[0-9]{4}(-[0-9]{2}){0,2}$
+          examples:
+          - '2026-05-01'
+          - 2026-05
+          - '2026'
         source:
           type: string
           enum:
@@ -8887,7 +8899,6 @@ components:
       - member_id
       - into_id
       - unit
-      - joined_on
       - source
       - transfers
     membership.member_transferred.v1:
@@ -8987,7 +8998,11 @@ components:
           - 1280-rosengard
         joined_on:
           type: string
-          format: date
+          pattern: ^[0-9]{4}(-[0-9]{2}){0,2}$
+          examples:
+          - '2026-05-01'
+          - 2026-05
+          - '2026'
         source:
           type: string
           enum:
@@ -9066,7 +9081,6 @@ components:
       required:
       - member_id
       - unit
-      - joined_on
       - source
       - transfers
       - revision

@@ -1,7 +1,6 @@
 """`samtal setup`: appoints the first leader, at the first start and as the last resort."""
 
 import time
-from datetime import date
 
 import click
 
@@ -166,13 +165,11 @@ def _named(text: str) -> str:
 
 
 def _register(client: Client, name: str, email: str, unit: str) -> str:
-    # So early that the chair gets no welcome, and counts as recruited on no board in use.
-    joined_on = date(clock.today().year - 2, 1, 1)
-    body = {"id": new_id(), "name": name, "email": email, "unit": unit, "joined_on": joined_on}
+    body = {"id": new_id(), "name": name, "email": email, "unit": unit, "joined_on": None}
     member = client.post(
         "membership", "/members", {**body, "source": "import", "recruited_by": SETUP}
     )
-    _say(f"Registered as a member since {joined_on}. An import of the register corrects that day.")
+    _say("Registered as a member. The joining day is unknown until an import of the register.")
     return str(member["id"])
 
 
@@ -212,7 +209,8 @@ def _search(client: Client, **criteria: str) -> list[Json]:
 
 def _describe(client: Client, member: Json) -> str:
     unit = client.get("membership", f"/units/{member['unit']}")["name"]
-    return f"{member['contact']['name']} in {unit}, a member since {member['joined_on']}"
+    since = f", a member since {member['joined_on']}" if member["joined_on"] else ""
+    return f"{member['contact']['name']} in {unit}{since}"
 
 
 def _say(text: str) -> None:

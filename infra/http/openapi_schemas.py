@@ -13,6 +13,7 @@ from marshmallow import fields
 from infra.http.batch import BatchItems
 from infra.http.openapi_descriptions import describe_name, field_docstring
 from infra.validation.fields import Day, Id, IdOrNew
+from infra.validation.partial_dates import PartialDay
 from infra.validation.schema import UNSET, TypedSchema, schema_of
 
 JsonSchema = dict[str, Any]
@@ -30,6 +31,7 @@ class Schemas(OpenAPIConverter):
         super().__init__(*args, **kwargs)
         self.map_to_openapi_type(Id, "string", "uuid")  # type: ignore[no-untyped-call]
         self.map_to_openapi_type(Day, "string", "date")  # type: ignore[no-untyped-call]
+        self.map_to_openapi_type(PartialDay, "string", None)  # type: ignore[no-untyped-call]
 
     def reference(self, cls: type[Any]) -> JsonSchema:
         reference: JsonSchema = self.resolve_nested_schema(schema_of(cls))  # type: ignore[no-untyped-call]

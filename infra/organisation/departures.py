@@ -3,7 +3,7 @@
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import Any, NamedTuple
+from typing import Annotated, Any, NamedTuple
 from uuid import UUID
 
 from sqlalchemy import select
@@ -12,6 +12,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import upsert_all
 from infra.events.event import Event
 from infra.validation.fields import UnitCode
+from infra.validation.partial_dates import LONG_AGO, PartialDay, first_day
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -24,8 +25,10 @@ class MemberData:
 
 @dataclass(frozen=True, kw_only=True)
 class JoinedData(MemberData):
+    """`joined_on` is the first day on which the membership may have begun. Never show it."""
+
     unit: UnitCode
-    joined_on: date
+    joined_on: Annotated[date, PartialDay(post_load=first_day)] = LONG_AGO
     previous_left_on: date | None = None
 
 

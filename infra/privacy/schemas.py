@@ -2,8 +2,9 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from datetime import date
 from uuid import UUID
+
+from infra.validation.partial_dates import PartialDate
 
 Rows = list[Mapping[str, object]]
 
@@ -30,9 +31,10 @@ class HistoryEntry:
 
     `title` names the meeting, course, post or mailing, and `by` the officer who called. `about_id`
     is the id of a meeting or a course session. Only callers who reach its `unit` get an entry.
+    Only the day of joining can be a month, a year or unknown.
     """
 
-    on: date
+    on: PartialDate | None
     kind: str
     word: str | None = None
     title: str | None = None

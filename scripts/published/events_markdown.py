@@ -6,6 +6,7 @@ from typing import Any
 import orjson
 
 from infra.events.event import Fact
+from infra.validation import partial_dates
 from infra.validation.fields import CODE_PATTERN
 from samtal.catalogue import summary
 from samtal.subscriptions import Subscribed
@@ -90,6 +91,8 @@ def describe(schema: Schema) -> str:
             return ", ".join(f"`{option}`" for option in options)
         case {"format": name}:
             return FORMATS[name]
+        case {"pattern": partial_dates.PATTERN}:
+            return "day, month or year"
         case {"type": "boolean"}:
             return "true or false"
         case {"type": "integer" | "number"}:

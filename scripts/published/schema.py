@@ -10,6 +10,7 @@ from marshmallow import fields
 
 from infra.events.event import Fact, as_published
 from infra.validation.fields import Code, Day, Id
+from infra.validation.partial_dates import PartialDay
 from infra.validation.schema import schema_of
 
 Schema = dict[str, Any]
@@ -30,6 +31,7 @@ LIMITS = {"enum", "format", "examples", "minimum"}
 CONVERTER = OpenAPIConverter("3.1.0", lambda _: None, APISpec("events", "1", "3.1.0"))
 CONVERTER.map_to_openapi_type(Id, "string", "uuid")  # type: ignore[no-untyped-call]
 CONVERTER.map_to_openapi_type(Day, "string", "date")  # type: ignore[no-untyped-call]
+CONVERTER.map_to_openapi_type(PartialDay, "string", None)  # type: ignore[no-untyped-call]
 
 
 def of(fact: type[Fact]) -> Schema:

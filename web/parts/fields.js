@@ -96,6 +96,17 @@ export class Fields {
   }
 
   /**
+   * An optional day, month or year in the past. A browser's date field takes only whole days.
+   * @param {string} name
+   * @param {string} label
+   * @param {FieldOptions & Valued & {autocomplete?: string}} options
+   */
+  partialDate(name, label, options = {}) {
+    const texts = { hint: t("form.partial_date"), invalid: t("form.partial_date_invalid") };
+    return this.input(name, label, { isOptional: true, maxLength: 10, ...texts, ...options });
+  }
+
+  /**
    * @param {string} name
    * @param {string} label
    * @param {FieldOptions & Valued & {maxLength?: number, rows?: number}} options

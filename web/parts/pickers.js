@@ -117,5 +117,5 @@ export const pickByName = (title, { unit, purpose, name = "" }) =>
       return items.filter((member) => !member.left_on);
     },
     name: (member) => member.name,
-    about: (member) => t("picker.since", { unit: member.unit_name, year: member.joined_on.slice(0, 4) }),
+    about: ({ unit_name: unit, joined_on: day }) => (day ? t("picker.since", { unit, year: day.slice(0, 4) }) : unit),
   });

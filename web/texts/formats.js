@@ -26,8 +26,15 @@ export function formatDate(when, options, region = locale) {
   return format.format(new Date(when));
 }
 
-/** `22 sep. 2026` @param {When} when */
-export const formatDay = (when) => formatDate(when, { day: "numeric", month: "short", year: "numeric" });
+/** `22 sep. 2026`, or `sep. 2026` for a month and `2026` for a year. @param {When} when */
+export function formatDay(when) {
+  if (typeof when !== "string" || when.length >= 10)
+    return formatDate(when, { day: "numeric", month: "short", year: "numeric" });
+  return when.length === 4 ? when : formatDate(`${when}-01`, { month: "short", year: "numeric" });
+}
+
+/** The earliest day that a day, a month, a year or an unknown date may mean. @param {string | null} date */
+export const firstDay = (date) => `${date ?? "1900"}-01-01`.slice(0, 10);
 
 /** `tisdag 22 september`, with the year unless it is this one. @param {When} when */
 export function formatLongDay(when) {

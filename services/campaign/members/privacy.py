@@ -79,7 +79,7 @@ SECTIONS = {
         select(CalendarKey.made_at, CalendarKey.revoked_at, CalendarKey.unit), CalendarKey.creator
     ),
     "own_calendar": Section(select(MemberCalendar.made_at), MemberCalendar.member_id),
-    "units": Section(select(MemberUnit.since, MemberUnit.unit), MemberUnit.member_id),
+    "units": Section(select(MemberUnit.unit), MemberUnit.member_id),
     "posts": Section(
         select(BoardSeat.started_on, BoardSeat.ended_on, BoardSeat.role, BoardSeat.unit),
         BoardSeat.member_id,

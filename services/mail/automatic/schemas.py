@@ -3,12 +3,13 @@ from datetime import date
 from uuid import UUID
 
 from infra.validation.fields import UnitCode
+from infra.validation.partial_dates import PartialDate
 
 
 @dataclass(frozen=True, kw_only=True)
 class JoinedData:
     member_id: UUID
-    joined_on: date
+    joined_on: PartialDate | None = None
     previous_left_on: date | None = None
     revision: int | None = None
     prospect_id: UUID | None = None

@@ -45,7 +45,9 @@ def queue_welcomes(session: Session, events: Sequence[Event[JoinedData]]) -> Non
     for event in new_events(session, events):
         join = event.data
         may_be_new = join.revision is None or join.previous_left_on is not None
-        if may_be_new and not join.imported and join.joined_on >= clock.today() - WELCOME_PERIOD:
+        day = join.joined_on
+        is_recent = isinstance(day, date) and day >= clock.today() - WELCOME_PERIOD
+        if may_be_new and is_recent and not join.imported:
             message_id = automatic_id(join.member_id, f"welcome {join.previous_left_on}")
             _queue(session, new_message(id=message_id, kind="welcome"), join.member_id)
 

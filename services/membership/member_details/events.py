@@ -5,6 +5,7 @@ from uuid import UUID
 
 from infra.programme.vocabulary import SOURCES
 from infra.validation.fields import Count, UnitCode, Word
+from infra.validation.partial_dates import PartialDate
 from services.membership.events import MembershipFact
 
 LEAVE_REASONS = ("own_request", "unpaid", "death", "exclusion")
@@ -21,16 +22,20 @@ Subscribers should treat events with a lower revision as void.
 class MemberJoined(MembershipFact, subject="member/{member_id}"):
     """A person joined or rejoined the party.
 
+    `joined_on` is a day, a month or a year. It is omitted if it is unknown, and such a member is no
+    recruit. Only a member with an exact day is owed a welcome.
+
     `rejoined` is true for a former member. `was_prospect` is true if the person was a prospect
     before joining. `prospect_id` is omitted when a correction republishes this event.
     `has_code_name` is true if a correction concerns a record that is owed no education.
     `imported` is true if the membership came from a file. Such a member gets no welcome by mail.
+    `imported_on` is the day on which a membership that began elsewhere entered the register.
     `confirmed_at` is omitted while a person who joined by themselves is unconfirmed.
     """
 
     member_id: UUID
     unit: UnitCode
-    joined_on: date
+    joined_on: PartialDate | None = None
     source: Source
     rejoined: bool
     previous_left_on: date | None = None
@@ -39,6 +44,7 @@ class MemberJoined(MembershipFact, subject="member/{member_id}"):
     prospect_id: UUID | None = None
     has_code_name: bool | None = None
     imported: bool | None = None
+    imported_on: date | None = None
     confirmed_at: datetime | None = None
 
 
@@ -96,7 +102,7 @@ class MemberMerged(MembershipFact, subject="member/{member_id}"):
     member_id: UUID
     into_id: UUID
     unit: UnitCode
-    joined_on: date
+    joined_on: PartialDate | None = None
     source: Source
     transfers: list[UndoneTransfer]
     previous_left_on: date | None = None
@@ -119,7 +125,7 @@ class MembershipVoided(MembershipFact, subject="member/{member_id}"):
 
     member_id: UUID
     unit: UnitCode
-    joined_on: date
+    joined_on: PartialDate | None = None
     source: Source
     transfers: list[UndoneTransfer]
     revision: Revision

@@ -16,6 +16,14 @@ from infra.country.postal_codes import normalise_postal_code
 from infra.programme.current import PROGRAMME
 from infra.texts.sorting import PLAIN_LETTERS
 from infra.validation.fields import Text, check_distinct
+from infra.validation.partial_dates import (
+    PartialDate,
+    first_day,
+    includes,
+    last_day,
+    precision_of,
+    with_precision,
+)
 from infra.validation.text_fields import PatternText
 from services.membership.member_details.vault import PersonalData
 
@@ -56,25 +64,20 @@ def normalise_personal_number(text: str) -> str:
     return PERSONAL_NUMBERS.normalise(text)
 
 
-def birth_date_of(birth_date: date | str | None, personal_number: str | None) -> date | None:
-    """Return the birth date, falling back to the date in the personal number."""
-    if isinstance(birth_date, str):
-        return date.fromisoformat(birth_date)
-    if birth_date is None and personal_number is not None:
-        return PERSONAL_NUMBERS.birth_date(personal_number)
-    return birth_date
+def birth_date_of(birth_date: PartialDate | None, number: str | None) -> PartialDate | None:
+    """Return the birth date, or the one in the personal number if that says more."""
+    in_number = PERSONAL_NUMBERS.birth_date(number) if number else None
+    if not birth_date or includes(birth_date, in_number):
+        return in_number
+    return with_precision(first_day(birth_date), precision_of(birth_date))
 
 
-def is_younger(person: PersonalData, age: int, today: date) -> bool:
-    """Return whether the person is younger than the given age.
-
-    Returns False if the birth date is unknown.
-    """
+def is_younger(person: PersonalData, age: int, today: date) -> bool | None:
+    """Return whether the person is younger than `age`, or None if the birth date does not tell."""
     born = birth_date_of(person["birth_date"], person["personal_number"])
-    if born is None:
-        return False
-    had_birthday = (today.month, today.day) >= (born.month, born.day)
-    return today.year - born.year - (not had_birthday) < age
+    limit = (today.year - age, today.month, today.day)
+    surely, perhaps = (day.timetuple()[:3] > limit for day in (first_day(born), last_day(born)))
+    return surely if surely == perhaps else None
 
 
 def normalise_email(text: str) -> str:

@@ -184,7 +184,7 @@ def identity_indexes_of(vault: Vault, person: PersonalData) -> dict[str, bytes |
         "name_phone": phone and f"{name}/{phone}",
         "email": email,
         "phone": phone,
-        "name_birth": born and f"{name}/{born}",
+        "name_birth": f"{name}/{born}" if isinstance(born, date) else None,
         "member_number": person.get("member_number"),
     }
     return {

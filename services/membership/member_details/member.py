@@ -9,7 +9,17 @@ from uuid import UUID
 
 import orjson
 from marshmallow import ValidationError
-from sqlalchemy import JSON, ColumnElement, ForeignKey, LargeBinary, String, false, types
+from sqlalchemy import (
+    JSON,
+    ColumnElement,
+    ForeignKey,
+    LargeBinary,
+    String,
+    case,
+    false,
+    func,
+    types,
+)
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra import clock, context
@@ -21,6 +31,13 @@ from infra.programme.current import PROGRAMME
 from infra.programme.vocabulary import SOURCES
 from infra.validation.date_checks import check_not_before, check_not_future
 from infra.validation.fields import Text, UnitCode, Word, check_distinct
+from infra.validation.partial_dates import (
+    LENGTHS,
+    PartialDate,
+    first_day,
+    precision_of,
+    with_precision,
+)
 from infra.validation.schema import UNSET, from_attributes, provided_fields
 from services.membership.member_details.events import LEAVE_REASONS
 from services.membership.member_details.formats import (
@@ -44,10 +61,35 @@ HOME_KINDS = ("branch", "association", "club")
 WELCOME, WRITE = "membership:welcome", "membership:write"
 
 
-class Member(Base):
+class Joining:
+    """Mixin for the start of a membership, of which the day, the month or the year may be unknown.
+
+    `joined_on` is the first day on which it may have begun, and is for comparing and sorting. Show
+    and publish only `joined`.
+    """
+
+    joined_on: Mapped[date]
+    joined_precision: Mapped[str] = mapped_column(String(7), server_default="day")
+
+    @property
+    def joined(self) -> PartialDate | None:
+        return with_precision(self.joined_on, self.joined_precision)
+
+    @joined.setter
+    def joined(self, value: PartialDate | None) -> None:
+        self.joined_on, self.joined_precision = first_day(value), precision_of(value)
+
+    @classmethod
+    def joined_text(cls) -> ColumnElement[str | None]:
+        """SQL for `joined`, as text."""
+        length = case(LENGTHS, value=cls.joined_precision)
+        return func.substr(cls.joined_on.cast(String), 1, length).label("joined_on")
+
+
+class Member(Joining, Base):
     """A current or former member, with their latest membership. See also FIELDS.
 
-    `joined_unit` is the unit they joined on `joined_on`. `unit` is their current unit, and
+    `joined_unit` is the unit they joined. `unit` is their current unit, and
     `moved_on` is the day of their latest transfer. `previous_left_on` is the end of the previous
     membership.
 
@@ -61,7 +103,8 @@ class Member(Base):
 
     `revision` increases with each correction. Memberships that ended on or before
     `unpublished_until` were imported from another register, and have no published events.
-    `imported_on` is the day when an import created the record.
+    `imported_on` is the day when an import created the record. A record that was created without an
+    exact joining day has it too, because that membership also began outside Samtal.
 
     `filed_on` is the day when a file with fees first had the member. It is set only if they lack a
     number or a payment. `missing_since` is the day since which complete files have lacked them.
@@ -75,7 +118,6 @@ class Member(Base):
     unit: Mapped[str] = mapped_column(String(64))
     joined_unit: Mapped[str] = mapped_column(String(64))
     status: Mapped[str] = mapped_column(String(10))
-    joined_on: Mapped[date]
     source: Mapped[str] = mapped_column(String(20))
     recruited_by: Mapped[str | None] = mapped_column(String(64))
     identified_by: Mapped[str | None] = mapped_column(String(64))
@@ -119,6 +161,14 @@ class Member(Base):
         """Whether events were published for the membership that ended on `left_on`, or is open."""
         return left_on is None or self.unpublished_until is None or left_on > self.unpublished_until
 
+    def imported_since(self, joined: PartialDate | None) -> date | None:
+        """Return `imported_on`, if the membership that began then came from another register."""
+        is_imported = self.imported_on is not None and first_day(joined) <= self.imported_on
+        return self.imported_on if is_imported else None
+
+    def days_since_joined(self, day: date) -> int | None:
+        return (day - self.joined_on).days if self.joined_precision == "day" else None
+
     @property
     def reason(self) -> str | None:
         """The reason for leaving. Responses use this name for `leave_reason`."""
@@ -145,19 +195,19 @@ class Member(Base):
         check_open_unit(tree, unit, HOME_KINDS)
         self.unit, self.moved_on = unit, on
 
-    def rejoin(self, tree: Tree, unit: str, joined_on: date, source: str) -> None:
+    def rejoin(self, tree: Tree, unit: str, joined: PartialDate, source: str) -> None:
         """Start a new membership for a former member.
 
         The reason for leaving is not checked, because readmission is a human decision.
         """
         if self.status != "left" or self.left_on is None:
             raise Conflict("Only former members can rejoin.")
-        check_not_future("joined_on", joined_on)
-        check_not_before("joined_on", joined_on, self.left_on, "the member left")
+        check_not_future("joined_on", first_day(joined))
+        check_not_before("joined_on", first_day(joined), self.left_on, "the member left")
         check_open_unit(tree, unit, HOME_KINDS)
         self.status, self.previous_left_on = "member", self.left_on
         self.unit = self.joined_unit = unit
-        self.joined_on, self.source = joined_on, source
+        self.joined, self.source = joined, source
         self.confirmed_at = clock.now()
         self.moved_on = self.left_on = self.leave_reason = self.paid_until = None
         self.missing_since = None
@@ -179,7 +229,7 @@ class Member(Base):
             check_not_before(field, day, self.moved_on, "the member's last transfer")
 
 
-class PastMembership(Base):
+class PastMembership(Joining, Base):
     """An earlier membership of a member who rejoined. `number` starts at 1."""
 
     __tablename__ = "past_membership"
@@ -188,7 +238,6 @@ class PastMembership(Base):
     number: Mapped[int] = mapped_column(primary_key=True)
     unit: Mapped[str] = mapped_column(String(64))
     source: Mapped[str] = mapped_column(String(20))
-    joined_on: Mapped[date]
     left_unit: Mapped[str] = mapped_column(String(64))
     left_on: Mapped[date]
     reason: Mapped[str] = mapped_column(String(20))
@@ -284,6 +333,7 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "joined_unit": Column(),
     "status": Column(),
     "joined_on": Column(),
+    "joined_precision": Column(),
     "source": Column(),
     "has_code_name": Column(),
     "identified_by": Column(),
@@ -373,8 +423,8 @@ class MemberRequest:
     id: UUID | None = None
     """The member's id. If you leave it out, it is derived from the request, or is random."""
     unit: UnitCode
-    joined_on: date
-    """The first day of the membership."""
+    joined_on: PartialDate | None
+    """The first day of the membership, or only its month or year. Null if that is unknown."""
     source: Annotated[str, Word(*SOURCES)]
     """How the person came to the party."""
     prospect_id: UUID | None = None
@@ -397,8 +447,8 @@ class MemberRequest:
     """The language of the member's mail. Null means the programme's first."""
     personal_number: PersonalNumber | None = None
     """The personal number, if the programme has such numbers."""
-    birth_date: date | None = None
-    """The date of birth."""
+    birth_date: PartialDate | None = None
+    """The date of birth, or only its month or year."""
     union: UnionRequest | None = None
     """The person's trade union, which needs their consent."""
     interests: VocabularyWords = field(default_factory=list)
@@ -409,8 +459,8 @@ class MemberRequest:
         field(default_factory=list)
     )
     """The side organisations that the member belongs to."""
-    paid_until: date | None = None
-    """The last day that the membership fee covers."""
+    paid_until: PartialDate | None = None
+    """The last day, month or year that the membership fee covers."""
     member_number: Annotated[str | None, Text(high=40)] = None
     """The member's number in another register."""
     left_on: date | None = None
@@ -432,8 +482,8 @@ class MemberResponse:
     unit: UnitCode
     status: Annotated[str, Word(*STATUSES)]
     """Whether the person is a member, has left, or was erased or merged."""
-    joined_on: date
-    """The first day of the membership."""
+    joined_on: PartialDate | None
+    """The first day of the membership, or only its month or year. Null if that is unknown."""
     source: Annotated[str, Word(*SOURCES)]
     """How the person came to the party."""
     prospect_id: UUID | None
@@ -459,7 +509,10 @@ class MemberResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class MemberPatch:
-    """Changes to a member. Null removes a value, and omitted fields stay unchanged."""
+    """Changes to a member. Null removes a value, and omitted fields stay unchanged.
+
+    A year or a month does not replace a stored day that lies within it.
+    """
 
     name: str = UNSET
     """The person's full name."""
@@ -477,8 +530,8 @@ class MemberPatch:
     """The language of the member's mail. Null means the programme's first."""
     personal_number: PersonalNumber | None = UNSET
     """The personal number, if the programme has such numbers."""
-    birth_date: date | None = UNSET
-    """The date of birth."""
+    birth_date: PartialDate | None = UNSET
+    """The date of birth, or only its month or year."""
     union: UnionRequest | None = UNSET
     """The person's trade union, which needs their consent."""
     affiliations: Annotated[list[Annotated[str, Word(*SIDE_ORGANISATIONS)]], check_distinct] = UNSET
@@ -489,8 +542,8 @@ class MemberPatch:
     """Competences from `GET /vocabulary`."""
     recruited_by: Annotated[str | None, Text(high=64)] = UNSET
     """An opaque reference to the recruiter, such as a member id."""
-    paid_until: date | None = UNSET
-    """The last day that the membership fee covers."""
+    paid_until: PartialDate | None = UNSET
+    """The last day, month or year that the membership fee covers."""
     member_number: Annotated[str | None, Text(high=40)] = UNSET
     """The member's number in another register."""
 
@@ -510,7 +563,7 @@ def personal_part(request: MemberRequest | MemberPatch) -> PersonalData:
         "PersonalData", {name: provided[name] for name in PERSONAL_FIELDS if name in provided}
     )
     if request.birth_date:
-        personal["birth_date"] = request.birth_date.isoformat()
+        personal["birth_date"] = str(request.birth_date)
     if request.union:
         personal["union"] = union_data(request.union)
     return personal
@@ -525,7 +578,7 @@ def union_data(union: UnionRequest) -> UnionData:
 
 
 def check_personal_dates(request: MemberRequest | MemberPatch) -> None:
-    check_not_future("birth_date", request.birth_date or None)
+    check_not_future("birth_date", first_day(request.birth_date))
     if request.union:
         check_not_future("union.consent_at", clock.day_of(request.union.consent_at))
 
@@ -560,4 +613,5 @@ Response = TypeVar("Response", bound=MemberResponse)
 def describe_member(cls: type[Response], member: Member, **others: Any) -> Response:
     if CARING_SCOPES.isdisjoint(context.current().scopes):
         others["reason"] = None
-    return from_attributes(cls, member, revision=revision_of(member), **others)
+    revision = revision_of(member)
+    return from_attributes(cls, member, joined_on=member.joined, revision=revision, **others)

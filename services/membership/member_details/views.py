@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, fields
-from datetime import date, datetime
+from datetime import datetime
 from typing import Annotated, Any
 from uuid import UUID
 
@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 from infra.correspondence.languages import LANGUAGES
 from infra.organisation.tree import Tree
 from infra.validation.fields import Word
+from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET
 from services.membership.member_details.access_log import Acted, log_access
 from services.membership.member_details.member import (
@@ -68,8 +69,8 @@ class PersonalResponse:
     """The language of the member's mail. Null means the programme's first."""
     personal_number: str | None
     """The personal number, if the programme has such numbers."""
-    birth_date: date | None
-    """The date of birth."""
+    birth_date: PartialDate | None
+    """The date of birth, or only its month or year."""
     union: UnionResponse | None
     """The person's trade union, which needs their consent."""
     affiliations: list[Annotated[str, Word(*SIDE_ORGANISATIONS)]] | None

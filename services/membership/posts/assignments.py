@@ -316,7 +316,7 @@ def _check_start(
         check_own_address(session, member.id, "member_id")
     earlier = exists().where(Assignment.member_id == member.id, ~Assignment.voided)
     assignment.first = not session.scalar(select(earlier))
-    assignment.days_since_joined = (request.started_on - member.joined_on).days
+    assignment.days_since_joined = member.days_since_joined(request.started_on)
 
 
 def _with_title_of_task(request: AssignmentRequest, stored: Assignment) -> AssignmentRequest:

@@ -24,7 +24,8 @@ class AssignmentStarted(MembershipFact, subject="assignment/{assignment_id}"):
     """A member started an assignment (a role or a task) in a unit.
 
     `first` is true for the member's first assignment. `days_since_joined` counts from the member's
-    latest join date. `imported` is true if it came from a file, and its holder is then not invited.
+    latest join date, and is omitted if that day is unknown. `imported` is true if the assignment
+    came from a file, and its holder is then not invited.
     """
 
     assignment_id: UUID
@@ -34,7 +35,7 @@ class AssignmentStarted(MembershipFact, subject="assignment/{assignment_id}"):
     sphere: Sphere | None = None
     started_on: date
     first: bool
-    days_since_joined: int
+    days_since_joined: int | None = None
     revision: Revision | None = None
     imported: bool | None = None
 
@@ -53,7 +54,7 @@ class AssignmentEnded(MembershipFact, subject="assignment/{assignment_id}"):
     sphere: Sphere | None = None
     ended_on: date
     first: bool
-    days_since_joined: int
+    days_since_joined: int | None = None
     revision: Revision | None = None
 
 
@@ -72,6 +73,6 @@ class AssignmentVoided(MembershipFact, subject="assignment/{assignment_id}"):
     sphere: Sphere | None = None
     started_on: date
     first: bool
-    days_since_joined: int
+    days_since_joined: int | None = None
     revision: Revision
     ended_on: date | None = None

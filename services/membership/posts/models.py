@@ -66,7 +66,7 @@ class Assignment(Term, Replayable):
     post: Mapped[str | None] = mapped_column(String(255))
     mandate_until: Mapped[date | None]
     first: Mapped[bool]
-    days_since_joined: Mapped[int]
+    days_since_joined: Mapped[int | None]
     grade: Mapped[int | None]
     experience: Mapped[str | None] = mapped_column(String(1000))
     voided: Mapped[bool] = mapped_column(server_default=false())

@@ -1,6 +1,5 @@
 from collections.abc import Mapping
 from functools import partial
-from operator import attrgetter
 from typing import Annotated
 from uuid import UUID
 
@@ -19,6 +18,7 @@ from infra.security.caller import Person
 from infra.service import subscribe
 from infra.service.job import job
 from infra.texts import TEXTS
+from infra.validation.partial_dates import first_day
 from infra.validation.query_strings import Paging, UnitPageQuery
 from services.membership.dependencies import EntrypointsBase
 from services.membership.joining.prospects.models import Prospect
@@ -431,7 +431,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         entries = [*entries, *(each for reply in replies.values() for each in reply.entries)]
         shown = [each for each in entries if not each.unit or self.caller.reaches(tree, each.unit)]
         return HistoryResponse(
-            entries=sorted(shown, key=attrgetter("on"))[::-1],
+            entries=sorted(shown, key=lambda entry: first_day(entry.on))[::-1],
             missing=[name for name in WITH_HISTORY if name not in replies],
         )
 

@@ -84,7 +84,8 @@ def export_past_memberships(
     session: Session, _: Vault, member_id: UUID
 ) -> list[Mapping[str, object]]:
     query = select(PastMembership).where(PastMembership.member_id == member_id)
-    return [_columns(row) for row in session.scalars(query.order_by(PastMembership.number))]
+    rows = session.scalars(query.order_by(PastMembership.number))
+    return [{**_columns(row), "joined_on": row.joined} for row in rows]
 
 
 def export_transfers(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
@@ -191,6 +192,7 @@ def _member_fields(vault: Vault, member: Member) -> Mapping[str, object]:
     personal = vault.decrypt(member.personal)
     return {
         **{name: getattr(member, name) for name in names},
+        "joined_on": member.joined,
         "personal": {name: personal.get(name) for name in ENCRYPTED},
     }
 

@@ -40,9 +40,9 @@ def prospect_history(session: Session, ids: Collection[UUID]) -> Iterator[Histor
 def membership_history(session: Session, tree: Tree, member: Member) -> Iterator[HistoryEntry]:
     earlier = select(PastMembership).filter_by(member_id=member.id).order_by(PastMembership.number)
     for past in session.scalars(earlier):
-        yield HistoryEntry(on=past.joined_on, kind="joined", word=past.source)
+        yield HistoryEntry(on=past.joined, kind="joined", word=past.source)
         yield HistoryEntry(on=past.left_on, kind="left")
-    yield HistoryEntry(on=member.joined_on, kind="joined", word=member.source)
+    yield HistoryEntry(on=member.joined, kind="joined", word=member.source)
     moves = select(Transfer).filter_by(member_id=member.id).order_by(Transfer.id)
     for move in session.scalars(moves):
         yield HistoryEntry(on=move.on, kind="moved", title=tree.check_known(move.to_unit).name)

@@ -18,14 +18,11 @@ from services.membership.welcome.calls import MemberCall
 ERASED_CALLER = "forgotten"
 
 _COUNT = func.count().label("count")
+_JOINS = select(Member.joined_text(), _COUNT).group_by(Member.joined_on, Member.joined_precision)
 
 SECTIONS = {
-    "recruited": Section(
-        select(Member.joined_on, _COUNT).group_by(Member.joined_on), Member.recruited_by
-    ),
-    "registered": Section(
-        select(Member.joined_on, _COUNT).group_by(Member.joined_on), Member.registered_by
-    ),
+    "recruited": Section(_JOINS, Member.recruited_by),
+    "registered": Section(_JOINS, Member.registered_by),
     "asked": Section(
         select(RecruitmentContact.asked_on, RecruitmentContact.unit),
         RecruitmentContact.by,

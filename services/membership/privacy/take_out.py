@@ -6,7 +6,6 @@ moves, and no service owes the new id a welcome or a course.
 
 import secrets
 from dataclasses import dataclass
-from datetime import date
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -20,6 +19,7 @@ from infra.organisation.posts import LEADERS
 from infra.organisation.tree import ROOT, Tree
 from infra.texts import TEXTS
 from infra.validation.fields import UnitCode
+from infra.validation.partial_dates import first_day
 from services.membership.member_details.audit_log import AuditEntry, record
 from services.membership.member_details.events import MemberTransferred
 from services.membership.member_details.identities import caller_unit, index_names
@@ -59,7 +59,8 @@ def take_out(session: Session, tree: Tree, vault: Vault, member: Member) -> Code
     # The erased records must not point to the branch.
     session.execute(update(Member).where(Member.id.in_(ids)).values(unit=ROOT, identified_by=None))
     record(session, "member_taken_out", branch, [None])
-    return _add_code_name(session, vault, branch, member.joined_on.year)
+    year = str(member.joined_on.year) if member.joined else None
+    return _add_code_name(session, vault, branch, year)
 
 
 def _check_oversees(session: Session, tree: Tree, ids: list[UUID]) -> None:
@@ -99,19 +100,21 @@ def _count_in_branch(session: Session, tree: Tree, member: Member) -> str:
     return branch
 
 
-def _add_code_name(session: Session, vault: Vault, branch: str, year: int) -> CodeNameResponse:
+def _add_code_name(
+    session: Session, vault: Vault, branch: str, year: str | None
+) -> CodeNameResponse:
     word = secrets.choice(CODE_NAMES["words"])
     name = f"{CODE_NAMES['prefix']} {word} {secrets.randbelow(9000) + 1000}"
-    request = MemberRequest(name=name, unit=branch, joined_on=date(year, 1, 1), source="import")
+    request = MemberRequest(name=name, unit=branch, joined_on=year, source="import")
     member = Member(
         id=uuid4(),  # `new_id` would tell when the record was made.
         has_code_name=True,
         status="member",
         unit=branch,
         joined_unit=branch,
-        joined_on=request.joined_on,
+        joined=year,
         source=request.source,
-        confirmed_at=clock.start_of(request.joined_on),
+        confirmed_at=clock.start_of(first_day(year or str(clock.today().year))),
         interests=[],
         competences=[],
         personal=vault.encrypt(personal_part(request)),

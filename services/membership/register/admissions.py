@@ -17,6 +17,7 @@ from infra.errors import Conflict
 from infra.organisation.tree import Tree
 from infra.security.mailed_codes import WRONG_GUESSES
 from infra.security.url_keys import digest
+from infra.validation.partial_dates import includes
 from services.membership.joining.applications.forms import (
     has_too_many_joins,
     is_mailed_code,
@@ -170,7 +171,7 @@ def _readmit(
     if any(fields[name] for name in POSTAL_ADDRESS):
         names += POSTAL_ADDRESS
     known = vault.decrypt(member.personal)
-    if not (known.get("birth_date") or known.get("personal_number")):
+    if not known.get("personal_number") and includes(known["birth_date"], details["birth_date"]):
         names.append("birth_date")
     update_member(session, member, MemberPatch(**{name: fields[name] for name in names}), vault)
     set_gender(member, details["gender"] or known.get("gender"), vault)

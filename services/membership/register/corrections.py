@@ -18,6 +18,7 @@ from infra.organisation.tree import Tree, check_open_unit
 from infra.programme.vocabulary import SOURCES
 from infra.validation.date_checks import check_not_before, check_not_future
 from infra.validation.fields import UnitCode, Word
+from infra.validation.partial_dates import PartialDate, first_day, updated
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.events import (
@@ -56,12 +57,12 @@ from services.membership.welcome.onboarding import erase_owed_training
 
 COLUMNS = {
     "unit": "joined_unit",
-    "joined_on": "joined_on",
+    "joined_on": "joined",
     "source": "source",
     "left_on": "left_on",
     "reason": "leave_reason",
 }
-"""Maps each field of a correction request to its `Member` column."""
+"""Maps each field of a correction request to its `Member` attribute."""
 
 
 Undoing = TypeVar("Undoing", MemberMerged, MembershipVoided)
@@ -94,11 +95,12 @@ class RestoredMemberResponse(MemberResponse):
 class CorrectionRequest(Revised):
     """Corrected values for the latest membership. Omitted fields stay unchanged.
 
-    `unit` is the unit that the member joined.
+    `unit` is the unit that the member joined. A null `joined_on` makes the day unknown. A year or a
+    month does not replace a stored day that lies within it.
     """
 
     unit: UnitCode = UNSET
-    joined_on: date = UNSET
+    joined_on: PartialDate | None = UNSET
     source: Annotated[str, Word(*SOURCES)] = UNSET
     left_on: date = UNSET
     reason: Annotated[str, Word(*LEAVE_REASONS)] = UNSET
@@ -129,7 +131,7 @@ def void_leave(
         # The departure has already been voided.
         return {}
     check_may_change(session, member, moves_posts=True, left_on=left_on)
-    joined_on = member.joined_on
+    joined = member.joined
     with corrected(session, member):
         if member.status == "left":
             member.status = "member"
@@ -138,7 +140,7 @@ def void_leave(
             _join_memberships(session, member, must_reach)
         if member.unpublished_until == left_on:
             member.unpublished_until = None
-    if member.joined_on != joined_on:
+    if member.joined != joined:
         update_days_since_joined(session, member)
     refusals = _resume(session, tree, member, left_on)
     check_holders_address(session, member)
@@ -150,6 +152,8 @@ def correct_membership(
 ) -> None:
     """Correct a member's latest membership. The caller must hold the row lock."""
     _check_status(member)
+    joined = member.joined if changes.joined_on is UNSET else changes.joined_on
+    changes = replace(changes, joined_on=updated(member.joined, joined))
     wrong = {
         name
         for name, value in changed_fields(changes).items()
@@ -189,7 +193,7 @@ def _join_memberships(session: Session, member: Member, must_reach: CheckReach) 
         )
         session.add(transfer)
         member.moved_on = member.moved_on or member.joined_on
-    member.joined_unit, member.joined_on = earlier.unit, earlier.joined_on
+    member.joined_unit, member.joined = earlier.unit, earlier.joined
     member.source = earlier.source
     member.previous_left_on = before[0].left_on if before else None
     session.delete(earlier)
@@ -218,14 +222,14 @@ def _correct_leave(
 
 
 def _correct_join(session: Session, tree: Tree, member: Member, changes: CorrectionRequest) -> None:
-    before, joined_on = member.joined_on, changes.joined_on or member.joined_on
+    before, joined_on = member.joined_on, first_day(changes.joined_on)
     transfers = _transfers_since_join(session, member)
     if joined_on != before:
         _check_joined_on(session, member, joined_on, transfers)
     with corrected(session, member):
         if changes.unit and changes.unit != member.joined_unit:
             _correct_unit(session, tree, member, changes.unit, transfers)
-        member.joined_on, member.source = joined_on, changes.source or member.source
+        member.joined, member.source = changes.joined_on, changes.source or member.source
         if joined_on != before:
             of_member = update(Prospect).where(
                 Prospect.member_id == member.id, Prospect.joined_on == before
@@ -267,7 +271,7 @@ def _assignments_since_join(session: Session, member: Member) -> Sequence[Assign
 def update_days_since_joined(session: Session, member: Member) -> None:
     """Recompute `days_since_joined` on assignments after the member's join date changed."""
     for assignment in _assignments_since_join(session, member):
-        days = (assignment.started_on - member.joined_on).days
+        days = member.days_since_joined(assignment.started_on)
         if days != assignment.days_since_joined:
             with corrected_assignment(session, assignment):
                 assignment.days_since_joined = days
@@ -342,6 +346,7 @@ def published_memberships(
                 event_cls,
                 membership,
                 member_id=member.id,
+                joined_on=membership.joined,
                 transfers=undone,
                 previous_left_on=previous_left_on,
                 revision=member.revision,
@@ -358,7 +363,7 @@ def _present_memberships(session: Session, member: Member) -> list[MembershipVoi
     prospect_joined_on = session.scalar(query)
     return [
         replace(each, was_prospect=True)
-        if each.previous_left_on is None and each.joined_on == prospect_joined_on
+        if each.previous_left_on is None and first_day(each.joined_on) == prospect_joined_on
         else each
         for each in memberships
     ]
@@ -369,7 +374,7 @@ def _memberships(session: Session, member: Member) -> list[PastMembership]:
     query = select(PastMembership).where(PastMembership.member_id == member.id)
     latest = PastMembership(
         unit=member.joined_unit,
-        joined_on=member.joined_on,
+        joined=member.joined,
         source=member.source,
         left_unit=None if member.left_on is None else member.unit,
         left_on=member.left_on,
@@ -390,6 +395,7 @@ def _membership_events(
         prospect_id=None,
         has_code_name=member.has_code_name or None,
         imported=None,
+        imported_on=member.imported_since(membership.joined_on),
         confirmed_at=member.confirmed_at,
     )
     for each in membership.transfers:

@@ -4,7 +4,7 @@ Admissions, imports and their previews combine the same steps in their own modul
 """
 
 from collections.abc import Collection, Sequence
-from datetime import timedelta
+from datetime import date, timedelta
 from functools import cached_property
 from typing import NamedTuple
 from uuid import UUID
@@ -21,6 +21,7 @@ from infra.events import outbox
 from infra.ids import new_id
 from infra.organisation.tree import Tree, check_open_unit
 from infra.validation.date_checks import check_not_before, check_not_future
+from infra.validation.partial_dates import first_day, last_day
 from infra.validation.schema import from_attributes
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.use_cases import (
@@ -201,18 +202,20 @@ def check_recent_join(request: MemberRequest) -> None:
     remedy = "or use a token with the scope `membership:write`."
     if request.left_on is not None:
         raise invalid("left_on", f"Leave out `left_on` and `reason`, {remedy}")
-    if request.joined_on < clock.today() - timedelta(days=RECENT_DAYS):
+    day = request.joined_on
+    if not isinstance(day, date) or day < clock.today() - timedelta(days=RECENT_DAYS):
         raise invalid("joined_on", f"Use one of the last {RECENT_DAYS} days, {remedy}")
 
 
 def _check_dates(request: MemberRequest) -> None:
-    joined_on = request.joined_on
+    joined_on = first_day(request.joined_on)
     check_not_future("joined_on", joined_on)
     check_personal_dates(request)
     born = birth_date_of(request.birth_date, request.personal_number)
-    if born is not None:
-        check_not_before("joined_on", joined_on, born, "the member was born")
-    check_not_before("paid_until", request.paid_until, joined_on, "the member joined")
+    check_not_before(
+        "joined_on", last_day(request.joined_on), first_day(born), "the member was born"
+    )
+    check_not_before("paid_until", last_day(request.paid_until), joined_on, "the member joined")
     check_not_future("left_on", request.left_on)
     check_not_before("left_on", request.left_on, joined_on, "the member joined")
 
@@ -236,11 +239,14 @@ def _digest(vault: Vault, request: MemberRequest) -> bytes:
 
 def _new_member(vault: Vault, request: MemberRequest) -> Member:
     personal, digest = personal_part(request), _digest(vault, request)
+    columns = {name: getattr(request, name) for name in UPDATABLE_COLUMNS}
+    columns["paid_until"] = request.paid_until and last_day(request.paid_until)
     return Member(
         id=request.id or _choose_id(vault, request, digest),
         unit=request.unit,
         joined_unit=request.unit,
-        joined_on=request.joined_on,
+        joined=request.joined_on,
+        imported_on=None if isinstance(request.joined_on, date) else clock.today(),
         source=request.source,
         prospect_id=request.prospect_id,
         identified_by=caller_unit(),
@@ -253,7 +259,7 @@ def _new_member(vault: Vault, request: MemberRequest) -> Member:
         has_code_name=False,
         personal=vault.encrypt(personal),
         digest=digest,
-        **{name: getattr(request, name) for name in UPDATABLE_COLUMNS},
+        **columns,
         **identity_indexes_of(vault, personal),
     )
 
@@ -263,6 +269,7 @@ def _joined(member: Member) -> MemberJoined:
         MemberJoined,
         member,
         member_id=member.id,
+        joined_on=member.joined,
         rejoined=False,
         has_code_name=None,
         was_prospect=True if member.prospect_id else None,

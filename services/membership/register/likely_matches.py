@@ -17,6 +17,7 @@ from infra.database.queries import is_within, rows_by_id
 from infra.errors import Conflict
 from infra.organisation.tree import Tree
 from infra.validation.fields import UnitCode, Word
+from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.membership.member_details.audit_log import record
@@ -41,7 +42,7 @@ class MatchedRecord:
     name: str
     email: str | None
     phone: str | None
-    birth_date: date | None
+    birth_date: PartialDate | None
     street: str | None
     postal_code: str | None
     city: str | None

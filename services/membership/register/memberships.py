@@ -12,6 +12,7 @@ from infra.events import outbox
 from infra.organisation.tree import Tree
 from infra.programme.vocabulary import SOURCES
 from infra.validation.fields import UnitCode, Word
+from infra.validation.partial_dates import PartialDate, first_day
 from infra.validation.schema import from_attributes
 from services.membership.member_details.confirmation import undecided_matches
 from services.membership.member_details.events import (
@@ -51,8 +52,8 @@ class TransferRequest(Revised):
 @dataclass(frozen=True, kw_only=True)
 class RejoinRequest(Revised):
     unit: UnitCode
-    joined_on: date
-    """The first day of the membership."""
+    joined_on: PartialDate
+    """The first day of the membership, or only its month or year."""
     source: Annotated[str, Word(*SOURCES)]
     """How the person came to the party."""
 
@@ -178,6 +179,8 @@ def rejoin_member(
         MemberJoined,
         member,
         member_id=member.id,
+        joined_on=member.joined,
+        imported_on=member.imported_since(member.joined),
         rejoined=True,
         has_code_name=None,
         was_prospect=None,
@@ -195,7 +198,7 @@ def _past_membership(session: Session, member: Member) -> PastMembership:
         number=(session.scalar(query) or 0) + 1,
         unit=member.joined_unit,
         source=member.source,
-        joined_on=member.joined_on,
+        joined=member.joined,
         left_unit=member.unit,
         left_on=member.left_on,
         reason=member.leave_reason,
@@ -206,14 +209,14 @@ def _is_rejoin_replay(session: Session, member: Member, request: RejoinRequest) 
     if member.previous_left_on is None:
         return False
     requested = (request.unit, request.joined_on, request.source)
-    if requested == (member.joined_unit, member.joined_on, member.source):
+    if requested == (member.joined_unit, member.joined, member.source):
         return True
     # Skip the first membership, because a rejoin request cannot have created it.
     earlier = exists().where(
         PastMembership.member_id == member.id,
         PastMembership.number > 1,
         PastMembership.unit == request.unit,
-        PastMembership.joined_on == request.joined_on,
+        PastMembership.joined_on == first_day(request.joined_on),
         PastMembership.source == request.source,
     )
     return bool(session.scalar(select(earlier)))

@@ -16,6 +16,7 @@ from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
 from infra.organisation.tree import Tree
 from infra.validation.fields import Text
+from infra.validation.partial_dates import includes
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.use_cases import reassign_prospect
 from services.membership.member_details.audit_log import record_posts
@@ -213,7 +214,7 @@ def _move_details(session: Session, vault: Vault, member: Member, target: Member
     # Parts of two postal addresses would make a third.
     skipped = POSTAL_ADDRESS if any(before.get(name) for name in POSTAL_ADDRESS) else ()
     for name in own.keys() - skipped:
-        personal[name] = combine(personal.get(name), own[name])
+        personal[name] = _combined(name, personal.get(name), own[name])
     # The identifying blind indexes stay, so that importing an old file does not recreate the
     # duplicate.
     erase_identity_indexes(session, member.id, LIKELY_INDEXES)
@@ -225,6 +226,10 @@ def _move_details(session: Session, vault: Vault, member: Member, target: Member
     note_details(session, vault, target.id, filed, details_of(target, personal))
     # Keep the digest, so that a replay of the original registration request is still recognised.
     erase_columns(member, keep="digest")
+
+
+def _combined(name: str, kept: Any, other: Any) -> Any:
+    return other if name == "birth_date" and includes(kept, other) else combine(kept, other)
 
 
 def void_merge(
@@ -301,7 +306,7 @@ def _restore_details(
     for name, value in own["personal"].items():
         # Deciding a likely match also gives the target the duplicate's newer contact details.
         is_taken = value is not None and personal.get(name) == value
-        if is_taken or personal.get(name) == combine(before["personal"].get(name), value):
+        if is_taken or personal.get(name) == _combined(name, before["personal"].get(name), value):
             personal[name] = before["personal"].get(name)
     update_identity_indexes(session, vault, target.id, personal)
     # The person may have been registered again since the merge.

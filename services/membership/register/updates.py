@@ -1,13 +1,14 @@
 """Updates the details of a member, field by field."""
 
 from contextlib import nullcontext
+from dataclasses import replace
 
-from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra import context
 from infra.errors import Conflict, invalid
 from infra.validation.date_checks import check_not_before
+from infra.validation.partial_dates import first_day, last_day, updated
 from infra.validation.schema import provided_fields
 from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.formats import birth_date_of
@@ -57,11 +58,12 @@ def _update(session: Session, member: Member, changes: MemberPatch, vault: Vault
     check_words(session, changes, member)
     check_personal_dates(changes)
     check_not_before(
-        "paid_until", changes.paid_until or None, member.joined_on, "the member joined"
+        "paid_until", last_day(changes.paid_until), member.joined_on, "the member joined"
     )
     _check_birth_date(session, member, changes)
-    provided = provided_fields(changes)
     stored: PersonalData = vault.decrypt(member.personal) if changes_personal_data(changes) else {}
+    changes = _keep_finer_dates(member, stored, changes)
+    provided = provided_fields(changes)
     if any(provided[name] != stored.get(name) for name in provided.keys() & GUARDED_FIELDS):
         check_may_change(session, member)
     for name, value in provided.items():
@@ -89,11 +91,20 @@ def changes_personal_data(changes: MemberPatch) -> bool:
     return not provided_fields(changes).keys().isdisjoint(PERSONAL_FIELDS)
 
 
+def _keep_finer_dates(member: Member, stored: PersonalData, changes: MemberPatch) -> MemberPatch:
+    if changes.birth_date:
+        changes = replace(changes, birth_date=updated(stored["birth_date"], changes.birth_date))
+    if changes.paid_until:
+        paid_until = updated(member.paid_until, changes.paid_until)
+        changes = replace(changes, paid_until=last_day(paid_until))
+    return changes
+
+
 def _check_birth_date(session: Session, member: Member, changes: MemberPatch) -> None:
     born = birth_date_of(changes.birth_date or None, changes.personal_number or None)
     if born is None:
         return
-    query = select(func.min(PastMembership.joined_on)).where(PastMembership.member_id == member.id)
-    if born > (session.scalar(query) or member.joined_on):
+    earliest = session.get(PastMembership, (member.id, 1)) or member
+    if first_day(born) > last_day(earliest.joined):
         field = "birth_date" if changes.birth_date else "personal_number"
         raise invalid(field, "The day is after the member joined.")

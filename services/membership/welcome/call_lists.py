@@ -33,6 +33,7 @@ from infra.organisation.tree import Tree
 from infra.programme.current import PROGRAMME
 from infra.programme.vocabulary import SOURCES
 from infra.validation.fields import UnitCode, Word
+from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.joining.interest_form import wishes_of
@@ -150,7 +151,7 @@ class MemberToCall:
     `welcome_due_on` is the deadline, while a new member still waits for the welcome call.
     """
 
-    joined_on: date
+    joined_on: PartialDate | None
     left: bool
     fee_due_on: date | None
     welcome_due_on: date | None
@@ -244,6 +245,7 @@ def awaits_welcome() -> ColumnElement[bool]:
     since = clock.today() - timedelta(days=WELCOME_DAYS)
     return and_(
         Member.joined_on >= since,
+        Member.joined_precision == "day",
         ~Member.has_code_name,
         Member.status == "member",
         ~has_talked(),
@@ -434,7 +436,7 @@ def _describe_members(
             call = from_attributes(LatestCall, latest, caller_name=callers.get(member.id))
         lapses = member.paid_until is not None and member.paid_until <= last_fee_day()
         details = MemberToCall(
-            joined_on=member.joined_on,
+            joined_on=member.joined,
             left=member.status != "member",
             fee_due_on=member.paid_until if lapses else None,
             welcome_due_on=member.joined_on + WELCOME_WITHIN if is_waiting else None,

@@ -220,16 +220,14 @@ def _welcomes(session: Session, member: Member) -> list[MemberWelcomed]:
         return []
     query = select(PastMembership).where(PastMembership.member_id == member.id)
     joins = [
-        (member.joined_unit, member.joined_on, member.source, member.left_on),
-        *(
-            (each.unit, each.joined_on, each.source, each.left_on)
-            for each in session.scalars(query)
-        ),
+        (member.joined_unit, member.joined, member.source, member.left_on),
+        *((each.unit, each.joined, each.source, each.left_on) for each in session.scalars(query)),
     ]
     return [
         MemberWelcomed(member_id=member.id, unit=unit, joined_on=joined_on)
         for unit, joined_on, source, left_on in joins
         if source != "import"
+        and isinstance(joined_on, date)
         and member.is_published(left_on)
         and any(0 <= (day - joined_on).days <= within_days for day, within_days in deadlines)
     ]

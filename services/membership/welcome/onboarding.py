@@ -15,6 +15,7 @@ from infra.database import Base, increment_all, upsert_all
 from infra.events.event import Event
 from infra.programme.current import PROGRAMME
 from infra.validation.fields import Text, UnitCode, Version
+from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import from_attributes
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.member import Member
@@ -173,21 +174,22 @@ class JourneyResponse(Steps):
     member_id: UUID
     unit: UnitCode
     asked_on: date | None
-    joined_on: date
+    joined_on: PartialDate | None
     welcome_call: WelcomeCall | None
     first_task_on: date | None
 
 
 def describe_journey(session: Session, member: Member) -> JourneyResponse:
     asked_on = session.scalar(select(Prospect.asked_on).where(Prospect.id == member.prospect_id))
+    is_owed_call = WELCOME_WITHIN and member.joined_precision == "day"
     return from_attributes(
         JourneyResponse,
         journey_steps(session, [member.id])[member.id],
         member_id=member.id,
         unit=member.unit,
         asked_on=asked_on,
-        joined_on=member.joined_on,
-        welcome_call=_welcome_call(session, member) if WELCOME_WITHIN else None,
+        joined_on=member.joined,
+        welcome_call=_welcome_call(session, member) if is_owed_call else None,
         first_task_on=first_assignment_day(session, member.id),
     )
 

@@ -66,7 +66,7 @@ def policy_input_answered(event: Event[PolicyAnswerData]) -> Iterator[Increment]
 def task_started(event: Event[TaskData]) -> Iterator[Increment]:
     """Add a member's first task to the histogram of days since joining."""
     data = event.data
-    if data.first:
+    if data.first and data.days_since_joined is not None:
         measure = f"{FIRST_TASK}{data.days_since_joined}"
         yield Increment(data.unit, measure, data.started_on, 1)
 

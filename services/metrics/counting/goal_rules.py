@@ -1,8 +1,10 @@
 """Stateless counting rules for goals."""
 
 from collections.abc import Callable, Iterator
+from datetime import date
 from typing import Any
 
+from infra.validation.partial_dates import first_day
 from services.metrics.counting.counters import Increment, reversed_increments
 from services.metrics.counting.schemas import (
     ConferenceData,
@@ -20,8 +22,8 @@ from services.metrics.counting.schemas import (
 
 def member_joined(data: JoinedData) -> Iterator[Increment]:
     yield from _membership_began(data)
-    if data.was_prospect:
-        yield Increment(data.unit, "prospects_joined", data.joined_on, 1)
+    if data.was_prospect and data.joined_on:
+        yield Increment(data.unit, "prospects_joined", first_day(data.joined_on), 1)
 
 
 def member_left(data: LeftData) -> Iterator[Increment]:
@@ -85,16 +87,17 @@ RULES: dict[str, Callable[[Any], Iterator[Increment]]] = {
 
 
 def _membership_began(data: MembershipData) -> Iterator[Increment]:
-    """Count a new member.
+    """Count a member from the first day on which they may have joined.
 
-    The member also counts as recruited, unless they left earlier in the same year. A welcome call
-    is due unless they were imported: another register does not say who was called.
+    The member also counts as recruited, unless the year is unknown or they left earlier in it. A
+    welcome call is due only from an exact day. It is not due for an imported member, because
+    another register does not say who was called.
     """
-    unit, day, left_on = data.unit, data.joined_on, data.previous_left_on
+    unit, day, left_on = data.unit, first_day(data.joined_on), data.previous_left_on
     yield Increment(unit, "members", day, 1)
-    if left_on is None or left_on.year != day.year:
+    if data.joined_on and (left_on is None or left_on.year != day.year):
         yield Increment(unit, f"recruited.{data.source}", day, 1)
-    if data.source != "import":
+    if data.source != "import" and isinstance(data.joined_on, date):
         yield Increment(unit, "welcome_call.due", day, 1)
 
 

@@ -8,6 +8,7 @@ from uuid import UUID
 from infra.organisation.assignments import StartedData
 from infra.organisation.merges import MergeData
 from infra.validation.fields import Count, Text, UnitCode, Version
+from infra.validation.partial_dates import PartialDate
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -17,7 +18,7 @@ class UnitFact:
 
 @dataclass(frozen=True, kw_only=True)
 class MembershipData(UnitFact):
-    joined_on: date
+    joined_on: PartialDate | None = None
     source: Annotated[str, Text(1, 40)]
     previous_left_on: date | None = None
 
@@ -75,7 +76,7 @@ class ConversationData(UnitFact):
 @dataclass(frozen=True, kw_only=True)
 class TaskData(StartedData):
     first: bool = False
-    days_since_joined: int = 0
+    days_since_joined: int | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -61,7 +61,7 @@ SECTIONS = {
         ElectedPost.member_id,
         ElectedPost.holder_id,
     ),
-    "units": Section(select(Join.joined_on.label("since"), Join.unit), Join.member_id),
+    "units": Section(select(Join.unit), Join.member_id),
     "transfers": Section(select(Transfer.moved_on, Transfer.to_unit), Transfer.member_id),
     "leaves": Section(select(Leave.left_on), Leave.member_id),
     "departures": Section(select(MemberDeparture.left_on), MemberDeparture.member_id),

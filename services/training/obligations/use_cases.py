@@ -19,6 +19,7 @@ from infra.events.event import Event, Fact
 from infra.organisation.tree import Tree
 from infra.programme.current import PROGRAMME
 from infra.validation.date_checks import check_not_future
+from infra.validation.partial_dates import LONG_AGO
 from services.training.known_members import Join, lock_members, store_revisions
 from services.training.obligations.deadlines import (
     EDUCATION,
@@ -228,7 +229,7 @@ def _insert(
 
 
 def _obligations_of_join(join: Event[JoinedSourceData]) -> Iterator[Obligation]:
-    if join.data.has_code_name:
+    if join.data.has_code_name or join.data.joined_on == LONG_AGO:
         return
     member_id, unit, joined_on = join.data.member_id, join.data.unit, join.data.joined_on
     deadlines = deadlines_of_join(

@@ -15,7 +15,7 @@ import { load, part } from "../../parts/loading.js";
 import { dayCell, labelsOf, PURPOSES, personLink, readWords, shown, withUnit } from "../../subjects/posts/cells.js";
 import { isOnBoard, readOwnSeats, seatTitle } from "../../subjects/posts/holders.js";
 import { t } from "../../texts/app/index.js";
-import { formatNumber, formatShare, today } from "../../texts/formats.js";
+import { firstDay, formatNumber, formatShare, today } from "../../texts/formats.js";
 import { isInUse } from "../../texts/programme.js";
 import { chooseMember, endButton, start } from "./assignments.js";
 import { contactCell, nominees } from "./nominees.js";
@@ -158,7 +158,7 @@ async function recordElection(unit) {
     fields: (f) => html`
       ${f.input("title", t("posts.post"), title)}
       ${f.choices("sphere", t("nominations.sphere"), spheres, { value: "party" })}
-      ${f.input("started_on", t("nominations.from"), { type: "date", value: today(), min: member.joined_on, max: today() })}
+      ${f.input("started_on", t("nominations.from"), { type: "date", value: today(), min: firstDay(member.joined_on), max: today() })}
       ${f.input("mandate_until", t("nominations.until"), { type: "date", isOptional: true, invalid: t("nominations.until_invalid") })}
       <p class="soft">${t("nominations.no_rights")}</p>`,
     explain: ({ status }) => (status === 409 ? t("nominations.refused.taken") : undefined),

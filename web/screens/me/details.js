@@ -66,7 +66,7 @@ function view(me, vocabulary, session) {
       [t("me.phone"), me.phone && formatPhone(me.phone)],
       [t("person.address"), address && html`<span class="prose">${address}</span>`],
       [t("me.unit"), me.unit_name],
-      [t("me.joined"), formatDay(me.joined_on)],
+      [t("me.joined"), me.joined_on ? formatDay(me.joined_on) : t("person.unknown")],
       [t("calls.fee"), me.paid_until && t("person.paid", { day: formatDay(me.paid_until) })],
       vocabulary.fact("interests", me.interests),
       vocabulary.fact("competences", me.competences),

@@ -56,7 +56,8 @@ export function columnsOf(list) {
     },
     {
       label: t("members.column.joined"),
-      cell: (member) => html`<span class="nowrap">${formatDay(member.joined_on)}</span>`,
+      cell: (member) =>
+        html`<span class="nowrap">${member.joined_on ? formatDay(member.joined_on) : t("person.unknown")}</span>`,
     },
     list.may("membership:contacts") && !isLeft && { label: t("members.column.contact"), cell: contactCell },
     { label: t(isLeft ? "members.list.left" : "members.column.step"), cell: statusCell },

@@ -15,7 +15,7 @@ import { pickByName } from "../../parts/pickers.js";
 import { Table } from "../../parts/table.js";
 import { dayCell, withUnit } from "../../subjects/posts/cells.js";
 import { t } from "../../texts/app/index.js";
-import { addDays, formatDay, today } from "../../texts/formats.js";
+import { addDays, firstDay, formatDay, today } from "../../texts/formats.js";
 import { storedText } from "../../texts/stored/index.js";
 import { endMemberships, feeSystemCard } from "./fee_system.js";
 
@@ -47,7 +47,8 @@ async function save({ id, name, paid_until: before }, day) {
  * @param {string | null} value
  */
 function openFee(member, value) {
-  const { name, paid_until: before, joined_on: min } = member;
+  const { name, paid_until: before } = member;
+  const min = firstDay(member.joined_on);
   const field = { type: "date", value, min, isOptional: Boolean(before), invalid: t("person.paid_invalid") };
   return openForm({
     title: name,
@@ -106,7 +107,7 @@ function columnsOf(name, unit, mayEnd) {
   return [
     { label: t("posts.who"), cell: nameCell },
     name === "unknown" || name === "never_paid"
-      ? { label: t("fees.joined"), cell: (each) => dayCell(each.joined_on) }
+      ? { label: t("fees.joined"), cell: (each) => dayCell(each.joined_on) ?? t("person.unknown") }
       : { label: t("person.paid_until"), cell: (each) => dayCell(each.paid_until) },
     name === "missing"
       ? { label: t("fees.missing_since"), cell: (each) => dayCell(each.missing_since) }

@@ -43,7 +43,9 @@ function row({ on, kind, word, title, by }) {
   return {
     lead: icon(ICONS[kind] ?? "circle-user"),
     title: textOf(`history.kind.${kind}`, { title: title ?? variant }) ?? kind,
-    about: [formatDay(on), WITH_OUTCOME.includes(kind) ? variant : "", by].filter(Boolean).join(" · "),
+    about: [on ? formatDay(on) : t("person.unknown_day"), WITH_OUTCOME.includes(kind) ? variant : "", by]
+      .filter(Boolean)
+      .join(" · "),
   };
 }
 

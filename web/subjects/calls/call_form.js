@@ -11,7 +11,7 @@ import { Form } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
-import { addDays, formatPhone, today } from "../../texts/formats.js";
+import { addDays, firstDay, formatPhone, today } from "../../texts/formats.js";
 import { nearestFirst, sessionChoice } from "../courses/words.js";
 import { missingSteps, nameOf } from "./cells.js";
 import { callEntry, interestsEntry, KINDS, mentorEntry, offerEntry, taskEntry } from "./entries.js";
@@ -32,7 +32,7 @@ function answersFor({ member }) {
 }
 
 /** @param {Person["member"]} member */
-const isNew = (member) => Boolean(member && member.joined_on >= addDays(today(), -NEW_MEMBER_DAYS));
+const isNew = (member) => Boolean(member && firstDay(member.joined_on) >= addDays(today(), -NEW_MEMBER_DAYS));
 
 export class CallForm {
   #answer = "";

@@ -148,7 +148,10 @@ export const COLUMNS = {
     label: t("calls.since"),
     cell: ({ prospect }) => prospect && day(prospect.wishes[0]?.sent_on ?? prospect.registered_on),
   },
-  joined: { label: t("calls.joined_on"), cell: ({ member }) => member && day(member.joined_on) },
+  joined: {
+    label: t("calls.joined_on"),
+    cell: ({ member }) => member && (member.joined_on ? day(member.joined_on) : t("person.unknown")),
+  },
   toDo: { label: t("calls.to_do"), cell: toDo },
   fee: { label: t("calls.fee"), cell: fee },
   status: { label: t("calls.status"), cell: status },

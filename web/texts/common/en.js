@@ -121,6 +121,9 @@ export default {
   "form.min_day": "Choose {limit} or later.",
   "form.not_saved": "The form was closed, and what you wrote could not be saved.",
   "form.optional": "(optional)",
+  "form.partial_date": "Such as 1998-05-23, or only 1998-05 or 1998.",
+  "form.partial_date_invalid":
+    "Write the date as 1998-05-23, 1998-05 or 1998. It must have passed, and fit the other dates.",
   "form.required": "Fill in this field.",
   "form.too_long": "Enter at most {limit} characters.",
 

@@ -121,6 +121,9 @@ export default {
   "form.min_day": "Välj {limit} eller senare.",
   "form.not_saved": "Formuläret stängdes, och det du skrev gick inte att spara.",
   "form.optional": "(valfritt)",
+  "form.partial_date": "Till exempel 1998-05-23, eller bara 1998-05 eller 1998.",
+  "form.partial_date_invalid":
+    "Skriv datumet som 1998-05-23, 1998-05 eller 1998. Det ska ha passerat och stämma med de andra datumen.",
   "form.required": "Fyll i det här fältet.",
   "form.too_long": "Skriv högst {limit} tecken.",
 

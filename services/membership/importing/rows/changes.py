@@ -10,6 +10,7 @@ from infra import clock, context
 from infra.errors import Invalid, Problem, invalid
 from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_before
+from infra.validation.partial_dates import first_day
 from services.membership.importing.rows.first_chair import is_first_row
 from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.member_details.formats import birth_date_of, fold_name
@@ -83,7 +84,7 @@ def check_applicable(
         birth_date = row.birth_date or personal.get("birth_date")
         number = row.personal_number or personal.get("personal_number")
         if born := birth_date_of(birth_date, number):
-            check_not_before("joined_on", row.joined_on, born, "the member was born")
+            check_not_before("joined_on", row.joined_on, first_day(born), "the member was born")
     if member.left_on is None or is_rejoin(member, row):
         if row.left_on and not row.reason:
             raise invalid("reason", "A leave needs a reason. Add it.")

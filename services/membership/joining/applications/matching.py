@@ -4,11 +4,14 @@ Only the confirmed address, or an earlier form's key, identifies an applicant. A
 stranger's name and birthday, so those only make a likely match, which a registrar decides.
 """
 
+from datetime import date
+
 from sqlalchemy import ColumnElement, exists, func, select
 from sqlalchemy.orm import Session
 
 from infra.database.queries import is_within
 from infra.organisation.tree import Tree
+from infra.validation.partial_dates import includes
 from services.membership.joining.applications.models import (
     Application,
     Details,
@@ -133,7 +136,7 @@ def _shares_name(tree: Tree, vault: Vault, name: str, branch: str) -> ColumnElem
 def _compare(details: Details, known: PersonalData, *, is_in_branch: bool) -> list[Reason]:
     """With the same birthday, one name in common is enough, since people change surnames."""
     born = birth_date_of(known.get("birth_date"), known.get("personal_number"))
-    if born is not None and born.isoformat() != details["birth_date"]:
+    if not includes(born, details["birth_date"]):
         return []
     typed, stored = details["name"], known["name"]
     is_namesake = _is_part_of(typed, stored) or _is_part_of(stored, typed)
@@ -142,7 +145,8 @@ def _compare(details: Details, known: PersonalData, *, is_in_branch: bool) -> li
         details["postal_code"] and details["postal_code"] == known.get("postal_code")
     )
     evidence: dict[Reason, object] = {
-        "name_and_birth_date": born and words_of_name(typed) & words_of_name(stored),
+        "name_and_birth_date": isinstance(born, date)
+        and words_of_name(typed) & words_of_name(stored),
         "name_and_address": is_namesake and is_neighbour,
         "name_and_branch": is_namesake and is_in_branch,
     }

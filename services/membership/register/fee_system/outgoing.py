@@ -17,6 +17,7 @@ from infra.organisation.tree import Tree
 from infra.programme.current import PROGRAMME
 from infra.texts import TEXTS
 from infra.validation.fields import UnitCode, Word
+from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import Paging, UnitQuery
 from services.membership.member_details.events import LEAVE_REASONS
 from services.membership.member_details.member import Member
@@ -54,8 +55,8 @@ class FeeSystemChange:
     name: str
     """The person's full name."""
     unit: UnitCode
-    joined_on: date
-    """The first day of the membership."""
+    joined_on: PartialDate | None
+    """The first day of the membership, or only its month or year. Null if that is unknown."""
     paid_until: date | None
     """The last day that the membership fee covers."""
     email: str | None = None
@@ -140,7 +141,7 @@ def send_changes(
             is_new=member.id in joiners and member.status == "member",
             changed=[name for name in fields if name in changed[member.id]],
             reason=member.leave_reason if "left_on" in fields else None,
-            **values,
+            **values | {"joined_on": member.joined},
         )
         items.append(change_of_member)
     return Page(items, members.next)

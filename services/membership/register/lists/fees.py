@@ -15,6 +15,7 @@ from infra.database.queries import is_within
 from infra.errors import Conflict
 from infra.organisation.tree import Tree
 from infra.validation.fields import UnitCode
+from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.membership.member_details.audit_log import record
@@ -62,7 +63,7 @@ class ListedFee(Fee):
     id: UUID
     name: str
     unit: UnitCode
-    joined_on: date
+    joined_on: PartialDate | None
     is_confirmed: bool
     missing_since: date | None
 
@@ -112,6 +113,7 @@ def _describe(session: Session, vault: Vault, ids: Sequence[UUID]) -> list[Liste
         from_attributes(
             ListedFee,
             member,
+            joined_on=member.joined,
             name=vault.decrypt(member.personal).get("name") or "",
             is_confirmed=member.confirmed_at is not None,
         )

@@ -23,6 +23,7 @@ from infra.programme.current import PROGRAMME
 from infra.texts import TEXTS
 from infra.texts.sorting import name_key
 from infra.validation.fields import HEX_ID, UnitCode, Word
+from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import from_attributes
 from services.membership.member_details.contact_marks import has_bounced, refuses_calls
@@ -50,7 +51,7 @@ MAX_EXPORTED_MEMBERS = 20_000
 PERSONAL_COLUMNS = ("name", "member_number", "email", "phone", "street", "postal_code", "city")
 OTHER_COLUMNS = {
     "unit": Member.unit,
-    "joined_on": Member.joined_on,
+    "joined_on": Member.joined_text(),
     "paid_until": Member.paid_until,
     "left_on": Member.left_on,
     "interests": Member.interests,
@@ -118,7 +119,7 @@ class ListedMember:
     name: str
     unit: UnitCode
     unit_name: str
-    joined_on: date
+    joined_on: PartialDate | None
     left_on: date | None
     next_step: Annotated[str | None, Word(*STEPS)]
     details: ListedDetails | None
@@ -258,6 +259,7 @@ def describe_members(
         described[member.id] = from_attributes(
             ListedMember,
             member,
+            joined_on=member.joined,
             name=personal.get("name") or "",
             unit_name=tree.check_known(member.unit).name,
             next_step=next_step,

@@ -13,6 +13,7 @@ from sqlalchemy.orm import Session
 from infra.organisation.tree import Tree
 from infra.security.caller import Caller
 from infra.validation.fields import UnitCode, Word
+from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Prospect
 from services.membership.joining.prospects.queries import decrypt_prospect
@@ -90,7 +91,7 @@ class MemberProfile:
     status: Annotated[str, Word(*STATUSES)]
     has_code_name: bool
     merged_into: UUID | None
-    joined_on: date
+    joined_on: PartialDate | None
     confirmed_at: datetime | None
     source: Source
     moved_on: date | None
@@ -133,6 +134,7 @@ def describe_member_profile(
         MemberProfile,
         member,
         revision=revision_of(member),
+        joined_on=member.joined,
         name=details["name"],
         assignments=assignments,
         mentor=_mentor(view, tree, caller, member.id),

@@ -13,6 +13,7 @@ from infra import context
 from infra.correspondence.languages import LANGUAGES
 from infra.organisation.tree import Tree
 from infra.validation.fields import Word
+from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.member_details.formats import Phone, PostalCode, VocabularyWords
 from services.membership.member_details.member import Member, check_any_field
@@ -38,7 +39,7 @@ class MeResponse:
     competences: list[str]
     unit: str
     unit_name: str
-    joined_on: date
+    joined_on: PartialDate | None
     confirmed_at: datetime | None
     paid_until: date | None
 
@@ -84,4 +85,6 @@ def describe_self(vault: Vault, tree: Tree, member: Member) -> MeResponse:
     personal = vault.decrypt(member.personal)
     details = {name: personal.get(name) for name in OWN_FIELDS}
     unit_name = tree.check_known(member.unit).name
-    return from_attributes(MeResponse, member, unit_name=unit_name, **details)
+    return from_attributes(
+        MeResponse, member, joined_on=member.joined, unit_name=unit_name, **details
+    )

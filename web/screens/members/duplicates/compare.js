@@ -48,8 +48,12 @@ async function merge(kept, dropped) {
   return { done: t("duplicates.merged"), undo };
 }
 
-/** The member to keep unless the user chooses: a current one, and then the one who joined first. @param {Member} member */
-const rank = (member) => `${member.status === "member" ? 0 : 1} ${member.joined_on}`;
+/**
+ * The member to keep unless the user chooses: a current one, and then the one who joined first.
+ * The padding puts a day before the month or year that it lies in. An unknown day is first, as a veteran's.
+ * @param {Member} member
+ */
+const rank = (member) => `${member.status === "member" ? 0 : 1} ${(member.joined_on ?? "0000").padEnd(10, "z")}`;
 
 /**
  * @param {Member} kept

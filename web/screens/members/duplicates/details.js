@@ -32,7 +32,7 @@ const DETAILS = [
   [t("duplicates.member_number"), ({ personal }) => personal?.member_number],
   [t("duplicates.union"), ({ personal }) => personal?.union?.organisation],
   [t("duplicates.unit"), (member) => unitName(member.unit)],
-  [t("duplicates.joined_on"), (member) => formatDay(member.joined_on)],
+  [t("duplicates.joined_on"), (member) => dayOrNothing(member.joined_on) ?? t("person.unknown")],
   [
     t("duplicates.status"),
     ({ left_on }) => (left_on ? t("duplicates.left", { day: formatDay(left_on) }) : t("duplicates.member")),

@@ -13,7 +13,7 @@ import { unitName } from "../../../parts/unit_name.js";
 import { inviteToCourse, inviteToMeeting } from "../../../subjects/members/invite.js";
 import { roleName } from "../../../subjects/posts/own_posts.js";
 import { t } from "../../../texts/app/index.js";
-import { addDays, formatDay, today } from "../../../texts/formats.js";
+import { addDays, firstDay, formatDay, today } from "../../../texts/formats.js";
 import { programme } from "../../../texts/programme.js";
 import { stepList, textButton } from "./layout.js";
 
@@ -33,7 +33,7 @@ export const step = (title, doneOn, meanwhile) => ({
  * @param {Unit} unit The unit in whose name the officer invites.
  */
 export function journeySteps(journey, member, scopes, unit) {
-  const isUnderWay = !member.left_on && member.joined_on >= addDays(today(), -NEW_MEMBER_DAYS);
+  const isUnderWay = !member.left_on && firstDay(member.joined_on) >= addDays(today(), -NEW_MEMBER_DAYS);
   /** @type {(key: "person.offered" | "person.due" | "person.tried", day: string | null | undefined) => string | null} */
   const dated = (key, day) => (day && (isUnderWay || key !== "person.due") ? t(key, { day: formatDay(day) }) : null);
   /** @type {(title: string, state: Membership["Step"] | null) => Step} */
@@ -48,7 +48,7 @@ export function journeySteps(journey, member, scopes, unit) {
   });
   const [call, owed] = [journey.welcome_call, programme.obligations];
   const steps = [
-    step(t("person.joined"), journey.joined_on),
+    { ...step(t("person.joined"), journey.joined_on, t("person.unknown_day")), isDone: true },
     call &&
       step(
         t("person.welcome_call"),

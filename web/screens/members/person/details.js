@@ -76,8 +76,9 @@ export function detailsCard(member, vocabulary, scopes) {
   const { mentor, personal } = member;
   const title = t("person.details");
   const change = textButton(t("person.change"), () => changeDetails(member, vocabulary), title);
+  const joined = member.joined_on ? formatDay(member.joined_on) : t("person.unknown_day");
   const list = facts([
-    [t("person.joined"), `${formatDay(member.joined_on)}, ${t(`person.source.${member.source}`).toLowerCase()}`],
+    [t("person.joined"), `${joined}, ${t(`person.source.${member.source}`).toLowerCase()}`],
     ...contactFacts(member.to_call),
     ...(personal ? personalFacts(personal) : []),
     [t("calls.fee"), fee(member)],
@@ -104,7 +105,8 @@ function personalFields(fields, member, personal) {
       </div>
       <div class="stack">
         ${isInUse("personal_number") ? input("personal_number", { invalid: t("person.personal_number_invalid") }) : nothing}
-        ${input("birth_date", { type: "date", max: today() })} ${input("member_number", { maxLength: 40 })}
+        ${fields.partialDate("birth_date", t("person.birth_date"), { value: personal.birth_date })}
+        ${input("member_number", { maxLength: 40 })}
         ${languageField(fields, t("person.language"), { value: knownLanguage(personal.language) })}
         ${fields.input("paid_until", t("person.paid_until"), paid)}
       </div>

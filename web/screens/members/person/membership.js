@@ -11,7 +11,7 @@ import { button } from "../../../parts/layout.js";
 import { askAndAct } from "../../../parts/notice.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { t } from "../../../texts/app/index.js";
-import { formatDay, today } from "../../../texts/formats.js";
+import { firstDay, formatDay, today } from "../../../texts/formats.js";
 import { isInUse } from "../../../texts/programme.js";
 import { pickHome } from "../pick_home.js";
 import { assignmentName } from "./cards.js";
@@ -71,7 +71,7 @@ export async function move(member, session) {
     submit: t("person.move"),
     explain,
     fields: (fields) => html`
-      ${dayField(fields, "on", t("person.moved_on"), today(), member.moved_on ?? member.joined_on)}
+      ${dayField(fields, "on", t("person.moved_on"), today(), member.moved_on ?? firstDay(member.joined_on))}
       ${endingBanner(ending)} ${ending.length ? html`<p>${t("person.move_ends")}</p>` : nothing}`,
     save: async (values) => {
       const on = values.text("on");
@@ -93,7 +93,7 @@ export const end = (member) =>
     submit: t("person.end"),
     explain,
     fields: (fields) => html`${reasonField(fields)}
-      ${dayField(fields, "left_on", t("person.left_on"), today(), member.moved_on ?? member.joined_on)}
+      ${dayField(fields, "left_on", t("person.left_on"), today(), member.moved_on ?? firstDay(member.joined_on))}
       <p>${t("person.end_consequence")}</p>${endingBanner(openAssignments(member))}`,
     save: async (values) => {
       const body = { left_on: values.text("left_on"), reason: reasonIn(values), revision: member.revision };
@@ -145,11 +145,11 @@ export function correct(member) {
     title: t("person.correct"),
     explain,
     fields: (fields) => html`
-      ${dayField(fields, "joined_on", t("person.joined"), joined_on)} ${sourceField(fields, source)}
+      ${fields.partialDate("joined_on", t("person.joined"), { value: joined_on })} ${sourceField(fields, source)}
       ${left ? html`${dayField(fields, "left_on", t("person.left_on"), left.left_on)} ${reasonField(fields, reason)}` : nothing}`,
     save: (values) => {
       const after = {
-        joined_on: values.text("joined_on"),
+        joined_on: values.optional("joined_on"),
         source: sourceIn(values),
         ...(left && { left_on: values.text("left_on"), reason: reasonIn(values) }),
       };

@@ -45,11 +45,12 @@ function mergedPage(member, canWrite) {
 
 /** @type {(member: Member, session: Session) => Parameters<typeof page>[0]} */
 function heading(member, session) {
-  const values = { unit: unitName(member.unit), day: formatDay(member.joined_on) };
+  const values = { unit: unitName(member.unit), day: member.joined_on ? formatDay(member.joined_on) : "" };
+  const since = member.moved_on ? "person.moved_in" : "person.member_in";
   return {
     title: nameOf(member),
     tabTitle: t("person.member"),
-    subtitle: t(member.left_on ? "person.former_in" : member.moved_on ? "person.moved_in" : "person.member_in", values),
+    subtitle: t(member.left_on ? "person.former_in" : member.joined_on ? since : "person.member_of", values),
     back: { label: t("members.title"), address: addressOf("/members") },
     actions: headingButtons(session, memberActions(member, session), member.left_on ? null : member.to_call),
   };
@@ -71,7 +72,8 @@ export default function memberScreen({ path: { id = "" }, session, unit }) {
     if (member.status === "merged") return mergedPage(member, canWrite);
     if (member.status === "erased") return deadEnd(t("person.gone"), t("person.gone_about"));
     if (member.has_code_name) {
-      const subtitle = t("person.joined_in_year", { unit: unitName(member.unit), year: member.joined_on.slice(0, 4) });
+      const [unit, year] = [unitName(member.unit), member.joined_on];
+      const subtitle = year ? t("person.joined_in_year", { unit, year }) : unit;
       return page({ ...heading({ ...member, to_call: null }, session), subtitle }, banners(member, canWrite));
     }
     const steps = part(journey, (value) => journeySteps(value, member, scopes, unit));

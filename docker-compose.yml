@@ -173,7 +173,12 @@ services:
       - {source: membership_service_token, target: /run/secrets/service_token}
       - data_key
     # It alone has personal data, which it encrypts.
-    environment: {<<: *environment, SAMTAL_LISTEN_ADDRESS: "0.0.0.0:8001", SAMTAL_DATA_KEY_FILE: /run/secrets/data_key}
+    environment:
+      <<: *environment
+      SAMTAL_LISTEN_ADDRESS: "0.0.0.0:8001"
+      SAMTAL_DATA_KEY_FILE: /run/secrets/data_key
+      # What party accounts are matched on: docs/operating/configure.md#party-accounts
+      SAMTAL_OIDC_MEMBER_FIELD: ${SAMTAL_OIDC_MEMBER_FIELD:-id}
     depends_on: *needs
 
   campaign:

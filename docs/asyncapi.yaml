@@ -2868,7 +2868,7 @@ operations:
     - $ref: '#/channels/membership.address_changed.v1/messages/event'
     tags:
     - name: access
-    description: Reads `member_id`.
+    description: Reads `member_id`, `way`.
   mail.warn_former_addresses.membership.address_changed.v1:
     action: receive
     channel:
@@ -2949,7 +2949,7 @@ operations:
     - $ref: '#/channels/membership.assignment_started.v1/messages/event'
     tags:
     - name: access
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `imported`.
+    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `uninvited`.
   campaign.follow_boards.membership.assignment_started.v1:
     action: receive
     channel:
@@ -5183,7 +5183,7 @@ components:
             first: false
             days_since_joined: 0
             revision: 1
-            imported: false
+            uninvited: false
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.assignment_voided.v1:
@@ -8312,9 +8312,10 @@ components:
       - offered_on
     membership.address_changed.v1:
       title: membership.address_changed.v1
-      description: A member's e-mail address was added, replaced or removed after the registration. A
-        merge and its undoing publish this for both records. `had_address` says that there is an address
-        to notify.
+      description: 'A member''s e-mail address was added, replaced or removed after the registration.
+        A merge and its undoing publish this for both records. `had_address` says that there is an address
+        to notify. The ways `number_added` and `number_changed` leave the address as it is: they concern
+        the number that party accounts are matched on.'
       x-subject: member/{member_id}
       type: object
       properties:
@@ -8333,6 +8334,8 @@ components:
           - import
           - merge
           - merge_void
+          - number_added
+          - number_changed
           description: This list may grow within the version. Accept values that you do not know.
       required:
       - change_id
@@ -8436,10 +8439,10 @@ components:
       - first
     membership.assignment_started.v1:
       title: membership.assignment_started.v1
-      description: A member started an assignment (a role or a task) in a unit. `first` is true for the
-        member's first assignment. `days_since_joined` counts from the member's latest join date, and
-        is omitted if that day is unknown. `imported` is true if the assignment came from a file, and
-        its holder is then not invited.
+      description: 'A member started an assignment (a role or a task) in a unit. `first` is true for the
+        member''s first assignment. `days_since_joined` counts from the member''s latest join date, and
+        is omitted if that day is unknown. `uninvited` is true if the holder gets no invitation now: the
+        assignment came from a file, or their address is not theirs alone.'
       x-subject: assignment/{assignment_id}
       type: object
       properties:
@@ -8486,7 +8489,7 @@ components:
           type: integer
           minimum: 1
           maximum: 9007199254740991
-        imported:
+        uninvited:
           type: boolean
       required:
       - assignment_id

@@ -26,6 +26,7 @@ DEFAULT_PORTS = {
 SERVICES = tuple(DEFAULT_PORTS)
 LEVELS = ("DEBUG", "INFO", "WARNING", "ERROR")
 DEFAULT_HOME = "var"
+ACCOUNT_FIELDS = ("id", "member_number", "personal_number")
 DEMO_CALLER = "samtal-demo"
 DEMO_FILE = "demo.json"
 """The name of the state file of `samtal demo`, inside the data folder."""
@@ -39,7 +40,8 @@ class OpenIdClient:
     """The client settings for the party's OpenID Connect provider.
 
     `issuer` is the provider that issues ID tokens. `member_claim` names the claim that holds the
-    member id. The token's `amr` or `acr` must have one of the `second_factors`, if there are any.
+    member's `Config.account_field`. The token's `amr` or `acr` must have one of the
+    `second_factors`, if there are any.
     """
 
     issuer: str
@@ -73,6 +75,8 @@ class Config:
     public_address: str | None
     gateway_address: str | None
     openid_client: OpenIdClient | None
+    account_field: str
+    """What a party account is matched on. Only membership reads it, and so guards that field."""
     map_tiles: MapTiles | None
     mail: MailSettings
 
@@ -152,6 +156,7 @@ def _read(env: Env, decrypts: bool) -> Config:
         public_address=env.str("SAMTAL_PUBLIC_ADDRESS", "").rstrip("/") or None,
         gateway_address=env.str("SAMTAL_GATEWAY_ADDRESS", None, validate=ADDRESS),
         openid_client=_read_openid_client(env),
+        account_field=env.str("SAMTAL_OIDC_MEMBER_FIELD", "id", validate=OneOf(ACCOUNT_FIELDS)),
         map_tiles=read_map_tiles(
             env.str("SAMTAL_MAP_TILES", None), env.str("SAMTAL_MAP_ATTRIBUTION", None)
         ),
@@ -189,7 +194,7 @@ def _read_openid_client(env: Env) -> OpenIdClient | None:
     if not member_claim:
         raise ConfigError(
             "SAMTAL_OIDC_ISSUER needs SAMTAL_OIDC_MEMBER_CLAIM. Set it to the claim of the ID "
-            "token that has the member's id, or remove SAMTAL_OIDC_ISSUER to use passkeys only."
+            "token that names the member, or remove SAMTAL_OIDC_ISSUER to use passkeys only."
         )
     factors = env.str("SAMTAL_OIDC_SECOND_FACTOR", "").replace(",", " ").split() or ["mfa"]
     second_factors = frozenset(factors) - {"unchecked"}

@@ -33,12 +33,34 @@ class AddressOwners:
     owners: list[AddressOwner]
 
 
+MAX_CLAIM_LENGTH = 100
+
+
+@dataclass(frozen=True, kw_only=True)
+class AccountRequest:
+    """`claim` is what the provider of party accounts calls the member: an id or a number."""
+
+    claim: Annotated[str, Text(high=MAX_CLAIM_LENGTH)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class AccountOwner:
+    """The account's current member, if any. A `problem` is one that the operator can act on."""
+
+    member_id: UUID | None
+    problem: Literal["claim_format", "several_members"] | None
+
+
 @dataclass(frozen=True, kw_only=True)
 class IdentitiesRequest:
-    """Names are only for somebody who has shown a code, invitation or passkey of these members."""
+    """Names are only for somebody who has shown a code, invitation or passkey of these members.
+
+    With `shared_in`, the response says who shares an address with a member of that unit.
+    """
 
     member_ids: Ids
     with_names: bool = False
+    shared_in: UnitCode | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -50,6 +72,7 @@ class Identity:
     name: str | None
     unit: str
     is_confirmed: bool
+    shares_address: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -23,7 +23,7 @@ from samtal.doctor import (
 from samtal.doctor.finding import Finding, check
 from samtal.doctor.gateway import check_gateway
 from samtal.doctor.machine import check_clock, check_disk
-from samtal.doctor.sign_in import check_address, check_chair, check_provider
+from samtal.doctor.sign_in import check_address, check_chair, check_matching, check_provider
 
 RECENT = timedelta(hours=1)
 TOKEN_WARNING = timedelta(days=30)
@@ -67,11 +67,7 @@ def findings(settings: Config) -> Iterator[Finding]:
             running.append(service)
             yield check(f"{service} ready", _check_ready, client, service)
     yield from programme.findings(client, running)
-    if "access" in running:
-        yield check("gateway", check_gateway, settings, running)
-        yield check("public address", check_address, client)
-        yield check("leadership", check_chair, client)
-        yield check("sign-in provider", check_provider, client)
+    yield from _sign_in_findings(settings, client, running)
     yield data_key.finding(settings)
     if settings.embedded:
         yield check("disk", check_disk, settings.home)
@@ -99,6 +95,16 @@ def _check_live(client: Client, service: str) -> str:
 
 def _check_ready(client: Client, service: str) -> str:
     return f"knows {client.get_once(service, '/health/ready')['units']} units"
+
+
+def _sign_in_findings(settings: Config, client: Client, running: list[str]) -> Iterator[Finding]:
+    if "access" in running:
+        yield check("gateway", check_gateway, settings, running)
+        yield check("public address", check_address, client)
+        yield check("leadership", check_chair, client)
+        yield check("sign-in provider", check_provider, client)
+    if "membership" in running:
+        yield check("account matching", check_matching, client)
 
 
 def _event_findings(client: Client, service: str) -> Iterator[Finding]:

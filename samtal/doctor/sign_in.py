@@ -55,3 +55,14 @@ def check_provider(client: Client) -> str:
     if status["reason"] is not None:
         raise click.ClickException(ADVICE.get(status["reason"], OTHER_ADVICE).format(**status))
     return f"access reaches {status['issuer']}"
+
+
+def check_matching(client: Client) -> str:
+    """Members without a usable number still sign in with a code or a passkey, so nothing fails."""
+    matching = client.get("membership", "/account-matching")
+    result = f"party accounts are matched on {matching['field']}"
+    if matching["missing"]:
+        result += f". Members without one: {matching['missing']}. Import the register's numbers"
+    if matching["repeated"]:
+        result += f". Numbers that several members have: {matching['repeated']}. See the duplicates"
+    return result

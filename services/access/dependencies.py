@@ -6,6 +6,8 @@ from uuid import UUID
 
 from infra.correspondence.sign_in import (
     Accepted,
+    AccountOwner,
+    AccountRequest,
     AddressOwners,
     AddressRequest,
     Identities,
@@ -37,6 +39,10 @@ class AccessBase(Service):
         request = AddressRequest(email=email)
         return self._call("membership", "find_address_owners", request, AddressOwners)
 
+    def find_account_owner(self, claim: str) -> AccountOwner:
+        request = AccountRequest(claim=claim)
+        return self._call("membership", "find_account_owner", request, AccountOwner)
+
     def get_identities(self, member_ids: Sequence[UUID], *, named: bool = False) -> list[Identity]:
         """Return the identities of current members. Other ids are left out."""
         request = IdentitiesRequest(member_ids=[*member_ids], with_names=named)
@@ -44,6 +50,12 @@ class AccessBase(Service):
 
     def identify_joiner(self, request: JoinerRequest) -> Joiner:
         return self._call("membership", "identify_joiner", request, Joiner)
+
+    def shares_address(self, member_id: UUID) -> bool:
+        """Whether another member whom the caller can see has this member's address."""
+        request = IdentitiesRequest(member_ids=[member_id], shared_in=self.caller.unit)
+        members = self._call("membership", "get_identities", request, Identities).members
+        return any(member.shares_address for member in members)
 
     def send_secret(self, message: SecretMessage) -> None:
         self._call("mail", "send_secret", message, Accepted)

@@ -11,11 +11,12 @@ from sqlalchemy.orm import Session
 
 from infra import context
 from infra.config import Config
-from infra.errors import Problem
+from infra.errors import Problem, Unavailable
 from infra.http import Route
 from infra.observability import outages
 from infra.organisation.tree import Tree
 from infra.organisation.units import VersionCache, load_tree
+from infra.programme.current import PROGRAMME
 from infra.rpc.client import RpcClient
 from infra.security.encryption import Cipher
 from infra.service import Provider, Service
@@ -35,7 +36,8 @@ class VaultsProvider(Provider):
     """Provides `self.vaults`, which encrypts personal data with the configured keys."""
 
     def setup(self) -> None:
-        self._vaults = Vaults(Cipher(self.resources.settings.secrets.data_keys))
+        settings = self.resources.settings
+        self._vaults = Vaults(Cipher(settings.secrets.data_keys), settings.account_field)
 
     def get_dependency(self, worker_ctx: Any) -> Vaults:
         return self._vaults
@@ -72,6 +74,11 @@ class EntrypointsBase(Service):
     @classmethod
     def check_settings(cls, settings: Config, session: Session) -> None:
         check_key(session, Cipher(settings.secrets.data_keys))
+        if settings.account_field == "personal_number" and not PROGRAMME.country.personal_number:
+            raise Unavailable(
+                "The programme has no personal numbers. "
+                "Set SAMTAL_OIDC_MEMBER_FIELD to id or member_number."
+            )
 
     def open_vault(self) -> Vault:
         """Return the vault, which encrypts and decrypts personal data.

@@ -205,7 +205,7 @@ EVENTS: dict[str, Body] = {
         "change_id": "id",
         "member_id": "id",
         "had_address": bool,
-        "way": ("edit", "import", "merge", "merge_void"),
+        "way": ("edit", "import", "merge", "merge_void", "number_added", "number_changed"),
     },
     "membership.list_exported.v1": {"unit": "unit", "day": "day", "chair_ids": list},
     "membership.recipient_changed.v1": {"member_id": "id", "is_recipient": bool},
@@ -251,7 +251,7 @@ EVENTS: dict[str, Body] = {
         "segment": SEGMENTS,
         "count": int,
     },
-    "membership.assignment_started.v1": {**ASSIGNMENT, "started_on": "day", "imported?": bool},
+    "membership.assignment_started.v1": {**ASSIGNMENT, "started_on": "day", "uninvited?": bool},
     "membership.assignment_ended.v1": {**ASSIGNMENT, "ended_on": "day"},
     "membership.assignment_voided.v1": {**ASSIGNMENT, "started_on": "day", "ended_on?": "day"},
     "membership.mentorship_started.v1": {

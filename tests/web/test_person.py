@@ -7,6 +7,7 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from infra.clock import now, rfc3339, today
+from tests.access.client import Member, signed_in
 from tests.conftest import System
 from tests.web.conftest import DESK, check, expect_on_board, sign_in, wait_until_loaded
 from tests.web.test_calls import add_member, create, figures
@@ -215,3 +216,17 @@ def test_registrar_takes_out_a_protected_member(page: Page, embedded: System) ->
     expect(page.locator(".notice")).to_contain_text("Anteckna kodnamnet")
     check(page)
     assert "Sara" not in page.content()
+
+
+def test_branch_registrar_is_shown_whom_to_ask_for_move(page: Page, embedded: System) -> None:
+    mover = signed_in(embedded, "registrar", DISTRICT, "1380", name="Rut Distriktsson")
+    sign_in(page, embedded, "registrar", "1384")
+    member = Member(embedded, "1384", name="Frida Flytt")
+    page.goto(f"/members/{member.member_id}")
+
+    manage(page, "Flytta")
+    choose(page, "laholm", "Laholm")
+
+    link = page.get_by_role("dialog").get_by_role("link", name=mover.email)
+    expect(link).to_have_attribute("href", re.compile(f"^mailto:.*Laholm.*{member.member_id}"))
+    check(page)

@@ -32,7 +32,7 @@ def test_chair_sees_changed_and_shared_addresses_before_appointing(
     unit, address = "0765", "paret@example.org"
     chair = sign_in(page, embedded, "chair", unit)
     member = Member(embedded, unit, name="Siv Parsson")
-    partner = Member(embedded, unit, name="Ulf Parsson", email=address)
+    Member(embedded, unit, name="Ulf Parsson", email=address)
     change_address(chair, member, address)
     page.goto("/posts")
     click(page, "Utse någon")
@@ -45,15 +45,21 @@ def test_chair_sees_changed_and_shared_addresses_before_appointing(
     expect(dialog.locator(".ds-alert").first).to_contain_text(f"av {chair.name}. Fråga medlemmen")
     check(page)
     click(dialog, "Utse")
-    expect(dialog.get_by_role("alert")).to_contain_text("Ett uppdrag kräver en egen adress")
+    expect(row_of(page, OWN, member.name)).to_contain_text("För att logga in behövs en egen adress")
 
-    change_address(chair, partner, "ulf.parsson@example.org")
-    click(dialog, "Utse")
-    expect(row_of(page, OWN, member.name)).to_contain_text("Inbjuden")
-    first = invitation_sent_to(embedded, address)
+    own = "siv.parsson@example.org"
     click(page, f"Ny inbjudan: {member.name}")
+    dialog.get_by_label("Egen e-postadress").fill(address)
     click(dialog, "Skicka ny inbjudan")
-    assert invitation_sent_to(embedded, address) != first
+    expect(dialog.get_by_role("alert")).to_contain_text("En annan medlem har den adressen")
+    dialog.get_by_label("Egen e-postadress").fill(own)
+    click(dialog, "Skicka ny inbjudan")
+    expect(row_of(page, OWN, member.name)).to_contain_text("Inbjuden")
+    first = invitation_sent_to(embedded, own)
+    click(page, f"Ny inbjudan: {member.name}")
+    expect(dialog).to_contain_text(f"Inbjudan går till {own}")
+    click(dialog, "Skicka ny inbjudan")
+    assert invitation_sent_to(embedded, own) != first
 
 
 def test_ending_a_post_warns_that_its_links_end(page: Page, embedded: System) -> None:

@@ -15,6 +15,8 @@ items:
       # The address of your Ingress. Passkeys are bound to its host name.
       SAMTAL_PUBLIC_ADDRESS: ""
       SAMTAL_REVOKED_SUBJECTS: ""
+      # What party accounts are matched on: docs/operating/configure.md#party-accounts
+      SAMTAL_OIDC_MEMBER_FIELD: id
       SAMTAL_AMQP_URI_FILE: /run/secrets/amqp_uri
       SAMTAL_SERVICE_TOKEN_FILE: /run/secrets/service_token
       SAMTAL_DEFAULT_HOST: "{service}"

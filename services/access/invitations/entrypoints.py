@@ -6,7 +6,7 @@ from sqlalchemy.orm import Session
 
 from infra.correspondence.sign_in import AddressOwner, SecretMessage
 from infra.database.paging import Page
-from infra.errors import NotFound, Unavailable, invalid
+from infra.errors import Conflict, NotFound, Unavailable, invalid
 from infra.http import Raw, route
 from infra.organisation.posts import FIRST_LEADER
 from infra.organisation.tree import ROOT, Tree
@@ -38,25 +38,31 @@ class InvitationEntrypoints(AccessBase):
         check_caller(session, self.caller)
         return list_holders(session, tree, query, is_demo=self.settings.plays_demo)
 
-    @route("POST", "/invitations", "membership:appoint", response=schemas.InvitationResponse)
-    def invite_again(
-        self, session: Session, tree: Tree, body: schemas.InvitationRequest
-    ) -> Invitation:
+    @route("POST", "/invitations", "membership:appoint")
+    def invite_again(self, body: schemas.InvitationRequest) -> schemas.InvitationResponse:
         """Mail a new invitation, and end the member's passkeys, sessions and evening links.
 
         The caller must be able to appoint all the member's posts. Needs a confirmation.
+        A member who shares their e-mail address gets no invitation.
         """
-        lock_member(session, body.member_id)
-        check_caller(session, self.caller)
-        posts = held_posts(session, tree, body.member_id)
-        if not any(self.caller.reaches(tree, post.unit) for post in posts):
-            raise invalid("member_id", "The member holds no post in your units. Appoint first.")
-        for post in posts:
-            self.caller.must_reach(tree, post.unit)
-        self.caller.require_confirmation()
-        use_cases.reset_access(session, self.units.tree(session), body.member_id)
-        sender = self.caller.person
-        return use_cases.invite(session, posts[0], "reset", sender and sender.member_id)
+        is_shared = self.shares_address(body.member_id)
+        with self.database.transaction() as session:
+            lock_member(session, body.member_id)
+            check_caller(session, self.caller)
+            tree = self.units.tree(session)
+            posts = held_posts(session, tree, body.member_id)
+            if not any(self.caller.reaches(tree, post.unit) for post in posts):
+                raise invalid("member_id", "The member holds no post in your units. Appoint first.")
+            for post in posts:
+                self.caller.must_reach(tree, post.unit)
+            self.caller.require_confirmation()
+            if is_shared:
+                text = "Another member could use the invitation. Enter an address of their own."
+                raise Conflict(text, {"member_id": [text]})
+            use_cases.reset_access(session, tree, body.member_id)
+            sender = self.caller.person
+            invitation = use_cases.invite(session, posts[0], "reset", sender and sender.member_id)
+            return from_attributes(schemas.InvitationResponse, invitation)
 
     @route("POST", "/invitations/setup", "ops")
     def invite_first_chair(self, body: schemas.InvitationRequest) -> schemas.SetupInvitation:

@@ -86,4 +86,4 @@ class Holder:
 
 @dataclass(frozen=True, kw_only=True)
 class AppointmentData(StartedData):
-    imported: bool | None = None
+    uninvited: bool | None = None

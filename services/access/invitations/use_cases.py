@@ -118,7 +118,7 @@ def invite(session: Session, post: Post, cause: str, sender_id: UUID | None = No
 def invite_appointed(session: Session, tree: Tree, events: Sequence[Event[AssignmentData]]) -> None:
     """Invite the holder of each new post, unless a passkey or invitation already covers it.
 
-    Corrections, imports and events before `event_cutoff` are skipped.
+    Corrections, imports, shared addresses and events before `event_cutoff` are skipped.
     """
     earliest = event_cutoff(session)
     for event in events:
@@ -126,7 +126,7 @@ def invite_appointed(session: Session, tree: Tree, events: Sequence[Event[Assign
         if not isinstance(data, AppointmentData) or data.role not in POSTS or data.revision:
             continue
         if (
-            data.imported
+            data.uninvited
             or data.started_on < clock.today() - MAX_APPOINTMENT_AGE
             or datetime.fromisoformat(event.time) < earliest
         ):

@@ -36,6 +36,11 @@ class LeftData(MemberData):
 
 
 @dataclass(frozen=True, kw_only=True)
+class AddressData(MemberData):
+    way: str
+
+
+@dataclass(frozen=True, kw_only=True)
 class RecipientData(MemberData):
     is_recipient: bool
 
@@ -68,6 +73,15 @@ def end_mailed_sign_ins(session: Session, tree: Tree, events: Events) -> None:
         end_sessions(session, by_code, PersonSession.opened_at <= at)
         invitations = delete(Invitation).filter_by(member_id=member_id)
         session.execute(invitations.where(Invitation.cause != "setup", Invitation.created_at <= at))
+    for member_id in sorted({event.data.member_id for event in events}):
+        revoke_keys(session, tree, member_id, "address")
+
+
+def end_account_sign_ins(session: Session, tree: Tree, events: Events) -> None:
+    """End the sessions and keys that came through the party account of a former number."""
+    for member_id, at in _lock_affected_members(session, events):
+        by_account = (PersonSession.member_id == member_id) & (PersonSession.method == "account")
+        end_sessions(session, by_account, PersonSession.opened_at <= at)
     for member_id in sorted({event.data.member_id for event in events}):
         revoke_keys(session, tree, member_id, "address")
 

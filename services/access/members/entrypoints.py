@@ -12,9 +12,11 @@ from services.access.invitations.schemas import AppointmentData
 from services.access.invitations.use_cases import invite_appointed
 from services.access.links.revocations import revoke_keys
 from services.access.members.changes import (
+    AddressData,
     LeftData,
     MemberData,
     RecipientData,
+    end_account_sign_ins,
     end_mailed_sign_ins,
     end_sign_ins,
     erase_members,
@@ -52,8 +54,13 @@ class MemberEntrypoints(Service):
             erase_members(session, cast("list[Event[MemberData]]", erased))
 
     @subscribe("membership.address_changed.v1")
-    def sign_out_former_addresses(self, session: Session, events: list[Event[MemberData]]) -> None:
-        end_mailed_sign_ins(session, self.units.tree(session), events)
+    def sign_out_former_addresses(self, session: Session, events: list[Event[AddressData]]) -> None:
+        """A first number ends nothing, since no account signed in as the member before."""
+        tree = self.units.tree(session)
+        addresses = [event for event in events if not event.data.way.startswith("number_")]
+        numbers = [event for event in events if event.data.way == "number_changed"]
+        end_mailed_sign_ins(session, tree, addresses)
+        end_account_sign_ins(session, tree, numbers)
 
     @subscribe("membership.member_left.v1")
     def sign_out_leavers(self, session: Session, events: list[Event[LeftData]]) -> None:

@@ -299,14 +299,18 @@ class SignInEntrypoints(AccessBase):
         if "code" not in parameters:
             raise SignInFailed("refused", "no_code")
         claims = provider.fetch_claims(parameters["code"], sign_in)
-        member_id = party_accounts.read_member_id(client, claims)
+        claim = party_accounts.read_member_claim(client, claims)
         party_accounts.check_second_factor(client, claims)
+        # The session counts from before the lookup, so that a concurrent change of number ends it.
+        opened_at = clock.now()
         try:
-            if not self.get_identities([member_id]):
-                raise SignInFailed("no_member")
+            owner = self.find_account_owner(claim)
         except Unavailable:
             raise SignInFailed("unavailable") from None
-        return Proof(member_id, "account", ROOT, is_own_device=sign_in.is_own_device)
+        if owner.member_id is None:
+            raise SignInFailed("no_member", owner.problem)
+        is_own = sign_in.is_own_device
+        return Proof(owner.member_id, "account", ROOT, is_own_device=is_own, opened_at=opened_at)
 
     def _find_demo_member(self, role: str, unit: str) -> UUID | None:
         if role != "member":

@@ -7,7 +7,6 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from io import BytesIO
 from typing import Annotated, Any
-from uuid import UUID
 
 import eventlet
 from authlib.common.errors import AuthlibBaseError
@@ -26,6 +25,7 @@ from urllib3.exceptions import HTTPError
 
 from infra import clock
 from infra.config import OpenIdClient
+from infra.correspondence.sign_in import MAX_CLAIM_LENGTH
 from infra.database import Base, Instant
 from infra.security.origins import PROTECTED_URL
 from infra.security.public_keys import ALGORITHMS
@@ -114,12 +114,13 @@ def use_state(session: Session, secret: str, state: str | None) -> SignIn:
     return sign_in
 
 
-def read_member_id(client: OpenIdClient, claims: Mapping[str, Any]) -> UUID:
-    """Raises SignInFailed if the provider's claims have no member id."""
-    try:
-        return UUID(str(claims.get(client.member_claim)))
-    except ValueError:
-        raise SignInFailed("no_member", client.member_claim) from None
+def read_member_claim(client: OpenIdClient, claims: Mapping[str, Any]) -> str:
+    """Raises SignInFailed if the provider's claims have no id or number for the member."""
+    value = claims.get(client.member_claim)
+    claim = str(value).strip() if type(value) in (str, int) else ""
+    if not (0 < len(claim) <= MAX_CLAIM_LENGTH and claim.isprintable()):
+        raise SignInFailed("no_member", client.member_claim)
+    return claim
 
 
 def check_second_factor(client: OpenIdClient, claims: Mapping[str, Any]) -> None:

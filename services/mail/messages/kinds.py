@@ -28,6 +28,7 @@ KINDS = {
     "post_invitation": Kind(INVITATION, is_security=True),
     "address_code": Kind(URGENT, is_security=True, marks_address=False),
     "address_changed": Kind(URGENT, is_security=True, marks_address=False),
+    "number_changed": Kind(URGENT, is_security=True, marks_address=False),
     "member_merged": Kind(URGENT, is_security=True, marks_address=False),
     "merge_voided": Kind(URGENT, is_security=True, marks_address=False),
     "passkey_registered": Kind(URGENT, is_security=True),
@@ -55,6 +56,8 @@ TO_FORMER_ADDRESSES = {
     "edit": "address_changed",
     "merge": "member_merged",
     "merge_void": "merge_voided",
+    "number_added": "number_changed",
+    "number_changed": "number_changed",
 }
 """The notice for each way of changing an address."""
 

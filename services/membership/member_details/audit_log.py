@@ -29,6 +29,7 @@ AUDIT_KINDS = (
     "setup_link_issued",
     "passkey_registered",
     "address_changed",
+    "number_changed",
     "member_merged",
     "merge_voided",
     "list_exported",

@@ -42,7 +42,7 @@ from services.membership.posts.events import (
     AssignmentVoided,
     Role,
 )
-from services.membership.posts.holders import check_chair_remains, check_own_address
+from services.membership.posts.holders import check_chair_remains, is_shared
 from services.membership.posts.models import Assignment
 from services.membership.posts.tasks import lock_task_of_unit
 
@@ -107,6 +107,8 @@ class AssignmentResponse(AssignmentRequest):
 class ListedAssignment(AssignmentResponse):
     contact: ContactResponse = UNSET
     """Needs `X-Purpose`. Without the scope `membership:contacts`, it has only the name."""
+    shares_address: bool = UNSET
+    """Whether the e-mail address is shared. Needs `X-Purpose` and `membership:appoint`."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -231,8 +233,9 @@ def start_assignment(
             check_post_is_free(session, requested)
         raise
     if new:
+        uninvited = imported or (request.role in POSTS and is_shared(session, request.member_id))
         event = from_attributes(
-            AssignmentStarted, assignment, assignment_id=assignment.id, imported=imported or None
+            AssignmentStarted, assignment, assignment_id=assignment.id, uninvited=uninvited or None
         )
         outbox.append(session, event)
         record_posts(session, "post_started", assignment)
@@ -312,8 +315,6 @@ def _check_start(
         assignment.title = request.title or task.title
     check_post_is_free(session, assignment)
     check_matches_decided(session, member)
-    if request.role in POSTS:
-        check_own_address(session, member.id, "member_id")
     earlier = exists().where(Assignment.member_id == member.id, ~Assignment.voided)
     assignment.first = not session.scalar(select(earlier))
     assignment.days_since_joined = member.days_since_joined(request.started_on)
@@ -439,7 +440,7 @@ def corrected_assignment(session: Session, assignment: Assignment) -> Iterator[N
     session.flush()
     if not assignment.voided:
         outbox.append(
-            session, from_attributes(AssignmentStarted, assignment, imported=None, **about)
+            session, from_attributes(AssignmentStarted, assignment, uninvited=None, **about)
         )
         if assignment.ended_on is not None:
             outbox.append(session, from_attributes(AssignmentEnded, assignment, **about))

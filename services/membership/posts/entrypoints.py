@@ -1,4 +1,5 @@
 from functools import partial
+from uuid import UUID
 
 from sqlalchemy.orm import Session
 
@@ -30,7 +31,7 @@ from services.membership.posts import (
     tasks,
     willingness,
 )
-from services.membership.posts.holders import APPOINT_SCOPE, check_still_holder
+from services.membership.posts.holders import APPOINT_SCOPE, check_still_holder, find_sharing
 from services.membership.posts.models import Assignment
 from services.membership.posts.nominees import NOMINATIONS_SCOPE, Nomination, NominationResponse
 from services.membership.posts.tasks import LocalTask, list_open_tasks
@@ -54,8 +55,8 @@ class PostEntrypoints(EntrypointsBase, KeyRevocations):
     ) -> Created[Assignment]:
         """Start an assignment: a member takes a role or a task in a unit.
 
-        A member who shares their e-mail address gets no post. A person who appoints must
-        have just confirmed who they are.
+        A member who shares their e-mail address gets the post, but no invitation. A person who
+        appoints must have just confirmed who they are.
         """
         self._check_appointer(body.role)
         return Created(*assignments.start_assignment(session, tree, body))
@@ -124,8 +125,18 @@ class PostEntrypoints(EntrypointsBase, KeyRevocations):
                 key: each and ContactResponse(name=each.name, phone=None, email=None)
                 for key, each in contacts.items()
             }
+        shares: dict[UUID, bool] = {}
+        if headers.purpose and APPOINT_SCOPE in self.caller.scopes:
+            named = [member_id for member_id, contact in contacts.items() if contact]
+            sharing = find_sharing(session, named, self.caller.unit)
+            shares = {member_id: member_id in sharing for member_id in named}
         items = [
-            from_attributes(assignments.ListedAssignment, each, contact=contacts[each.member_id])
+            from_attributes(
+                assignments.ListedAssignment,
+                each,
+                contact=contacts[each.member_id],
+                shares_address=shares.get(each.member_id, UNSET),
+            )
             for each in page.items
         ]
         return Page(items, page.next)

@@ -24,8 +24,8 @@ class AssignmentStarted(MembershipFact, subject="assignment/{assignment_id}"):
     """A member started an assignment (a role or a task) in a unit.
 
     `first` is true for the member's first assignment. `days_since_joined` counts from the member's
-    latest join date, and is omitted if that day is unknown. `imported` is true if the assignment
-    came from a file, and its holder is then not invited.
+    latest join date, and is omitted if that day is unknown. `uninvited` is true if the holder gets
+    no invitation now: the assignment came from a file, or their address is not theirs alone.
     """
 
     assignment_id: UUID
@@ -37,7 +37,7 @@ class AssignmentStarted(MembershipFact, subject="assignment/{assignment_id}"):
     first: bool
     days_since_joined: int | None = None
     revision: Revision | None = None
-    imported: bool | None = None
+    uninvited: bool | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -3,29 +3,24 @@
 Every use case that changes who a member is, or their address, membership or unit, calls
 `check_may_change` first. Jobs have no caller, and pass every check here.
 
-A holder cannot share an address, since invitations go there. Only members whose address the caller
-could look up count. Otherwise a refusal would reveal whether an address belongs to a member.
-A record that an unrelated unit entered could be invented, so it blocks no appointment.
+A holder who shares an address gets no invitation, since the other member could use it.
 """
 
 from collections.abc import Collection
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, exists, literal, or_, select, true, union
+from sqlalchemy import exists, literal, or_, select, union
 from sqlalchemy.orm import Session, aliased
 
 from infra import context
 from infra.database import advisory_lock
-from infra.database.queries import is_within
 from infra.errors import Conflict, Forbidden
 from infra.organisation.posts import LEADERS, POSTS
-from infra.organisation.tree import ROOT, Tree
+from infra.organisation.tree import ROOT
 from infra.organisation.units import load_tree
 from infra.security.caller import Person
-from services.membership.member_details.identities import caller_unit
 from services.membership.member_details.member import Member
-from services.membership.member_details.permissions import CONTACTS_SCOPE
 from services.membership.posts.models import Assignment
 from services.membership.posts.report_recipients import receives_reports
 
@@ -92,6 +87,11 @@ def check_chair_remains(session: Session, removed: Collection[Assignment]) -> No
             raise Conflict("This is the party's last chair. Appoint another chair first.")
 
 
+def has_posts(session: Session, member: Member) -> bool:
+    """Whether the member holds a post, or would if their leave were voided."""
+    return bool(_post_units(session, member, None))
+
+
 def _post_units(session: Session, member: Member, left_on: date | None) -> set[str]:
     days = [day for day in (member.left_on, left_on) if day is not None]
     posts = select(Assignment.unit).where(
@@ -112,71 +112,28 @@ def _covers(session: Session, top: str | None, units: Collection[str]) -> bool:
     return all(tree.within(unit, top) for unit in units)
 
 
-class SharedAddress(Conflict):
-    def __init__(self, field: str = "email") -> None:
-        text = "A post holder cannot share an e-mail address. Give each member their own first."
-        super().__init__(text, {field: [text]})
+def find_sharing(session: Session, member_ids: Collection[UUID], unit: str | None) -> set[UUID]:
+    """Return those of the members who share their e-mail address with a current member in `unit`.
+
+    Pass the caller's unit. Otherwise the result would reveal whether an address is a member's.
+    A record that an unrelated unit entered could be invented, so it does not count.
+    """
+    other = aliased(Member)
+    query = (
+        select(Member.id, Member.unit, Member.identified_by, other.unit, other.identified_by)
+        .join(other, (other.email_mark == Member.email_mark) & (other.id != Member.id))
+        .where(Member.id.in_(member_ids), other.is_current())
+    )
+    if not (pairs := session.execute(query).all()):
+        return set()
+    tree = load_tree(session)
+    return {
+        member_id
+        for member_id, home, author, other_home, other_author in pairs
+        if tree.within(other_home, unit or ROOT)
+        and (other_author in (None, author) or tree.within(home, other_author))
+    }
 
 
 def is_shared(session: Session, member_id: UUID) -> bool:
-    is_trusted = _is_trusted(session, session.get_one(Member, member_id))
-    return session.scalar(_sharers(session, member_id).where(is_trusted).limit(1)) is not None
-
-
-def check_own_address(session: Session, member_id: UUID, field: str) -> None:
-    """Raise SharedAddress if somebody who is about to get a post shares their address."""
-    if is_shared(session, member_id):
-        raise SharedAddress(field)
-
-
-def check_holders_address(session: Session, member: Member) -> None:
-    """Raise SharedAddress if the member now shares an address, and either of them holds a post.
-
-    Call this after the member got a new address, came back, or got another record's posts.
-    """
-    if member.status != "member" or not _reads_addresses():
-        return
-    session.flush()
-    if session.scalar(_sharers(session, member.id).limit(1)) is None:
-        return
-    query = _sharers(session, member.id).where(IS_HOLDER | _is_trusted(session, member))
-    if sharers := session.scalars(query).all():
-        holders = select(Member.id).where(Member.id.in_([member.id, *sharers]), IS_HOLDER)
-        if session.scalar(holders.limit(1)):
-            raise SharedAddress
-
-
-def holders_addresses(
-    session: Session, tree: Tree, members: Collection[Member]
-) -> set[bytes | None]:
-    """Return the blind indexes of those of the new members' addresses that holders have."""
-    marks = {member.email_mark for member in members} - {None}
-    if not marks or not _reads_addresses():
-        return set()
-    query = select(Member.email_mark).where(Member.email_mark.in_(marks), IS_HOLDER)
-    return set(session.scalars(query.where(_is_seen(session, tree))))
-
-
-def _reads_addresses() -> bool:
-    about = context.current()
-    return about.unit is None or CONTACTS_SCOPE in about.scopes
-
-
-def _sharers(session: Session, member_id: UUID) -> Select[UUID]:
-    own = aliased(Member)
-    mark = select(own.email_mark).where(own.id == member_id).scalar_subquery()
-    query = select(Member.id).where(Member.email_mark == mark, Member.id != member_id)
-    return query.where(_is_seen(session))
-
-
-def _is_trusted(session: Session, member: Member) -> ColumnElement[bool]:
-    """Build a filter for the records from a unit that is above this member, or entered them."""
-    authors = [*load_tree(session).path(member.unit), member.identified_by or ROOT]
-    return Member.identified_by.is_(None) | Member.identified_by.in_(authors)
-
-
-def _is_seen(session: Session, tree: Tree | None = None) -> ColumnElement[bool]:
-    """Build a filter for the current members whom the caller can see."""
-    unit = caller_unit()
-    is_reached = is_within(Member.unit, tree or load_tree(session), unit) if unit else true()
-    return Member.is_current() & is_reached
+    return bool(find_sharing(session, [member_id], context.current().unit))

@@ -28,6 +28,7 @@ from services.membership.posts.oversight import find_overseers
 
 ABOUT_RECORDS = (
     "address_changed",
+    "number_changed",
     "member_merged",
     "merge_voided",
     "member_confirmed",

@@ -48,7 +48,7 @@ from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import Names
 from services.membership.posts import report_recipients
-from services.membership.posts.holders import check_own_address
+from services.membership.posts.holders import find_sharing
 from services.membership.posts.report_recipients import HarassmentContacts, HarassmentReport
 from services.membership.privacy import harassment, history
 from services.membership.privacy.audit import AuditResponse, check_readings, list_audit
@@ -296,8 +296,9 @@ class PrivacyEntrypoints(EntrypointsBase):
         self.authorise_unit(session, ROOT)
         self.caller.require_confirmation()
         contacts = harassment.name_contacts(session, tree, code, body.members)
-        for member_id in contacts.members:
-            check_own_address(session, member_id, "members")
+        if find_sharing(session, contacts.members, ROOT):
+            text = "A recipient cannot share an e-mail address. Give each member their own first."
+            raise Conflict(text, {"members": [text]})
         return contacts
 
     @route("GET", "/harassment-contacts", "membership:read", response=harassment.ContactsResponse)

@@ -32,10 +32,17 @@ from services.membership.posts.report_recipients import close_reports
 from services.membership.register.duplicates import merged_ids_of
 
 Way = Literal["edit", "import", "merge", "merge_void"]
+NumberWay = Literal["number_added", "number_changed"]
+"""These change the number that party accounts are matched on, and leave the address as it is."""
+
 QuietWay = Literal["registration", "joining", "details"]
 """These open nobody's account, but can make a record pass for somebody else's."""
 
-AUDIT_KIND_OF_WAY = {"merge": "member_merged", "merge_void": "merge_voided"}
+AUDIT_KIND_OF_WAY = {
+    "merge": "member_merged",
+    "merge_void": "merge_voided",
+    **dict.fromkeys(get_args(NumberWay), "number_changed"),
+}
 
 WARNING_PERIOD = timedelta(days=90)
 
@@ -86,7 +93,7 @@ class AddressRequest(Base):
 class RecordWarning:
     """A change in the last 90 days by somebody who could not appoint in the caller's unit."""
 
-    way: Annotated[str, Word(*get_args(Way), *get_args(QuietWay))]
+    way: Annotated[str, Word(*get_args(Way), *get_args(NumberWay), *get_args(QuietWay))]
     at: datetime
     by_name: str | None
 
@@ -117,13 +124,14 @@ class AddressChanged(MembershipFact, subject="member/{member_id}"):
     """A member's e-mail address was added, replaced or removed after the registration.
 
     A merge and its undoing publish this for both records. `had_address` says that there is an
-    address to notify.
+    address to notify. The ways `number_added` and `number_changed` leave the address as it is:
+    they concern the number that party accounts are matched on.
     """
 
     change_id: UUID
     member_id: UUID
     had_address: bool
-    way: Annotated[str, Word(*get_args(Way))]
+    way: Annotated[str, Word(*get_args(Way), *get_args(NumberWay))]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -140,7 +148,7 @@ def address_of(personal: PersonalData) -> str:
 
 
 def record_change(
-    session: Session, vault: Vault, member: Member, notified: PersonalData, way: Way
+    session: Session, vault: Vault, member: Member, notified: PersonalData, way: Way | NumberWay
 ) -> None:
     """Store, audit and publish a change. Mail reports it to the address in `notified`.
 
@@ -181,7 +189,7 @@ def record_quietly(session: Session, member_ids: Collection[UUID], way: QuietWay
         insert_ignore(session, AddressChange, [_new_change(each, way) for each in member_ids])
 
 
-def _new_change(member_id: UUID, way: Way | QuietWay) -> AddressChange:
+def _new_change(member_id: UUID, way: Way | NumberWay | QuietWay) -> AddressChange:
     return AddressChange(
         id=new_id(),
         member_id=member_id,
@@ -192,7 +200,7 @@ def _new_change(member_id: UUID, way: Way | QuietWay) -> AddressChange:
     )
 
 
-def _appoints_in(way: Way | QuietWay) -> str | None:
+def _appoints_in(way: Way | NumberWay | QuietWay) -> str | None:
     """The operator and party-wide systems rank as the party's chair. Anybody can use the form."""
     about = context.current()
     if way == "joining":

@@ -47,7 +47,7 @@ from services.membership.posts.assignments import (
     lock_open_assignments,
     resume_assignments,
 )
-from services.membership.posts.holders import check_holders_address, check_may_change
+from services.membership.posts.holders import check_may_change
 from services.membership.posts.models import Assignment
 from services.membership.register.fee_system.changes import note_membership
 from services.membership.register.memberships import end_assignments_and_mentorships
@@ -142,9 +142,7 @@ def void_leave(
             member.unpublished_until = None
     if member.joined != joined:
         update_days_since_joined(session, member)
-    refusals = _resume(session, tree, member, left_on)
-    check_holders_address(session, member)
-    return refusals
+    return _resume(session, tree, member, left_on)
 
 
 def correct_membership(

@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.config import DEMO_CALLER
 from infra.database.idempotent_create import Outcome
+from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.errors import Conflict, Forbidden, invalid
 from infra.http import Created, route
@@ -55,6 +56,7 @@ from services.membership.register import (
     duplicates,
     likely_matches,
     merges,
+    movers,
     union_contacts,
 )
 from services.membership.register.addresses import (
@@ -240,6 +242,22 @@ class RegisterEntrypoints(EntrypointsBase):
         check_revision(member, body.revision)
         transfer_member(session, tree, member, body)
         return describe_member(MemberResponse, member)
+
+    @route("GET", "/members/<uuid:member_id>/movers", "membership:write")
+    def list_movers(
+        self,
+        session: Session,
+        tree: Tree,
+        member: Member,
+        query: movers.MoversQuery,
+        headers: RequiredPurpose,
+    ) -> Page[movers.Mover]:
+        """List the officers to ask for a move to a unit that the caller does not reach.
+
+        Needs `membership:personal`. The request is recorded in their access logs.
+        """
+        view = self.member_view(session, headers.purpose)
+        return Page(movers.list_movers(view, tree, member, query.to), None)
 
     @route("POST", "/members/<uuid:member_id>/rejoin", "membership:write", public=True)
     def rejoin(

@@ -54,7 +54,6 @@ from services.membership.member_details.member import (
 from services.membership.member_details.permissions import Reaches, reaches_all
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import Words, check_known_words, known_words
-from services.membership.posts.holders import SharedAddress, holders_addresses
 from services.membership.register.addresses import record_quietly
 
 RECENT_DAYS = 30
@@ -127,7 +126,6 @@ class JoinRules:
         people = [identifying_indexes(member) for member in members]
         self._by_id = rows_by_id(session, Member, [member.id for member in members])
         self._matches, self._erased = Matches(session, people), ErasedPeople(session, people)
-        self._holders_addresses = holders_addresses(session, tree, members)
         chosen_ids = [request.id for request, _ in joins if request.id]
         self._prospect_ids = _ids_of_prospects_alone(session, chosen_ids)
 
@@ -169,8 +167,6 @@ class JoinRules:
             raise Duplicate(matches)
         if self._erased.includes(self._tree, member, member.joined_on):
             raise Erased
-        if member.email_mark in self._holders_addresses and member.status == "member":
-            raise SharedAddress
 
     @cached_property
     def _words(self) -> Words:

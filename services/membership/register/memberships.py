@@ -23,7 +23,7 @@ from services.membership.member_details.events import (
 )
 from services.membership.member_details.member import Member, PastMembership, Revised, Transfer
 from services.membership.posts.assignments import end_assignments, lock_open_assignments
-from services.membership.posts.holders import check_holders_address, check_may_change
+from services.membership.posts.holders import check_may_change
 from services.membership.posts.models import Term
 from services.membership.posts.report_recipients import remove_recipient
 from services.membership.posts.willingness import erase_consents
@@ -174,7 +174,6 @@ def rejoin_member(
     erase_consents(session, member.id)
     erase_union_consent(session, member.id)
     remove_recipient(session, member.id)
-    check_holders_address(session, member)
     event = from_attributes(
         MemberJoined,
         member,

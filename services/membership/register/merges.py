@@ -55,7 +55,6 @@ from services.membership.posts.assignments import (
 )
 from services.membership.posts.holders import (
     check_chair_remains,
-    check_holders_address,
     check_may_change,
 )
 from services.membership.posts.models import Assignment
@@ -72,6 +71,10 @@ from services.membership.register.duplicates import (
 )
 from services.membership.register.fee_system.changes import details_of, note_details
 from services.membership.register.memberships import end_assignments_and_mentorships
+from services.membership.register.party_accounts import (
+    check_holder_keeps_number,
+    record_number_change,
+)
 from services.membership.welcome.calls import MemberCall, publish_welcomes, reassign_calls
 from services.membership.welcome.mentorships import (
     Mentorship,
@@ -177,7 +180,6 @@ def merge_members(
         # From now on: with the earlier time, both records could answer an open consultation.
         confirm_member(session, target)
     release_confirmation(session, target)
-    check_holders_address(session, target)
     return member, True
 
 
@@ -215,6 +217,9 @@ def _move_details(session: Session, vault: Vault, member: Member, target: Member
     skipped = POSTAL_ADDRESS if any(before.get(name) for name in POSTAL_ADDRESS) else ()
     for name in own.keys() - skipped:
         personal[name] = _combined(name, personal.get(name), own[name])
+    for each in (member, target):
+        check_holder_keeps_number(session, vault, each, personal)
+    record_number_change(session, vault, target, before, personal)
     # The identifying blind indexes stay, so that importing an old file does not recreate the
     # duplicate.
     erase_identity_indexes(session, member.id, LIKELY_INDEXES)
@@ -267,7 +272,6 @@ def void_merge(
     with publish_welcomes(session, member, target):
         _return_references(session, member, target, details)
     _correct_assignments(session, tree, member, target)
-    check_holders_address(session, member)
     mark_different(session, member_id, into_id)
     return member, True
 
@@ -308,6 +312,8 @@ def _restore_details(
         is_taken = value is not None and personal.get(name) == value
         if is_taken or personal.get(name) == _combined(name, before["personal"].get(name), value):
             personal[name] = before["personal"].get(name)
+    check_holder_keeps_number(session, vault, target, personal)
+    record_number_change(session, vault, target, vault.decrypt(target.personal), personal)
     update_identity_indexes(session, vault, target.id, personal)
     # The person may have been registered again since the merge.
     erase_identity_indexes(session, member.id)

@@ -25,9 +25,10 @@ from services.membership.member_details.member import (
 from services.membership.member_details.officer_names import keep_officer_name
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.member_details.vocabulary import check_words
-from services.membership.posts.holders import check_holders_address, check_may_change
+from services.membership.posts.holders import check_may_change
 from services.membership.register.addresses import Way, address_of, record_change, record_quietly
 from services.membership.register.fee_system.changes import note_update
+from services.membership.register.party_accounts import record_number_change
 
 GUARDED_FIELDS = ("email", "name", "personal_number", "member_number")
 """The fields of a post holder that not every registrar may change.
@@ -77,9 +78,9 @@ def _update(session: Session, member: Member, changes: MemberPatch, vault: Vault
         update_identity_indexes(session, vault, member.id, personal)
         replace_name(session, vault, member.id, personal["name"])
         member.personal = vault.encrypt(personal)
+        record_number_change(session, vault, member, stored, personal)
         if address_of(stored) != address_of(personal):
             record_change(session, vault, member, stored, way)
-            check_holders_address(session, member)
         changed = {name for name, value in personal.items() if value != stored.get(name)}
         if "name" in changed or (
             changed - {"email"} and context.current().caller != str(member.id)

@@ -69,6 +69,16 @@ def test_chair_sees_that_holder_has_no_address(embedded: System) -> None:
     eventually(lambda: member.holder_state() == "no_address", "the invitation is given up")
 
 
+def test_holder_who_shares_address_is_not_invited(embedded: System) -> None:
+    chair, member = signed_in(embedded), Member(embedded)
+    Member(embedded, name="Ulf Make", email=member.email)
+    member.appoint("registrar", "1280")
+    body = {"member_id": member.member_id}
+
+    assert chair.call("POST", "access", "/invitations", body).status_code == 409
+    assert member.holder_state() == "uninvited"
+
+
 def test_new_invitation_ends_passkeys_sessions_and_links(embedded: System) -> None:
     chair, officer = signed_in(embedded), signed_in(embedded, "programme_officer")
     evening = {"unit": "1280", "until": rfc3339(now() + timedelta(hours=5))}

@@ -47,7 +47,7 @@ def test_old_posts_corrections_and_tasks_cause_no_invitation(session: Session) -
     appoint(session, ago=timedelta(hours=1))
     appoint(session, started_on=clock.today() - timedelta(days=31))
     appoint(session, revision=1)
-    appoint(session, imported=True)
+    appoint(session, uninvited=True)
     appoint(session, role="mentor")
     assert open_invitations(session) == 0
 

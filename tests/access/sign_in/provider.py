@@ -175,7 +175,7 @@ def open_posts(device: Device) -> list[tuple[str, str]] | None:
 
 
 @contextmanager
-def system_with_provider(home: Path) -> Iterator[ProviderSystem]:
+def system_with_provider(home: Path, field: str = "id") -> Iterator[ProviderSystem]:
     """Start the membership and access services with a dedicated identity provider."""
     ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     provider = Provider()
@@ -185,6 +185,7 @@ def system_with_provider(home: Path) -> Iterator[ProviderSystem]:
         "SAMTAL_OIDC_CLIENT_ID": "samtal",
         "SAMTAL_OIDC_CLIENT_SECRET": SECRET,
         "SAMTAL_OIDC_MEMBER_CLAIM": MEMBER_CLAIM,
+        "SAMTAL_OIDC_MEMBER_FIELD": field,
     }
     with provider.running():
         running = fork_server.start(["membership", "access"], home, env, ports=ports)

@@ -5,17 +5,19 @@ import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime, timedelta
+from pathlib import Path
 from typing import Any
 from uuid import uuid4
 
 import jwt
 import pytest
+import requests
 from joserfc.jwk import RSAKey
 from werkzeug.wrappers import Response
 
 from infra.clock import today
 from services.access.sign_in.party_accounts import MAX_CONCURRENT_CALLS
-from tests.access.client import Device
+from tests.access.client import Device, ok
 from tests.access.sign_in.provider import (
     MEMBER_CLAIM,
     SECRET,
@@ -79,10 +81,32 @@ def test_officer_who_steps_down_keeps_only_own_pages(
 
 def test_account_without_current_member_is_refused(system: ProviderSystem, browser: Device) -> None:
     system.provider.add("former", amr=["mfa"], **{MEMBER_CLAIM: str(uuid4())})
-    system.provider.add("staff", **{MEMBER_CLAIM: "4711"})
+    system.provider.add("staff", amr=["mfa"], **{MEMBER_CLAIM: "4711"})
     for name in ("former", "staff", "guest"):
         assert sign_in(browser, name) == "/start#problem=no_member"
         assert open_posts(browser) is None
+
+
+def test_account_follows_member_number_and_loses_session_with_it(tmp_path: Path) -> None:
+    with system_with_provider(tmp_path, "member_number") as system:
+        system.add_officer("bo", "1280", "chair")
+        system.provider.add("numbered", amr=["mfa"], **{MEMBER_CLAIM: 4711})
+        browser = Device(system)
+
+        def set_number(number: str) -> None:
+            url = f"{system.url('membership')}/members/{system.members['bo']}"
+            token = system.token("membership:write membership:personal membership:appoint")
+            headers = {"Authorization": f"Bearer {token}", "X-Purpose": "Correction"}
+            ok(requests.patch(url, json={"member_number": number}, headers=headers, timeout=60))
+
+        set_number("4711")
+        assert sign_in(browser, "bo") == "/start#problem=no_member"
+        assert sign_in(browser, "numbered") == "/start#account"
+        assert open_posts(browser) == [("chair", "1280")]
+
+        set_number("4712")
+        eventually(lambda: open_posts(browser) is None, "the session ends")
+        assert sign_in(browser, "numbered") == "/start#problem=no_member"
 
 
 def test_cancelled_sign_in_redirects_to_start_page(browser: Device) -> None:

@@ -580,6 +580,7 @@ EXAMPLES = {
         },
         replay="harmless",
     ),
+    "membership GET /members/{member_id}/movers": Example(query={"to": "SE"}),
     "membership POST /me/address": Example(_new_address, replay="differs"),
     "membership POST /me/address/confirm": Example(_address_code, replay="differs"),
     "membership POST /me/harassment-reports": Example(

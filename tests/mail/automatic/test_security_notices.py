@@ -3,6 +3,8 @@ from datetime import date, timedelta
 from typing import Any
 from uuid import uuid4
 
+import pytest
+
 from infra import clock
 from infra.events.event import Event
 from services.mail.automatic.entrypoints import AutomaticMailEntrypoints
@@ -26,7 +28,9 @@ def handle(office: Office, data: Any, days_ago: int = 0) -> None:
     office.send()
 
 
-def change_address(office: Office, prefix: str = "", *, had_address: bool = True) -> Any:
+def change_address(
+    office: Office, prefix: str = "", *, had_address: bool = True, way: str = "edit"
+) -> Any:
     """Return the member with the new address, and with the former one."""
     member, change_id = office.person(), uuid4()
     former = office.others.former[change_id] = replace(
@@ -34,7 +38,7 @@ def change_address(office: Office, prefix: str = "", *, had_address: bool = True
     )
     handle(
         office,
-        AddressData(change_id=change_id, had_address=had_address, way="edit"),
+        AddressData(change_id=change_id, had_address=had_address, way=way),
     )
     return member, former
 
@@ -45,6 +49,13 @@ def test_changed_address_is_reported_to_former_address(office: Office, smtp: Smt
     assert "kontakta den som är ordförande i Partiet i Malmö" in mail.text
     assert (member.email in mail.text, "avregistrera" in mail.text) == (False, False)
     assert not smtp.received(member.email)
+
+
+@pytest.mark.parametrize("way", ["number_added", "number_changed"])
+def test_number_is_reported_to_address(office: Office, smtp: SmtpServer, way: str) -> None:
+    _, former = change_address(office, way=way)
+    [mail] = smtp.received(former.email)
+    assert "Kontot som har det numret kan logga in som du" in mail.text
 
 
 def test_bounce_of_former_address_publishes_no_event(office: Office) -> None:

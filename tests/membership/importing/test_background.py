@@ -333,8 +333,8 @@ def test_row_that_matches_a_member_is_logged(
 
 def test_imported_joins_and_posts_are_marked_for_mail(database: Database, vault: Vault) -> None:
     Upload(database, vault, line("1", post="medlemsansvarig")).preview().apply()
-    marks = [(name, data["imported"]) for name, data in published_events(database)]
-    assert marks == [("member_joined", True), ("assignment_started", True)]
+    (_, join), (_, post) = published_events(database)
+    assert (join["imported"], post["uninvited"]) == (True, True)
 
 
 def test_old_file_does_not_restore_an_ended_post(database: Database, vault: Vault) -> None:

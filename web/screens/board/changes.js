@@ -2,21 +2,22 @@
 
 /** @import { ApiError } from "../../api/requests.js" */
 /** @import { Holder, Place } from "../../subjects/posts/holders.js" */
-import { post } from "../../api/client.js";
+import { patch, post } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
 import { openForm } from "../../parts/form.js";
-import { html } from "../../parts/html.js";
+import { html, nothing } from "../../parts/html.js";
 import { part } from "../../parts/loading.js";
 import { leaveFor } from "../../parts/notice.js";
 import { addressFacts, readAddress } from "../../subjects/posts/address.js";
-import { nameOf, placeName } from "../../subjects/posts/holders.js";
+import { nameOf, PURPOSE, placeName } from "../../subjects/posts/holders.js";
 import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
 import { isLeader, postName } from "../../texts/posts.js";
 
 /** @param {ApiError} error */
-function explainNoInvitation({ path, status, more }) {
-  if (path !== "/access/invitations" || more.needs) return undefined;
+function explainNoInvitation({ status, more, errors }) {
+  if (more.needs || errors.email || status >= 500) return undefined;
+  if (status === 409) return t("posts.refused.shared");
   return t(status === 403 ? "posts.refused.higher_post" : "posts.refused.no_invitation");
 }
 
@@ -24,13 +25,21 @@ function explainNoInvitation({ path, status, more }) {
 export function inviteAgain(holder) {
   const name = nameOf(holder);
   const address = readAddress(holder.member_id);
+  const needsAddress = () => address.value && (address.value.is_shared || !address.value.email);
+  const look = { type: "email", hint: t("posts.own_address_hint"), invalid: t("form.email") };
   return openForm({
     title: t("posts.invite_title", { name }),
     submit: t("posts.invite_submit"),
-    fields: () => html`<p>${t("posts.invite_about", { name })}</p>${part(address, addressFacts)}`,
+    fields: (f) => html`<p>${t("posts.invite_about", { name })}</p>${part(address, addressFacts)}
+      ${needsAddress() ? f.input("email", t("posts.own_address"), look) : nothing}`,
     explain: explainNoInvitation,
-    save: async () => {
-      await post("/access/invitations", { body: { member_id: holder.member_id } });
+    save: async (values) => {
+      const member = { member_id: holder.member_id };
+      if (needsAddress()) {
+        const body = { email: values.text("email") };
+        await patch("/membership/members/{member_id}", { path: member, body, purpose: PURPOSE });
+      }
+      await post("/access/invitations", { body: member });
       return { done: t("posts.invited", { name }) };
     },
   });

@@ -37,6 +37,7 @@ const COLOURS = /** @type {const} */ ({
   invited: "info",
   waiting: "neutral",
   no_address: "danger",
+  shared: "warning",
   uninvited: "warning",
 });
 
@@ -145,10 +146,12 @@ function holderColumns(session, states) {
     if (seat.holder && !givesRights(seat)) return html`<span class="soft">${t("posts.no_rights")}</span>`;
     const { state, invited_until } = stateOf(seat, states) ?? {};
     if (!state) return nothing;
+    const shown = seat.holder?.shares_address && state !== "passkey" ? "shared" : state;
     const until = invited_until && t("posts.invited_until", { time: formatInstant(invited_until) });
-    const detail = state === "no_address" ? t("posts.needs_address") : state === "invited" && until;
-    return html`${tag(t(`posts.state.${state}`), COLOURS[state])}
-      ${detail ? html`<small class="detail">${detail}</small>` : nothing}`;
+    const needsAddress = shown === "no_address" || shown === "shared";
+    const details = needsAddress ? [t("posts.needs_address"), t("posts.enter_address")] : [until];
+    return html`${tag(t(`posts.state.${shown}`), COLOURS[shown])}
+      ${details.filter(Boolean).map((each) => html`<small class="detail">${each}</small>`)}`;
   }
   /** @param {Seat} row */
   function buttons(row) {

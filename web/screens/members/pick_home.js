@@ -7,14 +7,21 @@ import { t } from "../../texts/app/index.js";
 
 const HOME_KINDS = ["branch", "association", "club"];
 
-/** @type {(title: string, within: {unit: Unit}, except?: string) => Promise<Access["PlacedUnit"] | undefined>} */
-export const pickHome = (title, { unit }, except) =>
+/**
+ * The list starts with the user's own units. A search covers `top`.
+ * @param {string} title
+ * @param {{unit: Unit}} within
+ * @param {string} [except]
+ * @param {Pick<Unit, "code" | "name">} [top]
+ * @returns {Promise<Access["PlacedUnit"] | undefined>}
+ */
+export const pickHome = (title, { unit }, except, top = unit) =>
   pick({
     title,
     label: t("person.home"),
-    none: t("person.home_none", { unit: unit.name }),
+    none: top === unit ? t("person.home_none", { unit: unit.name }) : t("person.home_search"),
     search: async (search) => {
-      const { items } = await get("/access/unit-tree", { query: { below: unit.code, search } });
+      const { items } = await get("/access/unit-tree", { query: { below: (search ? top : unit).code, search } });
       return items.filter(({ kind, code }) => HOME_KINDS.includes(kind) && code !== except);
     },
     name: ({ name }) => name,

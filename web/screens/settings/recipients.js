@@ -84,7 +84,7 @@ function nameRecipients({ code, name, recipients }) {
     title: t("recipients.of", { unit: name }),
     fields: () => html`${seats()}<p class="letter">${t("recipients.consequence")} ${t("recipients.passkey")}</p>`,
     explain: ({ status, errors }) =>
-      errors.members ? t(status === 409 ? "posts.address.shared" : "recipients.two") : undefined,
+      errors.members ? t(status === 409 ? "recipients.shared" : "recipients.two") : undefined,
     save: async () => {
       const [first, second] = chosen;
       if (!first || !second || first.id === second.id) throw new Invalid({ members: t("recipients.two") });

@@ -45,7 +45,8 @@ export function addressFacts(address) {
   const lower = address.warnings.length ? lowerChanges(address) : nothing;
   if (!address.email) return html`${warning(t("posts.address.none"))}${lower}`;
   const isCovered = address.warnings.some(({ at }) => !address.set_at || at === address.set_at);
-  return html`<p>${t("posts.address.goes_to")} <b class="anywhere">${address.email}</b></p>
+  const lead = t(address.is_shared ? "posts.address.is" : "posts.address.goes_to");
+  return html`<p>${lead} <b class="anywhere">${address.email}</b></p>
     ${lower}${isCovered ? nothing : origin(address)}
     ${address.is_shared ? warning(t("posts.address.shared")) : nothing}
     ${address.has_bounced ? warning(t("posts.address.bounced")) : nothing}`;

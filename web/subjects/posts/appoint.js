@@ -74,7 +74,8 @@ export function openAppointment(member, top, role) {
       <div aria-live="polite">${role ? html`<p class="letter">${describeRights(name, role, unit)}</p>` : nothing}</div>
       ${role && !areasOf(role).length ? nothing : part(address, addressFacts)}`,
     explain: (error) => explainRefusal(error, role),
-    save: async () => (role ? save({ id, member_id: member.id, role }, name, unit) : undefined),
+    save: async () =>
+      role ? save({ id, member_id: member.id, role }, name, unit, address.value?.is_shared) : undefined,
   });
 }
 
@@ -102,7 +103,7 @@ function describeRights(name, role, unit) {
  * @param {string | undefined} role
  */
 function explainRefusal({ status, errors }, role) {
-  if (errors.member_id) return t(status === 409 ? "posts.address.shared" : "posts.refused.not_member");
+  if (errors.member_id) return t("posts.refused.not_member");
   if (status !== 409 || !role) return undefined;
   return programme.posts[role]?.single ? t("posts.refused.taken", { post: postName(role) }) : t("posts.refused.held");
 }
@@ -111,14 +112,16 @@ function explainRefusal({ status, errors }, role) {
  * @param {{id: string, member_id: string, role: string}} assignment
  * @param {string} name
  * @param {Place} unit
+ * @param {boolean | undefined} isShared
  */
-async function save(assignment, name, unit) {
+async function save(assignment, name, unit, isShared) {
   const role = /** @type {Membership["AssignmentRequest"]["role"]} */ (assignment.role);
   await post("/membership/assignments", { body: { ...assignment, role, unit: unit.code, started_on: today() } });
   const words = { name, post: postName(role), unit: placeName(unit) };
   if (!areasOf(role).length) return { done: t("posts.appointed", words) };
   const state = await waitForState(assignment.id, unit.code);
-  return { done: `${t("posts.appointed", words)} ${t(`posts.next.${state}`)}` };
+  const next = isShared && state !== "passkey" ? "shared" : state;
+  return { done: `${t("posts.appointed", words)} ${t(`posts.next.${next}`)}` };
 }
 
 /**

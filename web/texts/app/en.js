@@ -664,6 +664,8 @@ export default {
   "duplicates.ends_membership":
     "The record that you keep has left {party.the}, so the person is not a member afterwards, and their posts end.",
   "duplicates.gone": "One of them has already been merged or erased.",
+  "duplicates.holders_number":
+    "The merge would let another number sign in as somebody with a post. Remove the numbers from both records first, and enter the right one afterwards.",
   "duplicates.joined_on": "Joined",
   "duplicates.keep": "Keep record {number}",
   "duplicates.left": "Left {day}",
@@ -1211,6 +1213,7 @@ export default {
   "log.kind.member_merged": "A record in {unit} was merged with another. It now belongs to {name}.",
   "log.kind.merge_voided": "A merge was undone for {name} in {unit}.",
   "log.kind.member_taken_out": "A member in {unit} was taken out of Samtal, and got a code name.",
+  "log.kind.number_changed": "The number that signs in {name} in {unit} was entered or changed.",
   "log.kind.passkey_registered": "{name} created a passkey for {unit}.",
   "log.kind.passkeys_reset": "{name} got a new invitation to {unit}, and the old passkeys ended.",
   "log.kind.post_ended": "{name} stopped being {post} in {unit}.",
@@ -1406,7 +1409,8 @@ export default {
   "me.method.demo": "Demo",
   "me.method.passkey": "Passkey",
   "me.name": "Name",
-  "me.needs_passkey": "You hold a post. Sign in with your passkey first, or ask your {post.leadership} for help.",
+  "me.needs_passkey":
+    "You hold a post. Sign in with your passkey first. If you have none, give the new address to the {post.leadership} who can appoint to your post.",
   "me.new_address": "New e-mail address",
   "me.next_step": "Next step",
   "me.no_passkeys": "You have no passkey. With one, you sign in with your fingerprint, face or screen lock.",
@@ -1947,12 +1951,20 @@ export default {
   "path.counting.imported":
     "Imported members do not count: another register lacks those who had left, so everybody would seem to stay. The numbers can therefore differ from the goals'.",
 
+  "person.home_search": "Write the name of the {branch.one} or local unit.",
   "person.member_in": "Member in {unit} since {day}",
+  "person.move_ask":
+    "An officer above both units makes this move. Tap an address to send them a ready message, with a link to the member.",
+  "person.move_mail": "Please move this member to {unit}: {link}",
+  "person.move_mail_subject": "Move a member to {unit}",
   "person.moved_in": "Member in {unit}, and in {party.the} since {day}",
   "person.former_in": "Former member in {unit}",
   "person.member_of": "Member in {unit}",
   "person.unknown": "Unknown",
   "person.unknown_day": "Unknown day",
+  "person.mover_no_address": "Has no e-mail address in the register.",
+  "person.no_movers":
+    "This move needs an officer above both units, and there is none. Ask the operator of Samtal to appoint one.",
   "person.prospect_in": "Prospect in {unit} since {day}",
   "person.hidden": "You cannot see this person",
   "person.hidden_about": "The person belongs to another unit, or is shown only to their own.",
@@ -2026,7 +2038,7 @@ export default {
   "person.move": "Move",
   "person.about.move": "To another {branch.one} or local unit",
   "person.home": "Search for {branch.a} or local unit",
-  "person.home_none": "Nothing matches in {unit}. For a move further away, ask the {post.register} of the level above.",
+  "person.home_none": "Nothing matches in {unit}.",
   "person.move_to": "Move {name} to {unit}",
   "person.moved_on": "Day of the move",
   "person.moved_that_day": "The member has already moved there on that day. Choose a later day.",
@@ -2152,18 +2164,22 @@ export default {
   "posts.address.edit": "The address was changed on {time} by {who}.",
   "posts.address.goes_to": "The invitation goes to",
   "posts.address.import": "The address was changed on {time} in an import, by {who}.",
+  "posts.address.is": "The e-mail address is",
   "posts.address.joining": "The member joined on {time} by the form that anybody can fill in.",
   "posts.address.lower": "Somebody with fewer rights than you created or changed this record in the last 90 days.",
   "posts.address.lower_advice":
     "Whoever reads the invitation gets the access. Check the address with the member, in person or on a number that you already have.",
   "posts.address.merge": "Two records were merged on {time} by {who}.",
   "posts.address.merge_void": "A merge was undone on {time} by {who}.",
-  "posts.address.none":
-    "The member has no e-mail address, and so cannot get an invitation. Enter an address in the register, and then send a new invitation from here.",
+  "posts.address.none": "The member has no e-mail address. Signing in for a post needs an address of their own.",
+  "posts.address.number_added":
+    "The number that signs the member in with a {party.one} account was entered on {time} by {who}. That account opens the post.",
+  "posts.address.number_changed":
+    "The number that signs the member in with a {party.one} account was changed on {time} by {who}. That account opens the post.",
   "posts.address.recent": "Ask the member whether it is right: whoever reads the invitation gets the access.",
   "posts.address.registration": "The member was registered on {time} by {who}.",
   "posts.address.shared":
-    "Another member has the same e-mail address. A post needs an address of one’s own: give each their own in the register first.",
+    "Another member has the same address, so no invitation is sent there. Signing in for a post needs an address of their own.",
   "posts.address.unchanged": "The address has not changed since the member was registered.",
   "posts.appoint": "Appoint",
   "posts.appoint_somebody": "Appoint somebody",
@@ -2180,6 +2196,7 @@ export default {
   "posts.end_title": "End the post?",
   "posts.ended": "{name} is no longer {post} in {unit}.",
   "posts.ended_own": "Your post has ended.",
+  "posts.enter_address": "Enter it under “New invitation”.",
   "posts.hidden_name": "Name not shown",
   "posts.invite": "New invitation",
   "posts.invite_about":
@@ -2191,14 +2208,18 @@ export default {
   "posts.mailbox":
     "Samtal has no mail server, so invitations go to the local mailbox. The operator of Samtal reads it with",
   "posts.mailbox_demo": "The demo sends nothing. The invitations are under",
-  "posts.needs_address": "Enter an address in the register, and send a new invitation.",
+  "posts.needs_address": "Signing in needs an address of their own.",
   "posts.next.invited": "An invitation is on its way by mail, and is valid for seven days.",
-  "posts.next.no_address": "No invitation can be sent, since there is no e-mail address.",
+  "posts.next.no_address": "No invitation can be sent without an e-mail address. Enter one under “New invitation”.",
   "posts.next.passkey": "Their passkey already opens the post, so no invitation is needed.",
+  "posts.next.shared": "Signing in needs an address of their own. Enter it under “New invitation”.",
   "posts.next.uninvited": "No invitation has been sent. Choose “New invitation”.",
   "posts.next.waiting": "An invitation is sent by mail as soon as possible.",
   "posts.nobody_found": "No match. Only members of {unit} can hold a post there.",
   "posts.own": "The board",
+  "posts.own_address": "Their own e-mail address",
+  "posts.own_address_hint":
+    "Ask for an address that nobody else reads. It is saved in the register, and the invitation goes there.",
   "posts.party": "the whole {party.one}",
   "posts.post": "Post",
   "posts.refused.ended": "The post has already ended.",
@@ -2210,6 +2231,7 @@ export default {
   "posts.refused.no_invitation":
     "The invitation could not be sent. The post may have ended, or is not known here yet. Try again in a while.",
   "posts.refused.not_member": "The person is no longer a member of that unit.",
+  "posts.refused.shared": "Another member has that address. Enter one that is theirs alone.",
   "posts.refused.taken": "The unit can have only one {post}, and has one already. End that post first.",
   "posts.rights.leadership":
     "{name} may do everything in {unit}: see, change, export and erase the members’ personal data, lead the activities, send mailings, set targets, and appoint and remove others.",
@@ -2243,6 +2265,7 @@ export default {
   "posts.state.invited": "Invited",
   "posts.state.no_address": "No address",
   "posts.state.passkey": "Has a passkey",
+  "posts.state.shared": "Shared address",
   "posts.state.uninvited": "Not invited",
   "posts.state.waiting": "Invitation waiting",
   "posts.unit": "Unit",
@@ -2265,6 +2288,8 @@ export default {
   "questions.too_late": "You have already answered, or the question has closed.",
   "questions.your_answer": "Your answer",
 
+  "recipients.shared":
+    "A recipient cannot share an e-mail address with another member. Enter an address of their own on their page first.",
   "recipients.title": "Recipients of harassment reports",
   "recipients.about": "{Party.the} and each {district.one} can have two recipients. Only those two can read a report.",
   "recipients.change": "Change",

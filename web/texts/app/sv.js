@@ -657,6 +657,8 @@ export default {
   "duplicates.ends_membership":
     "Posten som du behåller har lämnat {party.the}, så personen är inte medlem efteråt, och uppdragen avslutas.",
   "duplicates.gone": "En av dem har redan slagits ihop eller raderats.",
+  "duplicates.holders_number":
+    "Efter sammanslagningen skulle ett annat nummer kunna logga in som någon med uppdrag. Ta först bort numren från båda posterna, och lägg sedan in det rätta.",
   "duplicates.joined_on": "Gick med",
   "duplicates.keep": "Behåll post {number}",
   "duplicates.left": "Lämnade {day}",
@@ -1202,6 +1204,7 @@ export default {
   "log.kind.member_merged": "En post i {unit} slogs ihop med en annan. Den tillhör nu {name}.",
   "log.kind.merge_voided": "En sammanslagning ångrades för {name} i {unit}.",
   "log.kind.member_taken_out": "En medlem i {unit} togs ut ur Samtal och fick ett kodnamn.",
+  "log.kind.number_changed": "Numret som {name} i {unit} loggar in med lades in eller ändrades.",
   "log.kind.passkey_registered": "{name} skapade en nyckel för {unit}.",
   "log.kind.passkeys_reset": "{name} fick en ny inbjudan till {unit}, och de gamla nycklarna slutade gälla.",
   "log.kind.post_ended": "{name} slutade som {post} i {unit}.",
@@ -1397,7 +1400,8 @@ export default {
   "me.method.demo": "Demo",
   "me.method.passkey": "Nyckel",
   "me.name": "Namn",
-  "me.needs_passkey": "Du har ett uppdrag. Logga in med din nyckel först, eller be din {post.leadership} om hjälp.",
+  "me.needs_passkey":
+    "Du har ett uppdrag. Logga in med din nyckel först. Har du ingen? Ge den nya adressen till den {post.leadership} som kan utse till ditt uppdrag.",
   "me.new_address": "Ny e-postadress",
   "me.next_step": "Nästa steg",
   "me.no_passkeys": "Du har ingen nyckel. Med en nyckel loggar du in med fingeravtryck, ansikte eller skärmlås.",
@@ -1932,12 +1936,20 @@ export default {
   "path.counting.imported":
     "Importerade medlemmar räknas inte: ett annat register saknar dem som hade lämnat, så alla skulle se ut att stanna. Därför kan talen skilja sig från målens.",
 
+  "person.home_search": "Skriv namnet på {branch.the} eller den lokala enheten.",
   "person.member_in": "Medlem i {unit} sedan {day}",
+  "person.move_ask":
+    "Den här flytten görs av en funktionär ovanför båda enheterna. Tryck på en adress för att skicka ett färdigt mejl med en länk till medlemmen.",
+  "person.move_mail": "Kan du flytta den här medlemmen till {unit}? {link}",
+  "person.move_mail_subject": "Flytta en medlem till {unit}",
   "person.moved_in": "Medlem i {unit}, och i {party.the} sedan {day}",
   "person.former_in": "Tidigare medlem i {unit}",
   "person.member_of": "Medlem i {unit}",
   "person.unknown": "Okänt",
   "person.unknown_day": "Okänd dag",
+  "person.mover_no_address": "Har ingen e-postadress i registret.",
+  "person.no_movers":
+    "Flytten kräver en funktionär ovanför båda enheterna, och det finns ingen. Be den som driver Samtal att utse en.",
   "person.prospect_in": "Intresserad i {unit} sedan {day}",
   "person.hidden": "Du kan inte se den här personen",
   "person.hidden_about": "Personen hör till en annan enhet, eller visas bara för sin egen.",
@@ -2013,7 +2025,7 @@ export default {
   "person.move": "Flytta",
   "person.about.move": "Byt {branch.one} eller lokal enhet",
   "person.home": "Sök {branch.one} eller lokal enhet",
-  "person.home_none": "Inget passar i {unit}. En flytt längre bort gör den som sköter registret på nivån ovanför.",
+  "person.home_none": "Inget passar i {unit}.",
   "person.move_to": "Flytta {name} till {unit}",
   "person.moved_on": "Flyttdag",
   "person.moved_that_day": "Medlemmen har redan flyttats dit den dagen. Välj en senare dag.",
@@ -2136,18 +2148,22 @@ export default {
   "posts.address.edit": "Adressen ändrades {time} av {who}.",
   "posts.address.goes_to": "Inbjudan går till",
   "posts.address.import": "Adressen ändrades {time} i en import, av {who}.",
+  "posts.address.is": "E-postadressen är",
   "posts.address.joining": "Medlemmen gick med {time} via formuläret som vem som helst kan fylla i.",
   "posts.address.lower": "Någon med lägre behörighet än du har lagt in eller ändrat medlemmen de senaste 90 dagarna.",
   "posts.address.lower_advice":
     "Den som läser inbjudan får behörigheten. Stäm av adressen med medlemmen, på plats eller på ett nummer som du redan har.",
   "posts.address.merge": "Två poster slogs ihop {time} av {who}.",
   "posts.address.merge_void": "En sammanslagning ångrades {time} av {who}.",
-  "posts.address.none":
-    "Medlemmen har ingen e-postadress, och kan därför inte få någon inbjudan. Lägg in en adress i registret, och skicka sedan en ny inbjudan härifrån.",
+  "posts.address.none": "Medlemmen har ingen e-postadress. För att logga in i ett uppdrag behövs en egen adress.",
+  "posts.address.number_added":
+    "Numret som kopplar medlemmen till ett konto hos {party.the} lades in {time} av {who}. Det kontot öppnar uppdraget.",
+  "posts.address.number_changed":
+    "Numret som kopplar medlemmen till ett konto hos {party.the} ändrades {time} av {who}. Det kontot öppnar uppdraget.",
   "posts.address.recent": "Fråga medlemmen om den stämmer: den som läser inbjudan får behörigheten.",
   "posts.address.registration": "Medlemmen registrerades {time} av {who}.",
   "posts.address.shared":
-    "En annan medlem har samma e-postadress. Ett uppdrag kräver en egen adress: ge dem var sin i registret först.",
+    "En annan medlem har samma adress, så ingen inbjudan skickas dit. För att logga in i ett uppdrag behövs en egen adress.",
   "posts.address.unchanged": "Adressen har inte ändrats sedan medlemmen registrerades.",
   "posts.appoint": "Utse",
   "posts.appoint_somebody": "Utse någon",
@@ -2164,6 +2180,7 @@ export default {
   "posts.end_title": "Avsluta uppdraget?",
   "posts.ended": "{name} är inte längre {post} i {unit}.",
   "posts.ended_own": "Ditt uppdrag är avslutat.",
+  "posts.enter_address": "Lägg in den under ”Ny inbjudan”.",
   "posts.hidden_name": "Namnet visas inte",
   "posts.invite": "Ny inbjudan",
   "posts.invite_about":
@@ -2175,14 +2192,17 @@ export default {
   "posts.mailbox":
     "Samtal har ingen e-postserver, så inbjudningarna hamnar i den lokala brevlådan. Den som driver Samtal läser den med",
   "posts.mailbox_demo": "Demon skickar ingenting. Inbjudningarna hamnar under",
-  "posts.needs_address": "Lägg in en adress i registret, och skicka en ny inbjudan.",
+  "posts.needs_address": "För att logga in behövs en egen adress.",
   "posts.next.invited": "En inbjudan är på väg med e-post, och gäller i sju dagar.",
-  "posts.next.no_address": "Ingen inbjudan kan skickas, eftersom e-postadress saknas.",
+  "posts.next.no_address": "Ingen inbjudan kan skickas utan e-postadress. Lägg in en under ”Ny inbjudan”.",
   "posts.next.passkey": "Hens nyckel öppnar redan uppdraget, så ingen inbjudan behövs.",
+  "posts.next.shared": "För att logga in behövs en egen adress. Lägg in den under ”Ny inbjudan”.",
   "posts.next.uninvited": "Ingen inbjudan har skickats. Välj ”Ny inbjudan”.",
   "posts.next.waiting": "En inbjudan skickas med e-post så snart det går.",
   "posts.nobody_found": "Ingen träff. Bara medlemmar i {unit} kan ha ett uppdrag där.",
   "posts.own": "Styrelsen",
+  "posts.own_address": "Egen e-postadress",
+  "posts.own_address_hint": "Be om en adress som ingen annan läser. Den sparas i registret, och inbjudan går dit.",
   "posts.party": "hela {party.the}",
   "posts.post": "Uppdrag",
   "posts.refused.ended": "Uppdraget är redan avslutat.",
@@ -2194,6 +2214,7 @@ export default {
   "posts.refused.no_invitation":
     "Inbjudan gick inte att skicka. Uppdraget kan ha slutat, eller inte ha nått fram än. Försök igen om en stund.",
   "posts.refused.not_member": "Personen är inte längre medlem i den enheten.",
+  "posts.refused.shared": "En annan medlem har den adressen. Ange en som bara är hens.",
   "posts.refused.taken": "Enheten kan bara ha en {post}, och har redan en. Avsluta det uppdraget först.",
   "posts.rights.leadership":
     "{name} får göra allt i {unit}: se, ändra, exportera och radera medlemmarnas personuppgifter, leda verksamheten, göra utskick, sätta mål, och utse och avsätta andra.",
@@ -2227,6 +2248,7 @@ export default {
   "posts.state.invited": "Inbjuden",
   "posts.state.no_address": "Saknar e-post",
   "posts.state.passkey": "Har nyckel",
+  "posts.state.shared": "Delad adress",
   "posts.state.uninvited": "Inte inbjuden",
   "posts.state.waiting": "Inbjudan väntar",
   "posts.unit": "Enhet",
@@ -2249,6 +2271,8 @@ export default {
   "questions.too_late": "Du har redan svarat, eller så har frågan stängt.",
   "questions.your_answer": "Ditt svar",
 
+  "recipients.shared":
+    "En mottagare kan inte dela e-postadress med en annan medlem. Lägg först in en egen adress på hens sida.",
   "recipients.title": "Mottagare av anmälningar om trakasserier",
   "recipients.about": "{Party.the} och varje {district.one} kan ha två mottagare. Bara de två kan läsa en anmälan.",
   "recipients.change": "Byt",

@@ -167,7 +167,7 @@ export default {
   "join.title": "Join",
 
   "locked.by_code":
-    "A mailed code opens only your own page. If you have no passkey yet, open the invitation in your mail, or ask your {post.leadership} for a new one.",
+    "A mailed code opens only your own page. If you have no passkey yet, open the invitation in your mail, or ask your {post.leadership} for a new one. If you share your e-mail address with another member, give them an address of your own.",
   "locked.by_reach":
     "The passkey that you signed in with does not apply there. Open the new invitation in your mail, or ask the person who appointed you for another.",
   "locked.count": { one: "{count} locked post", other: "{count} locked posts" },

@@ -167,7 +167,7 @@ export default {
   "join.title": "Bli medlem",
 
   "locked.by_code":
-    "En kod från e-posten öppnar bara din egen sida. Har du ingen nyckel än? Öppna inbjudan i din e-post, eller be din {post.leadership} om en ny.",
+    "En kod från e-posten öppnar bara din egen sida. Har du ingen nyckel än? Öppna inbjudan i din e-post, eller be din {post.leadership} om en ny. Delar du e-postadress med en annan medlem behöver du också uppge en egen adress.",
   "locked.by_reach":
     "Nyckeln som du loggade in med gäller inte där. Öppna den nya inbjudan i din e-post, eller be den som utsåg dig om en ny.",
   "locked.count": { one: "{count} låst uppdrag", other: "{count} låsta uppdrag" },

@@ -210,6 +210,8 @@ export default {
   "label.withdrawn_at": "Withdrawn",
   "label.workplace": "Workplace",
 
+  "word.number_added": "Number for signing in entered",
+  "word.number_changed": "Number for signing in changed",
   "word.true": "Yes",
   "word.false": "No",
   "word.woman": "Woman",

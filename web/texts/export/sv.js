@@ -210,6 +210,8 @@ export default {
   "label.withdrawn_at": "Återtaget",
   "label.workplace": "Arbetsplats",
 
+  "word.number_added": "Nummer för inloggning lades in",
+  "word.number_changed": "Nummer för inloggning ändrades",
   "word.true": "Ja",
   "word.false": "Nej",
   "word.woman": "Kvinna",

@@ -16,6 +16,7 @@ export default {
   "purpose.matches": "Comparing a new member with the register",
   "purpose.mentor_choice": "Choosing a mentor",
   "purpose.mentorships": "Mentorships",
+  "purpose.move": "Asking for a member to be moved",
   "purpose.newcomers": "Calls to new members",
   "purpose.nominations": "Nominations",
   "purpose.participants": "Participants in a course",

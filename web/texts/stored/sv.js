@@ -16,6 +16,7 @@ export default {
   "purpose.matches": "Jämförelse av en ny medlem med registret",
   "purpose.mentor_choice": "Val av mentor",
   "purpose.mentorships": "Mentorskap",
+  "purpose.move": "Begäran om att flytta en medlem",
   "purpose.newcomers": "Samtal med nya medlemmar",
   "purpose.nominations": "Valberedning",
   "purpose.participants": "Deltagare i kurs",

@@ -10,6 +10,8 @@ from infra.correspondence.recipients import (
     RecipientsResponse,
 )
 from infra.correspondence.sign_in import (
+    AccountOwner,
+    AccountRequest,
     AddressOwners,
     AddressRequest,
     Identities,
@@ -17,6 +19,7 @@ from infra.correspondence.sign_in import (
 )
 from infra.correspondence.weeks import Officers, OfficersRequest, PeopleOfUnits, WeekRequest
 from infra.events.event import Event
+from infra.http import route
 from infra.organisation.tree import ROOT
 from infra.rpc.internal import internal
 from infra.service import subscribe
@@ -33,6 +36,11 @@ from services.membership.register.correspondence.recipients import (
     get_recipients,
 )
 from services.membership.register.correspondence.weeks import count_people, list_officers
+from services.membership.register.party_accounts import (
+    AccountMatching,
+    describe_matching,
+    find_account_owner,
+)
 
 
 class CorrespondenceEntrypoints(EntrypointsBase):
@@ -95,6 +103,20 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             return get_identities(session, vault, body)
+
+    @internal("membership:identify")
+    def internal_find_account_owner(self, body: AccountRequest) -> AccountOwner:
+        """Find the member of a party account. This decrypts nothing."""
+        vault = self.open_vault()
+        with self.database.read_only() as session:
+            self.authorise_unit(session, ROOT)
+            return find_account_owner(session, vault, body.claim)
+
+    @route("GET", "/account-matching", "ops")
+    def get_account_matching(self, session: Session) -> AccountMatching:
+        """Show what party accounts are matched on, and for how many members that fails."""
+        self.authorise_unit(session, ROOT)
+        return describe_matching(session, self.settings.account_field)
 
     @subscribe("mail.address_bounced.v1")
     def follow_bounces(self, session: Session, events: list[Event[BounceData]]) -> None:

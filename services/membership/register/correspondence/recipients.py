@@ -38,6 +38,7 @@ from services.membership.member_details.contact_marks import BouncedAddress, Cal
 from services.membership.member_details.formats import normalise_email
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
+from services.membership.posts.holders import find_sharing
 from services.membership.register.addresses import AddressChange
 
 REPORTING = "Reporting a change of address"
@@ -195,6 +196,9 @@ def get_identities(session: Session, vault: Vault, request: IdentitiesRequest) -
     """Nothing is logged: an entry would tell one owner of an address that there is another."""
     query = select(Member.id, Member.email_mark, Member.personal, Member.unit, Member.confirmed_at)
     query = query.where(Member.status == "member")
+    sharing = (
+        find_sharing(session, request.member_ids, request.shared_in) if request.shared_in else ()
+    )
     members = [
         Identity(
             member_id=member_id,
@@ -202,6 +206,7 @@ def get_identities(session: Session, vault: Vault, request: IdentitiesRequest) -
             name=vault.decrypt(personal)["name"] if request.with_names else None,
             unit=unit,
             is_confirmed=confirmed_at is not None,
+            shares_address=member_id in sharing,
         )
         for member_id, mark, personal, unit, confirmed_at in session.execute(
             query.where(Member.id.in_(request.member_ids)).order_by(Member.id)

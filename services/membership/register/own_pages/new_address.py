@@ -3,20 +3,19 @@
 Without the code, a typing error would lock the member out, and give a stranger their pages.
 """
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import timedelta
 from uuid import UUID
 
 from sqlalchemy import Select, func, select, update
 from sqlalchemy.orm import Session
 
-from infra import clock, context
+from infra import clock
 from infra.correspondence.languages import known_language
 from infra.correspondence.recipients import AddressCode, Recipient
 from infra.errors import Invalid, NotFound, TooManyRequests, invalid
 from infra.events import outbox
 from infra.ids import new_id
-from infra.organisation.tree import ROOT
 from infra.security.mailed_codes import (
     MAX_ATTEMPTS,
     WRONG_GUESSES,
@@ -27,9 +26,8 @@ from infra.security.mailed_codes import (
 from services.membership.member_details.attempts import mailbox_of, use_attempt
 from services.membership.member_details.formats import Email
 from services.membership.member_details.member import Member, MemberPatch
-from services.membership.member_details.permissions import CONTACTS_SCOPE
 from services.membership.member_details.vault import Vault
-from services.membership.posts.holders import check_holders_address, check_may_change
+from services.membership.posts.holders import check_may_change
 from services.membership.register.addresses import (
     REQUEST_RETENTION,
     AddressRequest,
@@ -91,9 +89,6 @@ def confirm_address(session: Session, vault: Vault, member: Member, code: str) -
         return refusal
     email, request.wanted = vault.decrypt(request.wanted or b"")["email"], None
     update_member(session, member, MemberPatch(email=email), vault)
-    # The member reads this mailbox, so they may learn that it is a post holder's in any unit.
-    with context.working_on(replace(context.current(), unit=ROOT, scopes=(CONTACTS_SCOPE,))):
-        check_holders_address(session, member)
     return None
 
 

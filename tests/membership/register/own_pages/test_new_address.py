@@ -63,10 +63,8 @@ def test_guesses_and_requests_are_limited(embedded: System) -> None:
     assert [mover.post("", email=new_address()).status_code for _ in range(5)] == [200] * 4 + [429]
 
 
-def test_holder_needs_a_passkey_and_shares_no_address(embedded: System) -> None:
+def test_holder_needs_a_passkey_to_change_address(embedded: System) -> None:
     holder = Mover(embedded, "study_organiser", name="Hanna Håll")
-    mover = Mover(embedded)
-    assert mover.post("/confirm", code=mover.ask(holder.member.email)).status_code == 409
 
     ok(holder.post("", email=new_address()))
     ok(holder.member.use_code())

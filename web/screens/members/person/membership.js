@@ -3,6 +3,7 @@
 /** @import { Session } from "../../../types.js" */
 /** @import { Fields, Values } from "../../../parts/fields.js" */
 import { post } from "../../../api/client.js";
+import { PARTY } from "../../../api/session.js";
 import { redraw } from "../../../parts/drawing.js";
 import { Invalid } from "../../../parts/errors.js";
 import { openForm } from "../../../parts/form.js";
@@ -14,6 +15,7 @@ import { t } from "../../../texts/app/index.js";
 import { firstDay, formatDay, today } from "../../../texts/formats.js";
 import { isInUse } from "../../../texts/programme.js";
 import { pickHome } from "../pick_home.js";
+import { askForMove } from "./ask_for_move.js";
 import { assignmentName } from "./cards.js";
 import { explain, saveChanges } from "./changes.js";
 import { banner, nameOf } from "./layout.js";
@@ -56,8 +58,9 @@ const endingBanner = (assignments) =>
 
 /** @type {(member: Member, session: Session) => Promise<unknown>} */
 export async function move(member, session) {
-  const home = await pickHome(t("person.move"), session, member.unit);
+  const home = await pickHome(t("person.move"), session, member.unit, { code: PARTY, name: t("posts.party") });
   if (!home) return;
+  if (![home.code, ...home.ancestors].includes(session.unit.code)) return askForMove(member, home);
   const ending = openAssignments(member).filter(({ unit }) => unit !== home.code && !home.ancestors.includes(unit));
   /** @param {Membership["TransferRequest"]} body */
   const send = async (body) => {

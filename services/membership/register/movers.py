@@ -1,0 +1,58 @@
+"""Finds the officers who can move a member to a unit that the caller does not reach.
+
+The caller may not do it, or they could place invented members in any branch.
+"""
+
+from dataclasses import dataclass
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.organisation.posts import LEADERS
+from infra.organisation.tree import Tree
+from infra.programme.current import PROGRAMME
+from infra.validation.fields import UnitCode
+from services.membership.member_details.member import Member
+from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.views import MemberView
+from services.membership.posts.holders import IS_HELD, has_posts
+from services.membership.posts.models import Assignment
+
+
+@dataclass(frozen=True, kw_only=True)
+class MoversQuery:
+    to: UnitCode
+    """The unit that the member moves to."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Mover:
+    name: str | None
+    email: str | None
+    role: str
+    unit: UnitCode
+
+
+def list_movers(view: MemberView, tree: Tree, member: Member, to: str) -> list[Mover]:
+    """Return the nearest registrars above both units, or their chairs where there is none.
+
+    Only chairs can move a post holder.
+    """
+    tree.check_known(to, "to")
+    registrars = () if has_posts(view.session, member) else PROGRAMME.posts_with("register")
+    for unit in tree.path(member.unit):
+        if tree.within(to, unit) and (roles := _holders(view.session, unit, registrars)):
+            contacts = view.contacts(roles, reaches_all)
+            return [
+                Mover(name=contacts[each].name, email=contacts[each].email, role=role, unit=unit)
+                for each, role in roles.items()
+            ]
+    return []
+
+
+def _holders(session: Session, unit: str, registrars: tuple[str, ...]) -> dict[UUID, str]:
+    held = select(Assignment.member_id, Assignment.role).where(IS_HELD, Assignment.unit == unit)
+    rows = session.execute(held.order_by(Assignment.started_on, Assignment.id)).all()
+    preferred = {each: role for each, role in rows if role in registrars and role not in LEADERS}
+    return preferred or {each: role for each, role in rows if role in LEADERS}

@@ -1,0 +1,159 @@
+"""Tests whom a party account signs in, and that nobody changes that unseen."""
+
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import timedelta
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy import select
+
+from infra import clock, context
+from infra.database import Database
+from infra.errors import Conflict, Forbidden
+from services.membership.member_details.audit_log import AuditEntry
+from services.membership.member_details.vault import Vault
+from services.membership.register.party_accounts import describe_matching, find_account_owner
+from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.changes import Changes
+from tests.membership.factories.officers import acting, officer
+from tests.membership.register.test_addresses import address, former_address, reported
+
+OWN = "nora@example.se"
+PERSONAL_NUMBER = "198112189876"
+
+
+@pytest.fixture
+def do(database: Database, vault: Vault) -> Changes:
+    vault.account_field = "member_number"
+    return Changes(database, vault)
+
+
+def owner(do: Changes, claim: str) -> UUID | str | None:
+    with do.database.read_only() as session:
+        result = find_account_owner(session, do.vault, claim)
+    return result.member_id or result.problem
+
+
+def audited(do: Changes) -> list[UUID | None]:
+    with do.database.read_only() as session:
+        return [*session.scalars(select(AuditEntry.member_id).filter_by(kind="number_changed"))]
+
+
+def number_ways(do: Changes) -> list[str]:
+    return [each["way"] for each in reported(do) if each["way"].startswith("number")]
+
+
+def test_account_matches_current_member_on_configured_field(do: Changes) -> None:
+    member_id = do.join(member_number="007", personal_number=PERSONAL_NUMBER)
+    do.leave(do.join(member_number="8"))
+
+    claims = ("007", "7", "8", str(member_id))
+    assert [owner(do, each) for each in claims] == [member_id, None, None, None]
+    do.vault.account_field = "personal_number"
+    assert [owner(do, each) for each in ("811218-9876", "007")] == [member_id, "claim_format"]
+    do.vault.account_field = "id"
+    assert [owner(do, each) for each in (str(member_id), "007")] == [member_id, "claim_format"]
+
+
+def test_invented_member_does_not_catch_anothers_account(do: Changes) -> None:
+    member_id = do.join(member_number="1")
+    do.join()
+    with acting(uuid4(), "1280", "registrar"):
+        do.join(member_number="2")
+    with acting(uuid4(), "1281", "registrar"):
+        do.join(unit="1281", member_number="1")
+        do.join(unit="1281", member_number="2")
+
+    assert [owner(do, "1"), owner(do, "2")] == [member_id, "several_members"]
+    with do.database.read_only() as session:
+        matching = describe_matching(session, "member_number")
+    assert (matching.missing, matching.repeated) == (1, 2)
+
+
+WAYS: dict[str, Callable[[Changes, UUID], object]] = {
+    "edit": lambda do, member_id: do.edit(member_id, member_number="666"),
+    "import": lambda do, member_id: do.apply_row(member_id, member_number="666"),
+    "merge": lambda do, member_id: do.merge(do.join(member_number="666"), member_id),
+}
+
+
+@pytest.mark.parametrize("way", WAYS)
+def test_first_number_is_audited_mailed_and_warned_of(do: Changes, way: str) -> None:
+    member_id = do.join(email=OWN)
+
+    with acting(uuid4(), "1280", "registrar"):
+        WAYS[way](do, member_id)
+
+    assert (audited(do), number_ways(do)) == ([member_id], ["number_added"])
+    assert former_address(do, reported(do)[-1]) == OWN
+    assert "number_added" in [each.way for each in address(do, member_id).warnings]
+
+
+@pytest.mark.parametrize("way", WAYS)
+def test_registrar_cannot_give_chair_a_number(do: Changes, way: str) -> None:
+    chair = officer(do.database, do.vault, "chair", "1280")
+
+    with acting(uuid4(), "1280", "registrar"), pytest.raises(Forbidden):
+        WAYS[way](do, chair)
+
+    assert owner(do, "666") != chair
+
+
+def test_notice_of_number_goes_to_former_address(do: Changes) -> None:
+    member_id = do.join(email=OWN, member_number="1")
+
+    do.edit(member_id, email="thief@example.se", member_number="666")
+
+    assert number_ways(do) == ["number_changed"]
+    assert [former_address(do, each) for each in reported(do)] == [OWN, OWN]
+
+
+def test_voided_merge_reports_number_as_changed(do: Changes) -> None:
+    duplicate, target = do.join(member_number="666"), do.join()
+    do.merge(duplicate, target)
+
+    do.void_merge(duplicate)
+
+    assert number_ways(do) == ["number_added", "number_changed"]
+    assert (audited(do), owner(do, "666")) == ([target, target], duplicate)
+
+
+def test_merge_gives_no_holder_another_number(do: Changes) -> None:
+    bare = officer(do.database, do.vault, "chair", "1280")
+    numbered = officer(do.database, do.vault, "secretary", "1280", member_number="1")
+    planted = do.join(member_number="666")
+
+    for pair in ((planted, bare), (bare, planted), (numbered, planted)):
+        with pytest.raises(Conflict, match="another number"):
+            do.merge(*pair)
+    do.merge(planted, numbered)
+
+    assert [owner(do, "1"), owner(do, "666")] == [numbered, None]
+
+
+def test_voided_merge_gives_no_holder_a_planted_number_back(do: Changes) -> None:
+    duplicate, target = do.join(member_number="1"), do.join(member_number="666")
+    do.merge(duplicate, target)
+    do.edit(target, member_number="1")
+    create_assignment(do.database, assignment_request(target, role="chair"))
+
+    with pytest.raises(Conflict, match="another number"):
+        do.void_merge(duplicate)
+
+
+def test_change_of_number_needs_fresh_passkey(do: Changes) -> None:
+    member_id = do.join()
+
+    with acting(uuid4(), "1280", "registrar"):
+        about = context.current()
+        assert about.person
+        stale = replace(about.person, verified_at=clock.now() - timedelta(hours=1))
+        with context.working_on(replace(about, person=stale)), pytest.raises(Forbidden):
+            do.edit(member_id, member_number="666")
+
+
+def test_other_number_is_not_reported(do: Changes) -> None:
+    do.edit(do.join(email=OWN), personal_number=PERSONAL_NUMBER)
+
+    assert reported(do) == []

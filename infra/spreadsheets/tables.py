@@ -22,8 +22,11 @@ One is not enough, because a title or data cell can contain a word such as "medl
 """
 
 TOTAL = re.compile(
-    r"(?:(?:del|total)?summa|totalt?|grand total)(?: antal.*)?[: 0-9]*", re.IGNORECASE
+    r"(?:(?:del|total)?summa|s:a|antal|(?:sub|grand )?totalt?)\b.*|.* totalt?[: 0-9]*",
+    re.IGNORECASE,
 )
+IS_TOTAL = "The row is a total. Remove it."
+IS_HEADER = "The row repeats the header. Remove it."
 PERSONAL_VALUE = re.compile(r"@|[0-9]{6}")
 
 
@@ -70,6 +73,10 @@ class Table:
                 pairs = zip(self.columns, texts, strict=False)
                 yield Row(number, texts, {name: text for name, text in pairs if name})
 
+    def records(self) -> Iterator[Row]:
+        """Yield the rows, except totals and repeated headers."""
+        return (row for row in self.rows() if row.problem not in (IS_TOTAL, IS_HEADER))
+
     def require(self, *columns: str) -> None:
         """Raise TableError if a column is missing."""
         missing = [column for column in columns if column not in self.columns]
@@ -79,13 +86,13 @@ class Table:
     def _problem(self, texts: list[str]) -> str:
         first, *others = filter(None, texts)
         if TOTAL.fullmatch(first) and not any(map(str.isalpha, "".join(others))):
-            return "The row is a total. Remove it."
+            return IS_TOTAL
         if any(texts[len(self.columns) :]):
             return "The row has more cells than the header. Look for a delimiter in a value."
         if any(self.columns[len(texts) :]):
             return "The row has fewer cells than the header. Add the missing ones."
         if texts[: len(self.columns)] == self.columns:
-            return "The row repeats the header. Remove it."
+            return IS_HEADER
         return ""
 
 

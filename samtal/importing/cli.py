@@ -16,6 +16,12 @@ from infra.validation.schema import schema_of
 from samtal.client import Client, Json
 from samtal.data_key import exposure
 from samtal.demo.separation import check_not_demo
+from samtal.importing.answers import (
+    check_answers,
+    describe_findings,
+    has_party_accounts,
+    parse_answers,
+)
 from samtal.importing.columns import choose_columns, chosen_columns, column_notes, read_columns
 from samtal.importing.importer import Importer
 from samtal.importing.options import (
@@ -66,21 +72,34 @@ def command() -> None:
 @table_options
 @unit_option
 @click.option("--ended", type=int, help="Confirm that the file ends this many memberships.")
-def members(unit: str | None, ended: int | None, **values: Any) -> None:
+@click.option(
+    "--answer",
+    multiple=True,
+    metavar="QUESTION=CHOICE",
+    help="Another answer than the proposed one, such as posts=invite. Can be repeated.",
+)
+def members(unit: str | None, ended: int | None, answer: tuple[str, ...], **values: Any) -> None:
     """Upload a file of members, print the preview and apply it, as the page does.
 
-    Each row needs an id, a personal_number, a member_number, an email or a phone. A row that
-    differs from the stored member changes that member. On a terminal, the command asks first.
+    The command takes the proposed answers, and prints them. On a terminal, it asks first.
+    Elsewhere it gives no right without --answer, and ends no membership without --ended.
     """
     scopes = ["membership:read", "membership:write", "membership:personal", "membership:appoint"]
     options, client = TableOptions(**values), _client(scopes)
     code = ROOT if unit is None else _code_of_unit(client, unit)
     if warning := exposure(config.load()):
         click.echo(f"Warning: {warning}", err=True)
-    upload = Upload(client)
+    upload, answers = Upload(client), parse_answers(answer)
+    if options.date_order:
+        answers = dict.fromkeys(("date_order", "short_date_order"), options.date_order) | answers
     with open_rejects(options.rejects, options.file) as rejects:
         try:
-            preview = _preview(upload, code, options)
+            fields = _choose_fields(upload, code, options)
+            preview = upload.preview(fields, answers)
+            withheld = _withhold(client, upload, preview, answers, ended)
+            if withheld:
+                preview = upload.preview(fields, answers | dict.fromkeys(withheld, "skip"))
+            _print(describe_findings(upload.findings()) + list(withheld.values()))
             _confirm(upload.summarise(preview), preview, ended)
             result = upload.apply(preview["counts"]["ended"])
         except BaseException:
@@ -89,6 +108,8 @@ def members(unit: str | None, ended: int | None, **values: Any) -> None:
         if options.rejects:
             rejects.write(upload.download_rejected())
     _report(upload.summarise(result), options)
+    if withheld:
+        sys.exit(1)
 
 
 @command.command("conversations")
@@ -128,8 +149,8 @@ def _code_of_unit(client: Client, name: str) -> str:
         raise click.ClickException(f"--unit: {error}") from error
 
 
-def _preview(upload: Upload, unit: str, options: TableOptions) -> Json:
-    """Upload and preview the file. `--columns` overrides the fields that membership proposes."""
+def _choose_fields(upload: Upload, unit: str, options: TableOptions) -> list[str | None]:
+    """Upload the file. `--columns` overrides the fields that membership proposes."""
     chosen = read_columns(options.columns) if options.columns else {}
     layout = Layout(encoding=options.encoding, sheet=options.sheet, header_row=options.header_row)
     table = upload.read(options.file, unit, layout)
@@ -138,7 +159,29 @@ def _preview(upload: Upload, unit: str, options: TableOptions) -> Json:
     }
     _print(table["notes"] + column_notes(columns))
     check_columns(columns, [field for field in table["fields"] if field not in NAME_PARTS])
-    return upload.preview([field or None for field in columns.values()], options.date_order)
+    return [field or None for field in columns.values()]
+
+
+def _withhold(
+    client: Client, upload: Upload, preview: Json, answers: dict[str, str], ended: int | None
+) -> dict[str, str]:
+    """Return the questions that need consent which nobody can give, each with its remedy."""
+    findings = upload.findings()
+    check_answers(findings, answers)
+    if _is_terminal():
+        return {}
+    withheld = {}
+    # A file that ends many is refused as a whole.
+    if (count := preview["counts"]["ended"]) not in (0, ended) and not preview["ends_many"]:
+        withheld["leaves"] = (
+            f"No membership is ended. To end {count}, confirm with --ended {count}."
+        )
+    adds_posts = any((each["key"], each["answer"]) == ("posts", "add") for each in findings)
+    if adds_posts and "posts" not in answers and has_party_accounts(client):
+        withheld["posts"] = (
+            "Party accounts would open the posts at once. Confirm with --answer posts=add."
+        )
+    return withheld
 
 
 def _confirm(summary: Summary, preview: Json, ended: int | None) -> None:

@@ -2,12 +2,14 @@
 
 import time
 from base64 import b64encode
+from collections.abc import Mapping
 from contextlib import suppress
 from pathlib import Path
 
 import click
 
 from infra.ids import new_id
+from infra.programme.current import PROGRAMME
 from infra.spreadsheets.errors import TableError
 from infra.spreadsheets.tables import Layout
 from samtal.client import Client, Json, Refused, Unreachable
@@ -16,6 +18,7 @@ from samtal.terminal import progress
 
 POLL_SECONDS = 0.2
 PURPOSE = {"X-Purpose": "Import of a register"}
+LANGUAGE = "en" if "en" in PROGRAMME.languages else PROGRAMME.language
 
 
 class Upload:
@@ -40,10 +43,14 @@ class Upload:
         self._wait_while("reading")
         return self._client.get("membership", f"/imports/{self._id}/table")
 
-    def preview(self, fields: list[str | None], date_order: str | None) -> Json:
-        choices = {"fields": fields, "date_order": date_order}
+    def preview(self, fields: list[str | None], answers: Mapping[str, str]) -> Json:
+        choices = {"fields": fields, "answers": answers}
         self._client.post("membership", f"/imports/{self._id}/preview", choices)
         return self._wait_while("previewing")
+
+    def findings(self) -> list[Json]:
+        path = f"/imports/{self._id}/findings"
+        return list(self._client.get("membership", path, language=LANGUAGE)["findings"])
 
     def apply(self, ended: int) -> Json:
         self._client.post("membership", f"/imports/{self._id}/apply", {"ended": ended})
@@ -64,7 +71,8 @@ class Upload:
         return summary
 
     def download_rejected(self) -> bytes:
-        return self._client.download("membership", f"/imports/{self._id}/rejected.csv", PURPOSE)
+        path = f"/imports/{self._id}/rejected.csv?language={LANGUAGE}"
+        return self._client.download("membership", path, PURPOSE)
 
     def _wait_while(self, status: str) -> Json:
         with progress() as bars:

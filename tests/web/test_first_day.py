@@ -13,6 +13,7 @@ from xlsxwriter import Workbook
 from infra.clock import today
 from infra.config import SERVICES
 from tests.conftest import System
+from tests.membership.factories.uploads import REGISTER
 from tests.support import fork_server
 from tests.support.process import PROJECT
 from tests.support.secret_mail import invitation_sent_to
@@ -29,7 +30,7 @@ PEOPLE = [
     (7003, "Karin Kommunsson", "karin@example.org", "Malmö", date(2014, 3, 1)),
     (7004, "Maja Medlemsson", "maja@example.org", "Malmö", date(2016, 3, 1)),
     (7005, "Viktor Verksson", "viktor@example.org", "Malmö", date(2018, 3, 1)),
-    (7006, "Stina Stavfel", "stina@example.org", "Mlamö", date(2020, 3, 1)),
+    (7006, "Stina Stavfel", "stina@example.org", "Atlantis", date(2020, 3, 1)),
 ]
 
 
@@ -133,10 +134,10 @@ def import_register(page: Page, home: Path) -> None:
     page.goto("/members/import")
     follow(page, "register.xlsx")
     expect(page.get_by_role("main")).to_contain_text("Nya: 4. Ändrade: 1. Avslutade: 0.")
-    fault = "Kommun eller enhet: MlamöIngen enhet heter så. Menar du Malmö (1280)?"
+    fault = "Kommun eller enhet: AtlantisSkriv vilken enhet personen hör till."
     expect(row_of(page, "Avvisade", "Stina Stavfel")).to_contain_text(fault)
     take_picture(page, "preview")
-    click(page, "Läs in")
+    click(page, "Läs in 5 rader")
     click(page.get_by_role("dialog"), "Läs in")
     expect(page.get_by_role("heading", name="Filen är inläst")).to_be_visible()
     with page.expect_download() as download:
@@ -237,3 +238,31 @@ def test_checklist_leads_from_setup_to_branch_officers(
         expect(party.locator(f"[data-goal={goal}] .figure b")).to_have_text(str(value))
     for goal, target in {"members_recruited": 120, "members_total": 900}.items():
         expect(party.locator(f"[data-goal={goal}] .figure")).to_contain_text(f"mål {target}")
+
+
+def test_untidy_register_gets_in_at_first_try(party: Page, empty: System, tmp_path: Path) -> None:
+    set_up_party(party, empty, tmp_path)
+    party.goto("/members/import")
+    party.get_by_label("Fil med medlemmar").set_input_files(REGISTER)
+    click(party, "Ladda upp")
+    click(party, "Granska resultatet")
+    main = party.get_by_role("main")
+    expect(main).to_contain_text("Alla 300 kan läsas in")
+    expect(main).to_contain_text("Ordförande, Lund: Maja Påhittsdal")
+    check(party)
+    click(party, "Visa raderna: 13 personer har uppdrag")
+    expect(party.get_by_role("dialog")).to_contain_text("Ordförande, Dalby S-förening")
+    party.keyboard.press("Escape")
+    associations = party.get_by_role("combobox", name="6 föreningar finns inte än")
+    associations.select_option("skip")
+    expect(main).to_contain_text("2 personers uppdrag saknar enhet")
+    associations.select_option("create")
+    expect(main).to_contain_text("13 personer har uppdrag")
+
+    click(party, "Läs in 300 medlemmar")
+    click(party.get_by_role("dialog"), "Läs in")
+
+    expect(main).to_contain_text("Filen är inläst")
+    expect(main).to_contain_text("Nya: 300.")
+    units = empty.call("GET", "membership", "/units?kind=association").json()["items"]
+    assert len(units) == 6

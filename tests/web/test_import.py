@@ -58,7 +58,7 @@ def test_ending_half_the_memberships_needs_their_number(
     click(page, "Granska resultatet")
     expect(page.get_by_role("main")).to_contain_text("Filen avslutar 3 av")
     check(page)
-    click(page, "Läs in")
+    click(page, "Läs in 3 rader")
     dialog = page.get_by_role("dialog")
     dialog.get_by_role("textbox").fill("2")
     click(dialog, "Läs in")

@@ -131,7 +131,7 @@ def follow_checklist(leader: Visitor, ireland: Installation) -> None:
     expect(leader.page.get_by_label("Telephone", exact=True)).to_have_value("phone")
     leader.click("Preview the result")
     expect(leader.page.get_by_role("main")).to_contain_text("New: 4. Changed: 1. Ended: 0.")
-    leader.click("Import")
+    leader.click("Import 5 rows")
     expect(leader.page.get_by_role("dialog")).to_be_visible()
     leader.click("Import")
     expect(leader.page.get_by_role("heading", name="The file is imported")).to_be_visible()

@@ -1,7 +1,7 @@
 """Reads, previews and applies imports in short transactions, with the uploader's rights."""
 
 from base64 import b64decode
-from collections.abc import Collection, Generator, Iterator
+from collections.abc import Callable, Collection, Generator, Iterator
 from contextlib import closing, contextmanager
 from dataclasses import asdict, dataclass
 from typing import Any
@@ -17,13 +17,15 @@ from infra.organisation.units import VersionCache
 from services.membership.importing.chunks import Chunk
 from services.membership.importing.files.reader import NO_TABLE, Task
 from services.membership.importing.files.reader_process import run_reader
+from services.membership.importing.memory import recall
 from services.membership.importing.models import Import, ImportPiece
 from services.membership.importing.queries import chosen_columns
 from services.membership.importing.rows.schemas import FIELD_TYPES
 from services.membership.importing.use_cases import delete_leftovers, fail_import, replace_file
 from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.vault import Vault, Vaults
-from services.membership.posts.holders import check_still_holder
+from services.membership.organisation.units import lock_tree
+from services.membership.posts.holders import APPOINT_SCOPE, check_still_holder
 
 RIGHTS_ENDED = "The uploader's post or token has ended. Upload the file again to import the rest."
 INTERNAL = "An unexpected error occurred. Upload the file again, and report the time if it recurs."
@@ -37,6 +39,9 @@ class ImportRunner:
     vaults: Vaults
     tree: VersionCache[Tree]
     revoked_subjects: Collection[str]
+    run_reader: Callable[[Task, Iterator[bytes]], Generator[dict[str, Any] | None, None, None]] = (
+        run_reader
+    )
 
     def read_steps(self) -> Generator[bool, None, None]:
         """Read or preview the oldest waiting file, and yield True after each step."""
@@ -48,8 +53,11 @@ class ImportRunner:
     def apply_step(self) -> bool:
         """Apply a chunk of rows. Returns False if no import is being applied."""
         if upload := self._find_oldest(Import.status == "applying"):
-            with self._fail_on_error(upload), self._open_chunk(upload) as chunk:
-                if chunk:
+            has_units = bool(upload.read_details(self._open_vault(upload)).get("new_units"))
+            with self._fail_on_error(upload), self._open_chunk(upload, has_units) as chunk:
+                if chunk and has_units:
+                    chunk.create_units()
+                elif chunk:
                     chunk.apply()
         return upload is not None
 
@@ -70,7 +78,7 @@ class ImportRunner:
     def _read(self, upload: Import) -> Iterator[bool]:
         vault, position = self._open_vault(upload), 0
         with closing(
-            run_reader(self._build_task(vault, upload), self._read_pieces(vault, upload))
+            self.run_reader(self._build_task(vault, upload), self._read_pieces(vault, upload))
         ) as messages:
             for message in messages:
                 rows = message.get("rows", ()) if message else ()
@@ -92,13 +100,13 @@ class ImportRunner:
         details = upload.read_details(vault)
         task = Task(fields=list(FIELD_TYPES), layout=details.get("layout", {}))
         task["is_screened"] = details.get("is_screened", False)
+        with self.database.read_only() as session:
+            tree = self.tree.get(session)
+            task["remembered"] = recall(session, vault, upload.who_unit)["columns"]
         if choices := details.get("choices"):
-            with self.database.read_only() as session:
-                task["units"] = [asdict(node) for node in self.tree.get(session)]
-            task["columns"], task["date_order"] = (
-                dict(chosen_columns(details)),
-                choices["date_order"],
-            )
+            task["units"] = [asdict(node) for node in tree]
+            task["columns"], task["answers"] = dict(chosen_columns(details)), choices["answers"]
+            task["may_create"] = APPOINT_SCOPE in upload.rights["scopes"]
             task["unit"] = None if upload.unit == ROOT else upload.unit
         return task
 
@@ -117,11 +125,11 @@ class ImportRunner:
         return self.vaults.open(self.database, f"{upload.who}@{upload.who_unit}")
 
     @contextmanager
-    def _open_chunk(self, snapshot: Import) -> Iterator[Chunk | None]:
+    def _open_chunk(self, snapshot: Import, changes_tree: bool = False) -> Iterator[Chunk | None]:
         """Open a transaction as the uploader. Yields None if the import or their rights changed."""
         vault = self._open_vault(snapshot)
         with self.database.transaction() as session:
-            tree = self.tree.get(session, lock=True)
+            tree = lock_tree(session) if changes_tree else self.tree.get(session, lock=True)
             lock_identities(session)
             upload = _lock_unchanged(session, snapshot)
             if upload is None:

@@ -4,9 +4,10 @@ A chunk commits together with the import's progress, so a restart neither skips 
 """
 
 from collections import Counter
-from collections.abc import Sequence
-from dataclasses import dataclass
-from functools import partial
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from functools import cached_property, partial
 from itertools import accumulate
 from typing import Any, NamedTuple
 from uuid import UUID
@@ -14,24 +15,34 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra import clock
 from infra.database import insert_all, update_all
 from infra.database.idempotent_create import Outcome
-from infra.errors import describe_errors
-from infra.organisation.tree import ROOT, Tree
+from infra.errors import Problem, describe_errors
+from infra.organisation.tree import ROOT, Node, Tree
+from infra.organisation.units import Unit
 from services.membership.importing.erasure import index_row
+from services.membership.importing.files.findings import SKIP, Finding, Rejected
 from services.membership.importing.files.items import PURPOSE
 from services.membership.importing.files.member_rows import restore_row
-from services.membership.importing.models import Import, ImportRow, RowContent
+from services.membership.importing.findings import add_row, id_of, without_cells
+from services.membership.importing.models import Details, Import, ImportRow, RowContent, findings_of
+from services.membership.importing.rows.matching import Ambiguous
+from services.membership.importing.rows.posts import POST_QUESTIONS
 from services.membership.importing.rows.use_cases import RegisterImport, matched_ids
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.identities import Duplicate, Erased
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
+from services.membership.organisation.units import UnitRequest, register_unit
+from services.membership.posts.holders import APPOINT_SCOPE
 
-CHUNK_WEIGHT = 200
+CHUNK_WEIGHT = 500
 WEIGHTS = {"created": 1, "changed": 4, "ended": 4}
 """The work of applying a row, by its status in the preview. Other rows are not applied."""
 
+CAUSES = {Erased: "removed", Ambiguous: "several_members", Duplicate: "several_members"}
+"""The causes of the rejections that do not name their own."""
 
 OUTDATED = "The register changed after the preview. Check the member, and import the row again."
 
@@ -42,14 +53,30 @@ class Result(NamedTuple):
     fields: list[str]
     problem: str | None = None
     is_erased: bool = False
+    findings: Sequence[Finding] = ()
 
     def exceeds(self, row: ImportRow, previewed: RowContent) -> bool:
         is_previewed = self.status == row.status and set(self.fields) <= set(previewed["fields"])
-        return self.status in WEIGHTS and not is_previewed
+        posts = _started_posts(Finding(**each) for each in previewed.get("later_findings", ()))
+        return self.status in WEIGHTS and not (
+            is_previewed and _started_posts(self.findings) <= posts
+        )
 
     def as_outdated(self) -> "Result":
         member_id = None if self.status == "created" else self.member_id
-        return Result("rejected", member_id, self.fields, OUTDATED)
+        return _rejected("outdated", member_id, self.fields, OUTDATED)
+
+
+def _rejected(
+    cause: str, member_id: UUID | None, fields: list[str], problem: str, detail: str = ""
+) -> Result:
+    return Result("rejected", member_id, fields, problem, findings=[Finding(cause, detail=detail)])
+
+
+def _started_posts(findings: Iterable[Finding]) -> set[str]:
+    return {
+        each.detail for each in findings if each.cause in POST_QUESTIONS and each.answer != SKIP
+    }
 
 
 @dataclass(frozen=True)
@@ -61,33 +88,74 @@ class Chunk:
     vault: Vault
     upload: Import
 
+    @cached_property
+    def _details(self) -> Details:
+        return self.upload.read_details(self.vault)
+
     def preview(self, rows: Sequence[dict[str, Any]]) -> None:
         """Store the reader's next rows with their previewed results."""
-        contents: list[RowContent] = [row["content"] for row in rows]
+        planned = {code: unit for row in rows for code, unit in row["new_units"].items()}
         with self.session.begin_nested() as savepoint:
-            results, matched = self._store(contents, preview=True)
+            chunk = self._with_units(planned)
+            results, matched = chunk._store([row["content"] for row in rows], preview=True)  # noqa: SLF001
             savepoint.rollback()
         self._log(matched, "duplicate")
         results = self._reject_repeated([row["number"] for row in rows], results)
         upload = self.upload
-        stored = [
-            {
-                "import_id": upload.id,
-                "attempt": upload.attempt,
-                "position": position,
-                "number": row["number"],
-                "status": result.status,
-                "member_id": result.member_id,
-                "content": self._encrypt(row["content"], result),
-                **index_row(self.vault, row["person"]),
-            }
-            for position, (row, result) in enumerate(
-                zip(rows, results, strict=True), start=upload.rows_done + 1
+        stored: list[dict[str, Any]] = []
+        totals, new_units = self._details["findings"], self._details["new_units"]
+        for row, result in zip(rows, results, strict=True):
+            content = _with_result(row["content"], result)
+            add_row(totals, findings_of(content))
+            if result.status in WEIGHTS:
+                new_units |= row["new_units"]
+            stored.append(
+                {
+                    "import_id": upload.id,
+                    "attempt": upload.attempt,
+                    "position": upload.rows_done + len(stored) + 1,
+                    "number": row["number"],
+                    **self._columns(content, result.status, result.member_id),
+                    **index_row(self.vault, row["person"]),
+                }
             )
-        ]
         insert_all(self.session, ImportRow, stored)
+        upload.update_details(self.vault, findings=totals, new_units=new_units)
         upload.count(Counter(result.status for result in results))
         upload.rows_done = upload.rows_listed = upload.rows_done + len(rows)
+
+    def _with_units(self, planned: dict[str, dict[str, str]]) -> "Chunk":
+        """Add associations for a preview, without the events and locks of real ones."""
+        common = {
+            "kind": "association",
+            "population": None,
+            "open": True,
+            "valid_from": clock.today(),
+        }
+        units: list[dict[str, Any]] = [
+            {"code": code, **unit, **common}
+            for code, unit in planned.items()
+            if not self.tree.get(code)
+        ]
+        if not units:
+            return self
+        self.session.add_all(Unit(**unit, version=1) for unit in units)
+        return replace(self, tree=Tree([*self.tree, *(Node(**unit) for unit in units)]))
+
+    def create_units(self) -> None:
+        """Create the previewed associations. The tree must come from `lock_tree`.
+
+        If one can no longer be created, its rows report the unit.
+        """
+        caller = self.upload.uploader
+        for code, unit in self._details["new_units"].items():
+            request = UnitRequest(
+                code=code, name=unit["name"], kind="association", parent=unit["parent"]
+            )
+            if APPOINT_SCOPE in caller.scopes and caller.reaches(self.tree, request.parent):
+                with suppress(Problem):
+                    register_unit(self.session, self.tree, request)
+        self.upload.update_details(self.vault, new_units={})
 
     def apply(self) -> None:
         """Apply the next rows. Each is compared again, since the register may have changed."""
@@ -102,14 +170,22 @@ class Chunk:
         for row in rows:
             self.session.expunge(row)
         results = self._apply_as_previewed(rows, contents)
-        changes = []
-        for row, content, result in zip(rows, contents, results, strict=True):
-            is_same = (content["fields"], content["problem"]) == (result.fields, result.problem)
-            encrypted = row.content if is_same else self._encrypt(content, result)
+        totals, changes, found = self._details["findings"], [], []
+        for row, before, result in zip(rows, contents, results, strict=True):
             member_id = result.member_id or row.member_id
-            changed = {"status": result.status, "member_id": member_id, "content": encrypted}
-            changes.append({"id": row.id, **changed})
-        update_all(self.session, ImportRow, changes, "status", "member_id", "content")
+            content = _with_result(before, result)
+            if (result.status, content) != (row.status, before):
+                add_row(totals, findings_of(before), -1)
+                add_row(totals, findings_of(content))
+                changes.append({"id": row.id, **self._columns(content, result.status, member_id)})
+            elif member_id != row.member_id:
+                found.append({"id": row.id, "member_id": member_id})
+        update_all(self.session, ImportRow, found, "member_id")
+        update_all(
+            self.session, ImportRow, changes, "status", "member_id", "content", "finding_ids"
+        )
+        if changes:
+            upload.update_details(self.vault, findings=without_cells(totals))
         counts.update(result.status for result in results)
         upload.count(counts)
         upload.rows_done = rows[-1].position
@@ -147,7 +223,8 @@ class Chunk:
         """Return each row's result, and the ids of the matched members for the access log."""
         caller = self.upload.uploader
         reaches = partial(caller.reaches, self.tree)
-        register = RegisterImport(self.session, self.tree, self.vault, reaches, preview)
+        answers = (self._details["choices"] or {})["answers"]
+        register = RegisterImport(self.session, self.tree, self.vault, reaches, preview, answers)
         results = [self._find_refusal(content) for content in contents]
         valid = [each for each, result in zip(contents, results, strict=True) if result is None]
         outcomes = register.store([restore_row(content["values"]) for content in valid])
@@ -155,7 +232,7 @@ class Chunk:
         for outcome in outcomes:
             if isinstance(outcome.problem, Duplicate):
                 matched |= outcome.problem.member_ids
-        stored = (_result_of(register, outcome) for outcome in outcomes)
+        stored = (_result_of(register, n, outcome) for n, outcome in enumerate(outcomes))
         return [result or next(stored) for result in results], matched
 
     def _find_refusal(self, content: RowContent) -> Result | None:
@@ -164,7 +241,9 @@ class Chunk:
         # The reader has rejected the rows outside the import's unit, but units can move.
         top = self.upload.who_unit or ""
         if top != ROOT and not self.tree.within(content["values"].get("unit", top), top):
-            return Result("rejected", None, ["unit"], "unit: Your rights do not reach the unit.")
+            return _rejected(
+                "other_unit", None, ["unit"], "unit: Your rights do not reach the unit."
+            )
         return None
 
     def _reject_repeated(self, numbers: list[int], results: list[Result]) -> list[Result]:
@@ -183,34 +262,51 @@ class Chunk:
                 first = first_rows.setdefault(result.member_id, number)
                 if first != number:
                     text = f"Row {first} is the same member. Keep one of them."
-                    results[index] = Result("rejected", result.member_id, [], text)
+                    results[index] = _rejected(
+                        "same_person", result.member_id, [], text, str(first)
+                    )
         return results
 
-    def _encrypt(self, content: RowContent, result: Result) -> bytes:
-        values = content["values"] if result.status in WEIGHTS else {}
-        changed = {"values": values, "fields": result.fields, "problem": result.problem}
-        texts = [] if result.is_erased else content["texts"]
-        return self.vault.encrypt({**changed, "texts": texts})
+    def _columns(self, content: RowContent, status: str, member_id: UUID | None) -> dict[str, Any]:
+        keys = {finding.key for finding in findings_of(content)}
+        return {
+            "status": status,
+            "member_id": member_id,
+            "content": self.vault.encrypt(content),
+            "finding_ids": " ".join(id_of(self.vault, key) for key in keys),
+        }
 
     def _log(self, members: set[UUID], what: str) -> None:
         log_access(self.session, who=self.upload.who, members=members, purpose=PURPOSE, what=what)
 
 
-def _result_of(register: RegisterImport, outcome: Outcome[Member]) -> Result:
-    member, problem = outcome.thing, outcome.problem
+def _with_result(content: RowContent, result: Result) -> RowContent:
+    findings = content["findings"]
+    if result.status == "rejected" and not content["problem"]:
+        # Only another unit can still bring the row in.
+        findings = [each for each in findings if each["subject"] and each["field"] != "posts"]
+    return RowContent(
+        texts=[] if result.is_erased else content["texts"],
+        values=content["values"] if result.status in WEIGHTS else {},
+        fields=result.fields,
+        problem=result.problem,
+        findings=findings,
+        later_findings=[vars(each) | {"choices": list(each.choices)} for each in result.findings],
+    )
+
+
+def _result_of(register: RegisterImport, n: int, outcome: Outcome[Member]) -> Result:
+    member_id = outcome.id if outcome.thing else None
+    if problem := outcome.problem:
+        cause = problem.cause if isinstance(problem, Rejected) else CAUSES.get(type(problem))
+        text = describe_errors(problem.detail, problem.errors)
+        result = _rejected(cause or "refused", member_id, list(problem.errors), text)
+        return result._replace(is_erased=isinstance(problem, Erased))
+    findings = register.findings.get(n, ())
     if outcome.created:
         # The id can be derived from the personal number, so a preview must not show it.
-        return Result("created", None if register.preview else outcome.id, [])
-    member_id = outcome.id if member else None
-    if problem is not None:
-        return Result(
-            "rejected",
-            member_id,
-            list(problem.errors),
-            describe_errors(problem.detail, problem.errors),
-            is_erased=isinstance(problem, Erased),
-        )
+        return Result("created", None if register.preview else member_id, [], findings=findings)
     if not outcome.changed:
-        return Result("unchanged", member_id, [])
+        return Result("unchanged", member_id, [], findings=findings)
     status = "ended" if outcome.id in register.ended else "changed"
-    return Result(status, member_id, register.changed_fields[outcome.id])
+    return Result(status, member_id, register.changed_fields[outcome.id], findings=findings)

@@ -129,7 +129,7 @@ class ImportingEntrypoints(EntrypointsBase):
         """
         member_import.continue_as(self.caller)
         self.caller.require_confirmation()
-        use_cases.start_applying(member_import, body)
+        use_cases.start_applying(session, vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
 
     @route("POST", "/imports/<uuid:import_id>/cancel", "membership:write")
@@ -159,6 +159,13 @@ class ImportingEntrypoints(EntrypointsBase):
         """Get the file's sheets and columns, with a proposed field for each column."""
         return queries.describe_table(vault, member_import)
 
+    @route("GET", "/imports/<uuid:import_id>/findings", PERSONAL_SCOPE)
+    def list_import_findings(
+        self, tree: Tree, vault: Vault, member_import: VisibleImport, query: schemas.LanguageQuery
+    ) -> schemas.ImportFindingsResponse:
+        """List the preview's questions, warnings and rejections, once for each cause."""
+        return queries.list_findings(tree, vault, member_import, query.language)
+
     @route("GET", "/imports/<uuid:import_id>/rows", PERSONAL_SCOPE)
     def list_import_rows(
         self,
@@ -168,13 +175,17 @@ class ImportingEntrypoints(EntrypointsBase):
         query: schemas.ImportRowsQuery,
         headers: RequiredPurpose,
     ) -> Page[schemas.ImportRowResponse]:
-        """List the rows in the file's order: all, or those that have a status."""
+        """List the rows in the file's order: all, or those that have a status or a finding."""
         self.caller.require_confirmation()
         return queries.list_rows(session, vault, self.caller, member_import, query, headers.purpose)
 
     @route("GET", "/imports/<uuid:import_id>/rejected.csv", PERSONAL_SCOPE)
     def export_rejected_rows(
-        self, vault: Vault, member_import: VisibleImport, headers: RequiredPurpose
+        self,
+        vault: Vault,
+        member_import: VisibleImport,
+        query: schemas.LanguageQuery,
+        headers: RequiredPurpose,
     ) -> Raw:
         """Download the rejected rows with their problems, as a file to correct and import."""
         self.caller.require_confirmation()
@@ -184,7 +195,7 @@ class ImportingEntrypoints(EntrypointsBase):
             with self.database.transaction() as session:
                 upload = get_row(session, Import, member_import.id)
                 return queries.rejected_lines(
-                    session, vault, self.caller, upload, paging, headers.purpose
+                    session, vault, self.caller, upload, paging, headers.purpose, query.language
                 )
 
         return Raw.streamed(read, csv.CONTENT_TYPE)

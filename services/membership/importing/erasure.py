@@ -69,4 +69,6 @@ def erase_from_imports(session: Session, member_id: UUID) -> None:
     is_searched = ImportRow.import_id.in_(select(Import.id).where(Import.who_unit.in_(units)))
     # The rows stay, so that the figures still equal the lists.
     rows = update(ImportRow).where(is_found | (is_searched & or_(False, *matches)))
-    session.execute(rows.values(member_id=None, content=b"", **dict.fromkeys(ROW_INDEXES)))
+    session.execute(
+        rows.values(member_id=None, content=b"", finding_ids="", **dict.fromkeys(ROW_INDEXES))
+    )

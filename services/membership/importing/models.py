@@ -3,7 +3,7 @@ from datetime import datetime, timedelta
 from typing import Any, NotRequired, TypedDict
 from uuid import UUID
 
-from sqlalchemy import JSON, ColumnElement, ForeignKey, LargeBinary, String, literal
+from sqlalchemy import JSON, ColumnElement, ForeignKey, LargeBinary, String, Text, literal
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra import clock
@@ -12,6 +12,8 @@ from infra.database.idempotent_create import Replayable
 from infra.errors import Conflict, Forbidden
 from infra.organisation.tree import ROOT, Tree
 from infra.security.caller import Caller, Person
+from services.membership.importing.files.findings import Finding
+from services.membership.importing.findings import Totals
 from services.membership.member_details.access_log import Acted, acting_as
 from services.membership.member_details.vault import Vault
 
@@ -37,7 +39,8 @@ class Details(TypedDict):
 
     `layout` and `choices` are the uploader's requests, and `table` is the reader's result.
     `is_screened` says that the file was replaced by a copy without its protected rows.
-    `is_final` says that it was deleted because of the `problem`.
+    `is_final` says that it was deleted because of the `problem`. `new_units` has the name and
+    parent of each association that the previewed rows need, by code, until it is created.
     """
 
     name: str
@@ -47,15 +50,22 @@ class Details(TypedDict):
     table: NotRequired[dict[str, Any]]
     choices: NotRequired[dict[str, Any] | None]
     problem: NotRequired[dict[str, Any] | None]
+    findings: NotRequired[Totals]
+    new_units: NotRequired[dict[str, dict[str, str]]]
 
 
 class RowContent(TypedDict):
-    """A row's cells, the validated `values` of a RegisterRow, and its result."""
+    """A row's cells, the validated `values` of a RegisterRow, and its result.
+
+    `findings` come from reading the cells, and `later_findings` from comparing with the register.
+    """
 
     texts: list[str]
     values: dict[str, Any]
     fields: list[str]
     problem: str | None
+    findings: list[dict[str, Any]]
+    later_findings: NotRequired[list[dict[str, Any]]]
 
 
 class Import(Acted, Replayable):
@@ -197,6 +207,7 @@ class ImportRow(Base):
     status: Mapped[str] = mapped_column(String(10))
     member_id: Mapped[UUID | None]
     content: Mapped[bytes] = mapped_column(LargeBinary)
+    finding_ids: Mapped[str] = mapped_column(Text, server_default="")
     personal_number_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
     member_number_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
     name_email_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
@@ -204,8 +215,20 @@ class ImportRow(Base):
     name_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
 
     def read_content(self, vault: Vault) -> RowContent:
-        erased = RowContent(texts=[], values={}, fields=[], problem="The member was erased.")
-        return vault.decrypt(self.content) or erased
+        if self.content:
+            content: RowContent = vault.decrypt(self.content)
+            return content
+        return RowContent(
+            texts=[],
+            values={},
+            fields=[],
+            problem="The member was erased.",
+            findings=[vars(Finding("removed"))],
+        )
+
+
+def findings_of(content: RowContent) -> list[Finding]:
+    return [Finding(**each) for each in (*content["findings"], *content.get("later_findings", ()))]
 
 
 def rights_of(caller: Caller) -> dict[str, Any]:

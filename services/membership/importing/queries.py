@@ -10,14 +10,29 @@ from infra.organisation.tree import Tree
 from infra.security.caller import Caller
 from infra.spreadsheets.rejects import header_line, rejected_line
 from infra.spreadsheets.tables import Row
+from infra.texts import TEXTS
 from infra.validation.query_strings import Paging, UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.membership.importing import schemas
-from services.membership.importing.files.columns import Columns, fields_of_row, with_name_parts
-from services.membership.importing.files.items import MEMBER_KEYS
+from services.membership.importing.files.columns import (
+    REPEATABLE,
+    Columns,
+    fields_of_row,
+    with_name_parts,
+)
+from services.membership.importing.files.findings import SKIP
 from services.membership.importing.files.reader import NO_TABLE
-from services.membership.importing.models import FILE_ERASED, Details, Import, ImportRow, RowContent
-from services.membership.importing.rows.schemas import FIELD_TYPES
+from services.membership.importing.findings import describe_finding, explain, id_of
+from services.membership.importing.models import (
+    FILE_ERASED,
+    Details,
+    Import,
+    ImportRow,
+    RowContent,
+    findings_of,
+)
+from services.membership.importing.rows.posts import POST_QUESTIONS
+from services.membership.importing.rows.schemas import FIELD_TYPES, KEY_COLUMNS
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.vault import Vault
 
@@ -64,9 +79,10 @@ def describe_table(vault: Vault, upload: Import) -> schemas.ImportTableResponse:
             schemas.ImportColumn(**column | {"field": field} | deleted)
             for column, field in zip(table["columns"], fields, strict=True)
         ],
-        date_order=choices.get("date_order"),
+        answers=choices.get("answers", {}),
         fields=with_name_parts(FIELD_TYPES),
-        key_fields=list(MEMBER_KEYS),
+        key_fields=list(KEY_COLUMNS),
+        repeatable_fields=list(REPEATABLE),
         notes=table["notes"],
     )
 
@@ -79,6 +95,24 @@ def chosen_columns(details: Details) -> Columns:
     return {column["name"]: field or "" for column, field in pairs}
 
 
+def list_findings(
+    tree: Tree, vault: Vault, upload: Import, language: str
+) -> schemas.ImportFindingsResponse:
+    """List the findings in the order of their causes in the catalogue."""
+    details = upload.read_details(vault)
+    headers = {field: header for header, field in reversed([*chosen_columns(details).items()])}
+    is_whole = upload.status in ("previewed", "applying", "applied")
+    totals = [
+        each for each in details.get("findings", {}).values() if is_whole and each["rows"] > 0
+    ]
+    causes = list(TEXTS["import"])
+    totals.sort(key=lambda each: causes.index(each["first"]["cause"]))
+    findings = [
+        describe_finding(vault, tree, each, headers, upload.rows, language) for each in totals
+    ]
+    return schemas.ImportFindingsResponse(findings=findings)
+
+
 def list_rows(
     session: Session,
     vault: Vault,
@@ -89,11 +123,12 @@ def list_rows(
 ) -> Page[schemas.ImportRowResponse]:
     details = upload.read_details(vault)
     headers, columns = _headers(details), chosen_columns(details)
-    rows = _page_of_rows(session, upload, query.status, query)
+    rows = _page_of_rows(session, upload, query.status, query, query.finding)
     items = []
     for row, content in _read_rows(session, vault, caller, rows.items, purpose):
         cells = dict(zip(headers, content["texts"], strict=False))
         values = fields_of_row(Row(row.number, content["texts"], cells), columns)
+        findings = findings_of(content)
         items.append(
             schemas.ImportRowResponse(
                 number=row.number,
@@ -101,14 +136,32 @@ def list_rows(
                 member_id=row.member_id,
                 values={field: text for field, text in values.items() if text},
                 fields=content["fields"],
+                posts=[
+                    each.detail
+                    for each in findings
+                    if each.cause in POST_QUESTIONS
+                    and (id_of(vault, each.key) == query.finding or each.answer != SKIP)
+                ],
                 problem=content["problem"],
+                advice=_advice(content, query.language),
             )
         )
     return Page(items, rows.next)
 
 
+def _advice(content: RowContent, language: str) -> str | None:
+    rejections = (each for each in findings_of(content) if not each.field and not each.choices)
+    return next((explain(each, language) for each in rejections), None)
+
+
 def rejected_lines(
-    session: Session, vault: Vault, caller: Caller, upload: Import, paging: Paging, purpose: str
+    session: Session,
+    vault: Vault,
+    caller: Caller,
+    upload: Import,
+    paging: Paging,
+    purpose: str,
+    language: str,
 ) -> tuple[bytes, str | None]:
     """Return a page of the rejected rows as CSV, and the next cursor.
 
@@ -118,7 +171,9 @@ def rejected_lines(
     rows = _page_of_rows(session, upload, "rejected", paging)
     lines = [header_line(headers, ";")] if paging.cursor is None else []
     for _, content in _read_rows(session, vault, caller, rows.items, purpose):
-        lines.append(rejected_line(headers, content["texts"], content["problem"] or "", ";"))
+        lines.append(
+            rejected_line(headers, content["texts"], _advice(content, language) or "", ";")
+        )
     return b"".join(lines), rows.next
 
 
@@ -128,11 +183,13 @@ def _headers(details: Details) -> list[str]:
 
 
 def _page_of_rows(
-    session: Session, upload: Import, status: str | None, paging: Paging
+    session: Session, upload: Import, status: str | None, paging: Paging, finding: str | None = None
 ) -> Page[ImportRow]:
     statement = select(ImportRow).where(upload.lists_row())
     if status is not None:
         statement = statement.where(ImportRow.status == status)
+    if finding is not None:
+        statement = statement.where(ImportRow.finding_ids.contains(finding, autoescape=True))
     return page(session, statement, (ImportRow.position,), paging, ascending=True)
 
 

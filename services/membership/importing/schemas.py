@@ -6,8 +6,9 @@ from uuid import UUID
 from marshmallow.validate import Length
 
 from infra.ids import new_id
+from infra.programme.current import PROGRAMME
 from infra.spreadsheets.errors import ProblemKind
-from infra.validation.fields import Count, NewId, Text, UnitCode
+from infra.validation.fields import Count, NewId, Text, UnitCode, Word
 from infra.validation.query_strings import Paging
 from services.membership.importing.files.reader import MAX_COLUMNS
 
@@ -63,11 +64,14 @@ class LayoutRequest:
 class PreviewRequest:
     """`fields` maps each column to a member field, in order. Null leaves a column out.
 
-    `date_order` says whether 1/3/2024 is the first of March (dmy) or the third of January (mdy).
+    `answers` has a choice for a finding's `key`. Other questions get the answer that the unit gave
+    for its last file, or else the proposed one.
     """
 
     fields: Annotated[list[str | None], Length(max=MAX_COLUMNS)]
-    date_order: Literal["dmy", "mdy"] | None = None
+    answers: Annotated[dict[Annotated[str, Text(high=400)], str], Length(max=1000)] = field(
+        default_factory=dict
+    )
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -141,22 +145,72 @@ class ImportTableResponse:
     """The table that was found in the file. `columns` is empty if none was found.
 
     `sheets` is empty for a CSV file. `fields` lists the choices for a column, and at least one
-    column must have one of the `key_fields`. `notes` lists what is not imported, in English.
+    column must have one of the `key_fields`. Only `repeatable_fields` can have several columns.
+    `notes` lists what is not imported, in English. `answers` are those of the latest preview.
     """
 
     sheets: list[str]
     sheet: str | None
     header_row: int | None
     columns: list[ImportColumn]
-    date_order: Literal["dmy", "mdy"] | None
+    answers: dict[str, str]
     fields: list[str]
     key_fields: list[str]
+    repeatable_fields: list[str]
     notes: list[str]
 
 
 @dataclass(frozen=True, kw_only=True)
-class ImportRowsQuery(Paging):
+class LanguageQuery:
+    language: Annotated[str, Word(*PROGRAMME.languages)] = PROGRAMME.language
+    """The language of the texts."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ImportExample:
+    text: str
+    rows: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class ImportChoice:
+    value: str
+    label: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class ImportFinding:
+    """One cause, and how many `rows` have it. `id` lists those rows, and `key` takes an answer.
+
+    A question's `answer` is one of its `choices`. A warning's cells are left out, and its people
+    are imported. `examples` are the most common values, while the file is kept.
+    `is_wrong_column` says that most rows have the fault, so a column probably has the wrong field.
+    """
+
+    id: str
+    key: str
+    kind: Literal["question", "warning", "rejection"]
+    field: str | None
+    rows: int
+    title: str
+    about: str
+    examples: list[ImportExample]
+    more_examples: int
+    is_wrong_column: bool
+    choices: list[ImportChoice]
+    answer: str | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ImportFindingsResponse:
+    findings: list[ImportFinding]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ImportRowsQuery(Paging, LanguageQuery):
     status: RowStatus | None = None
+    finding: Annotated[str | None, Text(12, 12)] = None
+    """Only the rows that have the finding with this `id`."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -164,7 +218,9 @@ class ImportRowResponse:
     """A row, numbered as in the spreadsheet. `values` are its cells by field, such as `name`.
 
     `fields` lists the changed fields, or a rejected row's invalid ones. `problem` says why
-    the row is rejected, in English. `member_id` is null until the member exists.
+    the row is rejected, in English, and `advice` what to do, in the query's language.
+    `posts` are those that the row would add, each with its unit.
+    `member_id` is null until the member exists.
     """
 
     number: int
@@ -172,4 +228,6 @@ class ImportRowResponse:
     member_id: UUID | None
     values: dict[str, str]
     fields: list[str]
+    posts: list[str]
     problem: str | None
+    advice: str | None

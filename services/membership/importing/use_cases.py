@@ -15,8 +15,9 @@ from infra.security.caller import Caller
 from infra.spreadsheets.errors import TableError
 from services.membership.importing import schemas
 from services.membership.importing.files.columns import check_columns
-from services.membership.importing.files.items import MEMBER_KEYS
 from services.membership.importing.files.reader import NO_TABLE
+from services.membership.importing.findings import without_cells
+from services.membership.importing.memory import recall, remember
 from services.membership.importing.models import (
     RETENTION,
     Import,
@@ -25,7 +26,7 @@ from services.membership.importing.models import (
     rights_of,
 )
 from services.membership.importing.queries import chosen_columns
-from services.membership.importing.rows.schemas import FIELD_TYPES
+from services.membership.importing.rows.schemas import FIELD_TYPES, KEY_COLUMNS
 from services.membership.importing.schemas import MAX_FILE_BYTES, PART_BYTES
 from services.membership.member_details.access_log import acting_as
 from services.membership.member_details.member import Member
@@ -117,7 +118,7 @@ def _check_part(upload: Import, part: schemas.FilePartRequest) -> None:
 def start_reading(vault: Vault, upload: Import, layout: schemas.LayoutRequest) -> None:
     upload.require(*REREADABLE)
     upload.restart("reading")
-    upload.update_details(vault, layout=vars(layout), choices=None, problem=None)
+    upload.update_details(vault, layout=vars(layout), choices=None, problem=None, findings={})
 
 
 def start_preview(
@@ -127,7 +128,9 @@ def start_preview(
     columns = upload.read_details(vault)["table"]["columns"]
     if len(request.fields) != len(columns):
         raise invalid("fields", f"Send a field or null for each of the {len(columns)} columns.")
-    upload.update_details(vault, choices=vars(request))
+    answers = recall(session, vault, upload.who_unit)["answers"] | request.answers
+    choices = {"fields": request.fields, "answers": answers}
+    upload.update_details(vault, choices=choices, findings={}, new_units={})
     _check_fields(chosen_columns(upload.read_details(vault)))
     upload.restart("previewing")
     is_counted = is_within(Member.unit, tree, upload.unit) & ~Member.has_code_name
@@ -142,11 +145,13 @@ def _check_fields(columns: Mapping[str, str]) -> None:
         # The error names columns, and a wrong header row has personal data in their names.
         text = "Use the table's `fields`, each at most once, and either `name` or its two parts."
         raise invalid("fields", text) from None
-    if set(columns.values()).isdisjoint(MEMBER_KEYS):
-        raise invalid("fields", f"Choose a column for {' or '.join(MEMBER_KEYS)}.")
+    if set(columns.values()).isdisjoint(KEY_COLUMNS):
+        raise invalid("fields", f"Choose a column for {' or '.join(KEY_COLUMNS)}.")
 
 
-def start_applying(upload: Import, request: schemas.ApplyRequest) -> None:
+def start_applying(
+    session: Session, vault: Vault, upload: Import, request: schemas.ApplyRequest
+) -> None:
     if upload.status in ("applying", "applied"):
         return
     upload.require("previewed")
@@ -157,9 +162,20 @@ def start_applying(upload: Import, request: schemas.ApplyRequest) -> None:
             f"{ended} as `ended`."
         )
         raise Conflict(text, {"ended": [text]})
+    _remember_choices(session, vault, upload)
     upload.status, upload.rows_done, upload.has_leftovers = "applying", 0, True
     upload.applied_at = clock.now()
     upload.expires_at = upload.applied_at + RETENTION
+
+
+def _remember_choices(session: Session, vault: Vault, upload: Import) -> None:
+    """Remember only the corrected columns. A wrong header row would have personal data."""
+    details = upload.read_details(vault)
+    proposed = {column["name"]: column["field"] or "" for column in details["table"]["columns"]}
+    corrected = dict(chosen_columns(details).items() - proposed.items())
+    answers = (details["choices"] or {})["answers"]
+    asked = {key: answers[key] for key in answers.keys() & details["findings"].keys()}
+    remember(session, vault, upload.who_unit, corrected, asked)
 
 
 def cancel_import(session: Session, upload: Import) -> None:
@@ -219,10 +235,12 @@ def delete_leftovers(session: Session, vault: Vault, upload: Import) -> None:
 
 def _delete_examples(vault: Vault, upload: Import) -> None:
     """Delete the columns' example values, because an erasure would not find them."""
-    table = upload.read_details(vault).get("table")
+    details = upload.read_details(vault)
+    table = details.get("table")
+    upload.update_details(vault, findings=without_cells(details.get("findings", {})))
     if table and upload.status in ("failed", "cancelled") and upload.applied_at is None:
         # A wrong header row has personal data too.
-        upload.update_details(vault, table=NO_TABLE, choices=None)
+        upload.update_details(vault, table=NO_TABLE, choices=None, findings={}, new_units={})
     elif table and any(column["examples"] for column in table["columns"]):
         columns = [column | {"examples": []} for column in table["columns"]]
         upload.update_details(vault, table=table | {"columns": columns})

@@ -11,6 +11,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from infra.database import Base, Database, update_all
 from infra.security.encryption import Cipher
+from services.membership.importing.memory import ImportMemory
 from services.membership.importing.models import Import, ImportPiece, ImportRow
 from services.membership.joining.applications.models import Application
 from services.membership.joining.prospects.models import Prospect
@@ -35,6 +36,7 @@ ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (
     AddressChange.former,
     AddressRequest.wanted,
     Import.details,
+    ImportMemory.content,
     ImportPiece.content,
     ImportRow.content,
     # Rotate this column last. The service checks its keys against it at startup, so the old key

@@ -534,7 +534,7 @@ EXAMPLES = {
     "membership POST /imports/{import_id}/preview": Example(
         lambda _: {
             "fields": ["member_number", "paid_until"],
-            "date_order": "dmy",
+            "answers": {"date_order": "dmy"},
         },
         path={"import_id": lambda given: given.membership.read_import},
         replay="harmless",

@@ -1,6 +1,6 @@
 """Imports rows without a file."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 from uuid import UUID
 
@@ -26,6 +26,7 @@ LEAVE = {"left_on": "2024-12-01", "reason": "unpaid"}
 class Register:
     database: Database
     vault: Vault
+    findings: list[str] = field(default_factory=list)
 
     def store(self, *rows: Row) -> list[Outcome[Member]]:
         """Import the rows. Afterwards, `events` holds only the events from this import."""
@@ -33,7 +34,9 @@ class Register:
         with self.database.transaction() as session:
             clear_published(session)
             register = RegisterImport(session, lock_tree(session), self.vault, reaches_all)
-            return register.store(loaded)
+            outcomes = register.store(loaded)
+        self.findings = [each.key for row in register.findings.values() for each in row]
+        return outcomes
 
     def status(self, row: Row) -> str:
         return self.store(row)[0].status

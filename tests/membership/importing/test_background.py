@@ -1,9 +1,7 @@
 """Tests previews and imports step by step. The reader runs in this process."""
 
 import gzip
-from base64 import b64decode, b64encode
-from collections import Counter
-from contextlib import contextmanager
+from base64 import b64decode
 from dataclasses import replace
 from datetime import date, timedelta
 from functools import partial
@@ -14,29 +12,25 @@ from uuid import UUID, uuid4
 
 import orjson
 import pytest
-from sqlalchemy import func, select
+from sqlalchemy import select
 from xlsxwriter import Workbook
 
 from infra import clock, context
 from infra.database import Database
 from infra.errors import Conflict, Invalid
 from infra.organisation.units import VersionCache, load_tree
-from infra.security.caller import Caller, Person
-from infra.security.scopes import SCOPES
 from infra.validation.query_strings import Paging
 from infra.validation.schema import load
-from services.membership.importing import background, chunks, queries, schemas, use_cases
+from services.membership.importing import chunks, queries, schemas, use_cases
 from services.membership.importing.files import reader
 from services.membership.importing.files.member_rows import restore_row
-from services.membership.importing.models import FILE_ERASED, Import, ImportPiece, ImportRow
+from services.membership.importing.models import FILE_ERASED, ImportPiece, ImportRow
 from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member, MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.posts.assignments import (
-    AssignmentRequest,
     end_assignment,
-    start_assignment,
 )
 from services.membership.posts.models import Assignment
 from services.membership.privacy.erasure import erase_member
@@ -51,120 +45,13 @@ from tests.membership.factories.members import (
     published_events,
     seed_member,
 )
-
-HEADER = "Medlemsnr;Namn;Kommun;Medlem sedan;Betald till;Utträdesdatum;Orsak;Uppdrag"
-OPERATOR = Caller("operator", frozenset(SCOPES), "SE", expires=0)
-
-
-def line(number: str, name: str = "Åsa Ek", paid="", left="", post="", unit="1280") -> str:
-    return f"{number};{name};{unit};{JOINED};{paid};{left};{'obetald' if left else ''};{post}"
+from tests.membership.factories.uploads import HEADER, OPERATOR, Upload, appoint, line
 
 
 @pytest.fixture(autouse=True)
-def small_chunks_without_process(monkeypatch: pytest.MonkeyPatch) -> None:
-    def run_reader(task, pieces):
-        for answer in reader.run_task(orjson.loads(orjson.dumps(task)), b"".join(pieces)):
-            yield orjson.loads(orjson.dumps(answer))
-
-    monkeypatch.setattr(background, "run_reader", run_reader)
+def small_chunks(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(reader, "CHUNK_ROWS", 2)
     monkeypatch.setattr(chunks, "CHUNK_WEIGHT", 4)
-
-
-class Upload:
-    """An uploaded file that has been read."""
-
-    def __init__(self, database: Database, vault: Vault, *lines, caller=OPERATOR, content=b""):
-        self.database, self.vault, self.caller = database, vault, caller
-        vaults = Mock(open=lambda *_: vault)
-        self.jobs = background.ImportRunner(database, vaults, VersionCache(load_tree), ())
-        content = content or "\n".join([HEADER, *lines]).encode()
-        request = schemas.ImportRequest(unit=caller.unit, name="Åsa Ek.csv", size=len(content))
-        self.id = request.id
-        with self.open() as (session, _):
-            use_cases.create_import(session, vault, caller, request)
-        for offset in reversed(range(0, len(content), schemas.PART_BYTES)):
-            encoded = b64encode(content[offset : offset + schemas.PART_BYTES]).decode()
-            with self.open() as (session, upload):
-                part = schemas.FilePartRequest(offset=offset, content=encoded)
-                use_cases.store_part(session, vault, upload, part)
-        list(self.jobs.read_steps())
-
-    @contextmanager
-    def open(self):
-        who = self.caller
-        about = context.NOTHING.of(who.subject, who.unit, who.person, who.scopes)
-        with context.working_on(about), self.database.transaction() as session:
-            yield session, session.get(Import, self.id)
-
-    @property
-    def state(self) -> schemas.ImportResponse:
-        with self.open() as (_, upload):
-            return queries.describe_import(self.vault, self.caller, upload)
-
-    @property
-    def table(self) -> schemas.ImportTableResponse:
-        with self.open() as (_, upload):
-            return queries.describe_table(self.vault, upload)
-
-    @property
-    def rows(self) -> list[schemas.ImportRowResponse]:
-        """The listed rows, which the figures must always equal."""
-        with self.open() as (session, upload):
-            query = schemas.ImportRowsQuery()
-            items = queries.list_rows(session, self.vault, self.caller, upload, query, "Test").items
-        assert Counter(row.status for row in items) == Counter(vars(self.state.counts))
-        return list(items)
-
-    @property
-    def statuses(self) -> list[str]:
-        return [row.status for row in self.rows]
-
-    def read(self, **layout) -> "Upload":
-        with self.open() as (_, upload):
-            use_cases.start_reading(self.vault, upload, schemas.LayoutRequest(**layout))
-        list(self.jobs.read_steps())
-        return self
-
-    def start_preview(self, fields=None) -> None:
-        request = schemas.PreviewRequest(fields=fields or [c.field for c in self.table.columns])
-        with self.open() as (session, upload):
-            use_cases.start_preview(session, load_tree(session), self.vault, upload, request)
-
-    def preview(self) -> "Upload":
-        self.start_preview()
-        list(self.jobs.read_steps())
-        return self
-
-    def start_applying(self, ended: int | None = None) -> None:
-        with self.open() as (_, upload):
-            use_cases.start_applying(upload, schemas.ApplyRequest(ended=ended))
-
-    def apply(self, ended: int | None = None) -> "Upload":
-        self.start_applying(ended)
-        while self.jobs.apply_step():
-            pass
-        return self
-
-    def stored(self) -> list[int]:
-        """Delete the leftovers, and count the pieces and rows that remain."""
-        while self.jobs.delete_step():
-            pass
-        with self.database.read_only() as session:
-            counts = (
-                select(func.count()).where(m.import_id == self.id) for m in (ImportPiece, ImportRow)
-            )
-            return [session.scalar(count) for count in counts]
-
-
-def appoint(database: Database, vault: Vault, role: str) -> tuple[Caller, object]:
-    member_id = seed_member(database, vault)
-    request = AssignmentRequest(member_id=member_id, unit="1280", role=role, started_on=JOINED)
-    with database.transaction() as session:
-        start_assignment(session, load_tree(session), request)
-    scopes = frozenset(SCOPES) - (set() if role == "chair" else {"membership:appoint"})
-    person = Person(member_id, uuid4(), (role,), "1280", clock.now() - timedelta(hours=1))
-    return Caller(str(member_id), scopes, "1280", expires=0, person=person), request.id
 
 
 def test_preview_changes_nothing_and_equals_the_result(
@@ -288,15 +175,17 @@ def test_stopped_import_lists_only_applied_rows(
     assert upload.stored() == [0, 4]
 
 
-@pytest.mark.parametrize(("role", "status"), [("registrar", "rejected"), ("chair", "created")])
+@pytest.mark.parametrize(("role", "key"), [("registrar", "post_rights:posts"), ("chair", "posts")])
 def test_import_has_the_uploaders_rights(
-    database: Database, vault: Vault, role: str, status: str
+    database: Database, vault: Vault, role: str, key: str
 ) -> None:
     caller, _ = appoint(database, vault, role)
-    lines = line("1", post="Ordförande"), line("2", unit="Lund"), line("3", unit="")
+    lines = line("1", post="Kassör"), line("2", unit="Lund"), line("3", unit="")
     upload = Upload(database, vault, *lines, caller=caller)
-    assert upload.preview().statuses == upload.apply().statuses == [status, "rejected", "created"]
-    assert count_members(database) == 2 + (status == "created")
+    assert (
+        upload.preview().statuses == upload.apply().statuses == ["created", "rejected", "created"]
+    )
+    assert (list(upload.findings), count_members(database)) == ([key, "other_unit"], 3)
     with database.read_only() as session:
         assert set(session.execute(select(Access.who, Access.who_posts))) == {
             (caller.subject, role)
@@ -313,7 +202,7 @@ def test_preview_shows_no_id_of_a_new_member(database: Database, vault: Vault) -
     ("paid_until", "status", "logged"),
     [
         ("2030-12-31", "unchanged", ["duplicate"]),
-        ("2001-12-31", "rejected", ["duplicate"]),
+        ("2001-12-31", "unchanged", ["duplicate"]),
         ("2031-12-31", "changed", ["duplicate", "patch"]),
     ],
 )
@@ -342,8 +231,8 @@ def test_old_file_does_not_restore_an_ended_post(database: Database, vault: Vaul
     assignment_id = published_events(database)[-1][1]["assignment_id"]
     with database.transaction() as session:
         end_assignment(session, locked(session, Assignment, UUID(assignment_id)), clock.today())
-    (row,) = Upload(database, vault, line("1", post="registrar")).preview().rows
-    assert (row.status, row.fields) == ("rejected", ["posts"])
+    upload = Upload(database, vault, line("1", post="registrar")).preview({"more_posts": "add"})
+    assert (upload.statuses, list(upload.findings)) == (["unchanged"], ["post_ended:posts"])
 
 
 def test_export_has_no_row_of_another_person(database: Database, vault: Vault) -> None:
@@ -367,14 +256,16 @@ def erase(database: Database, member_id: UUID) -> None:
 
 
 def test_erasure_reaches_file_examples_and_unmatched_rows(database: Database, vault: Vault) -> None:
-    theirs = line("1"), line("1", name="Åsa Lind"), line("", paid="never"), line("7") + ";a;b"
-    others = line("2", name="Bo Berg", paid="never"), line("3")
+    theirs = line("1"), line("1", name="Åsa Lind"), line("", unit="Atlantis"), line("7") + ";a;b"
+    others = line("2", name="Bo Berg", unit="Atlantis"), line("3")
     upload = Upload(database, vault, *theirs, *others).preview()
     erase(database, seed_member(database, vault, member_number="1", name="Åsa Ek"))
     assert [row.values.get("name") for row in upload.rows] == [None] * 4 + ["Bo Berg", "Åsa Ek"]
     assert "Åsa" not in str(upload.table)
     with upload.open() as (session, stored):
-        rejects, _ = queries.rejected_lines(session, vault, OPERATOR, stored, Paging(), "Test")
+        rejects, _ = queries.rejected_lines(
+            session, vault, OPERATOR, stored, Paging(), "Test", "en"
+        )
     assert "Åsa".encode() not in rejects
     assert upload.stored() == [0, 6]
     with pytest.raises(Conflict, match="a member was erased"):
@@ -417,8 +308,8 @@ def test_rejected_rows_are_downloaded_in_pages(database: Database, vault: Vault)
     upload = Upload(database, vault, *(line(n, name="") for n in ("1", "2", "@3"))).preview()
     with upload.open() as (session, stored):
         read = partial(queries.rejected_lines, session, vault, OPERATOR, stored)
-        first, cursor = read(Paging(limit=2), "Test")
-        last, end = read(Paging(limit=2, cursor=cursor), "Test")
+        first, cursor = read(Paging(limit=2), "Test", "en")
+        last, end = read(Paging(limit=2, cursor=cursor), "Test", "en")
     cells = [each.split(";")[0] for each in (first + last).decode("utf-8-sig").splitlines()]
     assert (cells, end) == (["Medlemsnr", "1", "2", "'@3"], None)
 
@@ -453,7 +344,7 @@ def test_one_of_several_sheets_is_chosen(database: Database, vault: Vault) -> No
     assert (upload.state.status, upload.state.problem, upload.table.sheet) == ("read", None, sheet)
 
 
-@pytest.mark.parametrize("fields", [["id"], ["id", "id"], ["id", "fax"], ["name", None]])
+@pytest.mark.parametrize("fields", [["id"], ["id", "id"], ["id", "fax"], ["city", None]])
 def test_wrong_fields_are_refused(database: Database, vault: Vault, fields: list) -> None:
     upload = Upload(database, vault, content=b"Medlemsnr;Namn\n1;Bo Ek")
     with pytest.raises(Invalid) as refusal:

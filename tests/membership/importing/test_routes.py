@@ -1,6 +1,5 @@
 """Tests uploads over HTTP, with the real reader process and jobs."""
 
-import csv
 from base64 import b64encode
 from contextlib import closing
 from dataclasses import replace
@@ -30,7 +29,7 @@ from tests.support.uploads import WAIT_SECONDS, Uploader
 def test_sample_file_is_previewed_and_applied(membership: Client) -> None:
     uploader = Uploader(membership, membership.token(unit="1293"))
     import_id = uploader.upload(membership.with_purpose("/imports/sample.csv").content, "1293")
-    counts = {"created": 5, "changed": 0, "ended": 0, "rejected": 1, "unchanged": 0}
+    counts = {"created": 6, "changed": 0, "ended": 0, "rejected": 0, "unchanged": 0}
 
     assert uploader.preview(import_id)["counts"] == counts
     assert membership.send("GET", "/members?unit=1293").json()["items"] == []
@@ -41,11 +40,8 @@ def test_sample_file_is_previewed_and_applied(membership: Client) -> None:
     assert (amir["number"], amir["values"]["name"]) == (3, "Amir Exempelsson")
     stored = membership.with_purpose(f"/imports/../members/{amir['member_id']}").json()["personal"]
     assert (stored["street"], stored["language"]) == ("Provvägen 2", "en")
-    rejected = membership.with_purpose(f"/imports/{import_id}/rejected.csv").content.decode(
-        "utf-8-sig"
-    )
-    (row,) = csv.DictReader(rejected.splitlines(), delimiter=";")
-    assert (row["Medlemsnr"], row["problem"]) == ("EX-6", "email: Not an e-mail address.")
+    (finding,) = membership.with_purpose(f"/imports/{import_id}/findings").json()["findings"]
+    assert finding["title"] == "1 e-postadress är ingen adress"
 
 
 def test_import_is_hidden_from_units_above(membership: Client) -> None:

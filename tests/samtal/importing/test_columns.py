@@ -98,13 +98,13 @@ def test_columns_file_supplements_automatic_mapping(tmp_path: Path) -> None:
 
 
 def test_columns_file_suggested_in_error_message_is_valid(tmp_path: Path) -> None:
-    members = table(tmp_path, "Medlem;Förnamn;Efternamn;Telefon;Mobil;Lag", "a;b;c;d;e;f")
-    with pytest.raises(click.ClickException, match="not known: Medlem, Mobil, Lag") as raised:
+    members = table(tmp_path, "Medlem;Förnamn;Efternamn;Medlem sedan;Gick med;Lag", "a;b;c;d;e;f")
+    with pytest.raises(click.ClickException, match="not known: Medlem, Gick med, Lag") as raised:
         choose(members, tmp_path)
     file = tmp_path / "columns.toml"
     file.write_text(raised.value.message.partition("\n")[2], encoding="utf-8")
     (row,) = members.rows()
-    assert fields_of_row(row, choose(members, tmp_path, file)) == {"name": "b c", "phone": "d"}
+    assert fields_of_row(row, choose(members, tmp_path, file)) == {"name": "b c", "joined_on": "d"}
 
 
 def test_first_name_is_rejected_if_import_has_no_name_field(tmp_path: Path) -> None:

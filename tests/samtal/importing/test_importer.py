@@ -10,6 +10,7 @@ from stdnum.luhn import calc_check_digit
 
 from samtal.importing.upload import Upload
 from tests.infra.spreadsheets.spreadsheets import SAVED
+from tests.membership.factories.uploads import REGISTER
 from tests.samtal.in_process import operate
 from tests.support.process import Running, eventually
 
@@ -109,13 +110,11 @@ def test_course_completions_are_matched_by_member_number(running: Running, tmp_p
 def test_summary_reports_skipped_sheets_and_rejected_rows(running: Running) -> None:
     lines = run_import(running, "members", SAVED / "members.xlsx", ok=False)
     assert "Sheet “Gammal” is not imported: it is hidden." in lines
-    assert "members.xlsx: 1 created, 0 changed, 0 ended, 4 rejected, 0 unchanged" in lines
+    assert "members.xlsx: 3 created, 0 changed, 0 ended, 1 rejected, 0 unchanged" in lines
     assert [line[:27] for line in lines if line.startswith("row")] == [
-        "row 5: email: The cell has ",
-        "row 7: The row is hidden or",
-        "row 8: joined_on: The cell ",
-        "row 9: The row is a total. ",
+        "row 7: The row is hidden or"
     ]
+    assert "Totals and repeated headers are not imported: row 9." in lines
     members = running.call("GET", "membership", "/members?unit=1280&limit=500").json()["items"]
     assert [member["joined_on"] for member in members].count("2024-03-01") == 1
 
@@ -216,12 +215,12 @@ def test_file_with_some_columns_changes_only_those(running: Running, tmp_path: P
     member = {"unit": "1267", "joined_on": "2025-01-02", "source": "digital", "name": "Di Ek"}
     running.call("POST", "membership", "/members", {**member, "member_number": "P-1"})
     path = tmp_path / "fees.csv"
-    rows = "P-1;;Ek;\nP-1;;;2030-12-31\nP-1;;;2025-12-31\n"
+    rows = "P-1;;Ek;2030-12-31\nP-1;;;2025-12-31\n"
     path.write_text(f"Medlemsnr;Förnamn;Efternamn;Betald till\n{rows}", encoding="utf-8")
 
     lines = run_import(running, "members", path, ok=False)
 
-    assert any(line.startswith("row 2: name: Fill in both") for line in lines)
+    assert any(line.startswith("Warning: 1 row has only half the name") for line in lines)
     (stored,) = running.call("GET", "membership", "/members?unit=1267").json()["items"]
     assert (stored["paid_until"], stored["source"]) == ("2030-12-31", "digital")
 
@@ -239,3 +238,31 @@ def test_import_on_terminal_waits_for_consent(running: Running, tmp_path: Path) 
 def test_unreadable_file_names_the_option_that_helps(running: Running) -> None:
     lines = run_import(running, "members", SAVED / "members.xlsx", "--sheet", "Nej", ok=False)
     assert lines[-1] == "The option is --sheet."
+
+
+@pytest.mark.long
+def test_untidy_register_gets_in_with_printed_answers(running: Running) -> None:
+    refused = run_import(running, "members", REGISTER, "--answer", "posts=all", ok=False)
+    assert "Choose one of: add, invite, skip." in refused[-1]
+
+    lines = run_import(running, "members", REGISTER)
+
+    assert "  Add, but do not invite yet. Otherwise: --answer 'posts=invite|skip'" in lines
+    assert "register.xlsx: 300 created, 0 changed, 0 ended, 0 rejected, 0 unchanged" in lines
+    posts = running.call("GET", "membership", "/assignments?unit=1281&own=true&role=chair")
+    assert len(posts.json()["items"]) == 1
+
+
+def test_script_ends_no_membership_and_opens_no_post_unasked(
+    running: Running, tmp_path: Path
+) -> None:
+    path, header = tmp_path / "month.csv", "Medlemsnr;Namn;Kommun;Status;Uppdrag"
+    path.write_text("\n".join([header, *(f"U-{n};Bo Ek;1272;;" for n in range(1, 13))]))
+    run_import(running, "members", path)
+    path.write_text(f"{header}\nU-1;;;avliden;\nU-2;;;;kassör\nU-13;Al Ek;1272;;")
+
+    with patch("samtal.importing.cli.has_party_accounts", return_value=True):
+        lines = run_import(running, "members", path, ok=False)
+        assert "month.csv: 1 created, 0 changed, 0 ended, 0 rejected, 2 unchanged" in lines
+        lines = run_import(running, "members", path, "--ended", 1, "--answer", "posts=add")
+    assert "month.csv: 0 created, 1 changed, 1 ended, 0 rejected, 1 unchanged" in lines

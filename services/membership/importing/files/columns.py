@@ -1,10 +1,13 @@
 """Maps the columns of an imported file to API request fields."""
 
 import re
+import tomllib
 from collections.abc import Collection, Mapping, Sequence
 from itertools import combinations
+from pathlib import Path
 
-from infra.errors import invalid
+from rapidfuzz import fuzz, process
+
 from infra.programme.current import PROGRAMME
 from infra.spreadsheets.errors import TableError
 from infra.spreadsheets.rejects import PROBLEM_COLUMN
@@ -15,58 +18,20 @@ from infra.texts import CATALOGUES
 NAME_PARTS = ("first_name", "last_name")
 """Columns that are joined into the `name` field."""
 
-HEADERS = {
-    "id": ("medlemsid",),
-    "member_id": ("medlemsid",),
-    "session_id": ("kurstillfälle",),
-    "completed_on": ("genomförd", "slutförd", "kursdatum", "completed"),
-    "personal_number": ("personnummer", "personnr", "pnr", "födelsedatpersonnr"),
-    "member_number": ("medlemsnr", "medlemsnummer", "member no"),
-    "left_on": ("utträdesdatum", "utträdesdag", "gick ur", "left"),
-    "reason": ("orsak", "utträdesorsak"),
-    "name": ("namn", "fullständigt namn", "full name", "medlem"),
-    "first_name": ("förnamn", "tilltalsnamn", "given name"),
-    "last_name": ("efternamn", "surname", "family name"),
-    "birth_date": ("födelsedatum", "född", "date of birth", "birthday"),
-    "email": ("e-post", "epostadress", "mejl", "e-post kontakt", "mail", "email address"),
-    "phone": (
-        "telefon",
-        "mobil",
-        "mobiltelefon",
-        "telefon mobil",
-        "telefonnummer",
-        "mobile",
-        "telephone",
-    ),
-    "street": ("adress", "gatuadress", "gata", "utdelningsadress", "address", "street address"),
-    "postal_code": ("postnummer", "postnr", "postcode", "eircode", "zip", "zip code"),
-    "city": ("postort", "ort", "stad", "town"),
-    "language": ("språk",),
-    "posts": ("uppdrag", "roll", "post"),
-    "post_unit": ("uppdragets enhet",),
-    "post_started_on": ("uppdrag sedan",),
-    "unit": ("enhet", "kommunkod", "kommun", "arbetarekommun", "folkbokföring kommunkod", "branch"),
-    "joined_on": (
-        "medlem sedan",
-        "inträdesdatum",
-        "inträdesdag",
-        "gick med",
-        "member since",
-        "joined",
-    ),
-    "paid_until": ("medlem t.o.m.", "betald t.o.m.", "betald till", "betalt till", "paid to"),
-    "source": ("källa", "rekryterad genom"),
-    "recruited_by": ("rekryterad av", "värvad av"),
-    "interests": ("intressen",),
-    "competences": ("kunskaper", "kompetenser"),
-    "affiliations": ("sidoorganisationer",),
-    "union.organisation": ("fackförbund", "union"),
-    "arena": ("arena", "plats"),
-    "held_on": ("datum", "dag", "date", "day"),
-    "count": ("antal", "antal samtal", "number"),
-    "topics": ("ämnen",),
+HEADERS: dict[str, list[str]] = {
+    field: names.split(", ")
+    for field, names in tomllib.loads(
+        Path(__file__).with_name("headers.toml").read_text("utf-8")
+    ).items()
 }
 """Alternative column headers for each field. The field's own name always matches."""
+
+REPEATABLE = ("email", "phone", "paid_until", "posts")
+"""Several columns can have these fields. The first address or number counts, and the latest day."""
+
+MIN_LIKENESS = 85
+
+OTHER_PERSON = re.compile("|".join(HEADERS.pop("other_person")), re.IGNORECASE)
 
 Columns = Mapping[str, str]
 """Maps column headers to field names. An empty field name skips the column."""
@@ -86,32 +51,45 @@ def propose_columns(headers: Sequence[str], fields: Collection[str], chosen: Col
     """
     known = _fields_by_header(fields)
     columns = {name: chosen[name] for name in headers if name in chosen}
-    guesses = {name: known[_normalise(name)] for name in headers if _normalise(name) in known}
-    # Match the name parts before other columns. If the file has them, a "Medlem" column is unlikely
-    # to hold the name.
-    for name, field in sorted(guesses.items(), key=lambda guess: guess[1] not in NAME_PARTS):
+    guesses = {name: guess for name in headers if (guess := _guess(name, known))}
+    # Match the name parts first. With them, a "Member" column is unlikely to be the name.
+    for name in sorted(
+        guesses, key=lambda name: (guesses[name][1] not in NAME_PARTS, guesses[name])
+    ):
+        field = guesses[name][1]
         if not any(_collide(field, other) for other in columns.values()):
             columns.setdefault(name, field)
     return {name: columns[name] for name in headers if name in columns}
 
 
+def _guess(header: str, known: Mapping[str, str]) -> tuple[int, str] | None:
+    """Return a rank, which is lower for a better guess, and the field."""
+    text = _normalise(header)
+    if text in known:
+        # A party's own word for a branch goes before the place where a member lives.
+        return (0 if text in BRANCH_NAMES else 1), known[text]
+    if OTHER_PERSON.search(header):
+        return None
+    # A year or a remark in brackets says nothing about the field.
+    bare = _normalise(re.sub(r"\(.*\)|\d+", "", header))
+    if match := process.extractOne(bare, list(known), scorer=fuzz.ratio, score_cutoff=MIN_LIKENESS):
+        field = known[match[0]]
+        is_vague = field == "posts" and (match[0] != bare or not bare[4:])
+        return None if is_vague else (102 - round(match[1]), field)
+    fields = {known.get(_normalise(word)) for word in re.split(r"[ /,_]", header)}
+    return next(((100, field) for field in ("email", "phone") if field in fields), None)
+
+
 def fields_of_row(row: Row, columns: Columns) -> dict[str, str]:
     """Return the row's cells by field, with first and last name joined into `name`."""
-    cells = {columns[name]: text for name, text in row.cells.items() if columns.get(name)}
+    cells: dict[str, str] = {}
+    for name, text in row.cells.items():
+        if field := columns.get(name):
+            cells[field] = ", ".join(filter(None, (cells.get(field), text)))
     parts = [cells.pop(part, "") for part in NAME_PARTS]
     if any(parts):
         cells["name"] = " ".join(filter(None, parts))
     return cells
-
-
-def check_whole_name(row: Row, columns: Columns) -> None:
-    """Raise Invalid if only one of the first and last name is filled in.
-
-    Importing such a row would overwrite the member's full name.
-    """
-    parts = [name for name, text in row.cells.items() if text and columns.get(name) in NAME_PARTS]
-    if len(parts) == 1:
-        raise invalid("name", "Fill in both the first and the last name, or use one column, name.")
 
 
 def _fields_by_header(fields: Collection[str]) -> dict[str, str]:
@@ -124,7 +102,9 @@ def _fields_by_header(fields: Collection[str]) -> dict[str, str]:
     ]
     level = PROGRAMME.levels["branch"]
     branch = ("unit", (*level.one.values(), *(level.place or {}).values()))
-    for field, names in (*exported, branch, *HEADERS.items()):
+    local = [PROGRAMME.levels[kind] for kind in ("association", "club") if kind in PROGRAMME.levels]
+    association = ("association", [name for each in local for name in each.one.values()])
+    for field, names in (*exported, *HEADERS.items(), association, branch):
         if field in targets:
             known |= {_normalise(name): field for name in names}
     return known | {PROBLEM_COLUMN: ""}
@@ -136,7 +116,9 @@ def with_name_parts(fields: Collection[str]) -> list[str]:
 
 def _collide(field: str, other: str) -> bool:
     pair = {field, other}
-    return bool(field) and (field == other or ("name" in pair and not pair.isdisjoint(NAME_PARTS)))
+    if field in ("", *REPEATABLE):
+        return False
+    return field == other or ("name" in pair and not pair.isdisjoint(NAME_PARTS))
 
 
 def check_columns(columns: Columns, fields: Collection[str]) -> Columns:
@@ -158,3 +140,6 @@ def check_columns(columns: Columns, fields: Collection[str]) -> Columns:
 
 def _normalise(header: str) -> str:
     return re.sub(r"[\W_]", "", header.casefold())
+
+
+BRANCH_NAMES = {_normalise(name) for name in PROGRAMME.levels["branch"].one.values()}

@@ -1,43 +1,21 @@
-"""Converts table rows to request bodies, with an error message for each invalid row."""
+"""Converts rows of conversations and completions to request bodies, or to error messages."""
 
-import re
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any, NamedTuple
 
-from infra.country.phones import CALLING_CODE
 from infra.errors import Invalid, describe_errors, invalid
-from infra.organisation.tree import KINDS, ROOT
-from infra.programme.current import PROGRAMME
+from infra.organisation.tree import KINDS
 from infra.spreadsheets.cells import DateOrder, restore_unit_code
 from infra.spreadsheets.fields import BodyFields
 from infra.spreadsheets.tables import Row, Table
-from services.membership.importing.files.columns import Columns, check_whole_name, fields_of_row
-from services.membership.importing.files.spellings import language, leave_reason, post
+from services.membership.importing.files.columns import Columns, fields_of_row
 from services.membership.importing.files.unit_names import Unit, UnitNames
-from services.membership.member_details.formats import fold_name, normalise_personal_number
 
 PURPOSE = "Import of a register"
 """The reason shown in the access log of each member whose data the import reads."""
-
-
-MEMBER_KEYS: tuple[str, ...] = ("member_number", "email", "phone", "id")
-if PROGRAMME.country.personal_number:
-    MEMBER_KEYS = ("personal_number", *MEMBER_KEYS)
-
-NOT_NATIONAL_DIGIT = re.compile(rf"^(?:\+|00){CALLING_CODE}|[^0-9]")
-
-CONTACT_FIELDS: dict[str, Callable[[str], str]] = {
-    "email": str.casefold,
-    # Parsing each number with the phone number library would double the time to read a member file.
-    "phone": lambda text: NOT_NATIONAL_DIGIT.sub("", text).lstrip("0"),
-}
-"""Functions that normalise each contact field for comparison.
-
-Two rows are duplicates if they have the same name and share an e-mail address or phone number.
-"""
 
 
 class Item(NamedTuple):
@@ -46,7 +24,6 @@ class Item(NamedTuple):
     row: Row
     body: dict[str, Any]
     error: str = ""
-    wrong_fields: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -96,12 +73,9 @@ class Items:
             try:
                 yield Item(row, {} if row.problem else self._body(row, columns), row.problem)
             except Invalid as error:
-                yield Item(
-                    row, {}, describe_errors(error.detail, error.errors), tuple(error.errors)
-                )
+                yield Item(row, {}, describe_errors(error.detail, error.errors))
 
     def _body(self, row: Row, columns: Columns) -> dict[str, Any]:
-        check_whole_name(row, columns)
         cells = {name: text for name, text in fields_of_row(row, columns).items() if text}
         body = self._body_fields.body(self._rules.defaults | cells, self._rules.date_order)
         if all(body.get(key) is None for key in self._rules.keys):
@@ -120,20 +94,9 @@ class Items:
         return body
 
     def _resolve_names(self, body: dict[str, Any]) -> None:
-        """Replace what people write with the API's enum values and unit codes."""
-        if "reason" in body:
-            body["reason"] = leave_reason(body["reason"])
-        if "language" in body:
-            body["language"] = language(body["language"])
-        if "posts" in body:
-            body["posts"] = [post(each) for text in body["posts"] for each in text.split(",")]
+        """Replace the name of the unit with its code."""
         if unit := body.get("unit", self._default_unit):
             body["unit"] = self._code_of_unit(unit)
-        if "post_unit" in body:
-            try:
-                body["post_unit"] = self._units.code_of(restore_unit_code(body["post_unit"]))
-            except ValueError as error:
-                raise invalid("post_unit", str(error)) from error
 
     def _code_of_unit(self, text: str) -> str:
         # The target service validates plain municipality codes itself, so they work even if
@@ -152,11 +115,6 @@ class Items:
         return UnitNames(self._list_units(), self._rules.unit_kinds)
 
 
-class FirstRow(NamedTuple):
-    number: int
-    personal_number: str | None
-
-
 class Duplicates:
     """Detects duplicate rows within one file.
 
@@ -165,21 +123,16 @@ class Duplicates:
     """
 
     def __init__(self) -> None:
-        self._first_rows: dict[tuple[str, str], FirstRow] = {}
+        self._first_rows: dict[tuple[str, str], int] = {}
 
     def check(self, number: int, body: Mapping[str, Any]) -> None:
-        """Raise Invalid if an earlier row describes the same person or record."""
-        identities = dict(_identities(body))
-        row = FirstRow(number, identities.get("personal_number"))
-        for name, value in identities.items():
-            first = self._first_rows.get((name, value), row)
-            # A father and son may share a name and a phone number.
-            are_namesakes = len({first.personal_number, row.personal_number} - {None}) > 1
-            if first.number < number and not (name in CONTACT_FIELDS and are_namesakes):
-                what = "name and value" if name in CONTACT_FIELDS else "value"
-                raise invalid(name, f"Row {first.number} has the same {what}. Keep one of them.")
-        for identity in identities.items():
-            self._first_rows.setdefault(identity, row)
+        """Raise Invalid if an earlier row describes the same record."""
+        identities = list(_identities(body))
+        for name, value in identities:
+            if (first := self._first_rows.get((name, value), number)) < number:
+                raise invalid(name, f"Row {first} has the same value. Keep one of them.")
+        for identity in identities:
+            self._first_rows.setdefault(identity, number)
 
 
 def _identities(body: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
@@ -188,25 +141,3 @@ def _identities(body: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     if "member_id" in body:
         completion = (body["member_id"], body.get("session_id"), body.get("completed_on"))
         yield "member_id", str(completion).lower()
-    if number := _normalised(normalise_personal_number, body.get("personal_number")):
-        yield "personal_number", number
-    if "member_number" in body:
-        yield "member_number", body["member_number"]
-    unit = body.get("post_unit") or body.get("unit")
-    for key in PROGRAMME.posts:
-        if PROGRAMME.posts[key].single and key in body.get("posts", ()) and unit and unit != ROOT:
-            yield "posts", f"{key} {unit}"
-    for name, normalise in CONTACT_FIELDS.items():
-        if "name" in body and (value := _normalised(normalise, body.get(name))):
-            yield name, f"{fold_name(body['name'])} {value}"
-
-
-def _normalised(normalise: Callable[[str], str], text: str | None) -> str | None:
-    """Return the normalised value, or None if it is empty or invalid.
-
-    The service rejects invalid values later, with a better error message.
-    """
-    try:
-        return normalise(text) if text else None
-    except ValueError:
-        return None

@@ -1,56 +1,212 @@
 """Validates a file's rows once, and converts them to JSON that is quick to load again."""
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterator, Mapping
 from datetime import date
 from functools import partial
-from typing import Any
+from typing import Any, NamedTuple
 from uuid import UUID
 
-from infra.errors import Invalid, describe_errors
-from infra.spreadsheets.cells import DateOrder
-from infra.spreadsheets.fields import BodyFields
+from infra.errors import describe_errors
+from infra.spreadsheets.cells import restore_unit_code
 from infra.spreadsheets.tables import Row, Table
-from infra.validation.schema import load, provided_fields
+from infra.validation.partial_dates import PartialDate, agree
+from infra.validation.schema import load
 from services.membership.importing.files.columns import Columns, fields_of_row
-from services.membership.importing.files.items import MEMBER_KEYS, Items, RowRules
-from services.membership.importing.files.unit_names import Unit
-from services.membership.importing.rows.schemas import FIELD_TYPES, RegisterRow
-from services.membership.member_details.member import HOME_KINDS, UnionRequest
+from services.membership.importing.files.days import Days
+from services.membership.importing.files.findings import Finding, Rejected
+from services.membership.importing.files.member_cells import Cells
+from services.membership.importing.files.places import Place, Places
+from services.membership.importing.files.posts import read_posts
+from services.membership.importing.files.protected_rows import DROPPED
+from services.membership.importing.files.spellings import WORDS
+from services.membership.importing.rows.schemas import (
+    FIELD_TYPES,
+    MEMBER_KEYS,
+    RegisterRow,
+    RowPost,
+    is_for_one,
+)
+from services.membership.member_details.formats import fold_name
+from services.membership.member_details.member import UnionRequest
+
+DATE_FIELDS = [name for name, kind in FIELD_TYPES.items() if kind == "date"]
+PLACE_FIELDS = ("unit", "association", "posts", "post_unit")
 
 PARSERS: dict[str, Callable[[Any], Any]] = {
-    **{name: date.fromisoformat for name, kind in FIELD_TYPES.items() if kind == "date"},
+    **dict.fromkeys(DATE_FIELDS, lambda text: date.fromisoformat(text) if text[7:] else text),
     "id": UUID,
     "prospect_id": UUID,
     "union": partial(load, UnionRequest),
+    "posts": lambda posts: [RowPost(**post) for post in posts],
 }
 """Restores the values that JSON has no type for."""
 
 
-def validate_rows(
-    table: Table,
-    columns: Columns,
-    date_order: DateOrder | None,
-    unit: str | None,
-    units: Iterable[Unit],
-) -> Iterator[dict[str, Any]]:
-    """Yield each row's number and cells, with either its `values` or its `problem`."""
-    rules = RowRules(MEMBER_KEYS, {}, unit, HOME_KINDS, date_order)
-    for item in Items(BodyFields(FIELD_TYPES), rules, lambda: units).of(table, columns):
-        values, problem, wrong = {}, item.error or None, list(item.wrong_fields)
-        if problem is None:
+class MemberRows:
+    """Reads a table twice: first for what takes all rows to tell, and then row by row."""
+
+    def __init__(
+        self, table: Table, columns: Columns, places: Places, answers: Mapping[str, str]
+    ) -> None:
+        self._table, self._columns, self._places, self._answers = table, columns, places, answers
+        # Of two telephone numbers, the mobile one is kept.
+        headers = sorted(columns, key=lambda header: not WORDS["mobile"].search(header))
+        self._plain = [(h, columns[h]) for h in headers if columns[h] not in ("", *PLACE_FIELDS)]
+        self._headers = {
+            field: [header for header in columns if columns[header] == field]
+            for field in PLACE_FIELDS
+        }
+        self._people = People()
+        self._claims: dict[tuple[str, str | None], set[str]] = defaultdict(set)
+        self._days = self._survey()
+
+    def __iter__(self) -> Iterator[dict[str, Any]]:
+        """Yield each row's number and content, its person, and the association that it needs."""
+        for row in self._table.records():
+            content: dict[str, Any] = {"texts": row.texts, "fields": [], "problem": None}
             try:
-                provided = provided_fields(load(RegisterRow, item.body))
-                values = {name: value for name, value in provided.items() if value is not None}
-            except Invalid as error:
-                problem, wrong = describe_errors(error.detail, error.errors), list(error.errors)
-        content = {"texts": item.row.texts, "values": values, "fields": wrong, "problem": problem}
+                cells = self._read(row)
+                values, findings = cells.values, cells.findings
+            except Rejected as rejection:
+                values, fields = {}, [] if row.problem else list(rejection.errors)
+                problem = row.problem or describe_errors("", rejection.errors)
+                findings = [Finding(rejection.cause, detail=rejection.example)]
+                content |= {"fields": fields, "problem": problem}
+            content |= {"values": values, "findings": findings}
+            unit = values.get("unit", "")
+            new = {unit: self._places.new[unit]} if unit in self._places.new else {}
+            person = values or self._person(row)
+            yield {"number": row.number, "content": content, "person": person, "new_units": new}
+
+    def _survey(self) -> Days:
+        """Plan the units, count the claims to each post, and find the order of the dates."""
+        dated = [header for header, field in self._plain if field in DATE_FIELDS]
+        pairs, days, holders = Counter[tuple[str, str]](), set[str](), []
+        for row in self._table.records():
+            if not row.problem:
+                pairs[self._unit_cells(row)] += 1
+                days.update(row.cells[header] for header in dated)
+                if self._text(row, "posts"):
+                    holders.append(row)
+        self._places.plan(pairs)
+        for row in holders:
+            try:
+                place = self._places.of(*self._unit_cells(row))
+            except Rejected:
+                continue
+            name = fold_name(self._person(row).get("name", str(row.number)))
+            for post in self._read_posts(row, place, []):
+                self._claims[self._claim(post, place)].add(name)
+        return Days(sorted(days), self._answers)
+
+    def _text(self, row: Row, field: str) -> str:
+        return ", ".join(filter(None, (row.cells[header] for header in self._headers[field])))
+
+    def _unit_cells(self, row: Row) -> tuple[str, str]:
+        return self._text(row, "unit"), self._text(row, "association")
+
+    def _person(self, row: Row) -> dict[str, str]:
         # Also for a row with too many or too few cells, so that an erasure finds it.
-        cells = dict(zip(table.columns, item.row.texts, strict=False))
-        person = values or fields_of_row(Row(item.row.number, item.row.texts, cells), columns)
-        yield {"number": item.row.number, "content": content, "person": person}
+        cells = dict(zip(self._table.columns, row.texts, strict=False))
+        return fields_of_row(Row(row.number, row.texts, cells), self._columns)
+
+    def _read(self, row: Row) -> Cells:
+        if row.problem:
+            is_hidden = row.problem.startswith("The row is hidden")
+            cause = "protected" if row.problem == DROPPED else "hidden" if is_hidden else "broken"
+            raise Rejected(cause, "body", row.problem)
+        cells = Cells(self._days, self._answers)
+        for header, field in self._plain:
+            if text := row.cells[header]:
+                cells.read(field, text, header)
+        cells.combine()
+        values, place = cells.values, self._places.of(*self._unit_cells(row))
+        is_person = "name" in values and (len(values) > 1 or any(self._unit_cells(row)))
+        self._people.check(row.number, cells)
+        if not is_person and values.keys().isdisjoint(MEMBER_KEYS):
+            raise Rejected("no_person", "name", "The row does not say who it is. Add a name.")
+        cells.findings += place.findings
+        if place.unit:
+            values["unit"] = place.unit
+        if posts := self._read_posts(row, place, cells.findings):
+            for post in posts:
+                role, unit = claim = self._claim(post, place)
+                if unit and is_for_one(role, unit) and len(self._claims[claim]) > 1:
+                    post["is_doubtful"] = True
+            values["posts"] = posts
+        return cells
+
+    def _read_posts(self, row: Row, place: Place, findings: list[Finding]) -> list[dict[str, Any]]:
+        if not (text := self._text(row, "posts")):
+            return []
+        posts = read_posts(text, place, self._places, self._answers, findings)
+        is_lost = place.is_lost
+        if unit := self._text(row, "post_unit"):
+            try:
+                code = self._places.names.code_of(restore_unit_code(unit))
+                return [post | {"unit": code} for post in posts]
+            except ValueError:
+                is_lost = True
+        if posts and is_lost:
+            findings.append(Finding("post_without_unit", "posts", text))
+            return []
+        return posts
+
+    def _claim(self, post: Mapping[str, Any], place: Place) -> tuple[str, str | None]:
+        home = self._places.branch_of(place.unit) if post.get("level") == "branch" else place.unit
+        return post["role"], post.get("unit", home)
+
+
+class Person(NamedTuple):
+    row: int
+    words: list[str]
+    personal_number: str | None
+    born: PartialDate | None
+
+    def differs(self, other: "Person") -> bool:
+        if self.personal_number and other.personal_number not in (None, self.personal_number):
+            return True
+        if not agree(self.born, other.born):
+            return True
+        # A surname can change, but a first name is among the words of any spelling.
+        return bool(self.words and other.words) and not (
+            self.words[0] in other.words or other.words[0] in self.words
+        )
+
+
+class People:
+    """Rejects a person's second row. Of two people with one number, the first keeps it."""
+
+    def __init__(self) -> None:
+        self._first: dict[tuple[str, str], Person] = {}
+
+    def check(self, number: int, cells: Cells) -> None:
+        values = cells.values
+        name = fold_name(values.get("name", ""))
+        person = Person(
+            number, name.split(), values.get("personal_number"), values.get("birth_date")
+        )
+        keys = []
+        for field in [each for each in MEMBER_KEYS if each in values]:
+            is_contact = field in ("email", "phone")
+            key = (
+                field,
+                f"{name} {values[field]}".casefold() if is_contact else str(values[field]),
+            )
+            if (first := self._first.get(key)) is None:
+                keys.append(key)
+            elif field == "id" or not person.differs(first):
+                text = f"Row {first.row} is the same person. Keep one of them."
+                raise Rejected("same_person", field, text, example=str(first.row))
+            # A father and son may share a name and a phone. Personal numbers keep them apart.
+            elif not (is_contact and person.personal_number and first.personal_number):
+                cells.findings.append(Finding("repeated", field))
+                del values[field]
+        self._first |= dict.fromkeys(keys, person)
 
 
 def restore_row(values: Mapping[str, Any]) -> RegisterRow:
-    """Build the row from the `values` of `validate_rows`, without validating them again."""
+    """Build the row from the `values` of `MemberRows`, without validating them again."""
     parsed = {name: PARSERS[name](values[name]) for name in values.keys() & PARSERS.keys()}
     return RegisterRow(**{**values, **parsed})

@@ -6,18 +6,24 @@ gets a Task as a line of JSON, followed by the file. It writes messages as lines
 
 import resource
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from itertools import islice
 from typing import Any, NotRequired, TypedDict
 
 import orjson
 
-from infra.spreadsheets.cells import DateOrder
+from infra.country.personal_numbers import PERSONAL_NUMBERS
 from infra.spreadsheets.errors import TableError
 from infra.spreadsheets.files import MemoryFile
-from infra.spreadsheets.tables import Layout, Table, find_table, read_sheets
-from services.membership.importing.files.columns import Columns, header_test, propose_columns
+from infra.spreadsheets.lists import name_rows
+from infra.spreadsheets.tables import IS_HEADER, IS_TOTAL, Layout, Table, find_table, read_sheets
+from services.membership.importing.files.columns import (
+    OTHER_PERSON,
+    Columns,
+    header_test,
+    propose_columns,
+)
 from services.membership.importing.files.protected_rows import read_copy, screened_copy
 
 MAX_MEMORY_BYTES = 320 * 2**20
@@ -30,8 +36,15 @@ MAX_COLUMNS = 200
 MAX_ROW_CHARACTERS = 10_000
 MAX_CELL_CHARACTERS = 200
 EXAMPLE_ROWS = 3
+SAMPLE_ROWS = 30
 
-CHUNK_ROWS = 100
+LOOKS: dict[str, Callable[[str], bool]] = {
+    "email": lambda text: "@" in text,
+    "personal_number": PERSONAL_NUMBERS.is_in,
+}
+"""Recognises a column with an unknown header by its values."""
+
+CHUNK_ROWS = 500
 """Rows per line, and so per transaction."""
 
 
@@ -51,7 +64,9 @@ class Task(TypedDict):
     layout: dict[str, Any]
     is_screened: NotRequired[bool]
     columns: NotRequired[Columns]
-    date_order: NotRequired[DateOrder | None]
+    remembered: NotRequired[Columns]
+    answers: NotRequired[dict[str, str]]
+    may_create: NotRequired[bool]
     unit: NotRequired[str | None]
     units: NotRequired[list[dict[str, Any]]]
 
@@ -75,7 +90,7 @@ def run_task(task: Task, content: bytes) -> Iterator[dict[str, Any]]:
         empty["sheets"] = [sheet.name for sheet in sheets if sheet.name]
         table = find_table(file, sheets, is_header, layout)
         if "columns" not in task:
-            yield {"table": empty | _describe(table, task["fields"]), "copy": copy}
+            yield {"table": empty | _describe(table, task), "copy": copy}
             return
     except TableError as error:
         can_retry = bool(sheets) or error.kind == "encoding"
@@ -88,9 +103,13 @@ def run_task(task: Task, content: bytes) -> Iterator[dict[str, Any]]:
         yield {"rows": chunk}
 
 
-def _describe(table: Table, fields: list[str]) -> dict[str, Any]:
-    count = 0
-    for count, row in enumerate(table.rows(), start=1):
+def _describe(table: Table, task: Task) -> dict[str, Any]:
+    count, totals = 0, []
+    for row in table.rows():
+        if row.problem in (IS_TOTAL, IS_HEADER):
+            totals.append(row.number)
+        else:
+            count += 1
         if count > MAX_ROWS:
             raise TableError("too_complex", f"The table has over {MAX_ROWS:,} rows. Split it.")
         if sum(map(len, row.texts)) + len(row.texts) > MAX_ROW_CHARACTERS:
@@ -99,32 +118,44 @@ def _describe(table: Table, fields: list[str]) -> dict[str, Any]:
         raise TableError("empty", "The table has no rows below its header. Choose another file.")
     if len(table.columns) > MAX_COLUMNS or max(map(len, table.columns)) > MAX_CELL_CHARACTERS:
         raise TableError("not_a_table", "The header has too many or too long cells. Remove some.")
-    proposed = propose_columns(table.columns, fields, {})
-    examples = [row.cells for row in islice(table.rows(), EXAMPLE_ROWS) if row.cells]
+    first = [row.cells for row in islice(table.rows(), SAMPLE_ROWS) if row.cells]
+    samples = {
+        name: [cells[name] for cells in first if cells[name]] for name in table.columns if name
+    }
+    proposed = dict(propose_columns(table.columns, task["fields"], task.get("remembered", {})))
+    for field, is_value in LOOKS.items():
+        for name, texts in samples.items():
+            is_open = field in task["fields"] and field not in proposed.values()
+            if is_open and name not in proposed and sum(map(is_value, texts)) * 2 > len(texts):
+                proposed[name] = "" if OTHER_PERSON.search(name) else field
     columns = [
         {
             "name": name,
             "field": proposed.get(name) or None,
-            "examples": [cells[name][:MAX_CELL_CHARACTERS] for cells in examples if cells[name]],
+            "examples": [text[:MAX_CELL_CHARACTERS] for text in texts[:EXAMPLE_ROWS]],
         }
-        for name in table.columns
-        if name
+        for name, texts in samples.items()
     ]
+    notes = (
+        [f"Totals and repeated headers are not imported: {name_rows(totals)}."] if totals else []
+    )
     return {
         "sheet": table.sheet.name or None,
         "header_row": table.header_row,
         "headers": table.columns,
         "columns": columns,
-        "notes": table.notes,
+        "notes": table.notes + notes,
         "rows": count,
     }
 
 
 def _validated_rows(task: Task, table: Table) -> Iterator[dict[str, Any]]:
     # The service's modules load slowly, and reading a workbook needs the memory more.
-    from services.membership.importing.files.member_rows import validate_rows  # noqa: PLC0415
+    from services.membership.importing.files.member_rows import MemberRows  # noqa: PLC0415
+    from services.membership.importing.files.places import Places  # noqa: PLC0415
 
-    return validate_rows(table, task["columns"], task["date_order"], task["unit"], task["units"])
+    places = Places(task["units"], task["unit"], task["answers"], may_create=task["may_create"])
+    return iter(MemberRows(table, task["columns"], places, task["answers"]))
 
 
 def main() -> None:

@@ -1,43 +1,46 @@
-"""Maps reasons for leaving, posts and languages in free text to the API's enum values."""
+"""Maps what people write in cells to the API's enum values."""
 
 import re
-from collections.abc import Callable
+import tomllib
+from collections.abc import Iterable, Mapping
+from pathlib import Path
 
-from infra.errors import invalid
 from infra.programme.current import PROGRAMME
 from infra.texts import CATALOGUES, TEXTS
 
-REASONS = {
-    reason: ", ".join(texts["leave_reasons"][reason] for texts in CATALOGUES.values())
-    for reason in TEXTS["leave_reasons"]
+WORDS = {
+    name: re.compile(pattern, re.IGNORECASE)
+    for name, pattern in tomllib.loads(
+        Path(__file__).with_name("words.toml").read_text("utf-8")
+    ).items()
 }
-POSTS = {
-    key: ", ".join([*post.name.values(), *post.spellings, key])
-    for key, post in PROGRAMME.posts.items()
-}
-LANGUAGES = {code: f"{texts['spellings']}, {code}" for code, texts in CATALOGUES.items()}
 
 
-def _words(text: str) -> str:
+def fold_words(text: str) -> str:
     return " ".join(re.findall(r"[^\W_]+", text.casefold()))
 
 
-def _reader(field: str, noun: str, spellings: dict[str, str]) -> Callable[[str], str]:
-    """Return a function that gives a text's enum value, and raises Invalid if it is unknown."""
-    values = {
-        _words(text): value for value, texts in spellings.items() for text in texts.split(", ")
+def _by_spelling(spellings: Mapping[str, Iterable[str]]) -> dict[str, str]:
+    return {
+        fold_words(text): value
+        for value, lists in spellings.items()
+        for text in ", ".join([value, *lists]).split(", ")
     }
-    choices = ", ".join(f"{value} ({texts.split(',')[0]})" for value, texts in spellings.items())
-
-    def read(text: str) -> str:
-        words = _words(text)
-        if words not in values:
-            raise invalid(field, f"Not a known {noun}. Write one of: {choices}.")
-        return values[words]
-
-    return read
 
 
-leave_reason = _reader("reason", "reason", REASONS)
-post = _reader("posts", "post", POSTS)
-language = _reader("language", "language", LANGUAGES)
+REASONS = _by_spelling(
+    {
+        reason: [texts["leave_reasons"][reason] for texts in CATALOGUES.values()]
+        for reason in TEXTS["leave_reasons"]
+    }
+)
+POSTS = _by_spelling(
+    {key: [*post.name.values(), *post.spellings] for key, post in PROGRAMME.posts.items()}
+)
+LANGUAGES = _by_spelling({code: [texts["spellings"]] for code, texts in CATALOGUES.items()})
+VOCABULARY = _by_spelling(
+    {word: names.values() for word, names in {**PROGRAMME.topics, **PROGRAMME.competences}.items()}
+)
+SIDE_ORGANISATIONS = _by_spelling(
+    {unit.code: [unit.name] for unit in PROGRAMME.units if unit.kind == "side_organisation"}
+)

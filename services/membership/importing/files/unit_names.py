@@ -5,9 +5,12 @@ import tomllib
 import unicodedata
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
-from difflib import get_close_matches
+from functools import lru_cache
 from pathlib import Path
 from typing import Any
+
+from rapidfuzz import fuzz, process
+from rapidfuzz.distance import OSA
 
 from infra.spreadsheets.lists import list_some
 
@@ -23,6 +26,14 @@ AFFIXES = {
 
 SHORT_FORMS = {"falu": "falun"}
 CODE_WITH_NAME = re.compile(r"([0-9]{3,4}) (\D+)|(\D+) ([0-9]{3,4})")
+
+MIN_LIKENESS, SURE_LIKENESS = 65, 80
+MAX_SIMILAR = 3
+MIN_MISSPELT_LETTERS = 5
+
+
+class OtherUnit(ValueError):
+    """The unit exists, but outside the subtree."""
 
 
 class UnitNames:
@@ -40,7 +51,6 @@ class UnitNames:
             if unit["open"]:
                 stem = _stem(_fold(unit["name"]), unit["kind"])
                 self._by_stem[unit["kind"], _without_accents(stem)].append(unit)
-        self._suggestions: dict[str, str] = {}
 
     def code_of(self, text: str, within: str | None = None) -> str:
         """Return the code of the unit whose name or code matches `text`.
@@ -50,10 +60,12 @@ class UnitNames:
         """
         units = self._find(text)
         if not units:
-            raise ValueError(f"No unit has this code or name. {self._suggest(_fold(text))}")
+            alike = [self._units[code] for code in self._similar(text, within)]
+            advice = f"Did you mean {_describe(alike)}?" if alike else "Check the list of units."
+            raise ValueError(f"No unit has this code or name. {advice}")
         inside = [unit for unit in units if within is None or self._is_within(unit, within)]
         if not inside:
-            raise ValueError(
+            raise OtherUnit(
                 f"{_describe(units)} is not within the import's unit. Import it in a unit above."
             )
         if len(inside) > 1:
@@ -62,6 +74,29 @@ class UnitNames:
 
     def kind_of(self, code: str) -> str:
         return str(self._units[code]["kind"])
+
+    def name_of(self, code: str) -> str:
+        return str(self._units[code]["name"])
+
+    def parent_of(self, code: str) -> str:
+        return str(self._units[code]["parent"])
+
+    def has(self, code: str) -> bool:
+        return code in self._units
+
+    def local_names(self, branch: str) -> dict[str, str]:
+        """Return the names of the open units directly below a branch, by code."""
+        units = (unit for unit in self._units.values() if unit["parent"] == branch)
+        return {unit["code"]: unit["name"] for unit in units if unit["open"]}
+
+    def similar(self, text: str, within: str | None) -> tuple[str | None, list[str]]:
+        """Return the unit that a misspelt name must mean, if any, and other units that it may."""
+        scores = self._similar(text, within)
+        codes = list(scores)
+        sure = [code for code in codes if scores[code] >= SURE_LIKENESS]
+        sure = [code for code in codes if is_misspelling(text, self.name_of(code), 1)] or sure
+        likely = sure[0] if len(sure) == 1 else None
+        return likely, [code for code in codes if code != likely]
 
     def _find(self, text: str) -> list[Unit]:
         coded = self._units.get(text)
@@ -100,20 +135,42 @@ class UnitNames:
         parent = self._units.get(unit["parent"])
         return unit["code"] == code or (parent is not None and self._is_within(parent, code))
 
-    def _suggest(self, folded: str) -> str:
-        if folded not in self._suggestions:
-            stems = {stem for kind, stem in self._by_stem if kind in self._kinds}
-            close = get_close_matches(_without_accents(_stem(folded, "branch")), stems, cutoff=0.7)
-            units = [
-                unit
-                for stem in close
-                for kind in self._kinds
-                for unit in self._by_stem.get((kind, stem), ())
-            ]
-            self._suggestions[folded] = (
-                f"Did you mean {_describe(units)}?" if units else "Check it in the list of units."
-            )
-        return self._suggestions[folded]
+    def _similar(self, text: str, within: str | None) -> dict[str, float]:
+        """Return the likeness, from 0 to 100, of the most similar units, by code."""
+        folded = _fold(text)
+        # The word after the name may be the misspelt one.
+        stems = {*_stems(text), _without_accents(folded.rpartition(" ")[0]).removesuffix("s")}
+        keys = [key for key in self._by_stem if key[0] in self._kinds]
+        scores: dict[str, float] = {}
+        for stem in filter(None, stems):
+            for _, score, index in process.extract(
+                stem, [key[1] for key in keys], scorer=fuzz.ratio, score_cutoff=MIN_LIKENESS
+            ):
+                is_other_kind = keys[index][0] == "branch" and names_association(text)
+                for unit in () if is_other_kind else self._by_stem[keys[index]]:
+                    if within is None or self._is_within(unit, within):
+                        scores[unit["code"]] = max(score, scores.get(unit["code"], 0))
+        return dict(sorted(scores.items(), key=lambda each: (-each[1], each[0]))[:MAX_SIMILAR])
+
+
+def names_association(text: str) -> bool:
+    return bool(AFFIXES["association"].search(_fold(text)))
+
+
+def is_misspelling(text: str, name: str, edits: int) -> bool:
+    """Return whether so few slips turn one name into the other. "North" is not "South"."""
+    if re.findall(r"\d+", text) != re.findall(r"\d+", name):
+        return False
+    return any(
+        OSA.distance(one, other) <= (edits if len(other) >= MIN_MISSPELT_LETTERS else 0)
+        for one in _stems(text)
+        for other in _stems(name)
+    )
+
+
+@lru_cache(4096)
+def _stems(text: str) -> set[str]:
+    return {_without_accents(_stem(_fold(text), kind)) for kind in ("branch", "association")}
 
 
 def _fold(text: str) -> str:

@@ -1,16 +1,15 @@
 """Compares an imported row with its member, and applies it with the same events as the API."""
 
-from collections.abc import Sequence
 from typing import Any
 
-from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock, context
-from infra.errors import Invalid, Problem, invalid
+from infra import clock
+from infra.errors import Invalid, invalid
 from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_before
-from infra.validation.partial_dates import first_day
+from infra.validation.partial_dates import agree, first_day, includes, last_day
+from services.membership.importing.files.findings import Rejected
 from services.membership.importing.rows.first_chair import is_first_row
 from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.member_details.formats import birth_date_of, fold_name
@@ -19,13 +18,9 @@ from services.membership.member_details.member import (
     UPDATABLE_COLUMNS,
     Member,
     MemberPatch,
-    personal_part,
 )
 from services.membership.member_details.permissions import Reaches
 from services.membership.member_details.vault import PersonalData, Vault
-from services.membership.posts.assignments import AssignmentRequest, start_assignment
-from services.membership.posts.holders import APPOINT_SCOPE
-from services.membership.posts.models import Assignment
 from services.membership.register.corrections import CorrectionRequest, correct_membership
 from services.membership.register.memberships import (
     LeaveRequest,
@@ -43,21 +38,29 @@ def differences(member: Member, personal: PersonalData, row: RegisterRow) -> lis
 
     The result includes "left_on" if the member has left the party but the row does not say so.
     """
-    encrypted: dict[str, Any] = dict(personal_part(row))
     fields = []
     for name, value in row.member_fields.items():
-        if name in PERSONAL_FIELDS:
-            is_same = _is_same(encrypted[name], personal.get(name))
-        else:
-            is_same = _is_same(value, getattr(member, name))
-        if not is_same:
+        stored = personal.get(name) if name in PERSONAL_FIELDS else _stored(member, name)
+        if not _is_same(name, value, stored) and not (name == "name" and row.is_name_partial):
             fields.append(name)
     if member.left_on and not (row.left_on or row.reason):
         fields.append("left_on")
     return fields
 
 
-def _is_same(value: Any, stored: Any) -> bool:
+def _stored(member: Member, name: str) -> Any:
+    return member.joined if name == "joined_on" else getattr(member, name)
+
+
+def _is_same(name: str, value: Any, stored: Any) -> bool:
+    if name in ("joined_on", "birth_date", "paid_until"):
+        return includes(value, stored)
+    if name == "union":
+        # The consent that is stored still holds.
+        return bool(stored) and (value.organisation, value.official or stored["official"]) == (
+            stored["organisation"],
+            stored["official"],
+        )
     return set(value) == set(stored or ()) if isinstance(value, list) else bool(value == stored)
 
 
@@ -65,39 +68,29 @@ def is_rejoin(member: Member, row: RegisterRow) -> bool:
     """Return whether the row describes a new membership that began after the member left."""
     if member.left_on is None or row.joined_on is None:
         return False
-    return row.joined_on >= member.left_on and row.joined_on != member.joined_on
+    return first_day(row.joined_on) >= member.left_on and not includes(row.joined_on, member.joined)
 
 
 def check_applicable(
     member: Member, personal: PersonalData, row: RegisterRow, *, is_identified: bool
 ) -> None:
-    """Raise Invalid if the imported row cannot be applied to this member.
-
-    For example, the row may be outdated or describe another person.
-    """
+    """Raise Rejected if the row is outdated or another person's, and Invalid for a wrong cell."""
     if row.id not in (None, member.id):
-        raise invalid("id", "This person is registered with another id. Correct or remove the id.")
-    if not is_identified:
-        _check_same_person(member, personal, row)
-    _check_not_outdated(member, row)
-    if row.joined_on and row.joined_on != member.joined_on:
-        birth_date = row.birth_date or personal.get("birth_date")
-        number = row.personal_number or personal.get("personal_number")
-        if born := birth_date_of(birth_date, number):
-            check_not_before("joined_on", row.joined_on, first_day(born), "the member was born")
-    if member.left_on is None or is_rejoin(member, row):
-        if row.left_on and not row.reason:
-            raise invalid("reason", "A leave needs a reason. Add it.")
-        if row.reason and not row.left_on:
-            raise invalid("left_on", "A leave needs a day. Add it.")
-
-
-def _check_same_person(member: Member, personal: PersonalData, row: RegisterRow) -> None:
-    if _seems_another_person(member, personal, row):
-        raise invalid(
+        text = "This person is registered with another id. Correct or remove the id."
+        raise Rejected("other_person", "id", text)
+    if not is_identified and _seems_another_person(member, personal, row):
+        raise Rejected(
+            "other_person",
             "personal_number" if row.personal_number else "name",
             "The member with this id or member number seems to be another person. "
             "Correct the row, or change the member.",
+        )
+    _check_not_outdated(member, row)
+    if not includes(row.joined_on, member.joined):
+        birth_date = row.birth_date or personal.get("birth_date")
+        born = birth_date_of(birth_date, row.personal_number or personal.get("personal_number"))
+        check_not_before(
+            "joined_on", last_day(row.joined_on), first_day(born), "the member was born"
         )
 
 
@@ -108,7 +101,9 @@ def _seems_another_person(member: Member, personal: PersonalData, row: RegisterR
     to different people.
     """
     name, stored_name = fold_name(row.name or ""), fold_name(personal["name"])
-    is_other_join = row.joined_on not in (None, member.joined_on)
+    if row.is_name_partial and set(name.split()) <= set(stored_name.split()):
+        name = stored_name
+    is_other_join = not agree(row.joined_on, member.joined)
     if row.personal_number and personal.get("personal_number"):
         is_other_number = row.personal_number != personal["personal_number"]
         return is_other_number and (name != stored_name or is_other_join)
@@ -120,20 +115,23 @@ def _seems_another_person(member: Member, personal: PersonalData, row: RegisterR
 def _check_not_outdated(member: Member, row: RegisterRow) -> None:
     if is_rejoin(member, row):
         if member.leave_reason == "death":
-            raise invalid("joined_on", "The member has died. If that is wrong, void the leave.")
+            text = "The member has died. If that is wrong, void the leave."
+            raise Rejected("has_left", "joined_on", text)
     elif member.left_on and not (row.left_on or row.reason):
-        raise invalid(
+        raise Rejected(
+            "has_left",
             "left_on",
             f"The member left on {member.left_on}, but the row has no leave. Add it, or use the "
             "day of their return as `joined_on`. If the leave was a mistake, void it.",
         )
     elif ended_on := member.previous_left_on:
-        is_earlier_join = row.joined_on and row.joined_on < ended_on
+        is_earlier_join = last_day(row.joined_on) < ended_on
         if is_earlier_join or (row.left_on and row.left_on <= ended_on):
-            raise invalid(
+            raise Rejected(
+                "earlier_membership",
                 "joined_on" if is_earlier_join else "left_on",
                 f"The row is about an earlier membership. The member joined again on "
-                f"{member.joined_on}. Use the days of the latest membership.",
+                f"{member.joined}. Use the days of the latest membership.",
             )
 
 
@@ -185,7 +183,7 @@ def _correct(
     wrong = {
         name: value
         for name, value in row.member_fields.items()
-        if name in names and value != getattr(member, name)
+        if name in names and not _is_same(name, value, _stored(member, name))
     }
     if not wrong:
         return
@@ -210,43 +208,3 @@ def _move_and_leave(session: Session, tree: Tree, member: Member, row: RegisterR
             raise invalid("unit", "The member moved there and back today. Try again tomorrow.")
     if row.left_on and row.reason:
         end_membership(session, member, LeaveRequest(left_on=row.left_on, reason=row.reason))
-
-
-def missing_posts(
-    session: Session, tree: Tree, member: Member, row: RegisterRow
-) -> list[AssignmentRequest]:
-    """Return the row's posts that the member does not hold.
-
-    Raises Invalid for a post that has ended, so that an old file gives nobody their rights back.
-    """
-    branches = [code for code in tree.path(member.unit) if tree.check_known(code).kind == "branch"]
-    unit = row.post_unit or next(iter(branches), member.unit)
-    requests = []
-    for role in dict.fromkeys(row.posts or ()):
-        query = select(Assignment.ended_on).filter_by(member_id=member.id, unit=unit, role=role)
-        ends = session.scalars(query).all()
-        if None in ends:
-            continue
-        if any(end and (row.post_started_on or end) <= end for end in ends):
-            text = "The member's post has ended. Remove it, or give a later `post_started_on`."
-            raise invalid("posts", text)
-        day = row.post_started_on or clock.today()
-        requests.append(
-            AssignmentRequest(member_id=member.id, unit=unit, role=role, started_on=day)
-        )
-    return requests
-
-
-def start_posts(
-    session: Session, tree: Tree, reaches: Reaches, requests: Sequence[AssignmentRequest]
-) -> None:
-    """Start the posts, by the rules of an appointment. Raises Invalid if one is refused."""
-    about = context.current()
-    for request in requests:
-        if about.unit is not None and not (APPOINT_SCOPE in about.scopes and reaches(request.unit)):
-            text = "Only a chair of the post's unit, or above it, can give it. Leave it out."
-            raise invalid("posts", text)
-        try:
-            start_assignment(session, tree, request, imported=True)
-        except Problem as problem:
-            raise invalid("posts", problem.detail) from problem

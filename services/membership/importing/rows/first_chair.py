@@ -38,7 +38,7 @@ def find_awaiting(session: Session, vault: Vault, rows: Sequence[RegisterRow]) -
 
 def is_first_row(vault: Vault, member: Member, row: RegisterRow) -> bool:
     """Return whether the member awaits an import, and this row describes them as a member."""
-    if not (awaits_import(member) and row.email and row.name and row.joined_on) or row.left_on:
+    if not (awaits_import(member) and row.email and row.name) or row.left_on:
         return False
     personal = vault.decrypt(member.personal)
     has_address = row.email.casefold() == (personal.get("email") or "").casefold()

@@ -1,21 +1,27 @@
 """Matches imported rows to existing members."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
+from uuid import UUID
 
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra.database.queries import rows_by_id
 from infra.errors import Conflict
 from infra.organisation.tree import Tree
-from services.membership.importing.rows.first_chair import find_awaiting, is_first_row
+from infra.validation.partial_dates import agree
+from services.membership.importing.rows.first_chair import find_awaiting, is_first_row, is_same_name
 from services.membership.importing.rows.schemas import RegisterRow
+from services.membership.member_details.formats import birth_date_of, fold_name
 from services.membership.member_details.identities import (
     ERROR_TEXTS,
     NUMBER_INDEXES,
     Match,
     Matches,
+    NameWord,
     blocks,
     identity_indexes_of,
+    marks_of_name,
 )
 from services.membership.member_details.member import Member, personal_part
 from services.membership.member_details.permissions import Reaches
@@ -28,10 +34,10 @@ class Ambiguous(Conflict):
     Before returning this error to a client, write an access log entry for each id in `member_ids`.
     """
 
-    def __init__(self, matches: Sequence[Match]) -> None:
-        text = "The row matches several members. Correct the row, or merge the members."
-        super().__init__(text, {ERROR_TEXTS[name][0]: [text] for name, _ in matches})
-        self.member_ids = {member.id for _, member in matches}
+    def __init__(self, fields: Iterable[str], member_ids: set[UUID]) -> None:
+        text = "The row may mean several people. Add a number to it, or merge the members."
+        super().__init__(text, {field: [text] for field in fields})
+        self.member_ids = member_ids
 
 
 def find_members(
@@ -54,6 +60,33 @@ def find_members(
     return members
 
 
+def derive_id(tree: Tree, vault: Vault, row: RegisterRow) -> UUID:
+    """Return an id for a row without numbers or contact details, so that the next file finds it."""
+    branch = tree.branch_units(row.unit or "")[0]
+    parts = (branch, row.name, row.birth_date, row.street)
+    text = fold_name("/".join(str(part or "") for part in parts))
+    return UUID(bytes=vault.index("import.id", text)[:16], version=4)
+
+
+def find_namesakes(
+    session: Session, tree: Tree, vault: Vault, reaches: Reaches, row: RegisterRow
+) -> set[UUID]:
+    """Return the members in the row's branch whom a row with only a name may mean."""
+    marks = marks_of_name(vault, row.name)
+    named = select(NameWord.member_id).where(NameWord.mark.in_(marks)).group_by(NameWord.member_id)
+    units = [unit for unit in tree.branch_units(row.unit or "") if reaches(unit)]
+    query = select(Member).where(
+        Member.unit.in_(units), Member.id.in_(named.having(func.count() == len(marks)))
+    )
+    namesakes = set()
+    for member in session.scalars(query):
+        personal = vault.decrypt(member.personal)
+        born = birth_date_of(personal.get("birth_date"), personal.get("personal_number"))
+        if is_same_name(row.name, personal["name"]) and agree(row.birth_date or None, born):
+            namesakes.add(member.id)
+    return namesakes
+
+
 def _choose(tree: Tree, row: RegisterRow, matches: list[Match]) -> Member | Ambiguous | None:
     """Pick the member who best matches the row. Returns Ambiguous if there is a tie.
 
@@ -64,7 +97,7 @@ def _choose(tree: Tree, row: RegisterRow, matches: list[Match]) -> Member | Ambi
     unmerged = [(name, member) for name, member in matches if member.status != "merged"]
     # An untrusted record matches only if the join date is the same. A different date means a new
     # membership.
-    same_join = [each for each in matches if row.joined_on in (None, each[1].joined_on)]
+    same_join = [each for each in matches if agree(row.joined_on, each[1].joined)]
     trusted = [each for each in matches if _is_trusted(tree, each[1], row.unit)]
     for name, member in trusted + same_join:
         is_only_holder = all(name != other for other, _ in unmerged)
@@ -78,7 +111,8 @@ def _choose(tree: Tree, row: RegisterRow, matches: list[Match]) -> Member | Ambi
     candidates = candidates or [each for each in unmerged if each in same_join]
     candidates = [each for each in candidates if each[0] in NUMBER_INDEXES] or candidates
     if len({member.id for _, member in candidates}) > 1:
-        return Ambiguous(candidates)
+        fields = [ERROR_TEXTS[name][0] for name, _ in candidates]
+        return Ambiguous(fields, {member.id for _, member in candidates})
     return candidates[0][1] if candidates else None
 
 

@@ -1,73 +1,105 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import Annotated, Any
 from uuid import UUID
 
-from marshmallow import ValidationError
-from marshmallow.validate import Length
-
-from infra.errors import Invalid
+from infra.organisation.tree import ROOT
 from infra.programme.current import PROGRAMME
 from infra.programme.vocabulary import SOURCES
 from infra.spreadsheets.fields import types_of
 from infra.validation.fields import UnitCode, Word
-from infra.validation.schema import first_errors, provided_fields, schema_of
+from infra.validation.partial_dates import PartialDate
+from infra.validation.schema import provided_fields, schema_of
+from services.membership.importing.files.findings import Rejected
 from services.membership.member_details.events import LEAVE_REASONS
 from services.membership.member_details.member import SIDE_ORGANISATIONS, MemberPatch, MemberRequest
 
-POST_FIELDS = ("posts", "post_unit", "post_started_on")
+OWN_FIELDS = ("posts", "post_started_on", "is_name_partial", "has_left")
+"""A row's fields that are no fields of a member."""
+
+MEMBER_KEYS: tuple[str, ...] = ("id", "member_number", "email", "phone")
+if PROGRAMME.country.personal_number:
+    MEMBER_KEYS = ("personal_number", *MEMBER_KEYS)
+
+KEY_COLUMNS = (*MEMBER_KEYS, "name", "last_name")
+"""A file needs one of these to say who a row is."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class RowPost:
+    """A post in the member's own unit, unless the row names a `unit` or a `level`."""
+
+    role: str
+    title: str | None = None
+    unit: UnitCode | None = None
+    level: str | None = None
+    is_doubtful: bool = False
+
+
+def is_for_one(role: str, unit: str) -> bool:
+    """Return whether a second holder of the post is likely to be a mistake."""
+    post = PROGRAMME.posts.get(role)
+    return bool(post and post.areas and (post.board or post.single)) and unit != ROOT
 
 
 @dataclass(frozen=True, kw_only=True)
 class RegisterRow(MemberPatch):
     """An imported row, with the same fields as a member registration request.
 
-    Null and omitted fields are ignored. The member gets those `posts` that they do not hold in
-    `post_unit`, from `post_started_on`. The defaults are the member's branch and today.
+    Null and omitted fields are ignored. A name that `is_name_partial` is only for a new member.
+    `has_left` says so without a day or a reason.
     """
 
     id: UUID | None = None
     unit: UnitCode | None = None
-    joined_on: date | None = None
+    joined_on: PartialDate | None = None
     source: Annotated[str | None, Word(*SOURCES)] = None
     prospect_id: UUID | None = None
     left_on: date | None = None
     reason: Annotated[str | None, Word(*LEAVE_REASONS)] = None
-    posts: Annotated[
-        list[Annotated[str, Word(*PROGRAMME.posts)]] | None, Length(max=len(PROGRAMME.posts))
-    ] = None
-    post_unit: UnitCode | None = None
+    posts: list[RowPost] | None = None
     post_started_on: date | None = None
+    is_name_partial: bool = False
+    has_left: bool = False
+
+    @property
+    def has_key(self) -> bool:
+        return any(getattr(self, name) for name in MEMBER_KEYS)
+
+    def without(self, *names: str) -> "RegisterRow":
+        return replace(self, **{name: getattr(RegisterRow, name) for name in names})
 
     @property
     def member_fields(self) -> dict[str, Any]:
         """The member's own fields that the row states."""
         fields = provided_fields(self).items()
         return {
-            name: value for name, value in fields if value is not None and name not in POST_FIELDS
+            name: value for name, value in fields if value is not None and name not in OWN_FIELDS
         }
 
     def as_join(self) -> MemberRequest:
-        """Convert the row to a MemberRequest. Raises Invalid if a field is missing or wrong."""
-        values = {"source": "import", **self.member_fields}
-        if missing := [name for name in ("name", "unit", "joined_on") if name not in values]:
-            text = "No member matches this row, and a new one needs this field."
-            raise Invalid("Some fields are missing.", {name: [text] for name in missing})
-        try:
-            return MemberRequest(**values)
-        except ValidationError as error:
-            raise Invalid("Some fields are wrong.", first_errors(error.messages)) from error
+        """Convert the row to a MemberRequest. Raises Rejected without a name or a unit."""
+        text = "No member matches this row, and a new one needs this field."
+        if not self.name:
+            raise Rejected("no_member", "name", text)
+        if not self.unit:
+            raise Rejected("no_unit", "unit", text)
+        return MemberRequest(**{"source": "import", "joined_on": None, **self.member_fields})
 
 
 IS_USED = {
     "personal_number": PROGRAMME.country.personal_number is not None,
     "affiliations": bool(SIDE_ORGANISATIONS),
     "union": PROGRAMME.features.trade_unions,
+    "association": "association" in PROGRAMME.levels or "club" in PROGRAMME.levels,
+    "is_name_partial": False,
+    "has_left": False,
     "language": len(PROGRAMME.languages) > 1,
 }
+OTHER_COLUMNS = dict.fromkeys(("association", "care_of", "post_unit"), "string")
 FIELD_TYPES = {
     name: kind
-    for name, kind in types_of(schema_of(RegisterRow)).items()
+    for name, kind in (types_of(schema_of(RegisterRow)) | OTHER_COLUMNS).items()
     if IS_USED.get(name.partition(".")[0], True)
 }
 """The fields that the columns of a file of members can have."""

@@ -1,6 +1,7 @@
 """Imports rows from an external member register."""
 
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from uuid import UUID
 
@@ -9,20 +10,28 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import insert_ignore
 from infra.database.idempotent_create import Outcome
-from infra.errors import Problem, invalid
+from infra.errors import Forbidden, Problem
 from infra.ids import new_id
 from infra.organisation.tree import Tree
+from infra.validation.partial_dates import first_day, last_day
+from services.membership.importing.files.findings import SKIP, Finding, Rejected, ask
 from services.membership.importing.rows.changes import (
     apply_row,
     check_applicable,
     differences,
-    missing_posts,
-    start_posts,
+    is_rejoin,
 )
 from services.membership.importing.rows.first_chair import is_first_row
-from services.membership.importing.rows.matching import Ambiguous, find_members
+from services.membership.importing.rows.matching import (
+    Ambiguous,
+    derive_id,
+    find_members,
+    find_namesakes,
+)
+from services.membership.importing.rows.posts import RowPosts
 from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.member_details.identities import (
+    Duplicate,
     Erased,
     ErasedPeople,
     identifying_indexes,
@@ -32,6 +41,14 @@ from services.membership.member_details.member import Member, MemberRequest
 from services.membership.member_details.permissions import Reaches
 from services.membership.member_details.vault import Vault
 from services.membership.register.joins import JoinRules, prepare_joins, store_joins
+from services.membership.register.updates import GUARDED_FIELDS
+
+LEAVE_FIELDS = ("left_on", "reason", "has_left")
+MEMBERSHIP_FIELDS = ("unit", "joined_on", "source", "left_on", "reason")
+LEAVING = ("leaves", "no_leaving_day", "no_reason")
+"""The causes of the findings about a leave."""
+
+GUESSED_REASONS = ("own_request", "unpaid")
 
 
 def import_joins(
@@ -60,7 +77,7 @@ def preview_joins(
 
 @dataclass(frozen=True)
 class RegisterImport:
-    """Creates or updates a member for each row of a batch.
+    """Creates or updates a member for each row of a batch. Cells that do not fit are left out.
 
     The caller must roll back a `preview`.
     """
@@ -70,6 +87,9 @@ class RegisterImport:
     vault: Vault
     reaches: Reaches
     preview: bool = False
+    answers: Mapping[str, str] = field(default_factory=dict)
+    findings: dict[int, list[Finding]] = field(default_factory=lambda: defaultdict(list))
+    """The questions and warnings, by the row's index."""
     changed_fields: dict[UUID, list[str]] = field(default_factory=dict)
     """The fields that the rows have changed, by member id."""
     ended: set[UUID] = field(default_factory=set)
@@ -78,72 +98,124 @@ class RegisterImport:
     def store(self, rows: Sequence[RegisterRow]) -> list[Outcome[Member]]:
         """Store the rows and return one outcome per row, in order."""
         lock_identities(self.session)
-        plain = iter(self._store([row for row in rows if not row.posts]))
-        return [self._store_holder(row) if row.posts else next(plain) for row in rows]
-
-    def _store_holder(self, row: RegisterRow) -> Outcome[Member]:
-        """Store a row with its posts, or nothing of it."""
-        with self.session.begin_nested() as savepoint:
-            [outcome] = self._store([row])
-            if outcome.problem is not None or outcome.thing is None:
-                return outcome
-            try:
-                return self._appoint(outcome, outcome.thing, row)
-            except Problem as problem:
-                savepoint.rollback()
-                member = None if outcome.created else outcome.thing
-                return Outcome(outcome.id, member, problem=problem)
-
-    def _appoint(
-        self, outcome: Outcome[Member], member: Member, row: RegisterRow
-    ) -> Outcome[Member]:
-        if not (requests := missing_posts(self.session, self.tree, member, row)):
-            return outcome
-        start_posts(self.session, self.tree, self.reaches, requests)
-        if outcome.created:
-            return outcome
-        self.changed_fields.setdefault(member.id, []).append("posts")
-        return replace(outcome, changed=True)
-
-    def _store(self, rows: Sequence[RegisterRow]) -> list[Outcome[Member]]:
         members = dict(enumerate(self._find(rows)))
         outcomes = self._join({n: rows[n] for n, member in members.items() if member is None})
-        if any(outcome.created for outcome in outcomes.values()):
-            # Match the remaining rows again, because they may refer to a member that this batch
-            # just created.
-            others = [n for n, outcome in outcomes.items() if not outcome.created]
+        others = [n for n, outcome in outcomes.items() if not outcome.created]
+        # They may refer to a member that this batch just created.
+        if 0 < len(others) < len(outcomes):
             members.update(zip(others, self._find([rows[n] for n in others]), strict=True))
         for n, row in enumerate(rows):
             member = members[n] or outcomes[n].thing
             if isinstance(member, Ambiguous):
                 outcomes[n] = Outcome(new_id(), problem=member)
-            elif member is not None and not (n in outcomes and outcomes[n].created):
-                outcomes[n] = self._reconcile(member, row)
+            elif member is not None:
+                if not (n in outcomes and outcomes[n].created):
+                    self.findings.pop(n, None)
+                    outcomes[n] = self._reconcile(n, member, row)
+                if row.posts and outcomes[n].problem is None and not member.has_code_name:
+                    outcomes[n] = self._appoint(n, outcomes[n], row)
         return [outcomes[n] for n in range(len(rows))]
 
     def _find(self, rows: Sequence[RegisterRow]) -> list[Member | Ambiguous | None]:
-        return find_members(self.session, self.tree, self.vault, self.reaches, rows)
+        arguments = (self.session, self.tree, self.vault, self.reaches)
+        members = find_members(*arguments, [self._with_key(row) for row in rows])
+        for n, row in enumerate(rows):
+            is_new_name = members[n] is None and row.name and not row.has_key
+            if is_new_name and (namesakes := find_namesakes(*arguments, row)):
+                members[n] = Ambiguous(["name"], namesakes)
+        return members
+
+    def _with_key(self, row: RegisterRow) -> RegisterRow:
+        return row if row.has_key else replace(row, id=derive_id(self.tree, self.vault, row))
 
     def _join(self, rows: dict[int, RegisterRow]) -> dict[int, Outcome[Member]]:
         outcomes: dict[int, Outcome[Member]] = {}
         requests = {}
         for n, row in rows.items():
             try:
-                requests[n] = row.as_join()
-            except Problem as problem:
+                requests[n] = self._with_leave(n, self._with_key(row), None).as_join()
+            except Rejected as problem:
                 outcomes[n] = Outcome(new_id(), problem=problem)
+        if not requests:
+            return outcomes
         create = preview_joins if self.preview else import_joins
         joins = create(self.session, self.tree, [*requests.values()], self.vault, self.reaches)
-        return outcomes | dict(zip(requests, joins, strict=True))
+        again = {}
+        for n, outcome in zip(requests, joins, strict=True):
+            outcomes[n] = outcome
+            if outcome.problem and (rest := self._without_faults(n, rows[n], outcome.problem)):
+                again[n] = rest
+            elif outcome.created and not rows[n].joined_on:
+                self.findings[n].append(Finding("no_joining_day", "joined_on"))
+        return outcomes | self._join(again)
 
-    def _reconcile(self, member: Member, row: RegisterRow) -> Outcome[Member]:
+    def _with_leave(self, n: int, row: RegisterRow, member: Member | None) -> RegisterRow:
+        """Complete a leave that lacks its day or its reason, first from what the register knows."""
+        if not (row.left_on or row.reason or row.has_left):
+            return row
+        left_on, reason = row.left_on, row.reason
+        if member and member.left_on and not is_rejoin(member, row):
+            left_on, reason = left_on or member.left_on, reason or member.leave_reason
+        elif member and self._ask(n, Finding("leaves", "left_on", choices=["end", SKIP])) == SKIP:
+            return row.without(*LEAVE_FIELDS)
+        if not left_on:
+            self.findings[n].append(Finding("no_leaving_day", "left_on"))
+        reason = reason or self._ask(n, Finding("no_reason", "reason", choices=GUESSED_REASONS))
+        return replace(row, left_on=left_on or clock.today(), reason=reason)
+
+    def _ask(self, n: int, question: Finding) -> str | None:
+        self.findings[n].append(ask(self.answers, question))
+        return self.findings[n][-1].answer
+
+    def _without_faults(
+        self, n: int, row: RegisterRow, problem: Problem, member: Member | None = None
+    ) -> RegisterRow | None:
+        """Return the row without the cells that caused the problem, or None to reject it."""
+        if isinstance(problem, Rejected | Duplicate | Erased):
+            return None
+        named = {name.partition(".")[0] for name in problem.errors}
+        is_guarded = isinstance(problem, Forbidden)
+        if member and not named:
+            differing = differences(member, self.vault.decrypt(member.personal), row)
+            named = {name for name in differing if name in MEMBERSHIP_FIELDS + GUARDED_FIELDS}
+        if "left_on" in named and row.left_on and row.left_on < first_day(row.joined_on):
+            named = {"joined_on"}
+        faults = sorted(named & row.member_fields.keys() - (set() if member else {"unit", "id"}))
+        if not faults:
+            return None
+        cause = "guarded" if is_guarded else "impossible"
+        self.findings[n] += [Finding(cause, name) for name in faults]
+        if not set(faults).isdisjoint(LEAVE_FIELDS):
+            self.findings[n] = [each for each in self.findings[n] if each.cause not in LEAVING]
+            faults += LEAVE_FIELDS
+        return row.without(*faults)
+
+    def _reconcile(self, n: int, member: Member, row: RegisterRow) -> Outcome[Member]:
         if self._is_own_branch(member, row):
             row = replace(row, unit=member.unit)
-        try:
-            is_changed = bool(self._differences(member, row)) and self._apply(member, row)
-        except Problem as problem:
-            return Outcome(member.id, member, problem=problem)
+        trimmed: RegisterRow | None = self._with_leave(n, row, member)
+        while trimmed:
+            try:
+                is_changed = bool(self._differences(member, trimmed)) and self._apply(
+                    member, trimmed
+                )
+                break
+            except Problem as problem:
+                if not (trimmed := self._without_faults(n, trimmed, problem, member)):
+                    return Outcome(member.id, member, problem=problem)
+        if row.is_name_partial:
+            self.findings[n].append(Finding("half_name", "name"))
         return Outcome(member.id, member, changed=is_changed)
+
+    def _appoint(self, n: int, outcome: Outcome[Member], row: RegisterRow) -> Outcome[Member]:
+        member = self.session.get_one(Member, outcome.id)
+        posts = RowPosts(self.session, self.tree, self.reaches, self.answers)
+        findings = list(posts.start(member, row))
+        self.findings[n] += findings
+        if outcome.created or all(each.answer in (None, SKIP) for each in findings):
+            return outcome
+        self.changed_fields.setdefault(member.id, []).append("posts")
+        return replace(outcome, changed=True)
 
     def _is_own_branch(self, member: Member, row: RegisterRow) -> bool:
         """Return whether the row's unit is the branch that the member already belongs to.
@@ -159,14 +231,15 @@ class RegisterImport:
     def _differences(self, member: Member, row: RegisterRow) -> list[str]:
         """Return the fields that differ. Raises a Problem if the row must not be applied."""
         if member.status == "erased":
-            raise invalid(
-                "id", "This member was erased. Remove the row. A new join needs a new id."
-            )
+            text = "This member was erased. Remove the row. A new join needs a new id."
+            raise Rejected("removed", "id", text)
         if member.status == "merged":
-            raise invalid("body", "This member was merged into another one. Remove the row.")
+            text = "This member was merged into another one. Remove the row."
+            raise Rejected("removed", "body", text)
         if not self.reaches(member.unit):
             # This only happens when the caller replays their own earlier request.
-            raise invalid("unit", "The member has moved to another unit. Remove the row.")
+            text = "The member has moved to another unit. Remove the row."
+            raise Rejected("other_unit", "unit", text)
         if member.has_code_name:
             return []
         personal = self.vault.decrypt(member.personal)
@@ -179,9 +252,9 @@ class RegisterImport:
 
     def _check_not_erased(self, member: Member, row: RegisterRow) -> None:
         """Raise Erased if the row would backdate the join date into an erased membership."""
-        if row.joined_on and row.joined_on < member.joined_on:
+        if last_day(row.joined_on) < member.joined_on:
             erased = ErasedPeople(self.session, [identifying_indexes(member)])
-            if erased.includes(self.tree, member, row.joined_on):
+            if erased.includes(self.tree, member, first_day(row.joined_on)):
                 raise Erased
 
     def _apply(self, member: Member, row: RegisterRow) -> bool:

@@ -618,6 +618,11 @@ def upgrade() -> None:
     )
     op.create_index("import_piece_in_order", "import_piece", ["import_id", "start"])
     op.create_table(
+        "import_memory",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("content", sa.LargeBinary, nullable=False),
+    )
+    op.create_table(
         "import_row",
         sa.Column("id", BIG_KEY, primary_key=True),
         sa.Column("import_id", sa.Uuid, sa.ForeignKey("member_import.id"), nullable=False),
@@ -627,6 +632,7 @@ def upgrade() -> None:
         sa.Column("status", sa.String(10), nullable=False),
         sa.Column("member_id", sa.Uuid),
         sa.Column("content", sa.LargeBinary, nullable=False),
+        sa.Column("finding_ids", sa.Text, nullable=False, server_default=""),
         sa.Column("personal_number_mark", sa.LargeBinary),
         sa.Column("member_number_mark", sa.LargeBinary),
         sa.Column("name_email_mark", sa.LargeBinary),

@@ -83,13 +83,6 @@ def test_importing_former_member_publishes_no_events(membership: Client) -> None
     assert member["id"] not in str(events)
 
 
-@pytest.mark.parametrize("changes", [{"left_on": "2022-01-31"}, {"reason": "death"}])
-def test_row_for_former_member_requires_leave_date_and_reason(
-    membership: Client, changes: Row
-) -> None:
-    assert membership.import_rows({**SVEA, **changes}) == ["rejected"]
-
-
 @pytest.mark.parametrize("line_break", ["\n", "\r", "\x85", "\u2028"])
 def test_name_with_line_break_is_refused_on_every_route(
     membership: Client, line_break: str

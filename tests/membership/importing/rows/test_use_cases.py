@@ -8,7 +8,7 @@ import pytest
 
 from infra import clock
 from infra.database import Database
-from services.membership.importing.rows.schemas import POST_FIELDS, RegisterRow
+from services.membership.importing.rows.schemas import OWN_FIELDS, RegisterRow
 from services.membership.member_details.member import Member, MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree, register_unit
@@ -57,7 +57,7 @@ DIFFERENCES: list[Row] = [
 
 def test_every_updatable_field_has_test_case() -> None:
     covered = {name for changes in DIFFERENCES for name in changes}
-    assert covered | {"id", "member_number", "prospect_id", *POST_FIELDS} == set(
+    assert covered | {"id", "member_number", "prospect_id", *OWN_FIELDS} == set(
         RegisterRow.__dataclass_fields__
     )
 
@@ -69,12 +69,31 @@ def test_changed_field_is_applied_once(register: Register, changes: Row) -> None
     assert [register.status(person(**changes)) for _ in range(2)] == ["changed", "exists"]
 
 
-@pytest.mark.parametrize("field", ["id", "prospect_id"])
-def test_change_to_immutable_field_rejects_whole_row(register: Register, field: str) -> None:
+def test_row_with_another_id_is_rejected_whole(register: Register) -> None:
     member = register.add(person())
 
-    assert list(register.errors(person(unit="0180", **{field: str(uuid4())}))) == [field]
+    assert list(register.errors(person(unit="0180", id=str(uuid4())))) == ["id"]
     assert register.read(member, "unit") == ("1266",)
+
+
+@pytest.mark.parametrize(
+    ("stored", "row", "status", "findings"),
+    [
+        ({}, {"prospect_id": str(uuid4())}, "exists", ["impossible:prospect_id"]),
+        ({}, {"left_on": "2024-12-01"}, "changed", ["leaves", "no_reason"]),
+        ({}, {"reason": "death"}, "changed", ["leaves", "no_leaving_day:left_on"]),
+        ({}, {**LEAVE, "left_on": "2999-01-01"}, "exists", ["impossible:left_on"]),
+        ({}, {**LEAVE, "joined_on": "2025-01-01"}, "changed", ["leaves", "impossible:joined_on"]),
+        ({"birth_date": "1990"}, {"joined_on": "1980"}, "exists", ["impossible:joined_on"]),
+        ({}, {"joined_on": "2020"}, "exists", []),
+        ({**LEAVE, "reason": "death"}, {"left_on": "2024-12-01"}, "exists", []),
+    ],
+)
+def test_incomplete_or_impossible_cell_is_reported(
+    register: Register, stored: Row, row: Row, status: str, findings: list[str]
+) -> None:
+    register.add(person(**stored))
+    assert (register.status(person(**row)), register.findings) == (status, findings)
 
 
 def test_replayed_row_is_compared_with_current_member_data(register: Register) -> None:
@@ -102,7 +121,7 @@ def test_member_number_alone_identifies_member_for_update(register: Register) ->
     assert register.status({"member_number": "7003", "paid_until": "2030-12-31"}) == "changed"
     assert register.read(member, "paid_until") == (date(2030, 12, 31),)
     unknown = register.errors({"member_number": "1", "paid_until": "2030-12-31"})
-    assert list(unknown) == ["name", "unit", "joined_on"]
+    assert list(unknown) == ["name"]
 
 
 @pytest.mark.parametrize(
@@ -171,10 +190,10 @@ def test_member_stays_in_association_when_row_specifies_parent_branch(register: 
     assert register.read(member, "unit") == ("1266-by",)
 
 
-def test_same_move_twice_on_one_day_is_rejected(register: Register) -> None:
+def test_same_move_twice_on_one_day_is_left_out(register: Register) -> None:
     register.add(person())
     statuses = [register.status(person(unit=unit)) for unit in ("0180", "1266", "0180")]
-    assert statuses == ["changed", "changed", "rejected"]
+    assert (statuses, register.findings) == (["changed", "changed", "exists"], ["impossible:unit"])
 
 
 @pytest.mark.parametrize("row", [person(), {"member_number": "7003", "paid_until": "2030-12-31"}])
@@ -197,12 +216,7 @@ def test_outdated_row_is_rejected_after_member_rejoins(register: Register, row: 
 @pytest.mark.parametrize(
     ("stored", "row", "field"),
     [
-        ({}, {"left_on": "2024-12-01"}, "reason"),
-        ({}, {"reason": "death"}, "left_on"),
-        ({}, {**LEAVE, "left_on": "2999-01-01"}, "left_on"),
-        ({}, {**LEAVE, "joined_on": "2025-01-01"}, "left_on"),
         ({**LEAVE, "reason": "death"}, {"joined_on": TODAY}, "joined_on"),
-        ({"birth_date": "1990-01-01"}, {"joined_on": "1980-01-01"}, "joined_on"),
         ({}, {"name": "Eva Annan"}, "name"),
         (
             {"personal_number": personal_number_of("19600101")},

@@ -16,7 +16,6 @@ import { translated } from "./sentences.js";
 /** @typedef {Membership["ImportTableResponse"]} Found */
 
 const ENCODINGS = /** @type {const} */ (["utf-8-sig", "cp1252", "mac_roman", "cp850"]);
-const DATE_ORDERS = /** @type {const} */ (["dmy", "mdy"]);
 const MAX_HEADER_ROW = 1000;
 
 /** @param {Import} upload */
@@ -61,10 +60,10 @@ export function layoutOptions(upload, { sheets, sheet }, show) {
  * @param {Found} table
  * @param {Values} values
  */
-function chosenFields({ columns, key_fields }, values) {
+function chosenFields({ columns, key_fields, repeatable_fields }, values) {
   const fields = columns.map((_, index) => values.optional(`fields.${index}`));
   const repeated = fields.flatMap((field, index) =>
-    field && fields.indexOf(field) < index
+    field && !repeatable_fields.includes(field) && fields.indexOf(field) < index
       ? [[`fields.${index}`, t("import.repeated", { field: fieldName(field) })]]
       : [],
   );
@@ -90,16 +89,8 @@ function columnFields(table, fields) {
         ${choices.map(({ value, label }) => html`<option value=${value} ?selected=${value === field}>${label}</option>`)}
       </select>${control.error}</div>`;
   });
-  const orders = ["", ...DATE_ORDERS].map((value) => ({ value, label: dateOrderName(value) }));
-  const order = fields.select("date_order", t("import.date_order"), orders, {
-    value: table.date_order,
-    isOptional: true,
-  });
-  return html`<div>${selects}</div><div class="import-order">${order}</div>`;
+  return html`<div>${selects}</div>`;
 }
-
-/** @param {string} order */
-const dateOrderName = (order) => t(order === "dmy" ? "import.dmy" : order === "mdy" ? "import.mdy" : "import.no_order");
 
 /**
  * Starts to load the table, and returns the function that draws the step.
@@ -114,8 +105,7 @@ export function columnsStep(upload, show) {
       secondary: cancelButton(upload),
       fields: (fields) => columnFields(table, fields),
       save: async (values) => {
-        const date_order = DATE_ORDERS.find((each) => each === values.text("date_order")) ?? null;
-        const body = { fields: chosenFields(table, values), date_order };
+        const body = { fields: chosenFields(table, values), answers: table.answers };
         show(await post("/membership/imports/{import_id}/preview", { ...pathOf(upload), body }));
       },
     });

@@ -11,8 +11,8 @@ import { load, part } from "../../../parts/loading.js";
 import { t } from "../../../texts/app/index.js";
 import { columnsStep } from "./columns.js";
 import { isBusy, pathOf } from "./imports.js";
+import { previewHeading, previewStep, resultStep } from "./preview.js";
 import { failedStep, progressStep, stoppedStep } from "./progress.js";
-import { previewStep, resultStep } from "./rows.js";
 import { startStep } from "./upload.js";
 
 await loadStyles(new URL("import.css", import.meta.url));
@@ -20,7 +20,7 @@ await loadStyles(new URL("import.css", import.meta.url));
 const POLL_MS = 700;
 const STEPS = /** @type {const} */ (["file", "columns", "preview", "apply"]);
 
-/** @typedef {{step: (typeof STEPS)[number], view: (upload: Import) => Content}} Stage */
+/** @typedef {{step: (typeof STEPS)[number], view: (upload: Import) => Content, isPreview?: boolean}} Stage */
 
 /** @param {Stage["step"]} current */
 const stepper = (current) => html`<ol class="import-steps" aria-label=${t("import.steps")}>
@@ -66,19 +66,32 @@ class Follower {
     if (status === "previewing") return { step: "preview", view: progressStep };
     if (status === "applying") return { step: "apply", view: progressStep };
     if (applied_at) return { step: "apply", view: resultStep(upload) };
-    if (status === "previewed") return { step: "preview", view: previewStep(upload, back) };
+    if (status === "previewed")
+      return { step: "preview", view: previewStep(upload, this.#show, back), isPreview: true };
     if (status === "read" && upload.is_mine) return columns();
     return { step: "file", view: status === "failed" ? failedStep(upload, this.#show) : stoppedStep };
   }
 
   view() {
-    return part(this.upload, (upload) => {
-      if (!this.#stage || upload.status !== this.#status) this.#stage = this.#createStage(upload);
-      this.#status = upload.status;
-      return html`${stepper(this.#stage.step)}
-        <p class="ds-sr-only" role="status">${t(`import.status.${upload.status}`)}</p>
-        ${keyed(this.#stage, this.#stage.view(upload))}`;
-    });
+    const { value } = this.upload;
+    if (value && value.status !== this.#status) {
+      this.#stage = this.#createStage(value);
+      this.#status = value.status;
+    }
+    const stage = this.#stage;
+    const back = { label: t("import.all"), address: addressOf("/members/import") };
+    const name = html`<span class="anywhere">${value?.name}</span>`;
+    const preview = value && stage?.isPreview ? previewHeading(value) : null;
+    const heading = preview ? { ...preview, subtitle: html`${name}. ${preview.subtitle}` } : { subtitle: name };
+    return page(
+      { title: t("import.title"), tabTitle: t("import.title"), back, ...heading },
+      part(
+        this.upload,
+        (upload) => html`${stage && !preview ? stepper(stage.step) : nothing}
+          <p class="ds-sr-only" role="status">${t(`import.status.${upload.status}`)}</p>
+          ${keyed(stage, stage?.view(upload))}`,
+      ),
+    );
   }
 }
 
@@ -92,10 +105,5 @@ export default function importScreen({ query, unit }) {
     return () => page({ title, subtitle: unit.name, back }, html`${stepper("file")}${start()}`);
   }
   const follower = new Follower(id);
-  const back = { label: t("import.all"), address: addressOf("/members/import") };
-  return () =>
-    page(
-      { title, subtitle: html`<span class="anywhere">${follower.upload.value?.name}</span>`, back },
-      follower.view(),
-    );
+  return () => follower.view();
 }

@@ -1,0 +1,47 @@
+"""Prints an import's questions and warnings, and withholds what nobody has agreed to."""
+
+from collections.abc import Mapping, Sequence
+
+import click
+
+from samtal.client import Client, Json, Unreachable
+
+WRONG_COLUMN = "  Most rows have this fault, so a column is probably the wrong one. See --columns."
+
+
+def parse_answers(options: Sequence[str]) -> dict[str, str]:
+    if not all("=" in option for option in options):
+        raise click.ClickException("Write --answer as QUESTION=CHOICE, such as posts=invite.")
+    return dict(option.rsplit("=", 1) for option in options)
+
+
+def describe_findings(findings: Sequence[Json]) -> list[str]:
+    lines = []
+    for finding in findings:
+        examples = [f"{each['text']} ({each['rows']})" for each in finding["examples"]]
+        if finding["more_examples"]:
+            examples.append(f"and {finding['more_examples']} more")
+        title = finding["title"] + (f": {'; '.join(examples)}" if examples else "")
+        lines.append(f"{finding['kind'].capitalize()}: {title}. {finding['about']}".rstrip())
+        if labels := {each["value"]: each["label"] for each in finding["choices"]}:
+            chosen = labels.pop(finding["answer"])
+            lines.append(f"  {chosen}. Otherwise: --answer '{finding['key']}={'|'.join(labels)}'")
+        if finding["is_wrong_column"]:
+            lines.append(WRONG_COLUMN)
+    return lines
+
+
+def check_answers(findings: Sequence[Json], answers: Mapping[str, str]) -> None:
+    """Raise ClickException if a question was asked, and the answer is none of its choices."""
+    for finding in findings:
+        if answers.get(finding["key"], finding["answer"]) != finding["answer"]:
+            choices = ", ".join(each["value"] for each in finding["choices"])
+            raise click.ClickException(f"--answer {finding['key']}: Choose one of: {choices}.")
+
+
+def has_party_accounts(client: Client) -> bool:
+    """With party accounts, a post opens at once, without an invitation."""
+    try:
+        return bool(client.get("access", "/sign-in")["has_party_accounts"])
+    except Unreachable:
+        return client.settings.openid_client is not None

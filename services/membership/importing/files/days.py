@@ -1,0 +1,125 @@
+"""Reads the dates of a register, which are written in many forms, and often only in part."""
+
+import re
+from calendar import monthrange
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
+from datetime import date, timedelta
+from typing import Literal, NamedTuple
+
+from infra import clock
+from infra.spreadsheets.cells import ISO_DAY, SERIAL_DAY, TIME, iso_day, plain_number
+from infra.texts import CATALOGUES
+from services.membership.importing.files.findings import Finding, ask
+
+FIRST_YEAR = 1900
+SERIAL_ZERO = date(1899, 12, 30)
+"""Spreadsheets count their days from here."""
+
+ENGLISH_MONTHS = "jan feb mar apr may jun jul aug sep oct nov dec"
+MONTHS = {
+    name[:3].casefold(): number
+    for names in (ENGLISH_MONTHS, *(each["mail_phrases"]["months"] for each in CATALOGUES.values()))
+    for number, name in enumerate(names.split(), start=1)
+}
+
+THREE_NUMBERS = re.compile(rf"(\d\d?)([-/.]) ?(\d\d?)[-/. ]+(\d\d|\d{{4}}){TIME}")
+SIX_DIGITS = re.compile(r"(\d\d)()(\d\d)(\d\d)")
+YEAR_MONTH = re.compile(r"(?P<year>(?:19|20)\d\d)[-/. ]?(?P<month>0[1-9]|1[0-2])(?:-?00)?")
+MONTH_YEAR = re.compile(r"(?P<month>\d\d?)[-/. ](?P<year>\d{4})")
+YEAR = re.compile(r"\D*(\d{4})(?:-00-00)?\D*")
+
+
+class Day(NamedTuple):
+    """A day, or the first day of a month or a year."""
+
+    first: date
+    precision: Literal["day", "month", "year"] = "day"
+
+    @property
+    def last(self) -> date:
+        if self.precision == "day":
+            return self.first
+        month = self.first.month if self.precision == "month" else 12
+        return date(self.first.year, month, monthrange(self.first.year, month)[1])
+
+
+class Days:
+    """Reads the dates of one file. Their order, as in 1/3/2024, is the one that fits them all."""
+
+    def __init__(self, texts: Iterable[str], answers: Mapping[str, str]) -> None:
+        fits: dict[str, Counter[str]] = defaultdict(Counter)
+        counts = Counter[str]()
+        for text in texts:
+            if readings := _read_in_each_order(text, 0):
+                fits[_shape(text)].update(readings.keys())
+                counts[_shape(text)] += 1
+        self._orders: dict[str, str] = {}
+        self._questions: dict[str, Finding] = {}
+        for shape, orders in fits.items():
+            choices = [order for order, _ in orders.most_common()]
+            question = ask(answers, Finding(shape, choices=choices))
+            self._orders[shape] = str(question.answer)
+            if list(orders.values()).count(counts[shape]) != 1:
+                self._questions[shape] = question
+
+    def read(self, text: str, findings: list[Finding], years_ahead: int = 0) -> Day:
+        """Raise ValueError for no date. A two-digit year is at most `years_ahead` from now."""
+        if ISO_DAY.fullmatch(text) and not text.endswith("-00"):
+            day = Day(date.fromisoformat(text))
+        elif readings := _read_in_each_order(text, years_ahead):
+            if question := self._questions.get(_shape(text)):
+                findings.append(Finding(**vars(question) | {"detail": text}))
+            if (order := self._orders[_shape(text)]) not in readings:
+                raise ValueError("another order")
+            day = Day(readings[order])
+        else:
+            day = _read_other(plain_number(text), years_ahead)
+        if day.first.year < FIRST_YEAR or day.first == date(FIRST_YEAR, 1, 1):
+            raise ValueError("a placeholder")
+        return day
+
+
+def _shape(text: str) -> str:
+    return "date_order" if re.search(r"\D\d{4}", text) else "short_date_order"
+
+
+def _read_in_each_order(text: str, years_ahead: int) -> dict[str, date]:
+    """Return the possible days by their order, the most usual order first."""
+    if not (match := THREE_NUMBERS.fullmatch(text) or SIX_DIGITS.fullmatch(text)):
+        return {}
+    first, separator, second, third = match.groups()
+    orders = ["dmy"] if separator == "." else ["dmy", "mdy"]
+    if _shape(text) == "short_date_order":
+        orders = ["ymd", *orders] if separator in ("", "-") else [*orders, "ymd"]
+    if not separator and YEAR_MONTH.fullmatch(text):
+        orders = ["ymd"]
+    days = {}
+    for order in orders:
+        parts = dict(zip(order, (first, second, third), strict=True))
+        with suppress(ValueError):
+            days[order] = date(_year(parts["y"], years_ahead), int(parts["m"]), int(parts["d"]))
+    return days
+
+
+def _year(digits: str, years_ahead: int) -> int:
+    latest = clock.today().year + years_ahead
+    return int(digits) if int(digits) >= 100 else latest - (latest - int(digits)) % 100
+
+
+def _read_other(text: str, years_ahead: int) -> Day:
+    if SERIAL_DAY.fullmatch(text):
+        return Day(SERIAL_ZERO + timedelta(days=int(text[:5])))
+    if match := YEAR_MONTH.fullmatch(text) or MONTH_YEAR.fullmatch(text):
+        return Day(date(int(match["year"]), int(match["month"]), 1), "month")
+    words = re.findall(r"[^\W\d]{3,}", text.casefold())
+    month = next((MONTHS[word[:3]] for word in words if word[:3] in MONTHS), None)
+    numbers = sorted(re.findall(r"\d+", text), key=len)
+    if month and len(numbers) == 1:
+        return Day(date(_year(numbers[0], years_ahead), month, 1), "month")
+    if month and numbers[1:] and not numbers[2:]:
+        return Day(date(_year(numbers[1], years_ahead), month, int(numbers[0])))
+    if match := YEAR.fullmatch(text):
+        return Day(date(int(match[1]), 1, 1), "year")
+    return Day(date.fromisoformat(iso_day(text)))

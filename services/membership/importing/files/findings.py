@@ -1,0 +1,49 @@
+"""What an import has to say about a row. Findings with the same key have the same cause."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from infra.errors import Invalid
+
+SKIP = "skip"
+"""The answer that leaves the cells out."""
+
+MAX_DETAIL_CHARACTERS = 60
+
+
+@dataclass(frozen=True)
+class Finding:
+    """A warning, a reason to reject the row or, with `choices`, a question.
+
+    `cause` names its texts in the catalogues. A question with a `subject`, such as a misspelt name,
+    is asked once for each subject. `detail` is an example to show.
+    """
+
+    cause: str
+    field: str = ""
+    detail: str = ""
+    subject: str = ""
+    choices: Sequence[str] = ()
+    answer: str | None = None
+
+    @property
+    def key(self) -> str:
+        second = self.subject if self.choices else self.field
+        return f"{self.cause}:{second}" if second else self.cause
+
+
+def ask(answers: Mapping[str, str], question: Finding) -> Finding:
+    """Return the question with the uploader's answer, or else with its first choice."""
+    answer = answers.get(question.key)
+    proposed = question.choices[0]
+    return Finding(
+        **vars(question) | {"answer": answer if answer in question.choices else proposed}
+    )
+
+
+class Rejected(Invalid):
+    """Raised if the row as a whole cannot be used. Other errors only leave their cells out."""
+
+    def __init__(self, cause: str, field: str, text: str, example: str = "") -> None:
+        super().__init__("The row is rejected.", {field: [text]})
+        self.cause, self.example = cause, example

@@ -1,0 +1,168 @@
+"""Finds a row's unit from its two columns, and plans the associations that do not exist yet."""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
+from hashlib import sha256
+from itertools import count
+from typing import NamedTuple
+
+from infra.programme.current import PROGRAMME
+from infra.spreadsheets.cells import plain_number, restore_unit_code
+from services.membership.importing.files.findings import SKIP, Finding, Rejected, ask
+from services.membership.importing.files.spellings import WORDS
+from services.membership.importing.files.unit_names import (
+    OtherUnit,
+    Unit,
+    UnitNames,
+    is_misspelling,
+    names_association,
+)
+from services.membership.member_details.member import HOME_KINDS
+
+LOCAL_KINDS = ("association", "club")
+CREATE = "create"
+MAX_NAME_CHARACTERS = 100
+MAX_NEW_IN_BRANCH = 200
+
+FEW_ASSOCIATIONS = 20
+"""With more new associations than this, and one for every other row, the column is wrong."""
+
+
+class Place(NamedTuple):
+    """`is_guess` says that a name was misspelt, and `is_lost` that one was left out."""
+
+    unit: str | None
+    findings: tuple[Finding, ...] = ()
+    is_guess: bool = False
+    is_lost: bool = False
+
+
+class Places:
+    """The units of one file's rows. `top` is the import's unit."""
+
+    def __init__(
+        self,
+        units: Iterable[Unit],
+        top: str | None,
+        answers: Mapping[str, str],
+        *,
+        may_create: bool,
+    ) -> None:
+        self.names = UnitNames(units, HOME_KINDS)
+        self.new: dict[str, dict[str, str]] = {}
+        """The name and parent of each planned association, by code."""
+        self._top, self._answers, self._may_create = top, answers, may_create
+        self._default = top if top and self.names.kind_of(top) in HOME_KINDS else None
+        self._new_in: dict[str, list[str]] = defaultdict(list)
+        self._places: dict[tuple[str, str], Place | Rejected] = {}
+        self._choices = [CREATE, SKIP]
+
+    def plan(self, cells: Counter[tuple[str, str]]) -> None:
+        """Resolve the pairs of cells. A new association gets its most common spelling."""
+        names = {association for _, association in cells}
+        if len(names) > max(FEW_ASSOCIATIONS, cells.total() / 2):
+            self._choices.reverse()
+        for pair, _ in cells.most_common():
+            try:
+                self._places[pair] = self._resolve(*pair)
+            except Rejected as rejection:
+                self._places[pair] = rejection
+
+    def of(self, unit: str, association: str) -> Place:
+        """Raise Rejected if the row belongs outside the import's unit."""
+        place = self._places[unit, association]
+        if isinstance(place, Rejected):
+            raise place.with_traceback(None)
+        return place
+
+    def branch_of(self, code: str | None) -> str | None:
+        if code in self.new:
+            return self.new[code]["parent"]
+        is_local = code and self.names.kind_of(code) in LOCAL_KINDS
+        return self.names.parent_of(code) if code and is_local else code
+
+    def _resolve(self, unit: str, association: str) -> Place:
+        unit, association = (
+            "" if WORDS["nothing"].fullmatch(text) else text[:MAX_NAME_CHARACTERS]
+            for text in (restore_unit_code(plain_number(unit)), association)
+        )
+        if not association and self.branch_of(self._default) and names_association(unit):
+            with suppress(ValueError):
+                return Place(self._find(unit, self._top, "unit"))
+            unit, association = "", unit
+        base = self._look_up(unit, self._top, "unit") if unit else Place(self._default)
+        if not association or base.is_lost:
+            return base
+        if (branch := self.branch_of(base.unit)) is None:
+            return self._look_up(association, self._top, "association")
+        local = self._look_up_local(association, branch)
+        findings = base.findings + local.findings
+        return Place(
+            local.unit or base.unit, findings, base.is_guess or local.is_guess, local.is_lost
+        )
+
+    def _find(self, text: str, top: str | None, field: str) -> str:
+        try:
+            code = self.names.code_of(text, top)
+        except OtherUnit as error:
+            raise Rejected("other_unit", field, str(error)) from error
+        if self.names.kind_of(code) not in HOME_KINDS:
+            raise ValueError("no home for members")
+        return code
+
+    def _look_up(self, text: str, top: str | None, field: str) -> Place:
+        with suppress(ValueError):
+            return Place(self._find(text, top, field))
+        likely, others = self.names.similar(text, top)
+        choices = [likely, *others, SKIP] if likely else [SKIP, *others]
+        if self._default and self._default not in choices:
+            choices.append(self._default)
+        cause = "similar_unit" if likely else "unknown_unit"
+        return self._choose(Finding(cause, field, subject=text, choices=choices))
+
+    def _look_up_local(self, text: str, branch: str) -> Place:
+        with suppress(ValueError):
+            return Place(self.names.code_of(text, branch))
+        planned = {code: self.new[code]["name"] for code in self._new_in[branch]}
+        for code, name in planned.items():
+            if is_misspelling(text, name, edits=0):
+                return self._create(code)
+        known = self.names.local_names(branch) | planned
+        alike = [code for code, name in known.items() if is_misspelling(text, name, edits=1)]
+        if not alike:
+            return self._create(self._plan_association(text, branch))
+        subject = f"{text}, {self.names.name_of(branch)}"
+        choices = [*alike, *([CREATE] if self._may_create else []), SKIP]
+        place = self._choose(Finding("similar_unit", "association", "", subject, choices))
+        chosen = self._plan_association(text, branch) if place.unit == CREATE else place.unit
+        if place.unit == CREATE or chosen in self.new:
+            new = self._create(chosen)
+            return new._replace(findings=place.findings + new.findings, is_guess=True)
+        return place
+
+    def _choose(self, question: Finding) -> Place:
+        question = ask(self._answers, question)
+        if question.answer == SKIP:
+            return Place(None, (question,), is_lost=True)
+        return Place(question.answer, (question,), is_guess=True)
+
+    def _plan_association(self, name: str, branch: str) -> str | None:
+        if "association" not in PROGRAMME.levels or len(self._new_in[branch]) >= MAX_NEW_IN_BRANCH:
+            return None
+        codes = (f"{branch}-{sha256(f'{name}{n}'.encode()).hexdigest()[:8]}" for n in count())
+        code = next(code for code in codes if not self.names.has(code))
+        self.new[code] = {"name": name, "parent": branch}
+        self._new_in[branch].append(code)
+        return code
+
+    def _create(self, code: str | None) -> Place:
+        if code is None:
+            return Place(None, (Finding("unreadable", "association"),), is_lost=True)
+        name = self.new[code]["name"]
+        if not self._may_create:
+            return Place(None, (Finding("no_association", "association", name),), is_lost=True)
+        question = Finding("new_associations", "association", name, choices=self._choices)
+        question = ask(self._answers, question)
+        is_created = question.answer == CREATE
+        return Place(code if is_created else None, (question,), is_lost=not is_created)

@@ -1,0 +1,89 @@
+"""Reads a cell of posts. Only a post's own name or spelling gives its rights unasked."""
+
+import re
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import Any
+
+from rapidfuzz import fuzz, process
+
+from infra.programme.current import PROGRAMME
+from services.membership.importing.files.findings import SKIP, Finding, ask
+from services.membership.importing.files.places import Place, Places
+from services.membership.importing.files.spellings import POSTS, WORDS, fold_words
+from services.membership.importing.files.unit_names import is_misspelling
+
+TITLE = "elected_post"
+"""The role of a title, which is shown and gives no right."""
+
+MAX_TITLE_CHARACTERS = 60
+MAX_POSTS = 10
+MIN_LIKENESS = 80
+
+LEVELS = {
+    fold_words(name): kind
+    for kind, level in PROGRAMME.levels.items()
+    if kind in ("branch", "association", "club")
+    for name in (*level.one.values(), *level.the.values())
+}
+
+
+def read_posts(
+    text: str, place: Place, places: Places, answers: Mapping[str, str], findings: list[Finding]
+) -> list[dict[str, Any]]:
+    """Return the values of a RowPost for each present post."""
+    posts: list[dict[str, Any]] = []
+    is_former = False
+    for part in map(str.strip, WORDS["between_posts"].split(text)[:MAX_POSTS]):
+        if WORDS["nothing"].fullmatch(part) or WORDS["member"].fullmatch(part):
+            continue
+        if WORDS["former_post"].search(part):
+            findings.append(Finding("former_post", "posts", part))
+            # In "chair, former" it is the post before that has ended.
+            if not fold_words(re.sub(r"\d", "", WORDS["former_post"].sub("", part))):
+                posts = posts[:-1]
+            is_former = True
+        elif len(part) > MAX_TITLE_CHARACTERS or not re.search(r"[^\W\d]{2}", part):
+            findings.append(Finding("unreadable", "posts", part))
+        elif posts and (where := _read_where(fold_words(part), place, places)):
+            posts[-1] |= where
+        elif post := _read_post(part, place, places, answers, findings):
+            # In "former chair and treasurer", both may have ended.
+            posts.append(post | {"is_doubtful": is_former or place.is_guess})
+    return posts
+
+
+def _read_post(
+    text: str, place: Place, places: Places, answers: Mapping[str, str], findings: list[Finding]
+) -> dict[str, Any] | None:
+    words = fold_words(text).split()
+    if role := POSTS.get(" ".join(words)):
+        return {"role": role}
+    for cut in range(len(words) - 1, 0, -1):
+        start, end = " ".join(words[:cut]), " ".join(words[cut:])
+        for name, rest in ((start, end), (end, start)):
+            if name in POSTS and (where := _read_where(rest, place, places)):
+                return {"role": POSTS[name], **where}
+    title = {"role": TITLE, "title": text[0].upper() + text[1:]}
+    likeness = process.extractOne(" ".join(words), list(POSTS), scorer=fuzz.ratio)
+    if likeness is None or likeness[1] < MIN_LIKENESS:
+        return title
+    choices = [TITLE, POSTS[likeness[0]], SKIP]
+    question = ask(answers, Finding("similar_post", "posts", "", text.casefold(), choices))
+    findings.append(question)
+    if question.answer == SKIP:
+        return None
+    return title if question.answer == TITLE else {"role": question.answer}
+
+
+def _read_where(words: str, place: Place, places: Places) -> dict[str, str] | None:
+    """Return the level or unit that the words name, if it is in the row's branch."""
+    words = WORDS["before_unit"].sub("", words)
+    if words in LEVELS:
+        return {"level": LEVELS[words]}
+    if branch := places.branch_of(place.unit):
+        with suppress(ValueError):
+            return {"unit": places.names.code_of(words, branch)}
+        if place.unit in places.new and is_misspelling(words, places.new[place.unit]["name"], 0):
+            return {"unit": place.unit}
+    return None

@@ -1,0 +1,51 @@
+"""Remembers a unit's columns and answers for its next file."""
+
+from collections.abc import Mapping
+from typing import TypedDict
+from uuid import NAMESPACE_URL, UUID, uuid5
+
+from sqlalchemy import LargeBinary
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra.database import Base, upsert_all
+from services.membership.member_details.vault import Vault
+
+ASKED_EACH_TIME = ("more_posts", "doubtful_posts", "leaves", "paid_mark", "union")
+"""These answers give rights, or are true of only one file."""
+
+
+class Memory(TypedDict):
+    columns: dict[str, str]
+    answers: dict[str, str]
+
+
+class ImportMemory(Base):
+    """An encrypted Memory. The id is derived from the uploader's unit."""
+
+    __tablename__ = "import_memory"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    content: Mapped[bytes] = mapped_column(LargeBinary)
+
+
+def recall(session: Session, vault: Vault, unit: str | None) -> Memory:
+    stored = session.get(ImportMemory, uuid5(NAMESPACE_URL, unit or ""))
+    return vault.decrypt(stored.content) if stored else Memory(columns={}, answers={})
+
+
+def remember(
+    session: Session,
+    vault: Vault,
+    unit: str | None,
+    columns: Mapping[str, str],
+    answers: Mapping[str, str],
+) -> None:
+    memory = recall(session, vault, unit)
+    memory["columns"] |= columns
+    memory["answers"] |= {
+        key: answer
+        for key, answer in answers.items()
+        if key not in ASKED_EACH_TIME and answer != "invite"
+    }
+    row = {"id": uuid5(NAMESPACE_URL, unit or ""), "content": vault.encrypt(memory)}
+    upsert_all(session, ImportMemory, [row], "content")

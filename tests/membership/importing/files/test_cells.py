@@ -1,0 +1,113 @@
+"""Tests how headers and cells are read, in the forms that registers have."""
+
+from datetime import date
+
+import pytest
+
+from infra import clock
+from services.membership.importing.files.columns import propose_columns
+from services.membership.importing.files.days import Days
+from services.membership.importing.files.member_cells import Cells
+from services.membership.importing.rows.schemas import FIELD_TYPES
+
+DAY = date(2019, 3, 25)
+
+
+def read(header: str = "", **texts: str) -> Cells:
+    cells = Cells(Days(texts.values(), {}), {})
+    for field, text in texts.items():
+        cells.read(field, text, header)
+    cells.combine()
+    return cells
+
+
+@pytest.mark.parametrize(
+    ("header", "field"),
+    [
+        ("Medlems-nummer", "member_number"),
+        ("Personnumer", "personal_number"),
+        ("Personnr (ÅÅMMDD-XXXX)", "personal_number"),
+        ("E-mail privat", "email"),
+        ("Tel. hem", "phone"),
+        ("Betalt 2026", "paid_until"),
+        ("Utträdesår", "left_on"),
+        ("Telefon anhörig", None),
+        ("Tidigare uppdrag", None),
+        ("Betaldatum", None),
+        ("Kommentar", None),
+    ],
+)
+def test_header_is_recognised_by_likeness(header: str, field: str | None) -> None:
+    assert propose_columns([header], FIELD_TYPES, {}).get(header) == field
+
+
+def test_branch_column_wins_over_place_of_residence() -> None:
+    columns = propose_columns(["Kommun", "Arbetarekommun"], FIELD_TYPES, {})
+    assert columns == {"Arbetarekommun": "unit"}
+
+
+@pytest.mark.parametrize(
+    ("text", "value"),
+    [
+        *((text, DAY) for text in ("20190325", "190325", "43549", "25/3 2019", "3/25/2019")),
+        *((text, DAY) for text in ("25.3.19", "25 mars 2019", "March 25th, 2019", "25-Mar-19")),
+        *((text, "2019-03") for text in ("2019-03", "201903", "3/2019", "mars 2019", "mar-19")),
+        *((text, "2019") for text in ("2019", "ca 2019", "våren 2019", "2019-00-00")),
+        *((text, None) for text in ("okänt", "2019-02-30", "1900-01-01", "0", "12")),
+    ],
+)
+def test_date_keeps_its_precision(text: str, value: object) -> None:
+    assert read(joined_on=text).values.get("joined_on") == value
+
+
+@pytest.mark.parametrize(
+    ("other", "day", "is_asked"),
+    [("25/3/2024", 1, False), ("3/25/2024", 3, False), ("2/3/2024", 1, True)],
+)
+def test_date_order_is_asked_only_if_unclear(other: str, day: int, is_asked: bool) -> None:
+    findings: list = []
+    assert Days(["1/3/2024", other], {}).read("1/3/2024", findings).first.day == day
+    assert bool(findings) == is_asked
+
+
+@pytest.mark.parametrize(
+    ("header", "text", "year", "causes"),
+    [
+        ("Betalt", "2025", 2025, ["paid_year"]),
+        ("Betalt", "2024, 2025", 2025, ["paid_year"]),
+        ("Betalt", "Ja", clock.today().year, ["paid_mark"]),
+        ("Avgift 2024", "x", 2024, []),
+        ("Avgift 2024", "300 kr", 2024, []),
+        ("Avgift 2024", "2024-02-03", 2024, []),
+        ("Betalt", "nej", None, []),
+        ("Betalt", "kanske", None, ["unreadable"]),
+    ],
+)
+def test_fee_is_paid_until_year_end(header: str, text: str, year: int, causes: list) -> None:
+    cells = read(header, paid_until=text)
+    assert cells.values.get("paid_until") == (year and date(year, 12, 31))
+    assert [each.cause for each in cells.findings] == causes
+
+
+@pytest.mark.parametrize(
+    ("texts", "values"),
+    [
+        ({"name": "Ek, Bo"}, {"name": "Bo Ek"}),
+        (
+            {"name": "Bo Ek c/o Alm", "street": "Gatan 1"},
+            {"name": "Bo Ek", "street": "c/o Alm, Gatan 1"},
+        ),
+        ({"city": "22220 Lund"}, {"postal_code": "222 20", "city": "Lund"}),
+        ({"email": "bo@example.org; ek@example.org"}, {"email": "bo@example.org"}),
+        ({"email": "bo ek@example.org"}, {}),
+        ({"phone": "070-174 06 05 (dagtid)"}, {"phone": "+46701740605"}),
+        ({"member_number": "ny", "street": "-", "city": "okänd"}, {}),
+        ({"reason": "På egen begäran."}, {"reason": "own_request"}),
+        ({"reason": "inte avliden"}, {}),
+        ({"reason": "Aktiv"}, {}),
+        ({"interests": "Skola, klimat"}, {"interests": ["skola", "klimat"]}),
+        ({"gender": "K"}, {"gender": "woman"}),
+    ],
+)
+def test_cell_is_tidied_or_left_out(texts: dict, values: dict) -> None:
+    assert read(**texts).values == values

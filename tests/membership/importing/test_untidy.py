@@ -1,0 +1,203 @@
+"""Tests that an untidy register gets in, with one question for each cause."""
+
+from collections import Counter
+from dataclasses import replace
+
+import pytest
+from sqlalchemy import select
+
+from infra import clock
+from infra.database import Database
+from infra.organisation.units import load_tree
+from services.membership.importing import queries, schemas
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+from services.membership.posts.models import Assignment
+from tests.membership.factories.members import published_events, seed_member
+from tests.membership.factories.uploads import OPERATOR, REGISTER, Upload, appoint
+
+HEADER = "Medlemsnr;Namn;Kommun;Förening;Uppdrag"
+
+
+@pytest.fixture
+def upload(database: Database, vault: Vault):
+    def read(*lines: str, caller=OPERATOR) -> Upload:
+        return Upload(database, vault, content="\n".join(lines).encode(), caller=caller)
+
+    return read
+
+
+def posts(database: Database) -> list[str]:
+    with database.read_only() as session:
+        tree, held = load_tree(session), session.scalars(select(Assignment))
+        return sorted(f"{tree.get(each.unit).name}: {each.title or each.role}" for each in held)
+
+
+def homes(database: Database) -> Counter[str]:
+    with database.read_only() as session:
+        tree = load_tree(session)
+        return Counter(tree.get(unit).name for unit in session.scalars(select(Member.unit)))
+
+
+def test_real_register_gets_in_with_proposed_answers(database: Database, vault: Vault) -> None:
+    first = Upload(database, vault, content=REGISTER.read_bytes()).preview()
+    assert {key: each.rows for key, each in first.findings.items()} == {
+        "new_associations": 193,
+        "paid_year": 274,
+        "posts": 13,
+        "union": 154,
+        "unreadable:email": 5,
+        "several:email": 1,
+        "no_joining_day:joined_on": 6,
+    }
+    assert first.findings["new_associations"].title == "6 associations do not exist yet"
+    assert homes(database) == {}
+
+    assert first.apply().statuses == ["created"] * 300
+
+    assert len(homes(database)) == 3 + 6
+    with database.read_only() as session:
+        paid = Counter(day and day.year for day in session.scalars(select(Member.paid_until)))
+    assert paid == {2025: 30, 2026: 224, 2027: 20, None: 26}
+    assert [each for each in posts(database) if each.endswith(": chair")] == [
+        "Dalby S-förening: chair",
+        "Lund: chair",
+        "Norra Fäladens S-förening: chair",
+    ]
+    assert len(posts(database)) == 14
+    again = Upload(database, vault, content=REGISTER.read_bytes()).preview()
+    assert again.statuses == ["unchanged"] * 300
+
+
+@pytest.mark.parametrize(
+    ("cell", "expected"),
+    [
+        ("Ordf. och kassör", ["Dalby: chair", "Dalby: treasurer"]),
+        ("Ordförande i arbetarekommunen", ["Lund: chair"]),
+        ("Kassör, Lunds arbetarekommun", ["Lund: treasurer"]),
+        ("Sekreterare (Dalby)", ["Dalby: secretary"]),
+        ("Kassör / f.d. ordförande", ["Dalby: treasurer"]),
+        ("f.d. ordförande och kassör", []),
+        ("Ordförande 2010-2014", []),
+        ("Ordförande, avgått 2019", []),
+        ("Ordförnade", ["Dalby: Ordförnade"]),
+        ("Ordförande i valberedningen", ["Dalby: Ordförande i valberedningen"]),
+        ("Ordförande Malmö", ["Dalby: Ordförande Malmö"]),
+        ("Medlem", []),
+    ],
+)
+def test_only_certain_post_gives_rights(database: Database, upload, cell: str, expected) -> None:
+    assert upload(HEADER, f"1;Bo Ek;Lund;Dalby;{cell}").preview().apply().statuses == ["created"]
+    assert posts(database) == expected
+
+
+def test_rival_chairs_are_asked_and_titles_are_numbered(database: Database, upload) -> None:
+    lines = HEADER, "1;Bo Ek;Lund;;ordförande, ledamot", "2;Al Ek;Lund;;ordförande, ledamot"
+    first = upload(*lines).preview()
+    assert first.findings["doubtful_posts"].rows == 2
+    first.apply()
+    assert posts(database) == ["Lund: Ledamot", "Lund: Ledamot 2"]
+    upload(*lines).preview({"doubtful_posts": "add"}).apply()
+    assert posts(database)[2:] == ["Lund: chair", "Lund: chair"]
+    assert (
+        upload(HEADER, "3;Cia Ek;Lund;;ordförande").preview().findings["doubtful_posts"].answer
+        == "skip"
+    )
+
+
+def test_post_is_left_out_with_its_association(database: Database, upload) -> None:
+    skipped = upload(HEADER, "1;Bo Ek;Lund;Dalby;ordförande").preview({"new_associations": "skip"})
+    assert "post_without_unit:posts" in skipped.apply().findings
+    assert (homes(database), posts(database)) == ({"Lund": 1}, [])
+
+
+def test_holder_gets_further_post_only_when_asked(database: Database, upload) -> None:
+    upload(HEADER, "1;Bo Ek;Lund;;kassör").preview({"posts": "invite"}).apply()
+    assert "imported" not in published_events(database)[-1][1]
+    assert upload(HEADER, "1;Bo Ek;Lund;;ordförande").preview().statuses == ["unchanged"]
+    upload(HEADER, "1;Bo Ek;Lund;;ordförande").preview({"more_posts": "add"}).apply()
+    assert posts(database) == ["Lund: chair", "Lund: treasurer"]
+
+
+def test_misspelt_units_are_asked_once_each(database: Database, upload) -> None:
+    cells = ["Mlamö;", "Mlamö;", "Lunds arbetarkomun;", "Atlantis;", "Lund;Dalby S-förening"]
+    cells += ["Lund;Dalby s-förening", "Lund;Dalbi", "Lund;Östra", "Lund;Västra"]
+    first = upload(HEADER, *(f"{n};Bo Ek{n};{each};" for n, each in enumerate(cells, 1))).preview()
+    assert first.findings["similar_unit:Mlamö"].rows == 2
+    assert first.findings["unknown_unit:Atlantis"].answer == "skip"
+    assert first.apply().statuses.count("rejected") == 1
+    assert homes(database) == {
+        "Malmö": 2,
+        "Lund": 1,
+        "Dalby S-förening": 3,
+        "Östra": 1,
+        "Västra": 1,
+    }
+
+
+def test_registrar_creates_no_association(database: Database, vault: Vault, upload) -> None:
+    caller, _ = appoint(database, vault, "registrar")
+    done = upload(HEADER, "1;Bo Ek;Malmö;Centrum;", caller=caller).preview().apply()
+    assert ("no_association:association" in done.findings, homes(database)) == (True, {"Malmö": 2})
+
+
+def test_guarded_cell_of_holder_is_left_out(database: Database, vault: Vault, upload) -> None:
+    caller, _ = appoint(database, vault, "registrar")
+    chair, _ = appoint(database, vault, "chair")
+    lines = "id;E-post;Betald till", f"{chair.subject};ny@example.org;2030-12-31"
+    done = upload(*lines, caller=caller).preview().apply()
+    assert (done.rows[0].fields, list(done.findings)) == (["paid_until"], ["guarded:email"])
+
+
+def test_bad_cell_overwrites_nothing(database: Database, vault: Vault, upload) -> None:
+    seed_member(database, vault, member_number="1", name="Bo Ek", email="bo@example.org")
+    done = upload("Medlemsnr;Förnamn;Efternamn;E-post;Inträde", "1;;Ek;saknas;2099").preview()
+    assert done.statuses == ["unchanged"]
+    assert list(done.findings) == ["unreadable:email", "impossible:joined_on", "half_name:name"]
+
+
+def test_repeated_number_stays_with_first_person(upload) -> None:
+    lines = HEADER, "1;Bo Ek;Lund;;", "1;Al Ek;Lund;;", "1;Bo Ek;Lund;;", ";;;;", "Summa Lund;3;;;"
+    done = upload(*lines).preview().apply()
+    assert done.statuses == ["created", "created", "rejected"]
+    assert done.findings["repeated:member_number"].rows == 1
+    assert upload(*lines).preview().statuses == ["unchanged", "unchanged", "rejected"]
+
+
+def test_name_alone_makes_no_second_member(database: Database, vault: Vault, upload) -> None:
+    seed_member(database, vault, name="Bo Ek")
+    done = upload("Namn;Kommun", "Bo Ek;Malmö", "Al Ek;Malmö", "Centrum;").preview()
+    assert done.statuses == ["rejected", "created", "rejected"]
+
+
+def test_wrong_column_is_named_with_its_rows(vault: Vault, upload) -> None:
+    first = upload("Medlemsnr;Namn;Kommun;E-post", *(f"{n};Bo Ek;Lund;Gatan {n}" for n in "123"))
+    finding = first.preview().findings["unreadable:email"]
+    assert finding.is_wrong_column
+    with first.open() as (session, stored):
+        query = schemas.ImportRowsQuery(finding=finding.id)
+        assert len(queries.list_rows(session, vault, OPERATOR, stored, query, "Test").items) == 3
+    first.apply().stored()
+    assert first.findings["unreadable:email"].examples == []
+
+
+def test_columns_and_answers_are_remembered_by_unit(upload) -> None:
+    lines = "Kod;Vem;Kommun;Betalt;Fack", "1;Bo Ek;Malmö;2025;Kommunal"
+    fields = ["member_number", "name", "unit", "paid_until", "union.organisation"]
+    upload(*lines).preview({"paid_year": "skip", "union": "consented"}, fields).apply()
+
+    second = upload(*lines).preview()
+
+    assert [column.field for column in second.table.columns] == fields
+    assert [each.answer for each in second.findings.values()] == ["skip", "skip"]
+    assert upload(*lines, caller=replace(OPERATOR, unit="1280")).table.columns[0].field is None
+
+
+def test_status_ends_membership_only_if_answered(database: Database, vault: Vault, upload) -> None:
+    member_id = seed_member(database, vault, member_number="1")
+    first = upload("Medlemsnr;Status", "1;Avliden")
+    assert first.preview({"leaves": "skip"}).statuses == ["unchanged"]
+    assert first.preview().apply(ended=1).statuses == ["ended"]
+    with database.read_only() as session:
+        member = session.get_one(Member, member_id)
+        assert (member.left_on, member.reason) == (clock.today(), "death")

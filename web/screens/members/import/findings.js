@@ -1,0 +1,140 @@
+/** What the service has to say about a file, once for each cause: questions, warnings and rejections. */
+
+/** @import { IconName } from "../../../types.js" */
+/** @import { Import, Show } from "./imports.js" */
+import { get, post } from "../../../api/client.js";
+import { openDialog } from "../../../parts/dialog.js";
+import { html, nothing } from "../../../parts/html.js";
+import { icon } from "../../../parts/icon.js";
+import { button, card, rows } from "../../../parts/layout.js";
+import { loadOnce, part } from "../../../parts/loading.js";
+import { act } from "../../../parts/notice.js";
+import { t } from "../../../texts/app/index.js";
+import { formatNumber } from "../../../texts/formats.js";
+import { language } from "../../../texts/language.js";
+import { readTable } from "./columns.js";
+import { pathOf } from "./imports.js";
+import { loadRows, nameOf, rowsTable } from "./rows.js";
+
+/** @typedef {Membership["ImportFinding"]} Finding */
+
+/** @type {Record<string, IconName>} */
+const ICONS = {
+  unit: "network",
+  association: "network",
+  posts: "circle-user",
+  email: "mail",
+  phone: "phone",
+  paid_until: "calendar-days",
+  joined_on: "calendar-days",
+  left_on: "log-out",
+  reason: "log-out",
+  "union.organisation": "key-round",
+};
+const NAMED_HOLDERS = 2;
+
+/**
+ * @param {Import} upload
+ * @param {Finding} finding
+ */
+function showRows(upload, finding) {
+  const view = rowsTable(upload, { finding: finding.id }, finding.title, finding.rows, finding.field);
+  return openDialog(finding.title, view, { isWide: true });
+}
+
+/** @param {Finding} finding */
+function examplesOf({ examples, more_examples, field }) {
+  const texts = examples.map(({ text, rows: count }) =>
+    field === "association" ? `${text} (${formatNumber(count)})` : t("import.quoted", { text }),
+  );
+  const list = texts.join(", ");
+  return more_examples ? t("import.and_more", { list, count: more_examples }) : list;
+}
+
+/**
+ * Returns the function that draws the line below a question. Posts name their unit and holder.
+ * @param {Import} upload
+ * @param {Finding} finding
+ */
+function aboutQuestion(upload, finding) {
+  const link = html`<button type="button" class="import-link" aria-label="${t("import.show_rows")}: ${finding.title}"
+    @click=${() => showRows(upload, finding)}>${t("import.show_rows")}</button>`;
+  if (finding.field === "posts" && finding.examples.length) {
+    const first = loadRows(upload, { finding: finding.id }, NAMED_HOLDERS);
+    const holders = () => first.value?.items.map((row) => `${row.posts.join("; ")}: ${nameOf(row)}. `);
+    return () => html`${finding.about} ${holders()}${link}`;
+  }
+  const sentences = [examplesOf(finding), t("import.row_count", { count: finding.rows })].filter(Boolean);
+  return () => html`${sentences.join(". ")}. ${finding.about} ${link}`;
+}
+
+/**
+ * Previews the file again, with another answer.
+ * @param {Import} upload
+ * @param {Finding} finding
+ * @param {Show} show
+ */
+function answerMenu(upload, { key, title, choices, answer }, show) {
+  /** @param {Event & {target: HTMLSelectElement}} event */
+  const change = ({ target: { value } }) =>
+    act(async () => {
+      const table = await readTable(upload);
+      const body = { fields: table.columns.map((each) => each.field), answers: { ...table.answers, [key]: value } };
+      show(await post("/membership/imports/{import_id}/preview", { ...pathOf(upload), body }));
+    });
+  return html`<select class="ds-input" aria-label=${title} autocomplete="off" ?disabled=${!upload.is_mine} @change=${change}>
+    ${choices.map(({ value, label }) => html`<option value=${value} ?selected=${value === answer}>${label}</option>`)}</select>`;
+}
+
+/** @param {Finding} finding */
+const leadOf = ({ field, kind }) => icon(ICONS[field ?? ""] ?? (kind === "rejection" ? "x" : "file-text"));
+
+/**
+ * @param {Import} upload
+ * @param {Finding[]} findings
+ * @param {"warning" | "rejection"} kind
+ */
+function listCard(upload, findings, kind) {
+  const entries = findings
+    .filter((each) => each.kind === kind)
+    .map((each) => ({
+      lead: leadOf(each),
+      title: each.title,
+      about: [each.about, examplesOf(each)].filter(Boolean).join(" "),
+      end: button(t("import.show_rows"), () => showRows(upload, each), { variant: "tertiary", about: each.title }),
+    }));
+  const title = t(upload.applied_at ? `import.${kind}.done` : `import.${kind}`);
+  return entries.length ? card({ title }, rows(entries)) : nothing;
+}
+
+/**
+ * Starts to load the findings, and returns the function that draws them. Only a preview has `changes`.
+ * @param {Import} upload
+ * @param {{show: Show, back: () => void}} [changes]
+ */
+export function findingCards(upload, changes) {
+  const loaded = loadOnce(async () => {
+    const options = { ...pathOf(upload), query: { language } };
+    const { findings } = await get("/membership/imports/{import_id}/findings", options);
+    const asked = findings.filter((each) => changes && each.kind === "question");
+    return { findings, questions: asked.map((finding) => ({ finding, about: aboutQuestion(upload, finding) })) };
+  });
+  return () =>
+    part(loaded, ({ findings, questions }) => {
+      const lists = html`${listCard(upload, findings, "rejection")}${listCard(upload, findings, "warning")}`;
+      if (!changes) return html`<div class="import-findings">${lists}</div>`;
+      const entries = questions.map(({ finding, about }) => ({
+        lead: leadOf(finding),
+        title: finding.title,
+        about: about(),
+        end: answerMenu(upload, finding, changes.show),
+      }));
+      const wrong = findings.filter((each) => each.is_wrong_column);
+      const alert = html`<div class="ds-alert" data-color="warning" role="alert">
+        ${wrong.map(({ title }) => html`<p><b>${title}.</b></p>`)}<p>${t("import.wrong_column")}</p>
+        ${upload.is_mine ? html`<div class="buttons">${button(t("import.choose_columns"), changes.back)}</div>` : nothing}</div>`;
+      const title = t("import.questions", { count: entries.length });
+      return html`<div class="import-findings">
+        ${wrong.length ? alert : nothing}${entries.length ? card({ title }, rows(entries)) : nothing}${lists}</div>`;
+    });
+}

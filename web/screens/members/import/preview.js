@@ -1,0 +1,105 @@
+/** The last two steps: what the file would do, and what it did. */
+
+/** @import { Import, Show } from "./imports.js" */
+import { download, post } from "../../../api/client.js";
+import { addressOf } from "../../../parts/address.js";
+import { confirm } from "../../../parts/dialog.js";
+import { Invalid } from "../../../parts/errors.js";
+import { openForm } from "../../../parts/form.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, card } from "../../../parts/layout.js";
+import { act } from "../../../parts/notice.js";
+import { t } from "../../../texts/app/index.js";
+import { formatDay, formatNumber } from "../../../texts/formats.js";
+import { language } from "../../../texts/language.js";
+import { findingCards } from "./findings.js";
+import { cancelButton, PURPOSE, pathOf, problemAlert } from "./imports.js";
+import { rowsCard } from "./rows.js";
+
+/** @param {Import} upload */
+const summary = ({ counts }) =>
+  t("import.summary", {
+    created: formatNumber(counts.created),
+    changed: formatNumber(counts.changed),
+    ended: formatNumber(counts.ended),
+  });
+
+/** @param {Import} upload */
+function rejectedNotice(upload) {
+  const count = upload.counts.rejected;
+  const options = { ...pathOf(upload), query: { language }, purpose: PURPOSE };
+  const save = () => download("/membership/imports/{import_id}/rejected.csv", options, t("import.rejected_name"));
+  if (!count) return nothing;
+  return html`<div class="heading letter import-rejected"><p>${t("import.rejected", { count })}</p>
+    ${button(t("import.download"), () => act(save), { icon: "download" })}</div>`;
+}
+
+/** @param {Import} upload */
+const manyEnded = ({ counts, members }) => html`<p class="ds-alert" data-color="danger">
+  ${t("import.ends_many", { ended: formatNumber(counts.ended), members: formatNumber(members) })}</p>`;
+
+/** Asks first. To end many memberships, the user must type how many. @param {Import} upload */
+async function apply(upload) {
+  const [title, action] = [t("import.apply_title"), t("import.apply")];
+  const consequence = `${summary(upload)} ${t("import.final")}`;
+  /** @param {number | null} ended */
+  const start = async (ended) => {
+    await post("/membership/imports/{import_id}/apply", { ...pathOf(upload), body: { ended } });
+  };
+  if (!upload.ends_many) {
+    if (await confirm({ title, consequence, action, isDestructive: false })) await act(() => start(null));
+    return;
+  }
+  await openForm({
+    title,
+    submit: action,
+    fields: (fields) => html`${manyEnded(upload)}<p>${consequence}</p>${fields.input("ended", t("import.type_ended"))}`,
+    save: async (values) => {
+      const ended = Number(values.text("ended").replace(/\s/g, ""));
+      if (ended !== upload.counts.ended) throw new Invalid({ ended: t("import.wrong_ended") });
+      await start(ended);
+    },
+  });
+}
+
+/** The page's heading says how much of the file can be imported, and has the button. @param {Import} upload */
+export function previewHeading(upload) {
+  const { created, changed, ended, rejected } = upload.counts;
+  const count = created + changed + ended;
+  const [good, all] = [formatNumber(upload.rows - rejected), formatNumber(upload.rows)];
+  const title = rejected ? t("import.some_fit", { good, all }) : t("import.all_fit", { count: upload.rows });
+  const label = t(count === created ? "import.apply_members" : "import.apply_rows", { count });
+  return {
+    title: count || rejected ? title : t("import.no_changes"),
+    subtitle: `${t("import.nothing_yet")} ${summary(upload)}`,
+    actions: count && upload.is_mine ? button(label, () => apply(upload), { variant: "primary" }) : nothing,
+  };
+}
+
+/**
+ * Returns the function that draws the preview.
+ * @param {Import} upload
+ * @param {Show} show
+ * @param {() => void} back Returns to the columns.
+ */
+export function previewStep(upload, show, back) {
+  const [findings, rows] = [findingCards(upload, { show, back }), rowsCard(upload)];
+  const columns = upload.is_mine ? button(t("import.change_columns"), back) : html`<p>${t("import.not_mine")}</p>`;
+  return () => html`${upload.ends_many ? manyEnded(upload) : nothing}${findings()}${rejectedNotice(upload)}
+    <div class="buttons">${columns}${cancelButton(upload)}</div>${rows()}`;
+}
+
+/** Returns the function that draws what an import did, also one that stopped halfway. @param {Import} upload */
+export function resultStep(upload) {
+  const [findings, rows] = [findingCards(upload), rowsCard(upload)];
+  const isWhole = upload.status === "applied";
+  const partly = t("import.partly", { done: formatNumber(upload.rows_done), count: upload.rows });
+  return () =>
+    html`${card(
+      { title: t(isWhole ? "import.done" : "import.stopped") },
+      html`${problemAlert(upload)}<p><b>${summary(upload)}</b> ${isWhole ? nothing : partly}</p>${rejectedNotice(upload)}
+      <p class="soft">${t("import.expires", { day: formatDay(upload.expires_at) })}</p>
+      <div class="buttons">${button(t("import.to_overview"), addressOf("/"), { variant: "primary" })}
+        ${button(t("import.to_members"), addressOf("/members"))}</div>`,
+    )}${findings()}${rows()}`;
+}

@@ -9815,6 +9815,7 @@ components:
           - missed
           - no_target
           - no_baseline
+          - not_started
           description: This list may grow within the version. Accept values that you do not know.
         previous:
           type: string
@@ -9825,6 +9826,7 @@ components:
           - missed
           - no_target
           - no_baseline
+          - not_started
           description: This list may grow within the version. Accept values that you do not know.
         version:
           type: integer

@@ -39,6 +39,7 @@ class PeopleFacts:
     member education by theirs. `willing` agreed on theirs to take a task.
     `vacancies` are the unit's own posts, and `vacated_on` is when one of them last ended.
     `without_members` lists the units, from `unit` down, that have no members.
+    `just_started` lists those that got their first members in the last week.
     """
 
     unit: UnitCode
@@ -49,6 +50,7 @@ class PeopleFacts:
     vacancies: list[str]
     vacated_on: date | None = None
     without_members: list[UnitCode] = field(default_factory=list)
+    just_started: list[UnitCode] = field(default_factory=list)
 
 
 @dataclass(frozen=True, kw_only=True)

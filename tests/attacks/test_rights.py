@@ -93,6 +93,7 @@ FROM_ANY_UNIT = {
     "GET /snapshots/{snapshot_id}",
     "GET /targets",
     "GET /weak-units",
+    "GET /years",
     "GET /freshness",
     "GET /transport",
 }

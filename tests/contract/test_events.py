@@ -62,7 +62,7 @@ COURSES = (
     "study_circle",
     "argument_training",
 )
-STATUSES = ("met", "on_pace", "behind", "missed", "no_target", "no_baseline")
+STATUSES = ("met", "on_pace", "behind", "missed", "no_target", "no_baseline", "not_started")
 
 UNIT: Body = {
     "code": "unit",

@@ -32,6 +32,7 @@ PEOPLE = [
     (7005, "Viktor Verksson", "viktor@example.org", "Malmö", date(2018, 3, 1)),
     (7006, "Stina Stavfel", "stina@example.org", "Atlantis", date(2020, 3, 1)),
 ]
+RECIPIENTS = ("Petra Partsson", "Maja Medlemsson")
 
 
 @pytest.fixture
@@ -90,7 +91,7 @@ def take_picture(page: Page, name: str) -> None:
 def expect_steps_done(page: Page, system: System, count: int) -> None:
     system.settle()
     follow(page, "Översikt")
-    expect(page.locator(".first-day")).to_contain_text(f"{count} av 4 steg klara")
+    expect(page.locator(".first-day")).to_contain_text(f"{count} av 6 steg klara")
 
 
 def set_up_party(page: Page, system: System, home: Path) -> None:
@@ -100,6 +101,8 @@ def set_up_party(page: Page, system: System, home: Path) -> None:
     link = fork_server.samtal(["setup", *options], home, system.running["access"].env).stdout
     create_passkey(page, link.strip(), "Ordförande i hela partiet")
     expect_steps_done(page, system, 0)
+    expect(page.get_by_text("Inget väntar på er den här veckan.")).to_be_visible()
+    expect(page.locator("[data-goal=members_recruited]")).to_contain_text("Inte igång")
     check(page)
     take_picture(page, "checklist")
     follow(page, "Ange namn")
@@ -146,6 +149,34 @@ def import_register(page: Page, home: Path) -> None:
     assert "Stina Stavfel" in rejected
 
 
+def state_fee(page: Page) -> None:
+    follow(page, "Ange avgift")
+    page.locator("[name=fee_text]").fill("300 kronor om året")
+    click(page, "Spara")
+    expect(page.locator(".notice")).to_contain_text("Inställningarna är sparade.")
+
+
+def name_recipients(page: Page) -> None:
+    follow(page, "Utse mottagare")
+    click(page, "Utse: Hela partiet")
+    dialog = page.get_by_role("dialog")
+    for number, name in enumerate(RECIPIENTS, 1):
+        click(dialog, f"Välj: Mottagare {number}")
+        dialog.get_by_role("searchbox").fill(name)
+        click(dialog, name)
+    click(dialog, "Spara")
+    expect(row_of(page, "Mottagare", "Hela partiet")).to_contain_text(", ".join(RECIPIENTS))
+
+
+def expect_new_party(page: Page) -> None:
+    """No district is silent, and there are no earlier years to choose."""
+    page.wait_for_load_state("networkidle")
+    expect(page.get_by_label("År", exact=True).locator("option")).to_have_text([str(today().year)])
+    follow(page, "Enheter")
+    expect(row_of(page, "Enheter", "Gotland")).to_contain_text("Inte igång")
+    expect(page.get_by_text("Tyst i över 90 dagar")).to_have_count(0)
+
+
 def set_targets(page: Page) -> None:
     follow(page, "Sätt mål")
     expect(page.get_by_text("saknar medlemmar i 287 av 290 arbetarekommuner")).to_be_visible()
@@ -161,7 +192,8 @@ def set_targets(page: Page) -> None:
 
 
 def appoint_officers(chair: Page) -> None:
-    follow(chair, "Uppdrag")
+    expect(chair.locator(".first-day")).to_contain_text("1 av 6 steg klara")
+    follow(chair, "Utse funktionärer")
     fill_vacancy(chair, "Medlemsansvarig", "Maja Medlemsson", "se namn, telefon och e-post")
     fill_vacancy(chair, "Verksamhetsansvarig", "Viktor Verksson", "planera möten")
     expect(row_of(chair, OWN, "Viktor Verksson")).to_contain_text("Inbjuden")
@@ -208,6 +240,10 @@ def test_checklist_leads_from_setup_to_branch_officers(
     set_up_party(party, empty, tmp_path)
     import_register(party, tmp_path)
     expect_steps_done(party, empty, 2)
+    state_fee(party)
+    expect_steps_done(party, empty, 3)
+    name_recipients(party)
+    expect_steps_done(party, empty, 4)
     follow(party, "Utse ordförande")
     expect(party.get_by_text("samtal mailbox")).to_be_visible()
     click(party, "Avsluta: Petra Partsson")
@@ -218,8 +254,9 @@ def test_checklist_leads_from_setup_to_branch_officers(
     expect(row_of(party, BELOW, "Dan Distriktsson")).to_contain_text("Inbjuden")
     row_of(party, BELOW, "Dan Distriktsson").scroll_into_view_if_needed()
     take_picture(party, "chairs")
-    expect_steps_done(party, empty, 3)
+    expect_steps_done(party, empty, 5)
     set_targets(party)
+    expect_new_party(party)
 
     with new_device(browser, empty) as district:
         accept_invitation(district, empty, "dan@example.org", "Ordförande i Skåne")

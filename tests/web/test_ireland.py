@@ -117,13 +117,10 @@ def follow_checklist(leader: Visitor, ireland: Installation) -> None:
     def next_step(done: int, link: str) -> None:
         ireland.system.settle()
         leader.page.goto("/")
-        expect(leader.page.locator(".first-day")).to_contain_text(f"{done} of 4 steps done")
+        expect(leader.page.locator(".first-day")).to_contain_text(f"{done} of 6 steps done")
         leader.click(link, "link")
 
-    next_step(0, "Set the name")
-    leader.fill({"The movement's name": "Fair Fares"})
-    leader.save("Save", "The settings are saved.")
-
+    # units.csv has given the name.
     next_step(1, "Import a file")
     (ireland.home / "register.csv").write_text(REGISTER, "utf-8")
     leader.page.get_by_label("File of members").set_input_files(ireland.home / "register.csv")
@@ -136,10 +133,22 @@ def follow_checklist(leader: Visitor, ireland: Installation) -> None:
     leader.click("Import")
     expect(leader.page.get_by_role("heading", name="The file is imported")).to_be_visible()
 
-    next_step(2, "Appoint the convenor")
+    next_step(2, "State the fee")
+    leader.page.locator("[name=fee_text]").fill("20 euro a year")
+    leader.save("Save", "The settings are saved.")
+
+    next_step(3, "Name recipients")
+    leader.click("Appoint: The whole movement")
+    for number, name in enumerate(("Aoife Byrne", "Orla Ryan"), 1):
+        leader.click(f"Choose: Recipient {number}")
+        leader.page.get_by_role("dialog").get_by_role("searchbox").fill(name)
+        leader.page.get_by_role("dialog").get_by_role("button", name=name).click()
+    leader.save("Save", "The recipients are saved.")
+
+    next_step(4, "Appoint the convenor")
     leader.appoint("Convenor, West", "Declan Walsh")
 
-    next_step(3, "Set targets")
+    next_step(5, "Set targets")
     leader.click(f"Set targets for {today().year}")
     leader.page.get_by_role("dialog").locator("[name=public_meetings]").fill("80")
     leader.save("Save", "The targets are saved.")

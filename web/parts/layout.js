@@ -2,11 +2,9 @@
 
 import { t } from "../texts/common/index.js";
 /** @import { Content, IconName } from "../types.js" */
-import { formatDate, formatNumber, formatPhone, thisYear } from "../texts/formats.js";
+import { formatDate, formatNumber, formatPhone } from "../texts/formats.js";
 import { html, keyed, nothing } from "./html.js";
 import { icon } from "./icon.js";
-
-const FIRST_YEAR = 2018;
 
 /**
  * A screen. Its title is also the browser tab's, unless `tabTitle` is given: the history must not hold names.
@@ -143,19 +141,6 @@ export function countBars(entries, { isQuiet = false } = {}) {
   return html`<ul class="count-bars ${isQuiet ? "quiet" : ""}">${entries.map(
     ({ label, count }) => html`<li><span>${label}</span> ${bar(count / most)} <b>${formatNumber(count)}</b></li>`,
   )}</ul>`;
-}
-
-/**
- * A choice among the years since the programme began.
- * @param {number} chosen
- * @param {(year: number) => void} choose
- */
-export function yearMenu(chosen, choose) {
-  const recent = Array.from({ length: thisYear() - FIRST_YEAR + 1 }, (_, index) => FIRST_YEAR + index);
-  const years = [...new Set([chosen, ...recent])].sort((a, b) => b - a);
-  const onChange = (/** @type {Event & {target: HTMLSelectElement}} */ event) => choose(Number(event.target.value));
-  return html`<select class="ds-input year" aria-label=${t("goals.year")} autocomplete="off" @change=${onChange}>
-    ${years.map((year) => html`<option ?selected=${year === chosen}>${year}</option>`)}</select>`;
 }
 
 /** Encoded, since strangers write these: an e-mail address can hold `?bcc=`. @param {string} address */

@@ -10,9 +10,20 @@ from sqlalchemy import String, types
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base
+from infra.programme.current import PROGRAMME
+from infra.programme.model import Programme
 from infra.validation.fields import Text
 
 DEFAULT_COLOUR = "#0d6b7a"
+
+
+def name_in_programme(programme: Programme) -> str | None:
+    """Return the root's name in `units.csv`, unless that only says "the party"."""
+    name, level = programme.root.name, programme.levels["party"]
+    return None if name.casefold() in map(str.casefold, level.the.values()) else name
+
+
+DEFAULT_NAME = name_in_programme(PROGRAMME)
 
 
 class Organisation(Base):
@@ -74,7 +85,7 @@ class OrganisationRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class OrganisationResponse:
-    """The name and the logo are null until they are set. The logo is a data URL."""
+    """The name defaults to the programme's, if it has one. The logo is a data URL, or null."""
 
     name: str | None
     colour: str

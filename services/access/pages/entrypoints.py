@@ -15,6 +15,7 @@ from infra.service import Service
 from services.access.pages import files, unit_search
 from services.access.pages.branding import (
     DEFAULT_COLOUR,
+    DEFAULT_NAME,
     MAX_BODY,
     Organisation,
     OrganisationRequest,
@@ -60,7 +61,9 @@ class PageEntrypoints(Service):
     @route("GET", "/organisation", None, response=OrganisationResponse)
     def get_organisation(self, session: Session) -> Raw:
         """Get the organisation's name, colour and logo. No token is needed."""
-        organisation = session.get(Organisation, ROOT) or Organisation(colour=DEFAULT_COLOUR)
+        organisation = session.get(Organisation, ROOT) or Organisation(
+            name=DEFAULT_NAME, colour=DEFAULT_COLOUR
+        )
         body = as_json(organisation, OrganisationResponse)
         # The ETag saves every page from loading the logo again.
         return Raw.tagged(body, "application/json")
@@ -75,7 +78,8 @@ class PageEntrypoints(Service):
         """
         if self.caller.unit != ROOT:
             raise Forbidden("These settings apply to the whole party. Use a party-wide token.")
-        organisation = Organisation(unit=ROOT, name=body.name, colour=body.colour, logo=body.logo)
+        name = body.name or DEFAULT_NAME
+        organisation = Organisation(unit=ROOT, name=name, colour=body.colour, logo=body.logo)
         check_caller(session, self.caller)
         upsert_all(session, Organisation, [organisation], "name", "colour", "logo")
         return organisation
@@ -86,4 +90,4 @@ class PageEntrypoints(Service):
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             organisation = session.get(Organisation, ROOT)
-            return Party(name=organisation.name if organisation else None)
+            return Party(name=organisation.name if organisation else DEFAULT_NAME)

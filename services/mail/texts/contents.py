@@ -129,7 +129,7 @@ class ContentReader:
         week = read_week(self.lookups, self.tree, unit)
         if week.missing:
             raise Unavailable(f"{week.missing[0]} does not answer. Try again in a few seconds.")
-        return week.things
+        return [] if week.not_started else week.things
 
     def _monday_contents(self, message: Message, unit: str, ids: list[UUID]) -> Contents:
         """Return the content for each current officer, unless there is nothing to do."""

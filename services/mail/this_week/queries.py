@@ -42,8 +42,9 @@ def read_week(lookups: Lookups, tree: Tree, unit: str) -> WeekResponse:
     is_local = tree.check_known(unit).kind not in ABOVE_BRANCHES
     sources = [each for each in RESPONSE_TYPES if is_local or each != "training"]
     responses = _fetch_all(lookups, WeekRequest(unit=unit), sources)
+    facts = _facts(tree, unit, responses)
     return WeekResponse(
-        things=things_to_do(_facts(tree, unit, responses)), missing=_missing(responses)
+        things=things_to_do(facts), not_started=facts.not_started, missing=_missing(responses)
     )
 
 

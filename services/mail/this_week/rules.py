@@ -58,9 +58,13 @@ class Thing:
 
 @dataclass(frozen=True, kw_only=True)
 class WeekResponse:
-    """The most urgent thing comes first. The services in `missing` did not answer."""
+    """The most urgent thing comes first. The services in `missing` did not answer.
+
+    A unit without members is `not_started`.
+    """
 
     things: list[Thing]
+    not_started: bool
     missing: list[Source]
 
 
@@ -119,6 +123,10 @@ class Facts:
     branches: Sequence[Calendar] = ()
     goals: Sequence[GoalPace] = ()
 
+    @property
+    def not_started(self) -> bool:
+        return self.people is not None and self.people.unit in self.people.without_members
+
 
 def call_newcomers(facts: Facts) -> Thing | None:
     """New members wait for their welcome call."""
@@ -167,18 +175,14 @@ def plan_meeting(facts: Facts) -> Thing | None:
     """Nothing is planned for the next 30 days."""
     if not facts.calendar or not _is_empty(facts.calendar, facts.today):
         return None
-    is_undone = _has_no_recent_activity(facts.calendar, facts.today) and _has_members(
-        facts.calendar, facts
-    )
+    is_undone = _is_quiet(facts.calendar, facts)
     return Thing(kind="plan_meeting", day=facts.calendar.last_on, is_undone=is_undone)
 
 
 def support_branches(facts: Facts) -> Thing | None:
     """Branches below have members, but nothing planned and nothing held in the last week."""
     empty = [each for each in facts.branches if _is_empty(each, facts.today)]
-    count = sum(
-        _has_no_recent_activity(each, facts.today) and _has_members(each, facts) for each in empty
-    )
+    count = sum(_is_quiet(each, facts) for each in empty)
     return Thing(kind="support_branches", count=count, is_undone=True) if count else None
 
 
@@ -206,7 +210,9 @@ RULES = (
 
 
 def things_to_do(facts: Facts) -> list[Thing]:
-    return [thing for rule in RULES if (thing := rule(facts))]
+    """A unit that has not started gets no advice, but somebody must still call the curious."""
+    rules = (call_prospects,) if facts.not_started else RULES
+    return [thing for rule in rules if (thing := rule(facts))]
 
 
 def sort_for_posts(things: Sequence[Thing], posts: Collection[str]) -> list[Thing]:
@@ -225,13 +231,13 @@ def _remedy(counts: str) -> Remedy:
     return "talk" if is_elsewhere else WEEKLY_COUNTERS[counter]
 
 
-def _has_members(calendar: Calendar, facts: Facts) -> bool:
-    return not facts.people or calendar.unit not in facts.people.without_members
-
-
 def _is_empty(calendar: Calendar, today: date) -> bool:
     return calendar.next_on is None or calendar.next_on > today + PLANNING_HORIZON
 
 
-def _has_no_recent_activity(calendar: Calendar, today: date) -> bool:
-    return calendar.last_on is None or calendar.last_on + WEEK < today
+def _is_quiet(calendar: Calendar, facts: Facts) -> bool:
+    """Whether the unit has had members, but no activity, for more than a week."""
+    people = facts.people
+    if people and calendar.unit in (*people.without_members, *people.just_started):
+        return False
+    return calendar.last_on is None or calendar.last_on + WEEK < facts.today

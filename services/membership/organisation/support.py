@@ -37,6 +37,7 @@ from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.membership.member_details.member import Member, PastMembership, Transfer
 from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.started_units import has_members
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import SIGNS_OF_LIFE, count_facts, last_day
 from services.membership.organisation.commitments import Commitment
@@ -159,7 +160,8 @@ class NeedResponse:
     `heard_on` is the last day in the past year when the unit or a descendant was active. New
     members, conversations, activities, courses, new assignments and recorded commitments all count.
 
-    `silent` is true if the unit has been inactive for more than 90 days.
+    `silent` is true if the unit has been inactive for more than 90 days. A unit must have had
+    members in Samtal for that long, so a newly imported one is not silent.
 
     `open_follow_ups` counts the open agreements with the unit and its descendants. `follow_up_on`
     is the earliest of their planned end dates.
@@ -244,10 +246,12 @@ class UnitActivity:
     """The activity of a unit and its descendants in the past year.
 
     `active_on` is the last day with any activity, such as a new member or a conversation.
+    A unit `is_established` once it has had members in Samtal for longer than INACTIVE_AFTER.
     """
 
     members: int = 0
     change: int = 0
+    is_established: bool = False
     active_on: date | None = None
     vacancies: list[str] = field(default_factory=list)
     follow_up_days: list[date] = field(default_factory=list)
@@ -278,13 +282,14 @@ def get_support_need(session: Session, tree: Tree, unit: str, today: date) -> Ne
 
 def _need(node: Node, activity: UnitActivity, today: date) -> NeedResponse:
     inactive = activity.active_on is None or activity.active_on < today - INACTIVE_AFTER
-    need = len(activity.vacancies) + inactive + (activity.change < 0)
+    silent = inactive and activity.is_established
+    need = len(activity.vacancies) + silent + (activity.change < 0)
     return NeedResponse(
         unit=node.code,
         name=node.name,
         need=need if activity.members else 0,
         vacancies=activity.vacancies,
-        silent=inactive,
+        silent=silent,
         heard_on=activity.active_on,
         members=activity.members,
         members_a_year_ago=activity.members - activity.change,
@@ -307,7 +312,8 @@ def _activities(
         by_unit[unit].members += members
         by_unit[unit].change += change
         by_unit[unit].add_active_day(joined_on)
-    for unit, *days in _last_signs_of_life(session, by_unit, since):
+    for unit, is_established, *days in _last_signs_of_life(session, by_unit, since):
+        by_unit[unit].is_established |= is_established
         for day in days:
             by_unit[unit].add_active_day(day)
     for child, roles in vacancies_of_units(session, children).items():
@@ -320,7 +326,7 @@ def _activities(
 
 
 def _last_signs_of_life(session: Session, units: Collection[str], since: date) -> Iterable[Any]:
-    """Return one row per unit: the unit code, then the last date of each kind of activity.
+    """Return one row per unit: its code, whether it is established, and its last activities.
 
     Dates before `since` are ignored. New memberships do not count as activity here.
     """
@@ -335,7 +341,8 @@ def _last_signs_of_life(session: Session, units: Collection[str], since: date) -
     )
     days = [fulfilled.scalar_subquery(), appointed.scalar_subquery()]
     days += (last_day(fact, since) for fact in SIGNS_OF_LIFE)
-    return session.execute(select(Unit.code, *days).where(Unit.code.in_(units)))
+    is_established = has_members(before=since + YEAR - INACTIVE_AFTER)
+    return session.execute(select(Unit.code, is_established, *days).where(Unit.code.in_(units)))
 
 
 def _member_counts(units: Collection[str], since: date) -> CompoundSelect[Any]:

@@ -83,6 +83,12 @@ def year_sums(
     return {unit: int(total) for unit, total in rows}
 
 
+def first_year_with(session: Session, unit: str, measures: Sequence[str]) -> int | None:
+    matching = or_(*(_match(measure) for measure in measures))
+    query = select(func.min(YEAR.year)).where(YEAR.unit == unit, YEAR.value > 0, matching)
+    return cast("int | None", session.scalar(query))
+
+
 def first_tasks(session: Session, unit: str, year: int) -> Measures:
     of_year = (YEAR.unit == unit, YEAR.year == year, _match(FIRST_TASK))
     return {row.measure: row.value for row in session.execute(select(*YEAR).where(*of_year))}

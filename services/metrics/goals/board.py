@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from statistics import median
 from typing import NamedTuple
 
@@ -23,7 +23,15 @@ from services.metrics.counting.queries import (
 from services.metrics.counting.reported_totals import segment_totals, year_totals
 from services.metrics.goals import schemas
 from services.metrics.goals.pace import Period, as_number, pace_of_goal
-from services.metrics.goals.programme import GOALS, MEMBERS, PANEL_UNITS, Goal, Kind, goals_of
+from services.metrics.goals.programme import (
+    GOALS,
+    MEMBERS,
+    PANEL_UNITS,
+    SHARES,
+    Goal,
+    Kind,
+    goals_of,
+)
 from services.metrics.goals.targets.models import EffectiveTargets, effective_targets
 
 
@@ -166,6 +174,7 @@ class GoalReader:
         year, day, past = self.period
         stocks = goal.stocks if goal else STOCKS.union(*(each.stocks for each in GOALS.values()))
         flows = goal is None or not stocks
+        stocks |= MEMBERS.stocks
         measures = values_in_year(self.session, units, year, stocks=stocks, flows=flows)
         later = set(stocks)
         if past:
@@ -181,6 +190,11 @@ class GoalReader:
         value, target = goal.value(measures), targets.target(goal, unit)
         kind = self.tree.check_known(unit).kind
         pace = pace_of_goal(goal, value, target, self.period.year, self.period.day)
+        has_result = bool(value) or goal.kind in SHARES
+        # The party has its first chair from the start.
+        has_members = measures.get("members", 0) > (1 if kind == "party" else 0)
+        if target and not has_result and not has_members:
+            pace = replace(pace, status="not_started", rate_needed=None)
         return schemas.GoalResponse(
             key=goal.key,
             counts=goal.counts,

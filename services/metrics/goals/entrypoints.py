@@ -261,11 +261,16 @@ class GoalEntrypoints(WithLag):
 
     @internal("metrics:mail")
     def internal_get_week(self, body: WeekRequest) -> GoalPaces:
-        """Get how far a unit has come with the main goals that have a target."""
+        """Get how far a unit has come with the main goals that have a target.
+
+        There are none before the party is set up, since the programme's figures may not be its own.
+        """
         today = clock.today()
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, body.unit)
             reader = GoalReader(session, tree, Period(today.year, today))
+            if not queries.is_set_up(reader):
+                return GoalPaces(items=[])
             goals = [
                 reader.goals([body.unit], goal)[body.unit][0]
                 for goal in goals_of(tree.check_known(body.unit).kind, today.year)

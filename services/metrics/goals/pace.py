@@ -38,7 +38,7 @@ def requested_period(year: int | None, as_of: date | None = None) -> Period:
     return Period(as_of.year, as_of, past=True)
 
 
-STATUSES = ("met", "on_pace", "behind", "missed", "no_target", "no_baseline")
+STATUSES = ("met", "on_pace", "behind", "missed", "no_target", "no_baseline", "not_started")
 
 
 @dataclass(frozen=True)

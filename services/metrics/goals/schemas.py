@@ -63,7 +63,10 @@ class GoalResponse:
     local_target: Number
     """The target that the unit has set for itself."""
     status: Status
-    """How the value compares with the target and with what is expected by now."""
+    """How the value compares with the target and with what is expected by now.
+
+    A unit with a target, but neither members nor a result, is `not_started`.
+    """
     expected: Number
     """How much of the target should be reached by now."""
     gap: Number

@@ -14,7 +14,7 @@ from services.metrics.goals.leavers import ANY_UNIT
 from services.metrics.goals.pace import requested_period
 from services.metrics.goals.schemas import GoalsQuery
 from services.metrics.reports import schemas, snapshots
-from services.metrics.reports.follow_up import write_report
+from services.metrics.reports.follow_up import first_year, write_report
 
 
 class ReportEntrypoints(WithLag):
@@ -29,6 +29,11 @@ class ReportEntrypoints(WithLag):
         path = tree.path(query.unit)
         goals = [goal for goal in report.goals if leavers.may_read(self.caller, goal.counts, path)]
         return replace(report, goals=goals)
+
+    @route("GET", "/years", "metrics:read")
+    def get_years(self, session: Session) -> schemas.YearsResponse:
+        """The first year in which the party has figures."""
+        return schemas.YearsResponse(first=first_year(session))
 
     @route("POST", "/snapshots", "metrics:targets")
     def take_snapshot(self, body: schemas.SnapshotRequest) -> Created[schemas.SnapshotResponse]:

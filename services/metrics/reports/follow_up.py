@@ -4,18 +4,22 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
+from infra import clock
+from infra.events.feed_table import FeedHead
 from infra.organisation.tree import ROOT, Tree
 from infra.programme.current import PROGRAMME
 from infra.programme.vocabulary import WELCOME_CALL
 from infra.validation.schema import from_attributes
 from services.metrics.counting.counters import load_history
-from services.metrics.counting.queries import matches, values_in_year
+from services.metrics.counting.queries import first_year_with, matches, values_in_year
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS, Goal, Kind, goals_of
-from services.metrics.goals.schemas import GoalResponse
+from services.metrics.goals.schemas import FIRST_YEAR, GoalResponse
+from services.metrics.goals.targets.models import Target
 from services.metrics.reports import schemas, subtree
 from services.metrics.trends.panel_waves import panel_waves
 from services.metrics.trends.series import StepReader, cut_into_steps
@@ -60,6 +64,20 @@ def write_report(
         units=_units(reader, unit, key_figures) if has_data else [],
         commitments=subtree.commitments(reader, unit) if has_data else [],
     )
+
+
+def first_year(session: Session) -> int:
+    """Return the year of the installation, or the first earlier one with a target or reports.
+
+    The joining days of an imported register do not count. Only other joins are due a welcome call.
+    """
+    measures = [*subtree.REPORTED_MEASURES.values(), f"{WELCOME_CALL}.due"]
+    years = [
+        clock.day_of(session.scalars(select(FeedHead.created_at)).one()).year,
+        first_year_with(session, ROOT, measures),
+        session.scalar(select(func.min(Target.year))),
+    ]
+    return max(FIRST_YEAR, min(year for year in years if year))
 
 
 def _has_data(reader: GoalReader, unit: str) -> bool:

@@ -170,3 +170,8 @@ class SnapshotResponse(SnapshotSummary):
 
     checksum: str
     content: Annotated[str, StoredContent()]
+
+
+@dataclass(frozen=True, kw_only=True)
+class YearsResponse:
+    first: int

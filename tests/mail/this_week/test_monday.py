@@ -31,6 +31,7 @@ class Sources(FakeLookups):
     posts: list[weeks.Officer] = field(default_factory=list)
     down: str | None = None
     is_done: bool = False
+    facts: weeks.PeopleFacts | None = None
 
     def officers(self, unit: str) -> list[weeks.Officer]:
         return self.posts
@@ -39,7 +40,7 @@ class Sources(FakeLookups):
         if source == self.down:
             raise Unavailable
         waiting = None if self.is_done else weeks.Group(count=3, first_on=DAY)
-        people = weeks.PeopleFacts(unit="1280", newcomers=waiting, vacancies=[])
+        people = self.facts or weeks.PeopleFacts(unit="1280", newcomers=waiting, vacancies=[])
         planned = weeks.Calendar(unit="1280", last_on=None, next_on=clock.today())
         return {
             "membership": weeks.PeopleOfUnits(items=[people]),
@@ -81,6 +82,19 @@ def test_officer_gets_one_mail_with_own_links(
     assert "1. Set the next meeting\n" in english.text
     assert "2. Call 3 new members\n" in english.text
     assert "/calls" not in english.text
+
+
+def test_branch_without_members_gets_no_mail(
+    office: Office, sources: Sources, smtp: SmtpServer
+) -> None:
+    curious = weeks.Group(count=1, first_on=DAY)
+    sources.facts = weeks.PeopleFacts(
+        unit="1280", prospects=curious, vacancies=[], without_members=["1280"]
+    )
+    chair = appoint(office, sources, "chair")
+    write(office, sources)
+    office.send()
+    assert smtp.received(chair.email) == []
 
 
 def test_former_and_unsubscribed_officers_get_no_mail(office: Office, sources: Sources) -> None:

@@ -81,10 +81,17 @@ def test_district_counts_its_quiet_branches() -> None:
     assert (thing.kind, thing.count) == ("support_branches", 2)
 
 
-def test_branch_without_members_leaves_nothing_undone() -> None:
-    empty, quiet = people(without_members=["0581"]), calendar(None, None)
-    assert kinds(people=empty, branches=[quiet]) == []
-    assert kinds(people=empty, calendar=quiet) == [("plan_meeting", False)]
+def test_branch_without_members_gets_no_advice_but_calls() -> None:
+    empty, quiet = people(without_members=["0581"], prospects=group(-1)), calendar(None, None)
+    goal = GoalPace(key="joins", counts="recruited", value=0, target=90, expected=67)
+    assert kinds(people=empty, calendar=quiet, goals=[goal]) == [("call_prospects", False)]
+    assert kinds(people=people(unit="district", without_members=["0581"]), branches=[quiet]) == []
+
+
+def test_just_started_branch_leaves_no_meeting_undone() -> None:
+    new, quiet = people(just_started=["0581"]), calendar(None, None)
+    assert kinds(people=new, branches=[quiet]) == []
+    assert kinds(people=new, calendar=quiet) == [("plan_meeting", False)]
 
 
 @pytest.mark.parametrize(("today", "per_week"), [(TODAY, 5), (date(2026, 12, 31), 60)])

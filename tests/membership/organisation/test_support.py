@@ -110,6 +110,7 @@ def test_unit_is_flagged_silent_after_90_inactive_days(
     small_database: Database, vault: Vault
 ) -> None:
     create_member(small_database, vault, unit="0001-by", joined_on=TODAY - INACTIVE_AFTER)
+    create_member(small_database, vault, unit="0002", joined_on=LONG_AGO)
     with small_database.transaction() as session:
         tree = load_tree(session)
         fulfil_commitment(session, tree, "0002", "digital.use", LATELY)
@@ -124,11 +125,33 @@ def test_unit_is_flagged_silent_after_90_inactive_days(
     assert [now[unit]["silent"] for unit in ("0001", "0002")] == [False, False]
     assert [later[unit]["silent"] for unit in ("0001", "0002")] == [True, False]
     assert needs_by_unit(small_database, "SE")["syd"]["heard_on"] is None
-    assert needs_by_unit(small_database, "SE")["syd"]["silent"]
+    assert not needs_by_unit(small_database, "SE")["syd"]["silent"]
+
+
+@pytest.mark.parametrize("way", ["file", "api", "move"])
+def test_silence_counts_from_when_the_members_came(
+    small_database: Database, vault: Vault, way: str
+) -> None:
+    unit, source = "0002" if way == "move" else "0001", "import" if way == "api" else "digital"
+    member = create_member(small_database, vault, unit=unit, joined_on=LONG_AGO, source=source)
+    if way == "move":
+        transfer(small_database, member.id, "0001", TODAY)
+    if way == "file":
+        with small_database.transaction() as session:
+            get_row(session, Member, member.id).imported_on = TODAY
+
+    days = (TODAY + INACTIVE_AFTER, TODAY + INACTIVE_AFTER + timedelta(days=1))
+    silent = [needs_by_unit(small_database, "norr", day)["0001"]["silent"] for day in days]
+
+    assert silent == [False, True]
 
 
 @pytest.mark.parametrize("fact", ["conversation", "activity", "course"])
-def test_unit_is_not_silent_after_recent_activity(small_database: Database, fact: str) -> None:
+def test_unit_is_not_silent_after_recent_activity(
+    small_database: Database, vault: Vault, fact: str
+) -> None:
+    for unit in ("0001", "0002"):
+        create_member(small_database, vault, unit=unit, joined_on=LONG_AGO)
     with small_database.transaction() as session:
         count_facts(session, [("0001-by", fact, LATELY), ("0001", fact, DURING)])
         count_facts(session, [("0002", fact, LATELY)])

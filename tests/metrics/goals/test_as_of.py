@@ -98,6 +98,8 @@ def filled_session(database: Database) -> Iterator[Session]:
 
 def test_status_and_expected_value_depend_on_as_of_date(filled_session: Session) -> None:
     tree = units.load_tree(filled_session)
+    member = Increment("1001", "members", date(2020, 1, 1), 1)
+    add_increments(filled_session, load_history(filled_session), [member])
 
     def seen(day: date) -> tuple[Any, ...]:
         board = GoalReader(filled_session, tree, Period(2025, day, past=True)).board("1001")

@@ -116,6 +116,9 @@ def test_unit_can_have_both_assigned_and_local_target(system: System) -> None:
 
 
 def test_target_for_leavers_is_derived_from_baseline(system: System) -> None:
+    member = {"unit": "0114", "joined_on": "2020-02-03", "source": "import", "name": "Ali Öz"}
+    assert system.call("POST", "membership", "/members", member).ok
+    system.settle()
     assert fetch_goal(system, "members_left", "0114", 2024)["status"] == "no_baseline"
     body = {"value": 50, "source": "the branch's own count", "unit": "0114"}
     assert system.call("PUT", "metrics", "/baselines/members_left", body).status_code == 200

@@ -33,8 +33,9 @@ TREE = Tree([Node("1280", "Malmö", "branch", None, None, True, date(1900, 1, 1)
 
 
 def set_recruitment_target(database: Database, value: int, year: int = 2025) -> None:
-    """Set the branch's recruitment target."""
+    """Set the branch's recruitment target, and give it a member."""
     with database.transaction() as session:
+        increment(session, "1280", "members", date(2020, 1, 1), 1)
         set_target(session, RECRUITED, year, "1280", value, local=False, by="a")
 
 

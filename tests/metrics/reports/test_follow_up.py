@@ -3,12 +3,13 @@
 from datetime import date
 from uuid import uuid4
 
+from infra import clock
 from infra.organisation.units import load_tree
 from services.metrics.counting.panel_answers import PanelCount
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
 from services.metrics.goals.targets.use_cases import set_target
-from services.metrics.reports.follow_up import write_report
+from services.metrics.reports.follow_up import first_year, write_report
 from services.metrics.reports.schemas import Report, ReportGoal
 from tests.metrics.factories import ONCE, TODAY, deliver, fulfilled, increment, registered
 from tests.metrics.feeds import Metrics
@@ -145,3 +146,18 @@ def test_panel_shows_years_last_wave_without_small_groups(metrics: Metrics) -> N
     assert (party.value, party.baseline, party.wave.closed_on) == (0.75, 0.25, OCTOBER)
     assert small.wave is not None
     assert (small.value, small.split, small.wave.answers) == (None, {}, None)
+
+
+def test_first_year_ignores_an_imported_register(metrics: Metrics) -> None:
+    def first() -> int:
+        with metrics.database.read_only() as session:
+            return first_year(session)
+
+    long_ago = date(2003, 3, 10)
+    count(metrics, ("1001", "members", long_ago, 9), ("1001", "recruited.import", long_ago, 9))
+    assert first() == clock.today().year
+    count(metrics, ("1001", "conversations.door", date(2022, 3, 10), 1))
+    assert first() == 2022
+    with metrics.database.transaction() as session:
+        set_target(session, GOALS["conversations"], 2021, "SE", 5, local=False, by="test")
+    assert first() == 2021

@@ -72,8 +72,11 @@ async function readMap(board) {
     send(new URL("../../map.json", import.meta.url).href),
     get("/metrics/member-counts", { query: { unit: PARTY, level: "branch" } }),
   ]);
-  const districts = new Map(branches.children.map(({ unit, parent }) => [unit, parent]));
-  const all = Object.entries(country.paths).map(([code, path]) => ({ code, path, district: districts.get(code) }));
+  const byCode = new Map(branches.children.map((branch) => [branch.unit, branch]));
+  const all = Object.entries(country.paths).map(([code, path]) => {
+    const branch = byCode.get(code);
+    return { code, path, district: branch?.parent, name: branch?.name };
+  });
   const lineage = [...board.above, board].map(({ unit }) => unit);
   const own = all.filter(({ code }) => lineage.includes(code));
   const chosen = own.length
@@ -105,7 +108,7 @@ function drawMap(goal, { shapes, viewBox }, [results, districts]) {
   let hasPale = false;
   /** @type {Set<Result>} */
   const inside = new Set();
-  const paths = shapes.map(({ code, path, district, isOutside }) => {
+  const paths = shapes.map(({ code, path, district, name, isOutside }) => {
     const own = byUnit.get(code) ?? byUnit.get(district ?? "");
     const result = own ?? byDistrict.get(district ?? "");
     if (own && !isOutside) inside.add(own);
@@ -113,9 +116,10 @@ function drawMap(goal, { shapes, viewBox }, [results, districts]) {
     if (isPale) hasPale = true;
     const about =
       result && `${result.name}: ${formatValue(goal, result.value)}. ${t(`goals.state.${stateOf(result)}`)}`;
+    const notStarted = isPale && name ? `${name}: ${t("goals.state.not_started")}. ` : "";
     return svg`<path d=${path} class=${isOutside ? "outside" : isPale ? "pale" : nothing} data-unit=${code}
       data-state=${result ? stateOf(result) : nothing}
-      @click=${() => location.assign(addressWith({ unit: result?.unit ?? code }))}><title>${about}</title></path>`;
+      @click=${() => location.assign(addressWith({ unit: result?.unit ?? code }))}><title>${notStarted}${about}</title></path>`;
   });
   return html`<svg class="map" viewBox=${viewBox} role="img" aria-label=${t("goals.map_about")}>${paths}</svg>
     ${legend(inside)}<small class="soft">${t("goals.map_help")} ${hasPale ? t("goals.map_pale") : nothing}</small>`;

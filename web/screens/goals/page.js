@@ -7,7 +7,7 @@ import { PARTY } from "../../api/session.js";
 import { addressWith } from "../../parts/address.js";
 import { html, nothing } from "../../parts/html.js";
 import { icon } from "../../parts/icon.js";
-import { button, card, deadEnd, page, yearMenu } from "../../parts/layout.js";
+import { button, card, deadEnd, page } from "../../parts/layout.js";
 import { part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
 import { pickUnit } from "../../parts/pickers.js";
@@ -23,6 +23,7 @@ import {
 } from "../../subjects/goals/goal_card.js";
 import { lagNotice, loadBoard, updateControl } from "../../subjects/goals/live_board.js";
 import { targetsAddress } from "../../subjects/goals/target_links.js";
+import { loadYearMenu } from "../../subjects/years.js";
 import { t } from "../../texts/app/index.js";
 import { formatDay, formatNumber, thisYear } from "../../texts/formats.js";
 import { goalDetail } from "./detail.js";
@@ -75,8 +76,8 @@ async function chooseUnit() {
   if (unit) location.assign(addressWith({ unit: unit.code }));
 }
 
-/** @param {{unit: string, year: number}} query */
-function actions(query) {
+/** @type {(query: {unit: string, year: number}, yearMenu: ReturnType<typeof loadYearMenu>) => Content} */
+function actions(query, yearMenu) {
   const save = async () => {
     await download("/metrics/goals.xlsx", { query }, `${t("goals.file")}-${query.unit}-${query.year}.xlsx`);
     return { done: t("goals.downloaded") };
@@ -91,6 +92,7 @@ export default function goals({ unit, query }) {
   const view = { unit: unit.code, year: Number.parseInt(query.get("year") || String(thisYear()), 10) };
   if (!(view.year >= 2000 && view.year <= 2100)) return () => deadEnd(t("goals.no_year"));
   const board = loadBoard(view);
+  const yearMenu = loadYearMenu();
   /** @type {ReturnType<typeof goalDetail> | undefined} */
   let detail;
   return () => {
@@ -106,7 +108,7 @@ export default function goals({ unit, query }) {
       title: goal ? nameOf(goal.key) : t("goals.title"),
       subtitle: board.value ? t("goals.as_of", { unit: unit.name, day: formatDay(board.value.as_of) }) : unit.name,
       back: goal && { label: t("goals.all"), address: goalAddress(view) },
-      actions: actions(view),
+      actions: actions(view, yearMenu),
     };
     return page(
       heading,

@@ -5,10 +5,11 @@ import { get } from "../../api/client.js";
 import { addressOf, addressWith } from "../../parts/address.js";
 import { redraw } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
-import { card, countBars, empty, yearMenu } from "../../parts/layout.js";
+import { card, countBars, empty } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { formatValue } from "../../subjects/goals/goal_card.js";
 import { readTopicsOfYear, topicBars } from "../../subjects/topics.js";
+import { loadYearMenu } from "../../subjects/years.js";
 import { t } from "../../texts/app/index.js";
 import { formatNumber, thisYear } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
@@ -72,6 +73,7 @@ export function yearCards(context) {
   const asked = Number(context.query.get("year"));
   let year = Number.isInteger(asked) && asked >= FIRST_YEAR && asked <= thisYear() ? asked : thisYear();
   const path = load(() => get("/membership/path", { query: { unit: context.unit.code, year } }));
+  const yearMenu = loadYearMenu();
   const voters = topicsCard(context, () => year);
   /** @param {number} chosen */
   function choose(chosen) {

@@ -10,6 +10,7 @@ import { button, card, empty, tabs, tag } from "../../parts/layout.js";
 import { load, loadOnce, loadPages, part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
 import { unitName } from "../../parts/unit_name.js";
+import { readStartedFilter } from "../../subjects/started.js";
 import { t } from "../../texts/app/index.js";
 import { formatDay, formatShare, thisYear } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
@@ -142,9 +143,13 @@ function sharesCard(unit) {
 
 /** @param {Unit} unit */
 function coverageCard(unit) {
-  const coverage = loadPages((cursor) =>
-    get("/training/coverage", { query: { unit: unit.code, kind, cursor, limit: 500 } }),
-  );
+  const coverage = loadPages(async (cursor) => {
+    const [branches, isStarted] = await Promise.all([
+      get("/training/coverage", { query: { unit: unit.code, kind, cursor, limit: 500 } }),
+      readStartedFilter(unit.code),
+    ]);
+    return { ...branches, items: branches.items.filter(isStarted) };
+  });
   /** @param {Training["CoverageResponse"]} row */
   const nearest = ({ offers }) => {
     const [first] = offers.filter((each) => !each.remote).sort((a, b) => (a.km ?? 0) - (b.km ?? 0));
@@ -155,7 +160,7 @@ function coverageCard(unit) {
   const table = new Table({
     label: t("courses.coverage"),
     key: (row) => row.unit,
-    empty: empty(t("courses.no_session")),
+    empty: empty(t("units.no_members")),
     columns: [
       { label: t("unit.branch"), cell: (row) => unitLink(row.unit) },
       { label: t("courses.session"), cell: nearest },

@@ -23,6 +23,7 @@ const COLOURS = /** @type {const} */ ({
   no_target: "neutral",
   no_baseline: "neutral",
   nothing: "neutral",
+  not_started: "neutral",
 });
 
 export const STATES = /** @type {(keyof typeof COLOURS)[]} */ (Object.keys(COLOURS));
@@ -108,7 +109,9 @@ function tookPart({ counts, split: { due, took_part = 0 } }) {
 
 /** @param {Result} result */
 const markOf = ({ expected, target, status }) =>
-  status !== "met" && expected && target && expected !== target ? expected / target : undefined;
+  status !== "met" && status !== "not_started" && expected && target && expected !== target
+    ? expected / target
+    : undefined;
 
 /** The bar ends at the target, so a goal without one has no bar. @param {Result} result */
 export const goalBar = (result) =>

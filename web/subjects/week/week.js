@@ -128,8 +128,8 @@ export function weekCard({ unit }) {
     return thingRow(thing, thing.may_act && button(label, action, { variant: index ? "secondary" : "primary" }));
   };
   /** @param {Mail["WeekResponse"]} value */
-  function view({ things, missing }) {
-    if (!things.length && !missing.length) return empty(t("week.nothing"));
+  function view({ things, missing, not_started }) {
+    if (!things.length && !missing.length) return empty(t(not_started ? "week.not_started" : "week.nothing"));
     const shown = showsAll ? things : things.slice(0, MAX_THINGS);
     return html`${missingNotice(missing)}${shown.length ? rows(shown.map(row)) : nothing}`;
   }

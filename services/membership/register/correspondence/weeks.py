@@ -1,10 +1,10 @@
 """Counts the people who wait for something in a unit, without decrypting anything."""
 
 from collections.abc import Iterable
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from typing import Any
 
-from sqlalchemy import Select, exists, func, or_, select
+from sqlalchemy import Select, func, or_, select
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -25,6 +25,7 @@ from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.joining.prospects.queries import is_to_contact
 from services.membership.member_details.contact_marks import refuses_calls
 from services.membership.member_details.member import Member
+from services.membership.member_details.started_units import has_members
 from services.membership.posts.models import OFFICER_ROLES, Assignment
 from services.membership.posts.vacancies import vacancies_of_units
 from services.membership.posts.willingness import TaskConsent
@@ -41,25 +42,31 @@ def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOf
     )
     rows = session.execute(ends.group_by(Assignment.unit, Assignment.role))
     ended_on = {(unit, role): day for unit, role, day in rows}
-    with_members = _units_with_members(session, tree, request.unit)
+    started = _units_with_members(session, tree, request.unit)
+    not_new = _units_with_members(session, tree, request.unit, clock.today() - timedelta(days=7))
     items = []
     for unit in units:
         below, vacant = tree.subtree(unit), vacancies.get(unit, [])
         sums = {name: _sum(map(by_unit.get, below)) for name, by_unit in groups.items()}
         vacated_on = max(filter(None, (ended_on.get((unit, r)) for r in vacant)), default=None)
-        empty = [code for code in below if code not in with_members]
         items.append(
             PeopleFacts(
-                unit=unit, vacancies=vacant, vacated_on=vacated_on, without_members=empty, **sums
+                unit=unit,
+                vacancies=vacant,
+                vacated_on=vacated_on,
+                without_members=[code for code in below if code not in started],
+                just_started=[code for code in below if code in started and code not in not_new],
+                **sums,
             )
         )
     return PeopleOfUnits(items=items)
 
 
-def _units_with_members(session: Session, tree: Tree, unit: str) -> set[str]:
-    has_members = exists().where(Member.unit == Unit.code, Member.is_current())
-    codes = session.scalars(select(Unit.code).where(is_within(Unit.code, tree, unit), has_members))
-    return {above for code in codes for above in tree.path(code)}
+def _units_with_members(
+    session: Session, tree: Tree, unit: str, before: date | None = None
+) -> set[str]:
+    query = select(Unit.code).where(is_within(Unit.code, tree, unit), has_members(before))
+    return {above for code in session.scalars(query) for above in tree.path(code)}
 
 
 def list_officers(session: Session, tree: Tree, unit: str) -> Officers:

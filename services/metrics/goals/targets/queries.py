@@ -3,15 +3,16 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from sqlalchemy import or_, select
+from sqlalchemy import exists, or_, select
 
 from infra.database.paging import page
+from infra.organisation.tree import ROOT
 from infra.validation.schema import from_attributes
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS, goals_of
 from services.metrics.goals.targets import schemas
-from services.metrics.goals.targets.models import TargetChange
+from services.metrics.goals.targets.models import Target, TargetChange
 
 
 def list_targets(reader: GoalReader, unit: str) -> list[schemas.ListedTarget]:
@@ -52,6 +53,12 @@ def describe_register(reader: GoalReader, unit: str) -> schemas.RegisterResponse
         branches=len(branches),
         branches_without_members=sum(not members[code] for code in branches),
     )
+
+
+def is_set_up(reader: GoalReader) -> bool:
+    """Whether the party has more members than its first chair, and has ever set a target."""
+    has_targets = reader.session.scalar(select(exists().select_from(Target)))
+    return bool(has_targets) and count_members(reader, [ROOT])[ROOT] > 1
 
 
 def list_changes(reader: GoalReader, query: schemas.ChangesQuery) -> schemas.HistoryResponse:

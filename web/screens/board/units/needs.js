@@ -28,11 +28,12 @@ const changeOf = (need) => need.members - need.members_a_year_ago;
 export const formatChange = (need) => `${changeOf(need) > 0 ? "+" : ""}${formatNumber(changeOf(need))}`;
 
 /** @param {Need} need */
-export const lastActive = (need) => (need.heard_on ? formatDay(need.heard_on) : t("units.never_active"));
+export const lastActive = (need) =>
+  need.heard_on ? formatDay(need.heard_on) : need.silent ? t("units.never_active") : "–";
 
 /** @param {Need} need */
 export function reasons(need) {
-  if (!need.members) return html`<div class="buttons">${tag(t("units.no_members"), "neutral")}</div>`;
+  if (!need.members) return html`<div class="buttons">${tag(t("goals.state.not_started"), "neutral")}</div>`;
   const [vacancy, ...more] = need.vacancies;
   const vacancies = more.length
     ? t("units.vacancies", { count: need.vacancies.length })

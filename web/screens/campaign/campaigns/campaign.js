@@ -10,6 +10,7 @@ import { load, part } from "../../../parts/loading.js";
 import { askAndAct, leaveFor } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
 import { unitName } from "../../../parts/unit_name.js";
+import { readStartedFilter } from "../../../subjects/started.js";
 import { t } from "../../../texts/app/index.js";
 import { capitalise, compareTexts, formatDay, formatShare, today } from "../../../texts/formats.js";
 import { topicName } from "../../../texts/names.js";
@@ -34,13 +35,15 @@ async function readCampaign(campaign_id, chosen, top) {
   const path = { campaign_id };
   const campaign = await withProgress(await get("/campaign/campaigns/{campaign_id}", { path }), chosen);
   const query = { unit: campaign.progress.unit };
-  const [isOwn, { kind }, silent] = await Promise.all([
+  const [isOwn, { kind }, silent, isStarted] = await Promise.all([
     isWithin(campaign.unit, top),
     get("/access/unit-tree/{code}", { path: { code: query.unit } }),
     get("/campaign/campaigns/{campaign_id}/silent", { path, query }),
+    readStartedFilter(query.unit),
   ]);
   const isLocal = kind !== "party" && kind !== "district";
-  return { ...campaign, isOwn, isLocal, silent: isLocal || stageOf(campaign) !== "open" ? [] : silent.items };
+  const isListed = !isLocal && stageOf(campaign) === "open";
+  return { ...campaign, isOwn, isLocal, silent: isListed ? silent.items.filter(isStarted) : [] };
 }
 
 /** @type {Screen} */

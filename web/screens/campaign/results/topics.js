@@ -4,16 +4,17 @@
 /** @import { TopicYear as Row } from "../../../subjects/topics.js" */
 import { addressWith } from "../../../parts/address.js";
 import { html } from "../../../parts/html.js";
-import { button, card, empty } from "../../../parts/layout.js";
+import { card, empty } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { Table } from "../../../parts/table.js";
 import { readTopicsOfYear, topicBars } from "../../../subjects/topics.js";
+import { loadYearMenu } from "../../../subjects/years.js";
 import { t } from "../../../texts/app/index.js";
 import { capitalise, formatDate, formatNumber, thisYear, today } from "../../../texts/formats.js";
 import { topicName } from "../../../texts/names.js";
 import { sectionPage } from "../sections.js";
 
-const FIRST_YEAR = 2015;
+const FIRST_YEAR = 2000;
 const TOP = 7;
 
 /**
@@ -49,12 +50,12 @@ function monthTable(year) {
 
 /** @type {Screen} */
 export default function topics(context) {
-  const isKnown = (/** @type {number} */ year) => Number.isInteger(year) && year >= FIRST_YEAR && year <= thisYear();
   const asked = Number(context.query.get("year"));
-  const year = isKnown(asked) ? asked : thisYear();
+  const year = Number.isInteger(asked) && asked >= FIRST_YEAR && asked <= thisYear() ? asked : thisYear();
   const rows = load(() => readTopicsOfYear(context.unit.code, year));
   const table = monthTable(year);
-  const years = [year - 1, year + 1].filter(isKnown).map((each) => button(String(each), addressWith({ year: each })));
+  const yearMenu = loadYearMenu();
+  const years = () => yearMenu(year, (chosen) => location.assign(addressWith({ year: chosen })));
   const title = t("topics.title", { year: String(year) });
   /** @param {Row[]} all */
   const view = (all) =>
@@ -62,5 +63,5 @@ export default function topics(context) {
       ? html`${card({ title }, html`<p class="soft">${t("topics.about")}</p>${topicBars(all.slice(0, TOP))}`)}
           ${card({ title: t("topics.by_month") }, html`<div class="months">${table.view(all)}</div>`)}`
       : card({ title }, empty(t("topics.none")));
-  return () => sectionPage(context, "topics", years, part(rows, view));
+  return () => sectionPage(context, "topics", years(), part(rows, view));
 }

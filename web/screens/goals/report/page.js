@@ -6,10 +6,11 @@ import { newId } from "../../../api/requests.js";
 import { addressOf, addressWith } from "../../../parts/address.js";
 import { confirm } from "../../../parts/dialog.js";
 import { html, nothing } from "../../../parts/html.js";
-import { button, card, deadEnd, empty, page, yearMenu } from "../../../parts/layout.js";
+import { button, card, deadEnd, empty, page } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
+import { loadYearMenu } from "../../../subjects/years.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, formatInstant, thisYear } from "../../../texts/formats.js";
 import { reportDocument } from "./document.js";
@@ -35,6 +36,7 @@ export default function reportScreen({ unit, query }) {
   const year = Number.parseInt(query.get("year") || String(thisYear()), 10);
   if (!(year >= 2000 && year <= 2100)) return () => deadEnd(t("goals.no_year"));
   const id = newId();
+  const yearMenu = loadYearMenu();
   const draft = load(() => get("/metrics/report", { query: { unit: unit.code, year } }));
   const frozen = load(() => getAll("/metrics/snapshots", { query: { unit: unit.code } }));
   /** @type {Table<Metrics["SnapshotSummary"]>} */

@@ -1,0 +1,28 @@
+"""When a unit has started, which means that it has members in Samtal."""
+
+from datetime import date
+
+from sqlalchemy import Exists, case, exists, or_
+
+from infra import clock
+from infra.events.feed_table import FeedHead
+from infra.organisation.units import Unit
+from services.membership.member_details.member import Member
+
+
+def has_members(before: date | None = None) -> Exists:
+    """SQL condition: the unit itself has members. The outer query must select from `Unit`.
+
+    With `before`, only members whom Samtal had in the unit before that day count. Samtal knows
+    nothing of what a unit did until then, whatever joining days its register brought.
+    """
+    members = exists().where(Member.unit == Unit.code, Member.is_current())
+    if before is None:
+        return members
+    was_installed = exists().where(FeedHead.created_at < clock.start_of(before))
+    was_registered = case(
+        (Member.imported_on.is_not(None), Member.imported_on < before),
+        (Member.source == "import", was_installed),
+        else_=Member.joined_on < before,
+    )
+    return members.where(was_registered, or_(Member.moved_on.is_(None), Member.moved_on < before))

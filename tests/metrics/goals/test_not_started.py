@@ -1,0 +1,50 @@
+"""A unit without members gets no verdict, and a party that is not set up gets no advice."""
+
+from datetime import date
+
+import pytest
+
+from infra.organisation.units import load_tree
+from services.metrics.goals.board import GoalReader
+from services.metrics.goals.pace import Period
+from services.metrics.goals.programme import GOALS
+from services.metrics.goals.targets.queries import is_set_up
+from services.metrics.goals.targets.use_cases import set_target
+from tests.metrics.factories import TODAY, board, increment
+from tests.metrics.feeds import Metrics
+
+GOAL, EARLIER = GOALS["members_recruited"], date(2020, 3, 1)
+
+
+@pytest.mark.parametrize(
+    ("measure", "day", "status"),
+    [
+        ("mentorships", TODAY, "not_started"),
+        ("members", EARLIER, "behind"),
+        ("recruited.union", TODAY, "behind"),
+    ],
+)
+def test_unit_starts_with_a_member_or_a_result(
+    metrics: Metrics, measure: str, day: date, status: str
+) -> None:
+    with metrics.database.transaction() as session:
+        set_target(session, GOAL, TODAY.year, "1001", 100, local=False, by="test")
+        increment(session, "1001", measure, day, 1)
+        reader = GoalReader(session, load_tree(session), Period(TODAY.year, TODAY))
+        listed = {each.unit: each.status for each in reader.breakdown(GOAL, "north").children}
+
+    goal = board(metrics, "1001")[GOAL.key]
+    assert listed == {"1001": status, "1002": "no_target"}
+    assert (goal.status, goal.rate_needed is None) == (status, status == "not_started")
+
+
+@pytest.mark.parametrize(("members", "has_target"), [(1, True), (2, False), (2, True)])
+def test_party_is_set_up_with_members_and_a_target(
+    metrics: Metrics, members: int, has_target: bool
+) -> None:
+    with metrics.database.transaction() as session:
+        increment(session, "1001", "members", EARLIER, members)
+        if has_target:
+            set_target(session, GOAL, 2021, "SE", 100, local=False, by="test")
+        reader = GoalReader(session, load_tree(session), Period(TODAY.year, TODAY))
+        assert is_set_up(reader) == (members == 2 and has_target)

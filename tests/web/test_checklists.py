@@ -1,0 +1,88 @@
+"""The checklists of a new party and a new branch follow the data."""
+
+from datetime import timedelta
+
+from playwright.sync_api import Browser, Page, expect
+
+from infra.clock import today
+from tests.access.client import Member
+from tests.conftest import System
+from tests.web.conftest import check, sign_in
+from tests.web.test_doors import click
+from tests.web.test_first_day import empty, expect_steps_done, follow, new_device
+from tests.web.test_meetings import call, create_meeting
+from tests.web.test_tasks import choose
+
+__all__ = ["empty"]
+
+BRANCH = "1781"
+
+
+def plan_ready_course(page: Page) -> None:
+    follow(page, "Till kurserna")
+    click(page, "Planera kurstillfälle")
+    page.get_by_label("Kurs", exact=True).select_option(label="Medlemsutbildning")
+    page.get_by_label("Dag", exact=True).fill(str(today() + timedelta(days=9)))
+    page.get_by_label("Lokal").fill("Folkets hus")
+    click(page.get_by_role("dialog"), "Planera")
+    page.wait_for_url("/courses/sessions/*")
+
+
+def expect_no_checklist(page: Page) -> None:
+    page.goto("/")
+    page.wait_for_load_state("networkidle")
+    expect(page.locator(".main-goals")).to_be_visible()
+    expect(page.locator(".first-day")).to_have_count(0)
+
+
+def test_branch_checklist_leads_to_each_step(browser: Browser, empty: System) -> None:
+    with new_device(browser, empty) as page:
+        sign_in(page, empty, "chair", BRANCH)
+        page.goto("/")
+        expect_steps_done(page, empty, 0)
+        check(page)
+        member = Member(empty, BRANCH, name="Mona Van")
+        member.appoint("welcome_officer", BRANCH)
+        expect_steps_done(page, empty, 1)
+        expect(page.get_by_text("vakant: verksamhetsansvarig, facklig ledare.")).to_be_visible()
+        for post in ("programme_officer", "union_leader"):
+            member.appoint(post, BRANCH)
+        create_meeting(empty, BRANCH, "Fika", str(today() + timedelta(days=3)))
+        expect_steps_done(page, empty, 3)
+        plan_ready_course(page)
+        expect_steps_done(page, empty, 4)
+        follow(page, "Till mentorerna")
+        choose(page, "Ny mentor", member)
+        expect(page.locator(".notice")).to_contain_text(member.name)
+        expect_steps_done(page, empty, 5)
+        follow(page, "Till uppdragen")
+        click(page, "Nytt uppdrag")
+        page.get_by_label("Vad ska göras?").fill("Koka kaffe")
+        click(page, "Spara")
+        expect(page.get_by_role("dialog")).to_have_count(0)
+        expect_no_checklist(page)
+
+
+def test_branch_is_new_until_90_days_after_a_meeting(browser: Browser, empty: System) -> None:
+    def hold_meeting(days_ago: int) -> None:
+        path = create_meeting(empty, BRANCH, "Fika", str(today() - timedelta(days=days_ago)))
+        call(empty, f"{path}/attendance", {})
+
+    with new_device(browser, empty) as page:
+        sign_in(page, empty, "chair", BRANCH)
+        hold_meeting(89)
+        page.goto("/")
+        expect_steps_done(page, empty, 1)
+        hold_meeting(90)
+        expect_no_checklist(page)
+
+
+def test_register_step_needs_an_imported_member(browser: Browser, empty: System) -> None:
+    with new_device(browser, empty) as page:
+        sign_in(page, empty, "chair", "SE", source="import")
+        Member(empty, source="digital")
+        Member(empty, source="import", recruited_by="samtal setup")
+        page.goto("/")
+        expect_steps_done(page, empty, 0)
+        Member(empty, source="import")
+        expect_steps_done(page, empty, 1)

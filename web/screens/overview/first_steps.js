@@ -1,0 +1,103 @@
+/** What the party, and then each branch, needs before the work can begin. */
+
+import { get, getAll } from "../../api/client.js";
+import { PARTY } from "../../api/session.js";
+import { addressOf } from "../../parts/address.js";
+import { organisation } from "../../parts/organisation.js";
+import { addDays, thisYear, today } from "../../texts/formats.js";
+import { postName } from "../../texts/posts.js";
+import { programme } from "../../texts/programme.js";
+
+/**
+ * @typedef {object} Step
+ * @property {"name" | "register" | "fee" | "recipients" | "chairs" | "targets" | "members" | "officers" | "meeting" | "course" | "mentor" | "task"} key
+ * @property {boolean} isDone
+ * @property {string} address Where the step is done.
+ * @property {Record<string, string>} [words] For its description.
+ */
+
+/** A party with this many members has a register, also if it imported none. */
+const MIN_MEMBERS = 10;
+/** A branch that held a meeting this long ago is no longer new, whatever it has left undone. */
+const NEW_BRANCH_DAYS = 90;
+
+/** @param {Promise<{items: unknown[]}>} page */
+const hasAny = async (page) => (await page).items.length > 0;
+
+/** @param {string | null | undefined} chair The reader's member id. */
+async function hasRegister(chair) {
+  const { items } = await get("/membership/members", { query: { unit: PARTY, status: "member", limit: MIN_MEMBERS } });
+  // `samtal setup` registers its chairs as imported.
+  const isImported = (/** @type {(typeof items)[number]} */ { id, source, recruited_by }) =>
+    source === "import" && recruited_by !== "samtal setup" && id !== chair;
+  return items.length === MIN_MEMBERS || items.some(isImported);
+}
+
+async function hasTargets() {
+  // Without last year, the list would return on New Year's Day.
+  const years = [thisYear() - 1, thisYear(), thisYear() + 1];
+  const lists = await Promise.all(years.map((year) => get("/metrics/targets", { query: { unit: PARTY, year } })));
+  return lists.flatMap(({ items }) => items).some((each) => each.target_from === "set");
+}
+
+/** @type {(chair: string | null | undefined) => Promise<Step[]>} */
+export async function readPartySteps(chair) {
+  const [register, joining, recipients, chairs, targets] = await Promise.all([
+    hasRegister(chair),
+    get("/membership/joining/rule", {}),
+    getAll("/membership/harassment-contacts", {}),
+    hasAny(get("/membership/assignments", { query: { unit: PARTY, children: true, leaders: true, limit: 1 } })),
+    hasTargets(),
+  ]);
+  const hasRecipients = recipients.some(({ unit, members }) => unit === PARTY && members.length > 0);
+  return [
+    { key: "name", isDone: organisation.name !== null, address: "/settings" },
+    { key: "register", isDone: register, address: "/members/import" },
+    { key: "fee", isDone: Boolean(joining.fee_text), address: "/settings?tab=joining" },
+    { key: "recipients", isDone: hasRecipients, address: "/settings?tab=recipients" },
+    { key: "chairs", isDone: chairs, address: "/posts" },
+    { key: "targets", isDone: targets, address: "/goals/targets" },
+  ];
+}
+
+/** Whether the branch has planned a course, or its members can take member education elsewhere. @param {string} unit */
+async function hasCourse(unit) {
+  const [own, upcoming] = await Promise.all([
+    getAll("/training/sessions", { query: { unit } }),
+    getAll("/training/upcoming-sessions", { query: { unit } }),
+  ]);
+  const held = own.filter((each) => each.status !== "cancelled");
+  return [...held, ...upcoming].some((each) => each.kind === "member_education");
+}
+
+/** @param {Step} step */
+function isInProgramme({ key }) {
+  if (key === "officers") return Object.values(programme.posts).some((post) => post.expected_in.includes("branch"));
+  return key !== "course" || "member_education" in programme.obligations;
+}
+
+/** Returns no steps for a branch that is no longer new. @type {(unit: string) => Promise<Step[]>} */
+export async function readBranchSteps(unit) {
+  const to = addDays(today(), -NEW_BRANCH_DAYS);
+  if (await hasAny(get("/campaign/activities", { query: { unit, status: "held", to, limit: 1 } }))) return [];
+  const [need, meetings, course, counts] = await Promise.all([
+    get("/membership/units/{code}/support-need", { path: { code: unit } }),
+    getAll("/campaign/activities", { query: { unit } }),
+    hasCourse(unit),
+    get("/membership/tasks/counts", { query: { unit } }),
+  ]);
+  const posts = need.vacancies.map(postName).join(", ");
+  // Mentors are among the held tasks.
+  const tasks = counts.open_tasks + counts.held_tasks - counts.mentors + counts.ended_tasks;
+  /** @type {Step[]} */
+  const steps = [
+    // The chair is the first member.
+    { key: "members", isDone: need.members > 1, address: addressOf("/members/import") },
+    { key: "officers", isDone: !posts, address: addressOf("/posts"), words: { posts } },
+    { key: "meeting", isDone: meetings.some((each) => each.status !== "cancelled"), address: addressOf("/meetings") },
+    { key: "course", isDone: course, address: addressOf("/courses/sessions") },
+    { key: "mentor", isDone: counts.mentors > 0, address: addressOf("/posts/mentors") },
+    { key: "task", isDone: tasks > 0, address: addressOf("/posts/tasks") },
+  ];
+  return steps.filter(isInProgramme);
+}

@@ -51,6 +51,7 @@ export default {
     "Nobody is waiting. People who join on the web come here if {party.the} requires approval, or if their e-mail address is already in the register.",
   "applications.same_address": "Same e-mail as somebody in the register",
   "applications.sent": "Applied",
+  "applications.waiting": "Waiting for approval",
 
   "associations.close": "Close down",
   "associations.close_about":
@@ -1336,6 +1337,7 @@ export default {
   "matches.about":
     "They joined on the web, and stay unconfirmed until you decide. Anybody can type another person's name, so check by the earlier record's telephone or address.",
   "matches.born": "Born {day}",
+  "matches.decision": "Decision",
   "matches.dismiss": "Two people",
   "matches.dismiss_about":
     "{name} keeps the new record. A payment or a welcome call then confirms it, also one that has already happened. This cannot be undone.",
@@ -1355,6 +1357,7 @@ export default {
   "matches.reason.phone": "Telephone",
   "matches.reasons": "In common",
   "matches.title": "May already be in the register",
+  "matches.typed": "Typed in the form",
 
   "me.access.duplicate": "Looked for duplicates",
   "me.access.export": "Exported",

@@ -49,6 +49,7 @@ export default {
     "Ingen väntar. Hit kommer de som går med på webben, om {party.the} kräver godkännande eller om deras e-postadress redan finns i registret.",
   "applications.same_address": "Samma e-post som någon i registret",
   "applications.sent": "Ansökte",
+  "applications.waiting": "Väntar på godkännande",
 
   "associations.close": "Lägg ner",
   "associations.close_about":
@@ -1327,6 +1328,7 @@ export default {
   "matches.about":
     "De gick med på webben, och är obekräftade tills du har avgjort. Vem som helst kan skriva någon annans namn, så kontrollera via telefonen eller adressen i den tidigare posten.",
   "matches.born": "Född {day}",
+  "matches.decision": "Beslut",
   "matches.dismiss": "Två personer",
   "matches.dismiss_about":
     "{name} behåller den nya posten. En betalning eller ett välkomstsamtal bekräftar den då, också om det redan har skett. Det går inte att ångra.",
@@ -1346,6 +1348,7 @@ export default {
   "matches.reason.phone": "Telefon",
   "matches.reasons": "Gemensamt",
   "matches.title": "Kan redan finnas i registret",
+  "matches.typed": "Skrev i formuläret",
 
   "me.access.duplicate": "Letade efter dubbletter",
   "me.access.export": "Exporterade",

@@ -47,9 +47,12 @@ async function dismiss({ id, member }) {
 }
 
 /** @param {Match["member"]} record */
+const nameLink = (record) => record && html`<a href=${addressOf(`/members/${record.id}`)}>${record.name}</a>`;
+
+/** @param {Match["member"]} record */
 function describe(record) {
   if (!record) return nothing;
-  const { id, name, birth_date, email, phone, street, postal_code, city, unit_name, left_on, reason } = record;
+  const { birth_date, email, phone, street, postal_code, city, unit_name, left_on, reason } = record;
   const lines = [
     birth_date && t("matches.born", { day: formatDay(birth_date) }),
     email && mailLink(email),
@@ -60,16 +63,15 @@ function describe(record) {
       reason &&
       html`<b>${t("duplicates.left", { day: formatDay(left_on) })}: ${t(`members.reason.${reason}`)}</b>`,
   ];
-  return html`<div><a href=${addressOf(`/members/${id}`)}><b>${name}</b></a>
-    ${lines.filter(Boolean).map((line) => html`<br>${line}`)}</div>`;
+  return html`<div>${lines.filter(Boolean).map((line) => html`<div>${line}</div>`)}</div>`;
 }
 
 /** @param {Match} match */
 function actions(match) {
   const about = match.member?.name ?? "";
-  return html`
+  return html`<div class="buttons">
     ${button(t("matches.merge"), () => merge(match), { about })}
-    ${button(t("matches.dismiss"), () => dismiss(match), { about })}`;
+    ${button(t("matches.dismiss"), () => dismiss(match), { about })}</div>`;
 }
 
 /** Starts to load the matches, and returns the function that draws their card, if there are any. @param {Unit} unit */
@@ -88,14 +90,16 @@ export function matchesCard(unit) {
     key: (match) => match.id,
     empty: nothing,
     columns: [
-      { label: t("matches.new"), cell: (match) => describe(match.member) },
-      { label: t("matches.earlier"), cell: (match) => describe(match.earlier) },
+      { label: t("matches.new"), cell: (match) => nameLink(match.member) },
+      { label: t("matches.typed"), cell: (match) => describe(match.member) },
+      { label: t("matches.earlier"), cell: ({ earlier }) => html`<div>${nameLink(earlier)}${describe(earlier)}</div>` },
       {
         label: t("matches.reasons"),
         cell: ({ reasons }) =>
           html`<div class="buttons">${reasons.map((each) => tag(t(`matches.reason.${each}`), "info"))}</div>`,
       },
-      { cell: actions },
+      // With a label, a phone shows the buttons after both records.
+      { label: t("matches.decision"), cell: actions },
     ],
   });
   return () =>

@@ -91,6 +91,8 @@ NOT_EXPORTED = {
     "mail merged_person.into_id": MERGES,
     "mail merged_person.member_id": MERGES,
     "membership journey_completion.member_id": "a copy of what training exports",
+    "membership likely_match.earlier_id": "it is about the person who joined",
+    "membership likely_match.member_id": "it would tell that somebody else is or was a member",
     "membership member_name_word.member_id": "a blind index of the name",
     "membership merge_details.into_id": "exported with the merged duplicate",
     "membership prospect_name_word.prospect_id": "a blind index of the name",

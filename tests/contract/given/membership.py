@@ -122,8 +122,13 @@ class MembershipFactory(Factory):
         confirmation = self.joining_code(**changes)
         head = self.api.head("membership")
         self.write("POST", "/joining/confirm", confirmation)
-        events = self.api.feed("membership", head)
-        [joined] = (each for each in events if each["type"] == "membership.member_joined.v1")
+
+        def joins() -> list[dict[str, Any]]:
+            events = self.api.feed("membership", head)
+            return [each for each in events if each["type"] == "membership.member_joined.v1"]
+
+        eventually(joins, "the join in the feed")
+        [joined] = joins()
         return str(joined["data"]["member_id"])
 
     def link_prospect(self) -> None:

@@ -3114,7 +3114,7 @@ operations:
     - $ref: '#/channels/membership.member_joined.v1/messages/event'
     tags:
     - name: metrics
-    description: Reads `unit`, `joined_on`, `source`, `previous_left_on`, `was_prospect`.
+    description: Reads `unit`, `joined_on`, `source`, `previous_left_on`, `imported_on`, `was_prospect`.
   training.open_obligations.membership.member_joined.v1:
     action: receive
     channel:
@@ -3123,7 +3123,8 @@ operations:
     - $ref: '#/channels/membership.member_joined.v1/messages/event'
     tags:
     - name: training
-    description: Reads `member_id`, `revision`, `unit`, `joined_on`, `previous_left_on`, `source`, `has_code_name`.
+    description: Reads `member_id`, `revision`, `unit`, `joined_on`, `previous_left_on`, `source`, `has_code_name`,
+      `imported`, `imported_on`.
   access.sign_out_leavers.membership.member_left.v1:
     action: receive
     channel:
@@ -3196,7 +3197,7 @@ operations:
     tags:
     - name: metrics
     description: Reads `member_id`, `into_id`, `revision`, `unit`, `joined_on`, `source`, `previous_left_on`,
-      `transfers`, `left_unit`, `left_on`, `reason`.
+      `imported_on`, `transfers`, `left_unit`, `left_on`, `reason`.
   training.merge_members.membership.member_merged.v1:
     action: receive
     channel:
@@ -3250,8 +3251,8 @@ operations:
     - $ref: '#/channels/membership.membership_voided.v1/messages/event'
     tags:
     - name: metrics
-    description: Reads `unit`, `joined_on`, `source`, `previous_left_on`, `was_prospect`, `transfers`,
-      `left_unit`, `left_on`, `reason`.
+    description: Reads `unit`, `joined_on`, `source`, `previous_left_on`, `imported_on`, `was_prospect`,
+      `transfers`, `left_unit`, `left_on`, `reason`.
   metrics.count_others.membership.mentorship_ended.v1:
     action: receive
     channel:
@@ -5543,6 +5544,7 @@ components:
               to_unit: '1280'
               'on': '2026-05-01'
             previous_left_on: '2026-05-01'
+            imported_on: '2026-05-01'
             left_unit: '1280'
             left_on: '2026-05-01'
             reason: own_request
@@ -5667,6 +5669,7 @@ components:
               'on': '2026-05-01'
             revision: 1
             previous_left_on: '2026-05-01'
+            imported_on: '2026-05-01'
             was_prospect: false
             left_unit: '1280'
             left_on: '2026-05-01'
@@ -8441,8 +8444,8 @@ components:
       title: membership.assignment_started.v1
       description: 'A member started an assignment (a role or a task) in a unit. `first` is true for the
         member''s first assignment. `days_since_joined` counts from the member''s latest join date, and
-        is omitted if that day is unknown. `uninvited` is true if the holder gets no invitation now: the
-        assignment came from a file, or their address is not theirs alone.'
+        is omitted for an imported member or an unknown day. `uninvited` is true if the holder gets no
+        invitation now: the assignment came from a file, or their address is not theirs alone.'
       x-subject: assignment/{assignment_id}
       type: object
       properties:
@@ -8872,6 +8875,9 @@ components:
         previous_left_on:
           type: string
           format: date
+        imported_on:
+          type: string
+          format: date
         left_unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
@@ -9055,6 +9061,9 @@ components:
           minimum: 1
           maximum: 9007199254740991
         previous_left_on:
+          type: string
+          format: date
+        imported_on:
           type: string
           format: date
         was_prospect:
@@ -9571,9 +9580,13 @@ components:
           - young
           - union_active
           - union_official
+          - age_unknown
+          - union_unknown
           - young_recruited
           - union_active_recruited
           - union_official_recruited
+          - age_unknown_recruited
+          - union_unknown_recruited
           description: This list may grow within the version. Accept values that you do not know.
         count:
           type: integer

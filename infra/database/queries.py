@@ -4,8 +4,8 @@ from collections.abc import Collection
 from typing import Any, TypeVar
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, inspect, select, true
-from sqlalchemy.orm import InstrumentedAttribute, Session
+from sqlalchemy import ColumnElement, SQLColumnExpression, inspect, select, true
+from sqlalchemy.orm import Session
 
 from infra.database import Base
 from infra.errors import NotFound
@@ -52,11 +52,11 @@ def agrees(condition: ColumnElement[bool], flag: bool | None) -> ColumnElement[b
     return condition if flag else ~condition
 
 
-def is_within(column: InstrumentedAttribute[str], tree: Tree, unit: str) -> ColumnElement[bool]:
+def is_within(column: SQLColumnExpression[str], tree: Tree, unit: str) -> ColumnElement[bool]:
     """Build a filter for rows that belong to `unit` or one of its descendants."""
     return true() if unit == ROOT else column.in_(tree.subtree(unit))
 
 
-def is_related(column: InstrumentedAttribute[str], tree: Tree, unit: str) -> ColumnElement[bool]:
+def is_related(column: SQLColumnExpression[str], tree: Tree, unit: str) -> ColumnElement[bool]:
     """Build a filter for rows that belong to `unit`, its ancestors or its descendants."""
     return true() if unit == ROOT else column.in_({*tree.path(unit), *tree.subtree(unit)})

@@ -83,6 +83,7 @@ FIGURES = (
     *("prospects", "prospects_asked", "prospects_joined", "days_to_first_task"),
     *("policy_inputs_received", "policy_inputs_answered", "volunteers", "workplaces_reached"),
     *("young_recruited", "union_active_recruited", "union_officials_recruited"),
+    *("age_unknown_recruited", "union_unknown_recruited"),
 )
 """The figures that the goal board shows without a target."""
 

@@ -81,18 +81,12 @@ def offers(plan: Plan, members: list[Member], posts: list[Post]) -> Iterator[Fac
 def _obligations(plan: Plan, member: Member) -> Iterator[tuple[str, date, date | None]]:
     """Yield the kind, the deadline and the day of the offer, if one is ever made."""
     joined_on, is_offered = member.joined_on, member.branch.profile.welcomes
-    if member.is_recruit:
-        # The welcome mail offers the introduction.
-        yield (
-            INTRODUCTION,
-            add_months(joined_on, 1),
-            joined_on if "email" in member.person else None,
-        )
-        due_on = add_months(joined_on, 6)
-        offered_on = joined_on + timedelta(days=plan.random(member.id).randint(10, 60))
-    else:
-        # Training counts an imported member's six months from the import.
-        due_on, offered_on = add_months(plan.started_on, 6), plan.started_on
+    if not member.is_recruit:
+        return
+    # The welcome mail offers the introduction.
+    yield INTRODUCTION, add_months(joined_on, 1), joined_on if "email" in member.person else None
+    due_on = add_months(joined_on, 6)
+    offered_on = joined_on + timedelta(days=plan.random(member.id).randint(10, 60))
     yield EDUCATION, due_on, offered_on if is_offered and member.is_member_on(offered_on) else None
 
 

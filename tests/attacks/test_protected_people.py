@@ -60,7 +60,6 @@ def test_old_id_leads_nowhere_and_no_goal_moves(system: System, officer: Officer
     assert (entry["kind"], entry["who"]) == ("member_taken_out", registrar.member_id)
 
     for method, part, body in (
-        ("PUT", "gender", {"gender": "woman"}),
         ("POST", "calls", {"called_on": TODAY, "answer": "reached"}),
         ("PUT", "union-contact", {"agreed": True}),
         (

@@ -149,6 +149,19 @@ def test_member_changes_details_and_address_then_leaves(page: Page, embedded: Sy
     press(page, "Spara")
     expect(page.locator(".facts")).to_contain_text("070-174 06 13")
 
+    press(page, "Ålder, kön och fack")
+    page.get_by_label("Födelsedag").fill("1998")
+    page.get_by_label("Kön").last.select_option("Kvinna")
+    page.get_by_role("textbox", name="Fackförbund").fill("Kommunal")
+    page.get_by_label("Har fackligt uppdrag").check()
+    press(page, "Spara")
+    expect(page.get_by_role("dialog")).to_contain_text("sparas bara med samtycke")
+    check(page)
+    page.get_by_label("får spara mitt fackförbund").check()
+    press(page, "Spara")
+    for stated in ("1998", "Kvinna", "Kommunal, har fackligt uppdrag"):
+        expect(page.locator(".facts")).to_contain_text(stated)
+
     press(page, "Byt e-postadress")
     page.get_by_label("Ny e-postadress").fill(email)
     press(page, "Skicka kod")

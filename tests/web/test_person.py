@@ -230,3 +230,26 @@ def test_branch_registrar_is_shown_whom_to_ask_for_move(page: Page, embedded: Sy
     link = page.get_by_role("dialog").get_by_role("link", name=mover.email)
     expect(link).to_have_attribute("href", re.compile(f"^mailto:.*Laholm.*{member.member_id}"))
     check(page)
+
+
+def test_registrar_fills_in_what_is_unknown_of_veteran(page: Page, embedded: System) -> None:
+    veteran = add_member(embedded, BRANCH, "Vera Veteran", joined_on=None, source="import")
+    sign_in(page, embedded, "registrar", BRANCH)
+    page.goto(f"/members/{veteran}")
+    expect(details(page)).to_contain_text("Okänd dag")
+    expect(page.locator("main")).not_to_contain_text(re.compile("1900|Inte än"))
+    check(page)
+
+    page.get_by_role("button", name="Ändra").first.click()
+    page.get_by_label("Födelsedag").fill("1961-04")
+    page.get_by_label("Kön").select_option("Annat")
+    page.get_by_role("textbox", name="Fackförbund").fill("Seko")
+    page.get_by_label("Medlemmen har samtyckt").check()
+    check(page)
+    submit(page, "Spara", "sparad")
+    expect(details(page)).to_contain_text(re.compile(r"apr\. 1961.*Annat.*Seko", re.DOTALL))
+
+    manage(page, "Rätta")
+    page.get_by_label("Gick med").fill("1987")
+    press(page.get_by_role("dialog"), "Spara")
+    expect(page.locator("main")).to_contain_text("Medlem i Laxå sedan 1987")

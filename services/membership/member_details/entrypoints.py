@@ -10,11 +10,9 @@ from infra.organisation.tree import ROOT, Tree
 from infra.service import subscribe
 from services.membership.dependencies import EntrypointsBase
 from services.membership.member_details import queries, vocabulary
-from services.membership.member_details.genders import GenderRequest, set_gender
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import OptionalPurpose
 from services.membership.member_details.queries import MembersQuery, list_in_union
-from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import ShownMemberResponse
 from services.membership.member_details.vocabulary import (
     TopicData,
@@ -63,17 +61,6 @@ class MemberRecordEntrypoints(EntrypointsBase):
         """Add a word to the vocabulary of the whole party."""
         self.authorise_unit(session, ROOT)
         return Created(*vocabulary.add_word(session, body))
-
-    @route("PUT", "/members/<uuid:member_id>/gender", "membership:write", public=True)
-    def set_gender(
-        self, session: Session, vault: Vault, member: Member, body: GenderRequest
-    ) -> GenderRequest:
-        """Set a member's self-reported gender.
-
-        Gender is used only for aggregate statistics on elected officials.
-        """
-        set_gender(member, body.gender, vault)
-        return body
 
     @subscribe("campaign.topic_added.v1")
     def add_topics(self, session: Session, events: list[Event[TopicData]]) -> None:

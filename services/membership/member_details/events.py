@@ -106,6 +106,7 @@ class MemberMerged(MembershipFact, subject="member/{member_id}"):
     source: Source
     transfers: list[UndoneTransfer]
     previous_left_on: date | None = None
+    imported_on: date | None = None
     left_unit: UnitCode | None = None
     left_on: date | None = None
     reason: LeaveReason | None = None
@@ -130,6 +131,7 @@ class MembershipVoided(MembershipFact, subject="member/{member_id}"):
     transfers: list[UndoneTransfer]
     revision: Revision
     previous_left_on: date | None = None
+    imported_on: date | None = None
     was_prospect: bool | None = None
     left_unit: UnitCode | None = None
     left_on: date | None = None

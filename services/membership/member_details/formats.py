@@ -15,7 +15,7 @@ from infra.country.phones import normalise_phone
 from infra.country.postal_codes import normalise_postal_code
 from infra.programme.current import PROGRAMME
 from infra.texts.sorting import PLAIN_LETTERS
-from infra.validation.fields import Text, check_distinct
+from infra.validation.fields import Text, Word, check_distinct
 from infra.validation.partial_dates import (
     PartialDate,
     first_day,
@@ -178,6 +178,8 @@ PersonalNumber = Annotated[
     ),
 ]
 """A personal number of the programme's country, in one spelling."""
+
+Gender = Annotated[str, Word("woman", "man", "other")]
 
 PostalCode = Annotated[str, Text(high=12, post_load=normalise_postal_code)]
 """A postal code. It is stored in the country's usual form, or else as it is written."""

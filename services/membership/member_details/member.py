@@ -43,6 +43,7 @@ from services.membership.member_details.events import LEAVE_REASONS
 from services.membership.member_details.formats import (
     CONSENT_PERIOD,
     Email,
+    Gender,
     PersonalNumber,
     Phone,
     PostalCode,
@@ -167,7 +168,9 @@ class Member(Joining, Base):
         return self.imported_on if is_imported else None
 
     def days_since_joined(self, day: date) -> int | None:
-        return (day - self.joined_on).days if self.joined_precision == "day" else None
+        """Return None unless Samtal has followed the membership from its first day."""
+        is_followed = self.joined_precision == "day" and not self.imported_since(self.joined)
+        return (day - self.joined_on).days if is_followed else None
 
     @property
     def reason(self) -> str | None:
@@ -300,9 +303,6 @@ class Encrypted:
     All such fields are merged with `combine`, exported and erased.
     """
 
-    in_requests: bool = True
-    """Whether the field appears in registration requests, PATCH requests and responses."""
-
 
 FIELDS: Mapping[str, Column | Encrypted] = {
     "name": Encrypted(),
@@ -317,7 +317,7 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "union": Encrypted(),
     "affiliations": Encrypted(),
     "member_number": Encrypted(),
-    "gender": Encrypted(in_requests=False),
+    "gender": Encrypted(),
     "interests": Column(update=WELCOME, merge=combine, erased=True, empty=list),
     "competences": Column(update=WELCOME, merge=combine, erased=True, empty=list),
     "recruited_by": Column(update=WRITE, merge=combine, erased=True),
@@ -358,8 +358,7 @@ FIELDS: Mapping[str, Column | Encrypted] = {
 }
 
 COLUMNS = {name: rule for name, rule in FIELDS.items() if isinstance(rule, Column)}
-ENCRYPTED = {name: rule for name, rule in FIELDS.items() if isinstance(rule, Encrypted)}
-PERSONAL_FIELDS = tuple(name for name, rule in ENCRYPTED.items() if rule.in_requests)
+PERSONAL_FIELDS = tuple(name for name, rule in FIELDS.items() if isinstance(rule, Encrypted))
 UPDATABLE_COLUMNS = tuple(name for name, rule in COLUMNS.items() if rule.update)
 
 
@@ -449,6 +448,8 @@ class MemberRequest:
     """The personal number, if the programme has such numbers."""
     birth_date: PartialDate | None = None
     """The date of birth, or only its month or year."""
+    gender: Gender | None = None
+    """The gender that the member chose to state."""
     union: UnionRequest | None = None
     """The person's trade union, which needs their consent."""
     interests: VocabularyWords = field(default_factory=list)
@@ -532,6 +533,8 @@ class MemberPatch:
     """The personal number, if the programme has such numbers."""
     birth_date: PartialDate | None = UNSET
     """The date of birth, or only its month or year."""
+    gender: Gender | None = UNSET
+    """The gender that the member chose to state."""
     union: UnionRequest | None = UNSET
     """The person's trade union, which needs their consent."""
     affiliations: Annotated[list[Annotated[str, Word(*SIDE_ORGANISATIONS)]], check_distinct] = UNSET

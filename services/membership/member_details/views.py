@@ -15,6 +15,7 @@ from infra.validation.fields import Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET
 from services.membership.member_details.access_log import Acted, log_access
+from services.membership.member_details.formats import Gender
 from services.membership.member_details.member import (
     SIDE_ORGANISATIONS,
     Member,
@@ -71,6 +72,8 @@ class PersonalResponse:
     """The personal number, if the programme has such numbers."""
     birth_date: PartialDate | None
     """The date of birth, or only its month or year."""
+    gender: Gender | None
+    """The gender that the member chose to state."""
     union: UnionResponse | None
     """The person's trade union, which needs their consent."""
     affiliations: list[Annotated[str, Word(*SIDE_ORGANISATIONS)]] | None

@@ -24,8 +24,9 @@ class AssignmentStarted(MembershipFact, subject="assignment/{assignment_id}"):
     """A member started an assignment (a role or a task) in a unit.
 
     `first` is true for the member's first assignment. `days_since_joined` counts from the member's
-    latest join date, and is omitted if that day is unknown. `uninvited` is true if the holder gets
-    no invitation now: the assignment came from a file, or their address is not theirs alone.
+    latest join date, and is omitted for an imported member or an unknown day. `uninvited` is true
+    if the holder gets no invitation now: the assignment came from a file, or their address is not
+    theirs alone.
     """
 
     assignment_id: UUID

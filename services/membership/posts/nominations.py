@@ -60,15 +60,18 @@ class Candidates:
 class Holders:
     """The number of elected officials, with demographic statistics.
 
-    `young`, `union` and `women` are fractions of those officials. `women` considers only officials
-    who stated their gender. The fractions are null below district level, or if the group is too
-    small to publish.
+    `young` and `women` are fractions of the officials whose age or gender is known. `age_unknown`
+    and `gender_unknown` count the others, and are null if there are none. `union` is the fraction
+    who stated a union, and the rest is unknown. All are null below district level. A fraction is
+    also null if the group is too small to publish.
     """
 
     members: int
     young: float | None
     union: float | None
     women: float | None
+    age_unknown: int | None
+    gender_unknown: int | None
 
 
 @dataclass(frozen=True, kw_only=True)

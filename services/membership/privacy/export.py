@@ -28,7 +28,7 @@ from services.membership.member_details.audit_log import export_audit
 from services.membership.member_details.contact_marks import export_marks
 from services.membership.member_details.member import (
     COLUMNS,
-    ENCRYPTED,
+    PERSONAL_FIELDS,
     Member,
     PastMembership,
     Transfer,
@@ -193,7 +193,7 @@ def _member_fields(vault: Vault, member: Member) -> Mapping[str, object]:
     return {
         **{name: getattr(member, name) for name in names},
         "joined_on": member.joined,
-        "personal": {name: personal.get(name) for name in ENCRYPTED},
+        "personal": {name: personal.get(name) for name in PERSONAL_FIELDS},
     }
 
 

@@ -33,7 +33,6 @@ from services.membership.joining.applications.schemas import ConfirmationRequest
 from services.membership.joining.applications.settings import get_rule
 from services.membership.joining.prospects.use_cases import link_prospects
 from services.membership.member_details.confirmation import LikelyMatch
-from services.membership.member_details.genders import set_gender
 from services.membership.member_details.identities import Erased, lock_identities
 from services.membership.member_details.member import (
     Member,
@@ -121,7 +120,6 @@ def _admit(
     member = new.member
     # Anybody can put a stranger's name and phone into an application, so those identify nobody.
     member.name_phone_mark = None
-    set_gender(member, details["gender"], vault)
     if likely or not by_officer:
         member.confirmed_at = None
     _, created = JoinRules(session, tree, [new]).accept(new)
@@ -149,6 +147,7 @@ def _personal_fields(vault: Vault, application: Application) -> dict[str, Any]:
         "phone": details["phone"],
         "language": details["language"],
         "birth_date": date.fromisoformat(details["birth_date"]),
+        "gender": details["gender"],
         "street": details["street"],
         "postal_code": details["postal_code"],
         "city": details["city"],
@@ -167,12 +166,11 @@ def _readmit(
     member = get_row(session, Member, member_id, lock=True)
     rejoin_member(session, tree, member, request)
     fields = _personal_fields(vault, application)
-    names = [name for name in ("phone", "language", "union") if fields[name]]
+    names = [name for name in ("phone", "language", "gender", "union") if fields[name]]
     if any(fields[name] for name in POSTAL_ADDRESS):
         names += POSTAL_ADDRESS
     known = vault.decrypt(member.personal)
     if not known.get("personal_number") and includes(known["birth_date"], details["birth_date"]):
         names.append("birth_date")
     update_member(session, member, MemberPatch(**{name: fields[name] for name in names}), vault)
-    set_gender(member, details["gender"] or known.get("gender"), vault)
     link_prospects(session, lock_own_prospects(session, vault, details), member)

@@ -345,6 +345,7 @@ def published_memberships(
                 membership,
                 member_id=member.id,
                 joined_on=membership.joined,
+                imported_on=member.imported_since(membership.joined),
                 transfers=undone,
                 previous_left_on=previous_left_on,
                 revision=member.revision,
@@ -393,7 +394,6 @@ def _membership_events(
         prospect_id=None,
         has_code_name=member.has_code_name or None,
         imported=None,
-        imported_on=member.imported_since(membership.joined_on),
         confirmed_at=member.confirmed_at,
     )
     for each in membership.transfers:

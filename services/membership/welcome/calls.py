@@ -228,6 +228,7 @@ def _welcomes(session: Session, member: Member) -> list[MemberWelcomed]:
         for unit, joined_on, source, left_on in joins
         if source != "import"
         and isinstance(joined_on, date)
+        and not member.imported_since(joined_on)
         and member.is_published(left_on)
         and any(0 <= (day - joined_on).days <= within_days for day, within_days in deadlines)
     ]

@@ -107,7 +107,8 @@ def _joins(tree: Tree, unit: str, year: int) -> Subquery:
 def _is_imported(membership: type[Member | PastMembership]) -> ColumnElement[bool]:
     """Another register lacks those who had left, and does not say who was called or who came."""
     is_from_file = Member.imported_on.is_not(None) & (membership.joined_on <= Member.imported_on)
-    return or_(membership.source == "import", is_from_file).label("imported")
+    is_inexact = membership.joined_precision != "day"
+    return or_(membership.source == "import", is_from_file, is_inexact).label("imported")
 
 
 def _steps(joins: Subquery) -> dict[str, ColumnElement[bool]]:

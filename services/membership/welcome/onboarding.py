@@ -7,7 +7,7 @@ from datetime import date
 from typing import Annotated, Any, NamedTuple
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, String, and_, delete, func, or_, select
+from sqlalchemy import ColumnElement, String, and_, delete, extract, func, or_, select
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
 from infra import clock
@@ -33,6 +33,7 @@ OWED_MONTHS = 12
 
 
 NO_DUE_DAY = date(9999, 12, 31)
+SECONDS_PER_MONTH = 2_629_800
 
 
 class Obligation(NamedTuple):
@@ -112,6 +113,18 @@ def is_new_member() -> ColumnElement[bool]:
     )
 
 
+def has_unknown_past() -> ColumnElement[bool]:
+    """SQL condition: the member was no longer new when Samtal first heard of them.
+
+    Another register does not say who was called, took a course or came to a meeting.
+    """
+    is_imported = Member.imported_on.is_not(None) | (Member.source == "import")
+    entered_on = func.coalesce(Member.imported_on, clock.today())
+    seconds = extract("epoch", entered_on) - extract("epoch", Member.joined_on)
+    was_new = seconds <= NEW_MEMBER_MONTHS * SECONDS_PER_MONTH
+    return (Member.joined_precision == "unknown") | (is_imported & ~was_new)
+
+
 @dataclass(frozen=True, kw_only=True)
 class CourseData:
     unit: UnitCode
@@ -171,12 +184,15 @@ class WelcomeCall:
 
 @dataclass(frozen=True, kw_only=True)
 class JourneyResponse(Steps):
+    """With `has_unknown_past`, a step without a day may have been taken before Samtal."""
+
     member_id: UUID
     unit: UnitCode
     asked_on: date | None
     joined_on: PartialDate | None
     welcome_call: WelcomeCall | None
     first_task_on: date | None
+    has_unknown_past: bool
 
 
 def describe_journey(session: Session, member: Member) -> JourneyResponse:
@@ -190,6 +206,9 @@ def describe_journey(session: Session, member: Member) -> JourneyResponse:
         asked_on=asked_on,
         joined_on=member.joined,
         welcome_call=_welcome_call(session, member) if is_owed_call else None,
+        has_unknown_past=bool(
+            session.scalar(select(has_unknown_past()).filter(Member.id == member.id))
+        ),
         first_task_on=first_assignment_day(session, member.id),
     )
 

@@ -97,7 +97,7 @@ def _membership_began(data: MembershipData) -> Iterator[Increment]:
     yield Increment(unit, "members", day, 1)
     if data.joined_on and (left_on is None or left_on.year != day.year):
         yield Increment(unit, f"recruited.{data.source}", day, 1)
-    if data.source != "import" and isinstance(data.joined_on, date):
+    if data.source != "import" and not data.imported_on and isinstance(data.joined_on, date):
         yield Increment(unit, "welcome_call.due", day, 1)
 
 

@@ -11,12 +11,13 @@ from infra.events.event import Event
 from infra.programme.current import PROGRAMME
 from services.metrics.counting.schemas import SegmentData, YearData
 
-SEGMENTS = {"young_recruited": "young_recruited"}
+SEGMENTS = {name: name for name in ("young_recruited", "age_unknown_recruited")}
 """Maps each figure on the goal board to the member segment that it counts."""
 
 UNION_SEGMENTS = {
     "union_active_recruited": "union_active_recruited",
     "union_officials_recruited": "union_official_recruited",
+    "union_unknown_recruited": "union_unknown_recruited",
 }
 
 YEARLY_TOTALS = ("volunteers", "workplaces_reached")

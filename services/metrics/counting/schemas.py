@@ -21,6 +21,7 @@ class MembershipData(UnitFact):
     joined_on: PartialDate | None = None
     source: Annotated[str, Text(1, 40)]
     previous_left_on: date | None = None
+    imported_on: date | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

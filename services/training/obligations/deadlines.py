@@ -22,16 +22,17 @@ NEW_MEMBER_MONTHS = 6
 def deadlines_of_join(joined_on: date, *, imported: bool, known_on: date) -> dict[str, date]:
     """Return the deadline for each kind of training that a new member must be offered.
 
-    Deadlines normally count from the day the member joined. If an imported member's deadline has
-    already passed, it counts from `known_on` instead, which is the day the membership was recorded.
+    Deadlines count from the day the member joined. If an imported member's deadline has already
+    passed, it counts from `known_on` instead, which is the day the membership was recorded.
 
-    An imported member who joined more than six months before that day needs no introduction.
+    An imported member who joined more than six months before that day is owed nothing. Another
+    register does not say what they were offered.
     """
     deadlines = {kind: add_months(joined_on, count) for kind, count in MONTHS.items()}
     if not imported:
         return deadlines
     if add_months(joined_on, NEW_MEMBER_MONTHS) < known_on:
-        deadlines.pop(INTRODUCTION, None)
+        return {}
     return {
         kind: due_on if due_on >= known_on else add_months(known_on, MONTHS[kind])
         for kind, due_on in deadlines.items()

@@ -102,3 +102,5 @@ class OpeningResponse:
 class JoinedSourceData(JoinedData):
     source: Annotated[str, Text(1, 40)]
     has_code_name: bool | None = None
+    imported: bool | None = None
+    imported_on: date | None = None

@@ -7,8 +7,8 @@ from types import MappingProxyType
 from typing import NamedTuple
 from uuid import UUID, uuid5
 
-from sqlalchemy import Select, exists, select
-from sqlalchemy.orm import Session, aliased
+from sqlalchemy import Select, exists, func, select
+from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import insert_ignore
@@ -20,9 +20,17 @@ from infra.organisation.tree import Tree
 from infra.programme.current import PROGRAMME
 from infra.validation.date_checks import check_not_future
 from infra.validation.partial_dates import LONG_AGO
-from services.training.known_members import Join, lock_members, store_revisions
+from services.training.known_members import (
+    Join,
+    KnownMember,
+    Leave,
+    MergedMember,
+    Transfer,
+    is_void,
+    lock_members,
+    store_revisions,
+)
 from services.training.obligations.deadlines import (
-    EDUCATION,
     INTRODUCTION,
     LEADERS,
     MONTHS,
@@ -158,48 +166,63 @@ def open_introductions(
 
     The programme's deadline counts from today.
 
-    In the result, `selected` is the number of members processed, including former members.
-    `changed` is the number of members who got an open obligation. Call again until `selected` is
-    less than `limit`.
+    In the result, `selected` is the number of members processed. `changed` is the number of
+    members who got an open obligation. Call again until `selected` is less than `limit`.
     """
-    if not {INTRODUCTION, EDUCATION} <= MONTHS.keys():
-        raise invalid("kind", f"Add both {INTRODUCTION} and {EDUCATION} to the programme.")
+    if INTRODUCTION not in MONTHS:
+        raise invalid("kind", f"Add {INTRODUCTION} to the programme.")
     today = clock.today()
     tree.check_active_on(request.unit, today)
     check_not_future("joined_before", request.joined_before)
-    query = _educations_without_introduction(request.joined_before).where(
-        is_within(Obligation.unit, tree, request.unit)
-    )
-    educations = session.scalars(query.order_by(*LOCK_ORDER).limit(limit)).all()
-    lock_members(session, {each.member_id for each in educations})
+    query = _joins_without_introduction(tree, request)
+    joins = session.scalars(query.order_by(Join.member_id).limit(limit)).all()
+    lock_members(session, {each.member_id for each in joins})
     introductions = [
         _new_obligation(
             each.member_id,
-            each.opened_in,
+            each.unit,
             INTRODUCTION,
-            each.opened_on,
+            each.joined_on,
             each.previous_left_on,
             clock.add_months(today, MONTHS[INTRODUCTION]),
             each.revision,
         )
-        for each in educations
+        for each in joins
     ]
     new = _insert(session, [(each, None) for each in introductions])
     opened = [each for each in introductions if each.id in new and each.status == "open"]
-    return BatchResult(len(educations), len(opened))
+    return BatchResult(len(joins), len(opened))
 
 
-def _educations_without_introduction(joined_before: date) -> Select[Obligation]:
-    introduction = aliased(Obligation)
-    return select(Obligation).where(
-        Obligation.kind == EDUCATION,
-        Obligation.status != "cancelled",
-        Obligation.opened_on < joined_before,
+def _joins_without_introduction(tree: Tree, request: OpeningRequest) -> Select[Join]:
+    """Select the current memberships in the unit that are known to have begun before the day."""
+    moves = select(Transfer.to_unit).where(
+        Transfer.member_id == Join.member_id,
+        Transfer.moved_on >= Join.joined_on,
+        ~is_void(Transfer),
+    )
+    last_move = moves.order_by(Transfer.moved_on.desc(), Transfer.event_id.desc()).limit(1)
+    return select(Join).where(
+        is_within(func.coalesce(last_move.scalar_subquery(), Join.unit), tree, request.unit),
+        Join.joined_on > LONG_AGO,
+        Join.joined_on < request.joined_before,
+        ~is_void(Join),
         ~exists().where(
-            introduction.member_id == Obligation.member_id,
-            introduction.kind == INTRODUCTION,
-            introduction.opened_on == Obligation.opened_on,
-            introduction.previous_left_on.is_not_distinct_from(Obligation.previous_left_on),
+            Leave.member_id == Join.member_id,
+            Leave.left_on >= Join.joined_on,
+            Leave.left_on.is_distinct_from(Join.previous_left_on),
+            ~is_void(Leave),
+        ),
+        ~exists().where(KnownMember.member_id == Join.member_id, KnownMember.is_erased),
+        ~exists().where(
+            MergedMember.member_id == Join.member_id,
+            MergedMember.into_id.is_distinct_from(Join.member_id),
+        ),
+        ~exists().where(
+            Obligation.member_id == Join.member_id,
+            Obligation.kind == INTRODUCTION,
+            Obligation.opened_on == Join.joined_on,
+            Obligation.previous_left_on.is_not_distinct_from(Join.previous_left_on),
         ),
     )
 
@@ -234,8 +257,8 @@ def _obligations_of_join(join: Event[JoinedSourceData]) -> Iterator[Obligation]:
     member_id, unit, joined_on = join.data.member_id, join.data.unit, join.data.joined_on
     deadlines = deadlines_of_join(
         joined_on,
-        imported=join.data.source == "import",
-        known_on=clock.day_of(datetime.fromisoformat(join.time)),
+        imported=bool(join.data.source == "import" or join.data.imported or join.data.imported_on),
+        known_on=join.data.imported_on or clock.day_of(datetime.fromisoformat(join.time)),
     )
     previous_left_on, revision = join.data.previous_left_on, join.data.revision
     for kind, due_on in deadlines.items():

@@ -662,9 +662,6 @@ EXAMPLES = {
     "membership POST /members/{member_id}/take-out": Example(
         empty, extra_scope="membership:write", replay="differs"
     ),
-    "membership PUT /members/{member_id}/gender": Example(
-        lambda _: {"gender": "woman"}, replay="harmless"
-    ),
     "membership POST /members/{member_id}/leave": Example(
         lambda _: {
             "left_on": str(TODAY),

@@ -7,7 +7,6 @@ from sqlalchemy import LargeBinary
 
 from services.membership.member_details.member import (
     COLUMNS,
-    ENCRYPTED,
     PERSONAL_FIELDS,
     UPDATABLE_COLUMNS,
     Member,
@@ -31,7 +30,7 @@ def test_every_member_column_has_a_field_rule() -> None:
 
 
 def test_every_personal_data_field_is_declared_as_encrypted() -> None:
-    assert set(PersonalData.__annotations__) <= set(ENCRYPTED)
+    assert set(PersonalData.__annotations__) <= set(PERSONAL_FIELDS)
 
 
 def test_patch_schema_contains_exactly_the_updatable_fields() -> None:

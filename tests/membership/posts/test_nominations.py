@@ -11,8 +11,7 @@ from infra import clock
 from infra.database import Database
 from infra.database.paging import Page
 from infra.organisation.units import load_tree
-from services.membership.member_details.genders import set_gender
-from services.membership.member_details.member import Member, UnionRequest
+from services.membership.member_details.member import Member, MemberPatch, UnionRequest
 from services.membership.member_details.vault import Vault
 from services.membership.posts.assignments import end_assignment
 from services.membership.posts.models import Assignment
@@ -30,6 +29,7 @@ from services.membership.register.segments.counting import (
     next_members,
 )
 from services.membership.register.segments.published_numbers import office_holders
+from services.membership.register.updates import update_member
 from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import (
     CONSENT,
@@ -41,6 +41,7 @@ from tests.membership.factories.members import Row, seed_member
 
 TODAY = clock.today()
 UNION = UnionRequest(organisation="Kommunal", official=False, consent_at=CONSENT)
+UNPUBLISHED = dict.fromkeys(("young", "union", "women", "age_unknown", "gender_unknown"))
 
 
 def mandates(database: Database, **query: Any) -> Page[Assignment]:
@@ -149,14 +150,14 @@ def test_officer_demographics_are_unavailable_until_segments_are_counted(
     create_assignment(database, elected_post_request(one, title="Z", unit="1284"))
     seed_member(database, vault, union=UNION)
 
-    assert holders(database) == {"members": 30, "young": None, "union": None, "women": None}
+    assert holders(database) == {"members": 30, **UNPUBLISHED}
     count_segments(database, vault)
-    assert holders(database) == {"members": 30, "young": None, "union": 0.5, "women": None}
-    assert holders(database, "1280") == {"members": 6, "young": None, "union": None, "women": None}
+    assert holders(database) == {"members": 30, **UNPUBLISHED, "union": 0.5, "gender_unknown": 30}
+    assert holders(database, "1280") == {"members": 6, **UNPUBLISHED}
 
 
 def test_unit_without_officers_counts_none(database: Database) -> None:
-    assert holders(database) == {"members": 0, "young": None, "union": None, "women": None}
+    assert holders(database) == {"members": 0, **UNPUBLISHED}
 
 
 def test_share_of_young_officers_follows_birth_dates(database: Database, vault: Vault) -> None:
@@ -214,14 +215,16 @@ def test_share_of_women_ignores_officers_without_stated_gender(
         for unit in BRANCHES
     ]
     without_post = seed_member(database, vault)
-    genders = ["woman"] * 15 + ["man"] * 10 + [None] * 5 + ["man"]
+    genders = ["woman"] * 15 + ["man"] * 9 + ["other"] + [None] * 5 + ["man"]
     with database.transaction() as session:
         for member_id, gender in zip([*members, without_post], genders, strict=True):
-            set_gender(session.get_one(Member, member_id), gender, vault)
+            update_member(
+                session, locked(session, Member, member_id), MemberPatch(gender=gender), vault
+            )
 
     count_segments(database, vault)
 
-    assert holders(database)["women"] == 0.6
+    assert (holders(database)["women"], holders(database)["gender_unknown"]) == (0.6, 5)
     assert holders(database, "1280")["women"] is None
 
 
@@ -231,7 +234,9 @@ def test_share_of_women_is_suppressed_with_too_few_men(database: Database, vault
             member_id = holder(database, vault, f"{unit} {number}", unit=unit)
             with database.transaction() as session:
                 gender = "man" if number == 0 and unit != BRANCHES[0] else "woman"
-                set_gender(session.get_one(Member, member_id), gender, vault)
+                update_member(
+                    session, locked(session, Member, member_id), MemberPatch(gender=gender), vault
+                )
 
     count_segments(database, vault)
 

@@ -47,7 +47,10 @@ def test_assignment_can_be_started_listed_and_ended(membership: Client) -> None:
     assert first[1] == {**body, **unset, "voided": False}
     assert listed == [first[1]]
     assert [row["id"] for row in mandates["items"]] == [body["id"]]
-    assert mandates["holders"] == {"members": 1, "young": None, "union": None, "women": None}
+    assert mandates["holders"] == {
+        "members": 1,
+        **dict.fromkeys(("young", "union", "women", "age_unknown", "gender_unknown")),
+    }
     assert [status for status, _ in ended] == [200, 200]
     assert ended[1][1] == {**first[1], "ended_on": "2024-09-01"}
     assert membership.get("/assignments?unit=1262&open=true")["items"] == []

@@ -20,6 +20,7 @@ def test_member_reads_own_details_without_a_trace(membership: Client) -> None:
         "name": "Åsa Öberg",
         "email": "dold@example.se",
         **dict.fromkeys(("phone", "street", "postal_code", "city", "language", "paid_until")),
+        **dict.fromkeys(("birth_date", "gender", "union")),
         "interests": [],
         "competences": [],
         "unit": "1280",

@@ -85,7 +85,7 @@ def test_export_omits_only_binary_member_columns(database: Database, vault: Vaul
     left_out = [c for c in Member.__table__.columns if c.key not in result["member"]]
     assert "digest" in [column.key for column in left_out]
     assert all(isinstance(column.type, LargeBinary) for column in left_out)
-    assert set(result["member"]["personal"]) == {*PERSONAL_FIELDS, "gender"}
+    assert set(result["member"]["personal"]) == set(PERSONAL_FIELDS)
 
 
 def test_export_contains_no_data_about_other_members(any_database: Database, vault: Vault) -> None:

@@ -86,6 +86,7 @@ def test_journey_shows_dates_of_each_step(database: Database, vault: Vault) -> N
         "first_activity_on": None,
         "welcome_call": {"due_on": date(2024, 5, 13), "called_on": None, "completed_on": None},
         "first_task_on": date(2024, 6, 1),
+        "has_unknown_past": False,
     }
     assert nearest(database, new) == EDUCATION
 

@@ -71,16 +71,7 @@ def test_imported_member_who_joined_recently_is_owed_introduction(
     assert deadlines.get("digital_introduction") == due_on
 
 
-@pytest.mark.parametrize(
-    ("known_on", "due_on"),
-    [
-        (date(2026, 7, 15), date(2026, 7, 15)),
-        (date(2026, 7, 16), date(2027, 1, 16)),
-        (date(2026, 8, 31), date(2027, 2, 28)),
-    ],
-)
-def test_imported_member_gets_new_deadline_if_original_has_passed(
-    known_on: date, due_on: date
-) -> None:
-    result = deadlines_of_join(date(2026, 1, 15), imported=True, known_on=known_on)
-    assert result["member_education"] == due_on
+def test_imported_member_is_owed_nothing_after_six_months() -> None:
+    joined_on, last = date(2026, 1, 15), date(2026, 7, 15)
+    assert deadlines_of_join(joined_on, imported=True, known_on=last)["member_education"] == last
+    assert deadlines_of_join(joined_on, imported=True, known_on=date(2026, 7, 16)) == {}

@@ -21,7 +21,6 @@ from tests.training.factories import (
     joined,
     left,
     obligation_statuses,
-    offer_training,
     published,
     transferred,
 )
@@ -71,11 +70,9 @@ def test_ineligible_members_get_no_introduction_obligation(session: Session, tre
 
 def test_former_member_gets_no_introduction_obligation(session: Session, tree: Tree) -> None:
     deliver(session, [joined(LONG_AGO, source="import")])
-    offer_training(session, date(2026, 8, 1))
     deliver(session, [left(date(2026, 8, 2))])
 
     fields = {"unit": "SE", "joined_before": date(2020, 1, 1)}
-    assert open_introductions(session, tree, request_of(OpeningRequest, fields)) == (1, 0)
     assert open_introductions(session, tree, request_of(OpeningRequest, fields)) == (0, 0)
 
 
@@ -84,7 +81,7 @@ def test_introduction_obligation_reflects_transfer_and_departure(
 ) -> None:
     moved = date(2020, 1, 1)
     deliver(session, [joined(LONG_AGO, source="import"), transferred(moved, "0180")])
-    opened(session, tree)
+    assert [opened(session, tree, unit=unit) for unit in ("1280", "0180")] == [0, 1]
 
     assert get_obligation(session, INTRODUCTION).unit == "0180"
     deliver(session, [left(date(2021, 1, 1))])

@@ -1,12 +1,15 @@
 """Tests for opening and cancelling obligations, and for marking them overdue."""
 
+from dataclasses import replace
 from datetime import date
+from typing import Any
 from uuid import uuid4
 
 import pytest
 from sqlalchemy import event
 from sqlalchemy.orm import Session
 
+from infra.validation.partial_dates import LONG_AGO
 from services.training.obligations.overdue import mark_overdue
 from services.training.obligations.use_cases import lock_obligations
 from tests.training.factories import (
@@ -58,11 +61,16 @@ def test_repeated_join_event_is_ignored(session: Session) -> None:
     assert len(published(session)) == 2
 
 
-def test_imported_longtime_member_is_owed_only_education(session: Session) -> None:
-    late_evening = "2026-05-31T22:30:00.000000Z"
-    deliver(session, [joined(date(2001, 1, 1), source="import", time=late_evening)])
-    assert obligation_statuses(session) == {EDUCATION: "open"}
-    assert get_obligation(session, EDUCATION).due_on == date(2026, 12, 1)
+@pytest.mark.parametrize(
+    "changes",
+    [{"source": "import"}, {"imported_on": date(2026, 3, 1)}, {"joined_on": LONG_AGO}],
+)
+def test_veteran_from_another_register_is_owed_nothing(
+    session: Session, changes: dict[str, Any]
+) -> None:
+    join = joined(date(2001, 1, 1))
+    deliver(session, [join._replace(data=replace(join.data, **changes))])
+    assert obligation_statuses(session) == {}
 
 
 def test_obligations_are_cancelled_when_member_leaves(session: Session) -> None:

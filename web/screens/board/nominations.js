@@ -28,6 +28,7 @@ import { addWilling, willingColumns } from "./willing.js";
 const purpose = PURPOSES.nominations;
 const SPHERES = /** @type {const} */ (["party", "public"]);
 const GROUPS = /** @type {const} */ (["women", "young", "union"]);
+const UNKNOWNS = /** @type {const} */ (["gender_unknown", "age_unknown"]);
 
 /** @type {Screen} */
 export default function nominations(context) {
@@ -75,9 +76,15 @@ function holderFacts({ holders }) {
   /** @type {[string, string | null][]} */
   const shares = GROUPS.filter(isInUse).map((group) => {
     const share = holders[group];
-    return [t(`nominations.share.${group}`), share === null ? null : formatShare(share)];
+    const key = group === "union" ? "nominations.at_least" : "nominations.of_known";
+    return [t(`nominations.share.${group}`), share === null ? null : t(key, { share: formatShare(share) })];
   });
-  return html`${facts([[t("nominations.people"), formatNumber(holders.members)], ...shares])}
+  /** @type {[string, string | null][]} */
+  const unknown = UNKNOWNS.map((name) => [
+    t(`nominations.${name}`),
+    holders[name] ? formatNumber(holders[name]) : null,
+  ]);
+  return html`${facts([[t("nominations.people"), formatNumber(holders.members)], ...shares, ...unknown])}
     ${shares.some(([, share]) => share === null) ? html`<p class="soft">${t("nominations.suppressed")}</p>` : nothing}`;
 }
 

@@ -6,6 +6,7 @@ import { difference, openForm } from "../../parts/form.js";
 import { html } from "../../parts/html.js";
 import { button, card, facts } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
+import { backgroundFacts, backgroundFields, backgroundIn } from "../../subjects/members/background.js";
 import { knownLanguage, languageField } from "../../subjects/members/languages.js";
 import { Vocabulary, wordsAfter } from "../../subjects/members/vocabulary.js";
 import { t } from "../../texts/app/index.js";
@@ -16,6 +17,13 @@ import { changeAddress } from "./address.js";
 
 /** @param {Membership["MePatch"]} body */
 const send = (body) => patch("/membership/me", { body });
+
+/** @param {Membership["MePatch"]} changes @param {Membership["MePatch"]} earlier */
+async function save(changes, earlier) {
+  if (!Object.keys(changes).length) return;
+  await send(changes);
+  return { done: t("me.saved"), undo: () => send(earlier) };
+}
 
 /** @type {(me: Me, vocabulary: Vocabulary) => unknown} */
 function change(me, vocabulary) {
@@ -49,12 +57,22 @@ function change(me, vocabulary) {
           competences: wordsAfter(competences, values.all("competences")),
         },
       );
-      if (!Object.keys(changes).length) return;
-      await send(changes);
-      return { done: t("me.saved"), undo: () => send(earlier) };
+      return save(changes, earlier);
     },
   });
 }
+
+/** @param {Me} me */
+const changeBackground = (me) =>
+  openForm({
+    title: t("background.change"),
+    fields: (fields) =>
+      html`<p>${t("background.about")}</p>${backgroundFields(fields, me, t("background.own_consent"))}`,
+    save: (values) => {
+      const { changes, earlier } = difference(me, backgroundIn(values, me));
+      return save(changes, earlier);
+    },
+  });
 
 /** @type {(me: Me, vocabulary: Vocabulary, session: Session) => unknown} */
 function view(me, vocabulary, session) {
@@ -65,6 +83,7 @@ function view(me, vocabulary, session) {
       [t("me.email"), me.email],
       [t("me.phone"), me.phone && formatPhone(me.phone)],
       [t("person.address"), address && html`<span class="prose">${address}</span>`],
+      ...backgroundFacts(me),
       [t("me.unit"), me.unit_name],
       [t("me.joined"), me.joined_on ? formatDay(me.joined_on) : t("person.unknown")],
       [t("calls.fee"), me.paid_until && t("person.paid", { day: formatDay(me.paid_until) })],
@@ -74,6 +93,7 @@ function view(me, vocabulary, session) {
     <div class="buttons">
       ${button(t("me.change_details"), () => change(me, vocabulary), { icon: "pencil" })}
       ${button(t("me.change_address"), () => changeAddress(session), { icon: "mail" })}
+      ${button(t("background.change"), () => changeBackground(me), { icon: "circle-user" })}
     </div>
     <p class="soft">${t("me.correct")}</p>`;
 }

@@ -22,7 +22,8 @@ export async function registerMember(list) {
   const homes = () => [unit, ...(unit === list.unit ? (list.children.value ?? []) : [])];
   const units = () => homes().map(({ code, name }) => ({ value: code, label: name }));
   const sources = SOURCES.filter(isInUse).map((value) => ({ value, label: t(`members.source.${value}`) }));
-  const earliest = list.may("membership:write") ? {} : { min: addDays(today(), -RECENT_DAYS) };
+  const recent = { type: "date", value: today(), min: addDays(today(), -RECENT_DAYS), max: today() };
+  const joined = t("members.column.joined");
   const id = newId();
   const optional = (/** @type {"email" | "phone" | "personal_number"} */ name) => ({
     isOptional: true,
@@ -37,7 +38,7 @@ export async function registerMember(list) {
       ${fields.input("phone", t("calls.phone"), { ...optional("phone"), type: "tel" })}
       ${list.may("membership:personal") && isInUse("personal_number") ? fields.input("personal_number", t("members.personal_number"), optional("personal_number")) : nothing}
       ${fields.select("unit", t("members.column.unit"), units(), { value: list.query().unit, invalid: t("members.invalid.unit") })}
-      ${fields.input("joined_on", t("members.column.joined"), { type: "date", value: today(), max: today(), ...earliest })}
+      ${list.may("membership:write") ? fields.partialDate("joined_on", joined, { value: today() }) : fields.input("joined_on", joined, recent)}
       ${fields.select("source", t("members.new_source"), sources)}
       <p class="soft">${t("members.new_about")}</p>`,
     save: async (values) => {
@@ -48,7 +49,7 @@ export async function registerMember(list) {
         phone: values.optional("phone"),
         personal_number: values.optional("personal_number"),
         unit: values.text("unit"),
-        joined_on: values.text("joined_on"),
+        joined_on: values.optional("joined_on"),
         source: SOURCES.find((source) => source === values.text("source")) ?? "recruiter",
       };
       await post("/membership/members", { body });

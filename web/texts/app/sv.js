@@ -882,6 +882,8 @@ export default {
   "goals.name.young_recruited": "Värvade unga",
   "goals.name.union_active_recruited": "Värvade fackligt aktiva",
   "goals.name.union_officials_recruited": "Värvade fackligt förtroendevalda",
+  "goals.name.age_unknown_recruited": "Värvade med okänd ålder",
+  "goals.name.union_unknown_recruited": "Värvade med okänd facklig tillhörighet",
   "goals.name.party": "{Party.the}",
   "goals.meaning.participants":
     "Medlemmar på årets aktiviteter, utan gäster. Den som kommer två gånger räknas två gånger.",
@@ -904,6 +906,10 @@ export default {
     "Fackligt aktiva som har gått med i år. Siffran följer efter en tid, så att den inte berättar något om enskilda medlemmar.",
   "goals.meaning.union_officials_recruited":
     "Fackligt förtroendevalda som har gått med i år. Siffran följer efter en tid, så att den inte berättar något om enskilda medlemmar.",
+  "goals.meaning.age_unknown_recruited":
+    "Årets nya medlemmar vars ålder är okänd. En del av dem kan vara unga. Färre än fem visas inte.",
+  "goals.meaning.union_unknown_recruited":
+    "Årets nya medlemmar som inte har angett något fackförbund. En del av dem kan vara med i ett.",
 
   "guides.about": "Vad uppdragen innebär, och hur man gör en kampanj",
   "guides.change": "Ändra guiden",
@@ -1127,6 +1133,7 @@ export default {
   "import.field.personal_number": "Personnummer",
   "import.field.member_number": "Medlemsnummer",
   "import.field.birth_date": "Födelsedatum",
+  "import.field.gender": "Kön",
   "import.field.email": "E-post",
   "import.field.phone": "Telefon",
   "import.field.street": "Gatuadress",
@@ -1666,7 +1673,8 @@ export default {
   "members.none.all":
     "Här finns inga medlemmar än. Den som är {post.register} kan importera registret eller lägga till en medlem.",
   "members.none.new": "Ingen har gått med det senaste halvåret. Den som går med hamnar här.",
-  "members.none.never_came": "Här står de medlemmar som inte har prickats av på något möte. Just nu är det ingen.",
+  "members.none.never_came":
+    "Här står de medlemmar som inte har prickats av på något möte. Veteraner från ett annat register är inte med, eftersom det är okänt.",
   "members.none.unpaid": "Ingen har en avgift som har gått ut. Datumen kommer från avgiftssystemet, med importen.",
   "members.none.wants_task": "Ingen har sagt att de vill ta ett uppdrag. Fråga när ni ringer.",
   "members.none.has_task": "Ingen har ett uppdrag just nu. Den som får ett hamnar här.",
@@ -1756,6 +1764,10 @@ export default {
   "nominations.share.union": "Fackligt aktiva",
   "nominations.share.women": "Kvinnor",
   "nominations.share.young": "Unga",
+  "nominations.of_known": "{share} av dem vi har uppgift om",
+  "nominations.at_least": "{share}. För de övriga är det okänt.",
+  "nominations.age_unknown": "Okänd ålder",
+  "nominations.gender_unknown": "Okänt kön",
   "nominations.sphere": "Slag",
   "nominations.sphere.party": "I {party.the}",
   "nominations.sphere.public": "Offentligt",
@@ -2000,6 +2012,21 @@ export default {
   "person.show": "Visa",
   "person.hide": "Dölj",
   "person.birth_date": "Födelsedag",
+  "background.gender": "Kön",
+  "background.gender.woman": "Kvinna",
+  "background.gender.man": "Man",
+  "background.gender.other": "Annat",
+  "background.not_stated": "Inte angett",
+  "background.union": "Fackförbund",
+  "background.official": "Har fackligt uppdrag",
+  "background.own_consent": "{Party.the} får spara mitt fackförbund och mitt uppdrag där",
+  "background.consent": "Medlemmen har samtyckt till att vi sparar detta",
+  "background.consent_hint": "Gäller bara fackförbundet. Töm det fältet för att ta tillbaka samtycket.",
+  "background.no_consent": "Fackförbundet sparas bara med samtycke. Kryssa i rutan eller töm fältet.",
+  "background.no_union": "Skriv vilket fackförbund uppdraget gäller.",
+  "background.change": "Ålder, kön och fack",
+  "background.about":
+    "Uppgifterna är frivilliga. De visar vilka {party.the} når, i statistik som inte pekar ut någon. Den som sköter registret kan läsa dem.",
   "person.member_number": "Medlemsnummer",
   "person.paid": "Betald till {day}",
   "person.paid_until": "Avgiften betald till",

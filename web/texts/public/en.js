@@ -49,6 +49,7 @@ export default {
   "join.fee": "The fee:",
   "join.gender": "Gender",
   "join.gender.man": "Man",
+  "join.gender.other": "Other",
   "join.gender.woman": "Woman",
   "join.mailbox": "In the demo, the mail arrives in the mailbox.",
   "join.municipality": "{Branch.place} where you live",

@@ -49,6 +49,7 @@ export default {
   "join.fee": "Avgiften:",
   "join.gender": "Kön",
   "join.gender.man": "Man",
+  "join.gender.other": "Annat",
   "join.gender.woman": "Kvinna",
   "join.mailbox": "I demon hamnar mejlet i brevlådan.",
   "join.municipality": "{Branch.place} där du bor",

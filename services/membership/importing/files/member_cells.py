@@ -179,7 +179,7 @@ class Cells:
             raise ValueError("no reason")
 
     def read_gender(self, field: str, text: str) -> None:
-        known = (gender for gender in ("woman", "man") if WORDS[gender].fullmatch(text))
+        known = (gender for gender in ("woman", "man", "other") if WORDS[gender].fullmatch(text))
         self._store(field, next(known, text.lower()))
 
     def read_language(self, field: str, text: str) -> None:

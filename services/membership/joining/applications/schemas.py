@@ -9,11 +9,10 @@ from infra import clock
 from infra.correspondence.languages import DEFAULT_LANGUAGE, Language
 from infra.programme.current import PROGRAMME
 from infra.security.mailed_codes import TypedCode
-from infra.validation.fields import Text, UnitCode, Word
+from infra.validation.fields import Text, UnitCode
 from services.membership.joining.interest_form import Key
 from services.membership.member_details.confirmation import Reason
-from services.membership.member_details.formats import Email, Phone, PostalCode
-from services.membership.member_details.genders import GENDERS
+from services.membership.member_details.formats import Email, Gender, Phone, PostalCode
 
 EARLIEST_BIRTH = date(1900, 1, 1)
 
@@ -35,7 +34,7 @@ class JoiningRequest:
     street: Annotated[str | None, Text(high=100)] = None
     postal_code: PostalCode | None = None
     city: Annotated[str | None, Text(high=100)] = None
-    gender: Annotated[str | None, Word(*GENDERS)] = None
+    gender: Gender | None = None
     union: Annotated[str | None, Text(high=100)] = None
     """The name of the person's trade union. It needs `union_consent`."""
     union_consent: bool = False

@@ -34,7 +34,12 @@ from services.membership.member_details.vocabulary import InterestQuery, Vocabul
 from services.membership.posts.models import Assignment
 from services.membership.posts.willingness import TaskConsent
 from services.membership.welcome.calls import has_talked
-from services.membership.welcome.onboarding import NEW_MEMBER_MONTHS, OWED_MONTHS, Journey
+from services.membership.welcome.onboarding import (
+    NEW_MEMBER_MONTHS,
+    OWED_MONTHS,
+    Journey,
+    has_unknown_past,
+)
 
 LISTS = (*get_args(MemberList), "unconfirmed", "no_email", "left")
 """The lists that mail can write to, and three that it cannot."""
@@ -84,7 +89,8 @@ class MemberListQuery(MemberListSelection, Paging):
 class MemberListCounts:
     """The number of members on each list.
 
-    `new` joined in the last six months. `never_came` has no recorded attendance. `unpaid` has a fee
+    `new` joined in the last six months. `never_came` has no recorded attendance, and leaves out
+    imported members who were no longer new. `unpaid` has a fee
     that has run out, and leaves out members without a recorded payment. `wants_task` agreed to be
     asked about tasks. `has_task` holds any role now. Only `left` has former members.
     """
@@ -140,9 +146,8 @@ def lists_of_current_members() -> dict[str, ColumnElement[bool]]:
         "all": true(),
         "new": ~Member.has_code_name
         & (Member.joined_on >= clock.add_months(today, -NEW_MEMBER_MONTHS)),
-        "never_came": ~exists().where(
-            Journey.member_id == Member.id, Journey.first_activity_on.is_not(None)
-        ),
+        "never_came": ~has_unknown_past()
+        & ~exists().where(Journey.member_id == Member.id, Journey.first_activity_on.is_not(None)),
         "unpaid": Member.paid_until < today,
         "wants_task": Member.id.in_(select(TaskConsent.member_id).where(TaskConsent.tasks)),
         "has_task": Member.id.in_(
@@ -271,14 +276,14 @@ def describe_members(
 def _next_step() -> Case[str | None]:
     """The first step that is not done, as on the member's page."""
     owed = {
-        "welcome_call": (~has_talked(), "welcome_call"),
+        "welcome_call": ((Member.joined_precision == "day") & ~has_talked(), "welcome_call"),
         "digital_introduction": (Journey.introduction_completed_on.is_(None), "introduction"),
         "member_education": (Journey.education_completed_on.is_(None), "education"),
     }
     return case(
         (Member.status != "member", null()),
         (is_on_list("unpaid"), "fee"),
-        (Member.has_code_name, null()),
+        (Member.has_code_name | has_unknown_past(), null()),
         (Member.joined_on < clock.add_months(clock.today(), -OWED_MONTHS), null()),
         *(step for obligation, step in owed.items() if obligation in PROGRAMME.obligations),
         (Journey.first_activity_on.is_(None), "first_activity"),

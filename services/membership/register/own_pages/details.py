@@ -15,12 +15,16 @@ from infra.organisation.tree import Tree
 from infra.validation.fields import Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes
-from services.membership.member_details.formats import Phone, PostalCode, VocabularyWords
-from services.membership.member_details.member import Member, check_any_field
+from services.membership.member_details.formats import Gender, Phone, PostalCode, VocabularyWords
+from services.membership.member_details.member import Member, UnionRequest, check_any_field
 from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import UnionResponse
 
-OWN_FIELDS = ("name", "email", "phone", "street", "postal_code", "city", "language")
+OWN_FIELDS = (
+    *("name", "email", "phone", "street", "postal_code", "city", "language"),
+    *("birth_date", "gender", "union"),
+)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -35,6 +39,9 @@ class MeResponse:
     postal_code: str | None
     city: str | None
     language: Annotated[str | None, Word(*LANGUAGES)]
+    birth_date: PartialDate | None
+    gender: Gender | None
+    union: UnionResponse | None
     interests: list[str]
     competences: list[str]
     unit: str
@@ -53,6 +60,9 @@ class MePatch:
     postal_code: PostalCode | None = UNSET
     city: str | None = UNSET
     language: Annotated[str | None, Word(*LANGUAGES)] = UNSET
+    birth_date: PartialDate | None = UNSET
+    gender: Gender | None = UNSET
+    union: UnionRequest | None = UNSET
     interests: VocabularyWords = UNSET
     competences: VocabularyWords = UNSET
 

@@ -13,7 +13,6 @@ from infra.events import outbox
 from infra.organisation.tree import Tree
 from infra.security.cell_suppression import Numbers
 from services.membership.member_details.formats import is_younger
-from services.membership.member_details.genders import GENDERS
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.posts.models import Assignment
@@ -25,11 +24,17 @@ from services.membership.register.segments.published_numbers import (
     SegmentCounted,
 )
 
-SEGMENT_PARTS = {"": 1, "young": 2, "union_active": 2, "union_official": 3, "women": 2}
-"""The number of categories per segment. For example, `young` has two: young and not young.
+SEGMENT_PARTS = {
+    "young": 2,
+    "union_active": 2,
+    "union_official": 3,
+    "women": 2,
+    **dict.fromkeys(("", "age_known", "age_unknown", "gender_known", "gender_unknown"), 1),
+}
+"""The number of categories per segment. Category 0 holds the members in the segment.
 
-Category 0 holds the members in the segment. `women` applies only to elected officials who have
-stated their gender.
+`young` and `women` have only those whose age or gender is known. Nobody states that they are in no
+union, so the last category of the union segments is the unknown.
 """
 
 
@@ -83,8 +88,8 @@ class Tally:
             populations = {"recruited" if self._is_recruited(member) else "earlier": parts}
             if member.id in self._holders:
                 gender = personal.get("gender")
-                by_gender = {"women": GENDERS.index(gender)} if gender else {}
-                populations["holders"] = parts | by_gender
+                by_gender = {"gender_known": 0, "women": int(gender != "woman")}
+                populations["holders"] = parts | (by_gender if gender else {"gender_unknown": 0})
             for population, parts_of_population in populations.items():
                 for segment, part in parts_of_population.items():
                     cell = Cell(population, segment)
@@ -110,9 +115,11 @@ class Tally:
         """
         union = personal["union"]
         is_official = union is not None and union["official"]
+        is_young = is_younger(personal, self._young_age, self.today)
+        by_age = {"age_known": 0, "young": 0 if is_young else 1}
         return {
             "": 0,
-            "young": 0 if is_younger(personal, self._young_age, self.today) else 1,
+            **({"age_unknown": 0} if is_young is None else by_age),
             "union_active": 1 if union is None else 0,
             "union_official": 2 if union is None else 0 if is_official else 1,
         }

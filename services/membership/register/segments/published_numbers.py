@@ -20,14 +20,22 @@ from services.membership.events import MembershipFact
 from services.membership.posts.models import Assignment
 from services.membership.posts.nominations import Holders, select_elected
 
-SEGMENTS = (
-    "young",
-    "union_active",
-    "union_official",
-    "young_recruited",
-    "union_active_recruited",
-    "union_official_recruited",
-)
+CATEGORIES = {
+    "young": ("young", 0),
+    "union_active": ("union_active", 0),
+    "union_official": ("union_official", 0),
+    "age_unknown": ("age_unknown", 0),
+    "union_unknown": ("union_active", 1),
+}
+"""The cell's segment and the category that each published count comes from."""
+
+SEGMENTS = (*CATEGORIES, *(f"{name}_recruited" for name in CATEGORIES))
+
+BASES = {"young": "age_known", "women": "gender_known", "union_active": "", "union_official": ""}
+"""Maps each sensitive segment to the segment of the members whom it splits."""
+
+UNKNOWNS = ("age_unknown", "gender_unknown")
+"""That a value is missing says nothing about it, so these counts are not held back."""
 
 Segment = Annotated[str, Word(*SEGMENTS)]
 
@@ -63,6 +71,11 @@ class Cell(NamedTuple):
 
     population: str
     segment: str
+
+    @property
+    def base(self) -> "Cell | None":
+        """The cell of the members whom this one splits, if it is sensitive."""
+        return Cell(self.population, BASES[self.segment]) if self.segment in BASES else None
 
 
 NumbersByCell = Mapping[Cell, Mapping[str, Numbers]]
@@ -135,11 +148,13 @@ class Publication:
         counts = []
         for unit in (ROOT, *sorted(self._alone)):
             for segment in SEGMENTS:
-                recruited = Cell("recruited", segment.removesuffix("_recruited"))
+                name, category = CATEGORIES[segment.removesuffix("_recruited")]
+                recruited = Cell("recruited", name)
                 earlier = recruited._replace(population="earlier")
                 cells = [recruited] if segment.endswith("_recruited") else [recruited, earlier]
-                if numbers := self.sums(unit, *cells):
-                    counts.append((unit, segment, numbers[0]))
+                numbers = self.sums(unit, *cells)
+                if numbers and numbers[category] >= MIN_PEOPLE:
+                    counts.append((unit, segment, numbers[category]))
         return counts
 
     def begin_year(self) -> None:
@@ -155,20 +170,24 @@ class Publication:
         A count keeps its old value if the difference could reveal facts about an individual.
         """
         self._separate_districts(current)
-        for group in (ROOT, *self._alone):
-            for population in {cell.population for cell in current}:
-                self._update_population(group, population, current)
+        for cell, numbers in current.items():
+            if cell.segment in UNKNOWNS:
+                self._numbers[cell] = dict(numbers)
+            elif cell.segment in BASES.values():
+                for group in (ROOT, *self._alone):
+                    self._update_splits(group, cell, current)
 
-    def _update_population(self, group: str, population: str, current: NumbersByCell) -> None:
-        everybody = Cell(population, "")
+    def _update_splits(self, group: str, everybody: Cell, current: NumbersByCell) -> None:
+        """Update the count of `everybody`, and the counts of the segments that split them."""
         before = sum(total(self._of_group(group, self._numbers[everybody]).values()))
         now = sum(total(self._of_group(group, current[everybody]).values()))
-        # Callers can already see how many members joined or left, so the timing of an update
-        # reveals nothing new.
+        # Callers can already see how many members joined, left or lack a value, so the timing of
+        # an update reveals nothing new.
         moves = abs(now - before)
         if moves < MIN_MOVES:
             return
-        for cell in [cell for cell in current if cell.population == population]:
+        splits = [cell for cell in current if cell.base == everybody]
+        for cell in (everybody, *splits):
             published = self._numbers[cell]
             old, new = self._of_group(group, published), self._of_group(group, current[cell])
             if cell == everybody or can_replace(old.values(), total(new.values()), moves):
@@ -207,7 +226,7 @@ class Publication:
         published = [
             total(each for district, each in numbers.items() if district in districts)
             for cell, numbers in self._numbers.items()
-            if cell.segment
+            if cell.segment in BASES
         ]
         is_large = sum(sizes[district] for district in districts) >= MIN_MEMBERS
         return is_large and all(count >= MIN_PEOPLE for each in published for count in each)
@@ -237,11 +256,19 @@ def share_of_holders(session: Session, unit: str, segment: str) -> float | None:
 
     Returns None if the figure is not published for the unit.
     """
+    numbers = _numbers_of_holders(session, unit, segment)
+    return round(numbers[0] / sum(numbers), 1) if numbers else None
+
+
+def _unknown_holders(session: Session, unit: str, segment: str) -> int | None:
+    return next(iter(_numbers_of_holders(session, unit, segment)), None)
+
+
+def _numbers_of_holders(session: Session, unit: str, segment: str) -> Numbers:
     of_holders = select(PublishedNumbers).where(
         PublishedNumbers.population == "holders", PublishedNumbers.segment == segment
     )
-    numbers = Publication(session.scalars(of_holders)).sums(unit, Cell("holders", segment))
-    return round(numbers[0] / sum(numbers), 1) if numbers else None
+    return Publication(session.scalars(of_holders)).sums(unit, Cell("holders", segment))
 
 
 def office_holders(session: Session, tree: Tree, unit: str) -> Holders:
@@ -257,4 +284,6 @@ def office_holders(session: Session, tree: Tree, unit: str) -> Holders:
         young=share_of_holders(session, unit, "young"),
         union=share_of_holders(session, unit, "union_active"),
         women=share_of_holders(session, unit, "women"),
+        age_unknown=_unknown_holders(session, unit, "age_unknown"),
+        gender_unknown=_unknown_holders(session, unit, "gender_unknown"),
     )

@@ -112,6 +112,8 @@ def test_each_segment_is_published_as_total_and_as_recruits() -> None:
         "union_active_recruited": 20,
         "union_official": 55,
         "union_official_recruited": 5,
+        "union_unknown": 2000,
+        "union_unknown_recruited": 1000,
     }
 
 
@@ -125,7 +127,10 @@ def test_office_holders_are_counted_live_with_published_shares(session: Session)
     """Nobody holds a post any longer, but the shares stay until the next count."""
     for segment, count in {"young": 10, "union_active": 20, "women": 30}.items():
         session.add(party_row("holders", segment, count, 50 - count))
+    session.add(party_row("holders", "gender_unknown", 3))
 
     holders = office_holders(session, load_tree(session), "SE")
 
-    assert holders == Holders(members=0, young=0.2, union=0.4, women=0.6)
+    assert holders == Holders(
+        members=0, young=0.2, union=0.4, women=0.6, age_unknown=None, gender_unknown=3
+    )

@@ -56,9 +56,7 @@ def create_alike(database: Database, vault: Vault, times: int, **changes: Any) -
     units = [changes.pop("unit")] if "unit" in changes else BRANCHES
     with database.transaction() as session:
         requests = [
-            join_request(**{"birth_date": None, "unit": unit, **changes})
-            for unit in units
-            for _ in range(times)
+            join_request(**{**OLD, "unit": unit, **changes}) for unit in units for _ in range(times)
         ]
         outcomes = join_all(session, lock_tree(session), requests, vault)
     assert all(outcome.created for outcome in outcomes)
@@ -122,7 +120,27 @@ def test_every_segment_is_counted_for_the_party(database: Database, vault: Vault
         ("SE", "young"): 10,
         ("SE", "union_active"): 35,
         ("SE", "union_official"): 20,
+        ("SE", "union_unknown"): 20,
     }
+
+
+def test_unknown_age_is_counted_apart_and_hides_nobody(database: Database, vault: Vault) -> None:
+    """Those born in 1995 turn thirty in this year, so the year alone does not tell."""
+    create_alike(database, vault, 2, birth_date="1996", **THIS_YEAR)
+    create_alike(database, vault, 2, birth_date="1995", **THIS_YEAR)
+    unknown = create_alike(database, vault, 2, birth_date=None, **THIS_YEAR)
+    count(database, vault)
+    # Everybody with a known age is young, so that count would tell of each of them.
+    assert facts(database) == {("SE", "age_unknown"): 20, ("SE", "age_unknown_recruited"): 20}
+
+    with database.transaction() as session:
+        for member in unknown:
+            personal = {**vault.decrypt(member.personal), "birth_date": "1995-05"}
+            get_row(session, Member, member.id).personal = vault.encrypt(personal)
+    count(database, vault, TODAY + timedelta(days=1))
+
+    counts = facts(database)
+    assert (counts["SE", "young_recruited"], counts["SE", "age_unknown_recruited"]) == (10, 10)
 
 
 def test_recruits_are_counted_in_every_segment(database: Database, vault: Vault) -> None:
@@ -205,7 +223,7 @@ def test_personal_number_determines_age_when_birth_date_is_missing(
     database: Database, vault: Vault, number: str | None, young: int | None
 ) -> None:
     create_alike(database, vault, 4)
-    ten = create_alike(database, vault, 2)
+    ten = create_alike(database, vault, 2, birth_date=None)
     with database.transaction() as session:
         for joined in ten:
             personal = {**vault.decrypt(joined.personal), "personal_number": number}

@@ -95,5 +95,9 @@ export default function applications({ unit }) {
   };
   const list = () => part(waiting, ({ items, more }) => table.view(items, { total, more }));
   const matches = matchesCard(unit);
-  return () => page(heading, html`${matches()}${card({ title: t("applications.waiting") }, list())}<p class="soft">${t("applications.kept")}</p>`);
+  return () =>
+    page(
+      heading,
+      html`${matches()}${card({ title: t("applications.waiting") }, list())}<p class="soft">${t("applications.kept")}</p>`,
+    );
 }

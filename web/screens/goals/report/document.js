@@ -33,8 +33,8 @@ addEventListener("afterprint", () => Object.assign(dataset, { colorScheme }));
 
 /** The figures without a target in each chapter. A goal says itself where it belongs. */
 const FIGURES = {
-  members: `young_recruited union_active_recruited union_officials_recruited prospects prospects_asked prospects_joined
-    mentorships days_to_first_task`,
+  members: `young_recruited age_unknown_recruited union_active_recruited union_officials_recruited
+    union_unknown_recruited prospects prospects_asked prospects_joined mentorships days_to_first_task`,
   activities: `participants guests decision_meetings volunteers workplaces_reached policy_inputs_received
     policy_inputs_answered`,
   education: "courses_completed",

@@ -33,7 +33,8 @@ export const step = (title, doneOn, meanwhile) => ({
  * @param {Unit} unit The unit in whose name the officer invites.
  */
 export function journeySteps(journey, member, scopes, unit) {
-  const isUnderWay = !member.left_on && firstDay(member.joined_on) >= addDays(today(), -NEW_MEMBER_DAYS);
+  const isUnderWay =
+    !member.left_on && !journey.has_unknown_past && firstDay(member.joined_on) >= addDays(today(), -NEW_MEMBER_DAYS);
   /** @type {(key: "person.offered" | "person.due" | "person.tried", day: string | null | undefined) => string | null} */
   const dated = (key, day) => (day && (isUnderWay || key !== "person.due") ? t(key, { day: formatDay(day) }) : null);
   /** @type {(title: string, state: Membership["Step"] | null) => Step} */
@@ -63,6 +64,9 @@ export function journeySteps(journey, member, scopes, unit) {
   ];
   const shown = steps
     .filter((each) => !!each)
+    .map((each) =>
+      journey.has_unknown_past && each.about === t("person.not_yet") ? { ...each, about: t("person.unknown") } : each,
+    )
     .map((each) => (member.left_on && !each.isDone ? { ...each, about: "–" } : each));
   return stepList(shown, isUnderWay);
 }

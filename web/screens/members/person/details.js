@@ -10,6 +10,7 @@ import { redraw } from "../../../parts/drawing.js";
 import { openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { card, facts, tag } from "../../../parts/layout.js";
+import { backgroundFacts, backgroundFields, backgroundIn } from "../../../subjects/members/background.js";
 import { HAS_LANGUAGES, knownLanguage, languageField } from "../../../subjects/members/languages.js";
 import { formatPersonalNumber } from "../../../subjects/members/personal_numbers.js";
 import { wordsAfter } from "../../../subjects/members/vocabulary.js";
@@ -22,14 +23,7 @@ import { contactFacts, mayChange, nameOf, PURPOSES, textButton } from "./layout.
 /** @typedef {Membership["PersonalResponse"]} Personal */
 /** @typedef {Membership["RevisedMemberPatch"]} Patch */
 
-const TEXTS = /** @type {const} */ ([
-  "street",
-  "postal_code",
-  "city",
-  "personal_number",
-  "birth_date",
-  "member_number",
-]);
+const TEXTS = /** @type {const} */ (["street", "postal_code", "city", "personal_number", "member_number"]);
 
 let isNumberShown = false;
 
@@ -54,7 +48,7 @@ function personalFacts({ street, postal_code: code, city, language, ...personal 
     [t("person.address"), address && html`<span class="prose">${address}</span>`],
     [t("person.language"), HAS_LANGUAGES ? languageName(knownLanguage(language)) : null],
     [t("person.personal_number"), personal.personal_number && personalNumber(personal.personal_number)],
-    [t("person.birth_date"), personal.birth_date && formatDay(personal.birth_date)],
+    ...backgroundFacts(personal),
     [t("person.member_number"), personal.member_number],
   ];
 }
@@ -102,13 +96,12 @@ function personalFields(fields, member, personal) {
         <div class="columns">
           ${input("postal_code", { invalid: t("person.postal_code_invalid") })} ${input("city", { maxLength: 200 })}
         </div>
+        ${languageField(fields, t("person.language"), { value: knownLanguage(personal.language) })}
+        ${fields.input("paid_until", t("person.paid_until"), paid)}
       </div>
       <div class="stack">
         ${isInUse("personal_number") ? input("personal_number", { invalid: t("person.personal_number_invalid") }) : nothing}
-        ${fields.partialDate("birth_date", t("person.birth_date"), { value: personal.birth_date })}
-        ${input("member_number", { maxLength: 40 })}
-        ${languageField(fields, t("person.language"), { value: knownLanguage(personal.language) })}
-        ${fields.input("paid_until", t("person.paid_until"), paid)}
+        ${input("member_number", { maxLength: 40 })} ${backgroundFields(fields, personal, t("background.consent"))}
       </div>
     </div>`;
 }
@@ -133,7 +126,7 @@ function changeDetails(member, vocabulary) {
       const names = [...TEXTS, "language", "paid_until"].filter(isInUse);
       const texts = Object.fromEntries(names.map((name) => [name, values.optional(name)]));
       const after = {
-        ...(personal && { ...contactIn(values), ...texts }),
+        ...(personal && { ...contactIn(values), ...texts, ...backgroundIn(values, personal) }),
         interests: wordsAfter(interests, values.all("interests")),
         competences: wordsAfter(competences, values.all("competences")),
       };

@@ -14,7 +14,7 @@ import { addresses, programme } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
 import { askForContact, explainLimit, idInLink, receipts, visitor } from "../meet/interest.js";
 
-const GENDERS = /** @type {const} */ (["woman", "man"]);
+const GENDERS = /** @type {const} */ (["woman", "man", "other"]);
 const MAX_DAILY_MAILS = 3;
 
 export class Details {

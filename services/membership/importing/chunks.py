@@ -31,7 +31,7 @@ from services.membership.importing.rows.matching import Ambiguous
 from services.membership.importing.rows.posts import POST_QUESTIONS
 from services.membership.importing.rows.use_cases import RegisterImport, matched_ids
 from services.membership.member_details.access_log import log_access
-from services.membership.member_details.identities import Duplicate, Erased
+from services.membership.member_details.identities import Duplicate, Erased, Indexes
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import UnitRequest, register_unit
@@ -54,6 +54,7 @@ class Result(NamedTuple):
     problem: str | None = None
     is_erased: bool = False
     findings: Sequence[Finding] = ()
+    indexes: Indexes | None = None
 
     def exceeds(self, row: ImportRow, previewed: RowContent) -> bool:
         is_previewed = self.status == row.status and set(self.fields) <= set(previewed["fields"])
@@ -116,7 +117,7 @@ class Chunk:
                     "position": upload.rows_done + len(stored) + 1,
                     "number": row["number"],
                     **self._columns(content, result.status, result.member_id),
-                    **index_row(self.vault, row["person"]),
+                    **index_row(self.vault, row["person"], result.indexes),
                 }
             )
         insert_all(self.session, ImportRow, stored)
@@ -250,7 +251,9 @@ class Chunk:
         """Reject rows that match the same member as an earlier row, even by another number."""
         ids = {result.member_id for result in results if result.member_id}
         # With a filter on the import, SQLite would read all of its rows.
-        earlier = self.session.scalars(select(ImportRow).where(ImportRow.member_id.in_(ids)))
+        columns = (ImportRow.member_id, ImportRow.number, ImportRow.status)
+        query = select(*columns, ImportRow.import_id, ImportRow.attempt)
+        earlier = self.session.execute(query.where(ImportRow.member_id.in_(ids)))
         first_rows = {
             row.member_id: row.number
             for row in earlier
@@ -302,11 +305,17 @@ def _result_of(register: RegisterImport, n: int, outcome: Outcome[Member]) -> Re
         text = describe_errors(problem.detail, problem.errors)
         result = _rejected(cause or "refused", member_id, list(problem.errors), text)
         return result._replace(is_erased=isinstance(problem, Erased))
-    findings = register.findings.get(n, ())
+    result = Result(
+        "unchanged",
+        member_id,
+        [],
+        findings=register.findings.get(n, ()),
+        indexes=register.people[n],
+    )
     if outcome.created:
         # The id can be derived from the personal number, so a preview must not show it.
-        return Result("created", None if register.preview else member_id, [], findings=findings)
+        return result._replace(status="created", member_id=None if register.preview else member_id)
     if not outcome.changed:
-        return Result("unchanged", member_id, [], findings=findings)
+        return result
     status = "ended" if outcome.id in register.ended else "changed"
-    return Result(status, member_id, register.changed_fields[outcome.id], findings=findings)
+    return result._replace(status=status, fields=register.changed_fields[outcome.id])

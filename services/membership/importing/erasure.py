@@ -14,6 +14,7 @@ from services.membership.importing.models import Import, ImportRow
 from services.membership.member_details.formats import normalise_personal_number
 from services.membership.member_details.identities import (
     IDENTIFYING_INDEXES,
+    Indexes,
     NameWord,
     caller_unit,
     identifying_indexes,
@@ -26,8 +27,15 @@ from services.membership.member_details.vault import PersonalData, Vault
 ROW_INDEXES = (*IDENTIFYING_INDEXES, "name_mark")
 
 
-def index_row(vault: Vault, values: Mapping[str, Any]) -> dict[str, bytes | None]:
-    """Compute a row's blind indexes from its values, which may be invalid."""
+def index_row(
+    vault: Vault, values: Mapping[str, Any], known: Indexes | None
+) -> dict[str, bytes | None]:
+    """Compute a row's blind indexes from its values, which may be invalid.
+
+    Those of a row that was accepted are `known`, and then the name is not needed.
+    """
+    if known and any(known[name] for name in IDENTIFYING_INDEXES):
+        return {name: known.get(name) for name in ROW_INDEXES}
     person = {name: values.get(name, "") for name in ("name", "email", "phone", "member_number")}
     with suppress(ValueError):
         person["personal_number"] = normalise_personal_number(values.get("personal_number", ""))

@@ -8,7 +8,7 @@ from sqlalchemy import String, Text, func, insert, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock, context
-from infra.database import Base, BigKey, Instant
+from infra.database import Base, BigKey, Instant, insert_all
 from infra.database.paging import Page, page
 from infra.validation.query_strings import Paging
 
@@ -112,7 +112,7 @@ def log_access(
     if is_counted := shows_details and not who.startswith("service:"):
         common["counted_on"] = clock.day_of(now)
         session.execute(insert(UncheckedReading).values(who=who, day=clock.day_of(now)))
-    session.execute(insert(Access), [{"member_id": each, **common} for each in members])
+    insert_all(session, Access, [{"member_id": each, **common} for each in members])
     person = context.current().person
     if is_counted and person and person.posts and is_over_limit(session, who, clock.day_of(now)):
         person.require_confirmation()

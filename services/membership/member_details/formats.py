@@ -120,9 +120,9 @@ def typed_words(text: str) -> set[str]:
 
 def words_of_name(name: str) -> set[str]:
     """Return the words of a stored name in every spelling that should match it."""
-    spellings = (name, name.translate(JOINERS))
-    others = (fold_name(each).translate(OTHER_SPELLING) for each in spellings)
-    return {word for each in (*spellings, *others) for word in typed_words(each)}
+    spellings = {fold_name(each) for each in {name, name.translate(JOINERS)}}
+    others = {each.translate(OTHER_SPELLING) for each in spellings}
+    return {word for each in spellings | others for word in typed_words(each)}
 
 
 def matches_name(name: str, typed: Collection[str]) -> bool:

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column, undefer
 
 from infra import clock, context
 from infra.chunks import in_chunks
-from infra.database import Base, advisory_lock, insert_ignore
+from infra.database import Base, advisory_lock, insert_all, insert_ignore
 from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.organisation.tree import ROOT, Tree
@@ -289,6 +289,9 @@ class ErasedPeople:
             for row in session.scalars(select(ErasedIndex).where(ErasedIndex.mark.in_(marks))):
                 self._rows[row.mark].append(row)
 
+    def may_include(self, indexes: Indexes) -> bool:
+        return any(indexes[name] in self._rows for name in IDENTIFYING_INDEXES)
+
     def includes(self, tree: Tree, member: Member, joined_on: date) -> bool:
         """Return whether the person was erased and this registration would restore them.
 
@@ -353,13 +356,14 @@ def mark_of_first_name(vault: Vault, name: str) -> bytes:
 
 
 def index_names(session: Session, vault: Vault, names: Mapping[UUID, str]) -> None:
+    """The members must have no indexed name yet."""
     rows = (
         {"mark": mark, "member_id": member_id}
         for member_id, name in names.items()
         for mark in marks_of_name(vault, name)
     )
     for part in in_chunks(rows, WORDS_PER_INSERT):
-        insert_ignore(session, NameWord, part, "member_id")
+        insert_all(session, NameWord, part)
 
 
 def replace_name(session: Session, vault: Vault, member_id: UUID, name: str) -> None:

@@ -1,12 +1,13 @@
 """Encrypts and decrypts personal data, and computes its blind indexes."""
 
-import hmac
 import secrets
 from collections.abc import Mapping
 from typing import Any, TypedDict
 
 import orjson
 from cryptography.fernet import InvalidToken
+from cryptography.hazmat.primitives.hashes import SHA256
+from cryptography.hazmat.primitives.hmac import HMAC
 from sqlalchemy import LargeBinary, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
@@ -19,14 +20,17 @@ class BlindIndex:
     """Computes keyed hashes, so encrypted personal data can be looked up by exact value."""
 
     def __init__(self, key: bytes) -> None:
-        self._key = key
+        # Copying a keyed HMAC takes a third of the time of setting one up.
+        self._keyed = HMAC(key, SHA256())
 
     def index(self, kind: str, value: str) -> bytes:
         """Return the 32-byte HMAC of `value`.
 
         `kind` is a prefix, so equal values of different kinds get different hashes.
         """
-        return hmac.digest(self._key, f"{kind}:{value}".encode(), "sha256")
+        mac = self._keyed.copy()
+        mac.update(f"{kind}:{value}".encode())
+        return mac.finalize()
 
 
 class WrongDataKey(Unavailable):

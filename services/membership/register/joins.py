@@ -36,6 +36,7 @@ from services.membership.member_details.identities import (
     Duplicate,
     Erased,
     ErasedPeople,
+    Indexes,
     Matches,
     caller_unit,
     identifying_indexes,
@@ -100,10 +101,20 @@ def join_all(
     return outcomes
 
 
-def prepare_joins(session: Session, vault: Vault, requests: Sequence[MemberRequest]) -> list[Join]:
-    """Take the lock that serialises joins, and build each request's member."""
+def prepare_joins(
+    session: Session,
+    vault: Vault,
+    requests: Sequence[MemberRequest],
+    people: Sequence[Indexes] = (),
+) -> list[Join]:
+    """Take the lock that serialises joins, and build each request's member.
+
+    `people` are the requests' blind indexes, if the caller has them already.
+    """
     lock_identities(session)
-    joins = [Join(request, _new_member(vault, request)) for request in requests]
+    people = people or [identity_indexes_of(vault, personal_part(each)) for each in requests]
+    pairs = zip(requests, people, strict=True)
+    joins = [Join(request, _new_member(vault, request, indexes)) for request, indexes in pairs]
     without_id = [member for request, member in joins if request.id is None]
     stored = rows_by_id(session, Member, [member.id for member in without_id])
     for member in without_id:
@@ -117,15 +128,22 @@ class JoinRules:
     """Decides who may join. The number of queries does not depend on the number of joins."""
 
     def __init__(
-        self, session: Session, tree: Tree, joins: Sequence[Join], reaches: Reaches = reaches_all
+        self,
+        session: Session,
+        tree: Tree,
+        joins: Sequence[Join],
+        reaches: Reaches = reaches_all,
+        matches: Matches | None = None,
     ) -> None:
+        """`matches` are those of all the people, if the caller has looked them up already."""
         self.accepted: list[Join] = []
         self._session, self._tree, self._joins = session, tree, joins
         self._reaches = reaches
         members = [member for _, member in joins]
         people = [identifying_indexes(member) for member in members]
         self._by_id = rows_by_id(session, Member, [member.id for member in members])
-        self._matches, self._erased = Matches(session, people), ErasedPeople(session, people)
+        self._matches = Matches(session, people) if matches is None else matches
+        self._erased = ErasedPeople(session, people)
         chosen_ids = [request.id for request, _ in joins if request.id]
         self._prospect_ids = _ids_of_prospects_alone(session, chosen_ids)
 
@@ -135,8 +153,7 @@ class JoinRules:
         earlier = self._by_id.get(member.id)
         if earlier is not None and earlier.digest == member.digest:
             return earlier, False
-        _check_dates(request)
-        check_open_unit(self._tree, request.unit, HOME_KINDS)
+        check_days_and_unit(self._tree, request)
         if request.interests or request.competences:
             check_known_words(self._words, request)
         # Other services know people by id alone, so the member would get the prospect's history.
@@ -203,7 +220,7 @@ def check_recent_join(request: MemberRequest) -> None:
         raise invalid("joined_on", f"Use one of the last {RECENT_DAYS} days, {remedy}")
 
 
-def _check_dates(request: MemberRequest) -> None:
+def check_days_and_unit(tree: Tree, request: MemberRequest) -> None:
     joined_on = first_day(request.joined_on)
     check_not_future("joined_on", joined_on)
     check_personal_dates(request)
@@ -214,6 +231,11 @@ def _check_dates(request: MemberRequest) -> None:
     check_not_before("paid_until", last_day(request.paid_until), joined_on, "the member joined")
     check_not_future("left_on", request.left_on)
     check_not_before("left_on", request.left_on, joined_on, "the member joined")
+    check_open_unit(tree, request.unit, HOME_KINDS)
+
+
+def id_of_join(vault: Vault, request: MemberRequest) -> UUID:
+    return request.id or _choose_id(vault, request, _digest(vault, request))
 
 
 def _choose_id(vault: Vault, request: MemberRequest, digest: bytes) -> UUID:
@@ -233,7 +255,7 @@ def _digest(vault: Vault, request: MemberRequest) -> bytes:
     return vault.digest("join", values)
 
 
-def _new_member(vault: Vault, request: MemberRequest) -> Member:
+def _new_member(vault: Vault, request: MemberRequest, indexes: Indexes) -> Member:
     personal, digest = personal_part(request), _digest(vault, request)
     columns = {name: getattr(request, name) for name in UPDATABLE_COLUMNS}
     columns["paid_until"] = request.paid_until and last_day(request.paid_until)
@@ -256,7 +278,7 @@ def _new_member(vault: Vault, request: MemberRequest) -> Member:
         personal=vault.encrypt(personal),
         digest=digest,
         **columns,
-        **identity_indexes_of(vault, personal),
+        **indexes,
     )
 
 

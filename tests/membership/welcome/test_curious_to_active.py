@@ -10,7 +10,7 @@ from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.organisation.units import load_tree
-from services.membership.importing.rows.use_cases import import_joins
+from services.membership.importing.rows.new_members import NewMembers
 from services.membership.joining.prospects.models import WITHDRAWN, Prospect
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import reaches_all
@@ -138,7 +138,7 @@ def test_imported_members_are_left_out_whatever_their_source(
     create_member(database, vault, joined_on=JOINED, source="import")
     with database.transaction() as session:
         row = join_request(joined_on=JOINED, source="digital")
-        import_joins(session, lock_tree(session), [row], vault, reaches_all)
+        NewMembers(session, lock_tree(session), vault, reaches_all).store({0: row})
 
     assert (path(database).imported, steps(database)) == (2, [0] * 6)
     assert stayed(database, 2025) == [(0, 0), (0, 0)]

@@ -11,6 +11,7 @@ from sqlalchemy.orm import Session
 
 from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.member_details.formats import typed_words
+from services.membership.member_details.identities import Indexes
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 
@@ -29,9 +30,9 @@ def awaits_import(member: Member) -> bool:
     return is_from_setup and member.status == "member"
 
 
-def find_awaiting(session: Session, vault: Vault, rows: Sequence[RegisterRow]) -> list[Member]:
-    """Return the members from setup who have the address of one of the rows."""
-    marks = {vault.index("email", row.email.casefold()) for row in rows if row.email}
+def find_awaiting(session: Session, people: Sequence[Indexes]) -> list[Member]:
+    """Return the members from setup who have the address of one of these people."""
+    marks = {indexes["email_mark"] for indexes in people} - {None}
     query = select(Member).where(Member.email_mark.in_(marks), Member.recruited_by == SETUP)
     return list(session.scalars(query.order_by(Member.id))) if marks else []
 

@@ -40,14 +40,27 @@ class Ambiguous(Conflict):
         self.member_ids = member_ids
 
 
+class Lookup:
+    """The rows' blind indexes, and the members who have them. Each is computed only once."""
+
+    def __init__(self, session: Session, vault: Vault, rows: Sequence[RegisterRow]) -> None:
+        self.people = [identity_indexes_of(vault, personal_part(row)) for row in rows]
+        self.matches = Matches(session, self.people)
+
+
 def find_members(
-    session: Session, tree: Tree, vault: Vault, reaches: Reaches, rows: Sequence[RegisterRow]
+    session: Session,
+    tree: Tree,
+    vault: Vault,
+    reaches: Reaches,
+    rows: Sequence[RegisterRow],
+    lookup: Lookup | None = None,
 ) -> list[Member | Ambiguous | None]:
     """Return the matching member for each row, among the members visible to the caller."""
-    people = [identity_indexes_of(vault, personal_part(row)) for row in rows]
-    matches = Matches(session, people)
+    lookup = lookup or Lookup(session, vault, rows)
+    people, matches = lookup.people, lookup.matches
     by_id = rows_by_id(session, Member, {row.id for row in rows if row.id})
-    awaiting = [m for m in find_awaiting(session, vault, rows) if reaches(m.unit)]
+    awaiting = [m for m in find_awaiting(session, people) if reaches(m.unit)]
     members: list[Member | Ambiguous | None] = []
     for row, indexes in zip(rows, people, strict=True):
         member = by_id.get(row.id) if row.id else None
@@ -94,6 +107,8 @@ def _choose(tree: Tree, row: RegisterRow, matches: list[Match]) -> Member | Ambi
     equally trusted records, a match on personal number or member number is preferred to a match on
     name.
     """
+    if not matches:
+        return None
     unmerged = [(name, member) for name, member in matches if member.status != "merged"]
     # An untrusted record matches only if the join date is the same. A different date means a new
     # membership.

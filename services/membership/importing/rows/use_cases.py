@@ -8,7 +8,6 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import insert_ignore
 from infra.database.idempotent_create import Outcome
 from infra.errors import Forbidden, Problem
 from infra.ids import new_id
@@ -24,23 +23,25 @@ from services.membership.importing.rows.changes import (
 from services.membership.importing.rows.first_chair import is_first_row
 from services.membership.importing.rows.matching import (
     Ambiguous,
+    Lookup,
     derive_id,
     find_members,
     find_namesakes,
 )
+from services.membership.importing.rows.new_members import NewMembers
 from services.membership.importing.rows.posts import RowPosts
 from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.member_details.identities import (
     Duplicate,
     Erased,
     ErasedPeople,
+    Indexes,
     identifying_indexes,
     lock_identities,
 )
-from services.membership.member_details.member import Member, MemberRequest
+from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import Reaches
 from services.membership.member_details.vault import Vault
-from services.membership.register.joins import JoinRules, prepare_joins, store_joins
 from services.membership.register.updates import GUARDED_FIELDS
 
 LEAVE_FIELDS = ("left_on", "reason", "has_left")
@@ -49,30 +50,6 @@ LEAVING = ("leaves", "no_leaving_day", "no_reason")
 """The causes of the findings about a leave."""
 
 GUESSED_REASONS = ("own_request", "unpaid")
-
-
-def import_joins(
-    session: Session, tree: Tree, requests: Sequence[MemberRequest], vault: Vault, reaches: Reaches
-) -> list[Outcome[Member]]:
-    """Register the new members of a file."""
-    joins = prepare_joins(session, vault, requests)
-    for _, member in joins:
-        member.imported_on = clock.today()
-    rules = JoinRules(session, tree, joins, reaches)
-    outcomes = rules.accept_all()
-    store_joins(session, vault, rules.accepted)
-    return outcomes
-
-
-def preview_joins(
-    session: Session, tree: Tree, requests: Sequence[MemberRequest], vault: Vault, reaches: Reaches
-) -> list[Outcome[Member]]:
-    """Insert only the member rows, which later rows can match. The caller must roll back."""
-    joins = prepare_joins(session, vault, requests)
-    rules = JoinRules(session, tree, joins, reaches)
-    outcomes = rules.accept_all()
-    insert_ignore(session, Member, [member for _, member in rules.accepted])
-    return outcomes
 
 
 @dataclass(frozen=True)
@@ -95,11 +72,18 @@ class RegisterImport:
     ended: set[UUID] = field(default_factory=set)
     """The members whose membership the rows have ended."""
 
+    people: list[Indexes] = field(default_factory=list)
+    """The blind indexes of the stored rows."""
+
     def store(self, rows: Sequence[RegisterRow]) -> list[Outcome[Member]]:
         """Store the rows and return one outcome per row, in order."""
         lock_identities(self.session)
-        members = dict(enumerate(self._find(rows)))
-        outcomes = self._join({n: rows[n] for n, member in members.items() if member is None})
+        lookup = Lookup(self.session, self.vault, rows)
+        self.people[:] = lookup.people
+        members = dict(enumerate(self._find(rows, lookup)))
+        outcomes = self._join(
+            {n: rows[n] for n, member in members.items() if member is None}, lookup
+        )
         others = [n for n, outcome in outcomes.items() if not outcome.created]
         # They may refer to a member that this batch just created.
         if 0 < len(others) < len(outcomes):
@@ -116,9 +100,11 @@ class RegisterImport:
                     outcomes[n] = self._appoint(n, outcomes[n], row)
         return [outcomes[n] for n in range(len(rows))]
 
-    def _find(self, rows: Sequence[RegisterRow]) -> list[Member | Ambiguous | None]:
+    def _find(
+        self, rows: Sequence[RegisterRow], lookup: Lookup | None = None
+    ) -> list[Member | Ambiguous | None]:
         arguments = (self.session, self.tree, self.vault, self.reaches)
-        members = find_members(*arguments, [self._with_key(row) for row in rows])
+        members = find_members(*arguments, [self._with_key(row) for row in rows], lookup)
         for n, row in enumerate(rows):
             is_new_name = members[n] is None and row.name and not row.has_key
             if is_new_name and (namesakes := find_namesakes(*arguments, row)):
@@ -128,7 +114,9 @@ class RegisterImport:
     def _with_key(self, row: RegisterRow) -> RegisterRow:
         return row if row.has_key else replace(row, id=derive_id(self.tree, self.vault, row))
 
-    def _join(self, rows: dict[int, RegisterRow]) -> dict[int, Outcome[Member]]:
+    def _join(
+        self, rows: dict[int, RegisterRow], lookup: Lookup | None = None
+    ) -> dict[int, Outcome[Member]]:
         outcomes: dict[int, Outcome[Member]] = {}
         requests = {}
         for n, row in rows.items():
@@ -138,10 +126,11 @@ class RegisterImport:
                 outcomes[n] = Outcome(new_id(), problem=problem)
         if not requests:
             return outcomes
-        create = preview_joins if self.preview else import_joins
-        joins = create(self.session, self.tree, [*requests.values()], self.vault, self.reaches)
+        joins = NewMembers(self.session, self.tree, self.vault, self.reaches, lookup)
+        holders = {n for n, row in rows.items() if row.posts}
+        results = joins.preview(requests, holders) if self.preview else joins.store(requests)
         again = {}
-        for n, outcome in zip(requests, joins, strict=True):
+        for n, outcome in results.items():
             outcomes[n] = outcome
             if outcome.problem and (rest := self._without_faults(n, rows[n], outcome.problem)):
                 again[n] = rest

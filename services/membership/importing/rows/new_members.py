@@ -1,0 +1,77 @@
+"""Registers the people of a file who match no member."""
+
+from collections.abc import Collection, Mapping
+from contextlib import suppress
+from dataclasses import dataclass
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database import insert_ignore
+from infra.database.idempotent_create import Outcome
+from infra.errors import Invalid
+from infra.organisation.tree import Tree
+from services.membership.importing.rows.matching import Lookup
+from services.membership.member_details.identities import ErasedPeople
+from services.membership.member_details.member import Member, MemberRequest
+from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.vault import Vault
+from services.membership.register.joins import (
+    JoinRules,
+    check_days_and_unit,
+    id_of_join,
+    prepare_joins,
+    store_joins,
+)
+
+Requests = Mapping[int, MemberRequest]
+Outcomes = dict[int, Outcome[Member]]
+
+
+@dataclass(frozen=True)
+class NewMembers:
+    """Requests and outcomes have their row's index in `lookup`, if the rows were looked up."""
+
+    session: Session
+    tree: Tree
+    vault: Vault
+    reaches: Reaches
+    lookup: Lookup | None = None
+
+    def store(self, requests: Requests) -> Outcomes:
+        rules, outcomes = self._judge(requests)
+        store_joins(self.session, self.vault, rules.accepted)
+        return outcomes
+
+    def preview(self, requests: Requests, holders: Collection[int]) -> Outcomes:
+        """The caller must roll back. `holders` get a member row, to which posts can refer."""
+        outcomes = self._accept_strangers({n: requests[n] for n in requests if n not in holders})
+        rules, others = self._judge({n: requests[n] for n in requests if n not in outcomes})
+        insert_ignore(self.session, Member, [member for _, member in rules.accepted])
+        return outcomes | others
+
+    def _accept_strangers(self, requests: Requests) -> Outcomes:
+        """Accept the requests that refer to nothing stored, without building their members."""
+        if self.lookup is None:
+            return {}
+        people, ids = self.lookup.people, {}
+        erased = ErasedPeople(self.session, [people[n] for n in requests])
+        for n, request in requests.items():
+            refers = request.id or request.prospect_id or request.interests or request.competences
+            if not (refers or self.lookup.matches.of(people[n]) or erased.may_include(people[n])):
+                with suppress(Invalid):
+                    check_days_and_unit(self.tree, request)
+                    ids[n] = id_of_join(self.vault, request)
+        stored = set(self.session.scalars(select(Member.id).where(Member.id.in_(ids.values()))))
+        return {n: Outcome(ids[n], created=True) for n in ids if ids[n] not in stored}
+
+    def _judge(self, requests: Requests) -> tuple[JoinRules, Outcomes]:
+        lookup, today = self.lookup, clock.today()
+        people = [lookup.people[n] for n in requests] if lookup else []
+        joins = prepare_joins(self.session, self.vault, list(requests.values()), people)
+        for _, member in joins:
+            member.imported_on = today
+        matches = lookup.matches if lookup else None
+        rules = JoinRules(self.session, self.tree, joins, self.reaches, matches)
+        return rules, dict(zip(requests, rules.accept_all(), strict=True))

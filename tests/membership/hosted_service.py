@@ -9,7 +9,7 @@ from infra import clock, config
 from infra.errors import Forbidden
 from infra.security.caller import Caller
 from infra.workers import container_config
-from services.membership.member_details.member import MemberRequest
+from services.membership.member_details.schemas import MemberRequest
 from services.membership.service import MembershipService
 
 CALLER = Caller("test", frozenset({"membership:join"}), unit="1280", expires=0)

@@ -16,8 +16,8 @@ from infra.security.caller import Caller
 from infra.security.scopes import SCOPES
 from services.membership.joining.applications.schemas import DecisionRequest
 from services.membership.member_details import identities
-from services.membership.member_details.member import RevisedMemberPatch
 from services.membership.member_details.permissions import OptionalPurpose
+from services.membership.member_details.schemas import RevisedMemberPatch
 from services.membership.register.memberships import LeaveRequest, TransferRequest
 from services.membership.service import MembershipService
 from tests.membership.factories.members import JOINED

@@ -1,14 +1,11 @@
-"""The member: the table, each field's rules, and the requests and responses with those fields."""
+"""The member: the tables, and each field's rules."""
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import date, datetime
-from hashlib import sha256
-from typing import Annotated, Any, TypeVar, cast
+from typing import Any
 from uuid import UUID
 
-import orjson
-from marshmallow import ValidationError
 from sqlalchemy import (
     JSON,
     ColumnElement,
@@ -22,15 +19,12 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra import clock, context
-from infra.correspondence.languages import LANGUAGES
+from infra import clock
 from infra.database import Base, BigKey, Instant
 from infra.errors import Conflict, invalid
 from infra.organisation.tree import Tree, check_open_unit
 from infra.programme.current import PROGRAMME
-from infra.programme.vocabulary import SOURCES
 from infra.validation.date_checks import check_not_before, check_not_future
-from infra.validation.fields import Text, UnitCode, Word, check_distinct
 from infra.validation.partial_dates import (
     LENGTHS,
     PartialDate,
@@ -38,19 +32,6 @@ from infra.validation.partial_dates import (
     precision_of,
     with_precision,
 )
-from infra.validation.schema import UNSET, from_attributes, provided_fields
-from services.membership.member_details.events import LEAVE_REASONS
-from services.membership.member_details.formats import (
-    CONSENT_PERIOD,
-    Email,
-    Gender,
-    PersonalNumber,
-    Phone,
-    PostalCode,
-    VocabularyWords,
-)
-from services.membership.member_details.permissions import CARING_SCOPES
-from services.membership.member_details.vault import PersonalData, UnionData
 
 SIDE_ORGANISATIONS = [unit.code for unit in PROGRAMME.units if unit.kind == "side_organisation"]
 
@@ -385,236 +366,3 @@ def erase_columns(member: Member, *, keep: str | None = None) -> None:
     for name, rule in COLUMNS.items():
         if rule.erased and name != keep:
             setattr(member, name, rule.empty())
-
-
-def changed_fields(changes: object) -> dict[str, Any]:
-    """Return the member's fields that the request sets."""
-    return {name: value for name, value in provided_fields(changes).items() if name != "revision"}
-
-
-def check_any_field(changes: object) -> None:
-    if not changed_fields(changes):
-        raise ValidationError("Send at least one field.")
-
-
-@dataclass(frozen=True, kw_only=True)
-class Revised:
-    revision: Annotated[str | None, Text(high=16)] = None
-    """The `revision` that you read. If the record has changed since, the response is 409."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class UnionRequest:
-    organisation: str
-    """The trade union's name."""
-    official: bool = False
-    """Whether the person holds an office in the union."""
-    consent_at: Annotated[datetime, CONSENT_PERIOD]
-    """When the person agreed that the party stores this."""
-
-    def __post_init__(self) -> None:
-        if not PROGRAMME.features.trade_unions:
-            raise ValidationError("This organisation stores no trade unions. Leave the field out.")
-
-
-@dataclass(frozen=True, kw_only=True)
-class MemberRequest:
-    id: UUID | None = None
-    """The member's id. If you leave it out, it is derived from the request, or is random."""
-    unit: UnitCode
-    joined_on: PartialDate | None
-    """The first day of the membership, or only its month or year. Null if that is unknown."""
-    source: Annotated[str, Word(*SOURCES)]
-    """How the person came to the party."""
-    prospect_id: UUID | None = None
-    """The prospect who becomes this member, and so keeps their history."""
-    recruited_by: Annotated[str | None, Text(high=64)] = None
-    """An opaque reference to the recruiter, such as a member id."""
-    name: str
-    """The person's full name."""
-    email: Email | None = None
-    """The e-mail address."""
-    phone: Phone | None = None
-    """The telephone number. It is national unless it has a country code."""
-    street: str | None = None
-    """The street address."""
-    postal_code: PostalCode | None = None
-    """The postal code."""
-    city: str | None = None
-    """The postal town."""
-    language: Annotated[str | None, Word(*LANGUAGES)] = None
-    """The language of the member's mail. Null means the programme's first."""
-    personal_number: PersonalNumber | None = None
-    """The personal number, if the programme has such numbers."""
-    birth_date: PartialDate | None = None
-    """The date of birth, or only its month or year."""
-    gender: Gender | None = None
-    """The gender that the member chose to state."""
-    union: UnionRequest | None = None
-    """The person's trade union, which needs their consent."""
-    interests: VocabularyWords = field(default_factory=list)
-    """Interests from `GET /vocabulary`."""
-    competences: VocabularyWords = field(default_factory=list)
-    """Competences from `GET /vocabulary`."""
-    affiliations: Annotated[list[Annotated[str, Word(*SIDE_ORGANISATIONS)]], check_distinct] = (
-        field(default_factory=list)
-    )
-    """The side organisations that the member belongs to."""
-    paid_until: PartialDate | None = None
-    """The last day, month or year that the membership fee covers."""
-    member_number: Annotated[str | None, Text(high=40)] = None
-    """The member's number in another register."""
-    left_on: date | None = None
-    """Only for a former member from another register. Statistics leave such members out."""
-    reason: Annotated[str | None, Word(*LEAVE_REASONS)] = None
-    """Why the member left."""
-
-    def __post_init__(self) -> None:
-        if (self.left_on is None) != (self.reason is None):
-            message = "Send both `left_on` and `reason`, or neither."
-            raise ValidationError({"left_on": [message], "reason": [message]})
-
-
-@dataclass(frozen=True, kw_only=True)
-class MemberResponse:
-    """A member without personal data."""
-
-    id: UUID
-    unit: UnitCode
-    status: Annotated[str, Word(*STATUSES)]
-    """Whether the person is a member, has left, or was erased or merged."""
-    joined_on: PartialDate | None
-    """The first day of the membership, or only its month or year. Null if that is unknown."""
-    source: Annotated[str, Word(*SOURCES)]
-    """How the person came to the party."""
-    prospect_id: UUID | None
-    recruited_by: str | None
-    """An opaque reference to the recruiter, such as a member id."""
-    left_on: date | None
-    """The day on which the member left."""
-    reason: Annotated[str | None, Word(*LEAVE_REASONS)]
-    """Why the member left. Null without the scope `membership:contacts` or `membership:welcome`."""
-    previous_left_on: date | None
-    """The day on which the previous membership ended, if the member has rejoined."""
-    paid_until: date | None
-    """The last day that the membership fee covers."""
-    interests: list[Annotated[str, Text(high=50)]]
-    """Interests from `GET /vocabulary`."""
-    competences: list[Annotated[str, Text(high=50)]]
-    """Competences from `GET /vocabulary`."""
-    merged_into: UUID | None
-    """The id of the member who remains, if this one was merged as a duplicate."""
-    revision: str
-    """Changes whenever the member does. Send it with a change, so that nothing is overwritten."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class MemberPatch:
-    """Changes to a member. Null removes a value, and omitted fields stay unchanged.
-
-    A year or a month does not replace a stored day that lies within it.
-    """
-
-    name: str = UNSET
-    """The person's full name."""
-    email: Email | None = UNSET
-    """The e-mail address."""
-    phone: Phone | None = UNSET
-    """The telephone number. It is national unless it has a country code."""
-    street: str | None = UNSET
-    """The street address."""
-    postal_code: PostalCode | None = UNSET
-    """The postal code."""
-    city: str | None = UNSET
-    """The postal town."""
-    language: Annotated[str | None, Word(*LANGUAGES)] = UNSET
-    """The language of the member's mail. Null means the programme's first."""
-    personal_number: PersonalNumber | None = UNSET
-    """The personal number, if the programme has such numbers."""
-    birth_date: PartialDate | None = UNSET
-    """The date of birth, or only its month or year."""
-    gender: Gender | None = UNSET
-    """The gender that the member chose to state."""
-    union: UnionRequest | None = UNSET
-    """The person's trade union, which needs their consent."""
-    affiliations: Annotated[list[Annotated[str, Word(*SIDE_ORGANISATIONS)]], check_distinct] = UNSET
-    """The side organisations that the member belongs to."""
-    interests: VocabularyWords = UNSET
-    """Interests from `GET /vocabulary`."""
-    competences: VocabularyWords = UNSET
-    """Competences from `GET /vocabulary`."""
-    recruited_by: Annotated[str | None, Text(high=64)] = UNSET
-    """An opaque reference to the recruiter, such as a member id."""
-    paid_until: PartialDate | None = UNSET
-    """The last day, month or year that the membership fee covers."""
-    member_number: Annotated[str | None, Text(high=40)] = UNSET
-    """The member's number in another register."""
-
-    def __post_init__(self) -> None:
-        check_any_field(self)
-
-
-@dataclass(frozen=True, kw_only=True)
-class RevisedMemberPatch(MemberPatch, Revised):
-    """Changes to a member. Null removes a value, and omitted fields stay unchanged."""
-
-
-def personal_part(request: MemberRequest | MemberPatch) -> PersonalData:
-    """Return the personal data fields provided in the request, as JSON values."""
-    provided = provided_fields(request)
-    personal = cast(
-        "PersonalData", {name: provided[name] for name in PERSONAL_FIELDS if name in provided}
-    )
-    if request.birth_date:
-        personal["birth_date"] = str(request.birth_date)
-    if request.union:
-        personal["union"] = union_data(request.union)
-    return personal
-
-
-def union_data(union: UnionRequest) -> UnionData:
-    return {
-        "organisation": union.organisation,
-        "official": union.official,
-        "consent_at": clock.rfc3339(union.consent_at),
-    }
-
-
-def check_personal_dates(request: MemberRequest | MemberPatch) -> None:
-    check_not_future("birth_date", first_day(request.birth_date))
-    if request.union:
-        check_not_future("union.consent_at", clock.day_of(request.union.consent_at))
-
-
-COMPARED_COLUMNS = tuple(name for name, rule in COLUMNS.items() if rule.exported)
-
-
-def revision_of(member: Member) -> str:
-    """Return a hash of the member's row, so that no writer has to remember a counter.
-
-    It includes the encrypted data, which no caller knows. So it cannot confirm a guess at a hidden
-    value. The column `Member.revision` is something else: it numbers corrections in events.
-    """
-    values = orjson.dumps([getattr(member, name) for name in COMPARED_COLUMNS])
-    return sha256(member.personal + values).hexdigest()[:16]
-
-
-def check_revision(member: Member, revision: str | None) -> None:
-    """Raise Conflict if a revision is given and is not the current one. Lock the member first."""
-    if revision not in (None, revision_of(member)):
-        conflict = Conflict(
-            "Somebody changed the member after you read it, so nothing was saved. "
-            "Read the member again, and repeat your change."
-        )
-        conflict.more["stale"] = True
-        raise conflict
-
-
-Response = TypeVar("Response", bound=MemberResponse)
-
-
-def describe_member(cls: type[Response], member: Member, **others: Any) -> Response:
-    if CARING_SCOPES.isdisjoint(context.current().scopes):
-        others["reason"] = None
-    revision = revision_of(member)
-    return from_attributes(cls, member, joined_on=member.joined, revision=revision, **others)

@@ -16,15 +16,11 @@ from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET
 from services.membership.member_details.access_log import Acted, log_access
 from services.membership.member_details.formats import Gender
-from services.membership.member_details.member import (
-    SIDE_ORGANISATIONS,
-    Member,
-    MemberResponse,
-    describe_member,
-)
+from services.membership.member_details.member import SIDE_ORGANISATIONS, Member
 from services.membership.member_details.officer_names import OfficerName
 from services.membership.member_details.permissions import Reaches
 from services.membership.member_details.queries import decrypt_member
+from services.membership.member_details.schemas import MemberResponse, describe_member
 from services.membership.member_details.vault import Vault
 
 

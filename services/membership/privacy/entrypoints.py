@@ -41,10 +41,11 @@ from services.membership.member_details.audit_log import (
     record_passkey,
 )
 from services.membership.member_details.identities import lock_identities
-from services.membership.member_details.member import Member, MemberResponse, describe_member
+from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import delete_old_names, keep_officer_name
 from services.membership.member_details.permissions import OptionalPurpose, RequiredPurpose
 from services.membership.member_details.queries import get_own_member
+from services.membership.member_details.schemas import MemberResponse, describe_member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import Names
 from services.membership.posts import report_recipients

@@ -23,8 +23,9 @@ from infra.validation.partial_dates import first_day
 from services.membership.member_details.audit_log import AuditEntry, record
 from services.membership.member_details.events import MemberTransferred
 from services.membership.member_details.identities import caller_unit, index_names
-from services.membership.member_details.member import Member, MemberRequest, Transfer, personal_part
+from services.membership.member_details.member import Member, Transfer
 from services.membership.member_details.officer_names import RETENTION, erase_officer_names
+from services.membership.member_details.schemas import MemberRequest, personal_part
 from services.membership.member_details.vault import Vault
 from services.membership.posts.holders import APPOINT_SCOPE, IS_HELD, check_may_change
 from services.membership.posts.models import Assignment

@@ -34,12 +34,8 @@ from services.membership.joining.applications.settings import get_rule
 from services.membership.joining.prospects.use_cases import link_prospects
 from services.membership.member_details.confirmation import LikelyMatch
 from services.membership.member_details.identities import Erased, lock_identities
-from services.membership.member_details.member import (
-    Member,
-    MemberPatch,
-    MemberRequest,
-    UnionRequest,
-)
+from services.membership.member_details.member import Member
+from services.membership.member_details.schemas import MemberPatch, MemberRequest, UnionRequest
 from services.membership.member_details.vault import Vault
 from services.membership.register.addresses import record_quietly
 from services.membership.register.joins import JoinRules, prepare_joins, store_joins

@@ -30,17 +30,14 @@ from services.membership.member_details.events import (
     MemberTransferred,
     UndoneTransfer,
 )
-from services.membership.member_details.member import (
-    HOME_KINDS,
-    Member,
+from services.membership.member_details.member import HOME_KINDS, Member, PastMembership, Transfer
+from services.membership.member_details.permissions import CheckReach
+from services.membership.member_details.schemas import (
     MemberResponse,
-    PastMembership,
     Revised,
-    Transfer,
     changed_fields,
     check_any_field,
 )
-from services.membership.member_details.permissions import CheckReach
 from services.membership.posts.assignments import (
     Refusals,
     corrected_assignment,

@@ -32,16 +32,7 @@ from services.membership.member_details.confirmation import (
     log_comparison,
 )
 from services.membership.member_details.identities import Duplicate, lock_identities
-from services.membership.member_details.member import (
-    Member,
-    MemberRequest,
-    MemberResponse,
-    RevisedMemberPatch,
-    changed_fields,
-    check_revision,
-    describe_member,
-    scope_to_update,
-)
+from services.membership.member_details.member import Member, scope_to_update
 from services.membership.member_details.permissions import (
     CONTACTS_SCOPE,
     PERSONAL_SCOPE,
@@ -49,6 +40,14 @@ from services.membership.member_details.permissions import (
     RequiredPurpose,
 )
 from services.membership.member_details.queries import get_own_member
+from services.membership.member_details.schemas import (
+    MemberRequest,
+    MemberResponse,
+    RevisedMemberPatch,
+    changed_fields,
+    check_revision,
+    describe_member,
+)
 from services.membership.member_details.vault import Vault
 from services.membership.posts.assignments import VoidRequest
 from services.membership.register import (

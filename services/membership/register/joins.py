@@ -44,15 +44,13 @@ from services.membership.member_details.identities import (
     index_names,
     lock_identities,
 )
-from services.membership.member_details.member import (
-    HOME_KINDS,
-    UPDATABLE_COLUMNS,
-    Member,
+from services.membership.member_details.member import HOME_KINDS, UPDATABLE_COLUMNS, Member
+from services.membership.member_details.permissions import Reaches, reaches_all
+from services.membership.member_details.schemas import (
     MemberRequest,
     check_personal_dates,
     personal_part,
 )
-from services.membership.member_details.permissions import Reaches, reaches_all
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import Words, check_known_words, known_words
 from services.membership.register.addresses import record_quietly

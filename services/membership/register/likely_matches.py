@@ -28,8 +28,9 @@ from services.membership.member_details.confirmation import (
 )
 from services.membership.member_details.events import LEAVE_REASONS
 from services.membership.member_details.formats import birth_date_of
-from services.membership.member_details.member import Member, MemberPatch
+from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import CheckReach
+from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.register.memberships import RejoinRequest, rejoin_member
 from services.membership.register.merges import POSTAL_ADDRESS, lock_members, merge_members

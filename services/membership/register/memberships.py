@@ -21,7 +21,8 @@ from services.membership.member_details.events import (
     MemberLeft,
     MemberTransferred,
 )
-from services.membership.member_details.member import Member, PastMembership, Revised, Transfer
+from services.membership.member_details.member import Member, PastMembership, Transfer
+from services.membership.member_details.schemas import Revised
 from services.membership.posts.assignments import end_assignments, lock_open_assignments
 from services.membership.posts.holders import check_may_change
 from services.membership.posts.models import Term

@@ -37,8 +37,6 @@ from services.membership.member_details.identities import (
 )
 from services.membership.member_details.member import (
     Member,
-    Revised,
-    check_revision,
     combine,
     erase_columns,
     mergeable_values,
@@ -46,6 +44,7 @@ from services.membership.member_details.member import (
 )
 from services.membership.member_details.officer_names import keep_officer_name
 from services.membership.member_details.permissions import CheckReach
+from services.membership.member_details.schemas import Revised, check_revision
 from services.membership.member_details.vault import Vault
 from services.membership.posts.assignments import (
     corrected_assignment,

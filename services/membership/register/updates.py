@@ -17,12 +17,14 @@ from services.membership.member_details.member import (
     PERSONAL_FIELDS,
     UPDATABLE_COLUMNS,
     Member,
-    MemberPatch,
     PastMembership,
+)
+from services.membership.member_details.officer_names import keep_officer_name
+from services.membership.member_details.schemas import (
+    MemberPatch,
     check_personal_dates,
     personal_part,
 )
-from services.membership.member_details.officer_names import keep_officer_name
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.member_details.vocabulary import check_words
 from services.membership.posts.holders import check_may_change

@@ -6,7 +6,7 @@ from infra.errors import Invalid
 from infra.spreadsheets.fields import BodyFields, types_of
 from infra.validation.schema import schema_of
 from services.campaign.conversations.schemas import ConversationRequest
-from services.membership.member_details.member import MemberRequest
+from services.membership.member_details.schemas import MemberRequest
 
 
 @pytest.fixture(scope="module")

@@ -13,8 +13,9 @@ from infra.organisation.units import load_tree
 from infra.validation.schema import load
 from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.importing.rows.use_cases import RegisterImport
-from services.membership.member_details.member import Member, MemberPatch
+from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.erasure import erase_member
 from services.membership.register.corrections import (

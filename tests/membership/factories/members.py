@@ -19,7 +19,8 @@ from infra.database.queries import get_row
 from infra.events.outbox import OutboxRow
 from infra.programme.current import PROGRAMME
 from infra.programme.model import Unit as ListedUnit
-from services.membership.member_details.member import Member, MemberRequest
+from services.membership.member_details.member import Member
+from services.membership.member_details.schemas import MemberRequest
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.programme_changes import apply_programme
 from services.membership.organisation.units import UnitRequest, lock_tree

@@ -27,7 +27,8 @@ from services.membership.importing.files.member_rows import restore_row
 from services.membership.importing.models import FILE_ERASED, ImportPiece, ImportRow
 from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.member_details.access_log import Access
-from services.membership.member_details.member import Member, MemberPatch
+from services.membership.member_details.member import Member
+from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.posts.assignments import (
     end_assignment,

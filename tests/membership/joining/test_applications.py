@@ -20,7 +20,8 @@ from services.membership.joining.applications.models import Application
 from services.membership.joining.applications.queries import list_waiting
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.confirmation import confirm_member
-from services.membership.member_details.member import Member, MemberPatch
+from services.membership.member_details.member import Member
+from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.posts.assignments import AssignmentRequest, start_assignment

@@ -20,7 +20,8 @@ from services.membership.member_details.confirmation import (
     confirm_member,
     log_comparison,
 )
-from services.membership.member_details.member import Member, MemberPatch
+from services.membership.member_details.member import Member
+from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.posts.assignments import AssignmentRequest, start_assignment

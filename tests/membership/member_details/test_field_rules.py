@@ -10,10 +10,8 @@ from services.membership.member_details.member import (
     PERSONAL_FIELDS,
     UPDATABLE_COLUMNS,
     Member,
-    MemberPatch,
-    MemberRequest,
-    MemberResponse,
 )
+from services.membership.member_details.schemas import MemberPatch, MemberRequest, MemberResponse
 from services.membership.member_details.vault import PersonalData
 from services.membership.member_details.views import ContactResponse, PersonalResponse
 

@@ -26,8 +26,9 @@ from services.membership.member_details.identities import (
     identity_indexes_of,
     update_identity_indexes,
 )
-from services.membership.member_details.member import Member, MemberRequest, personal_part
+from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.schemas import MemberRequest, personal_part
 from services.membership.member_details.vault import BlindIndex, PersonalData, Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member

@@ -12,8 +12,8 @@ from infra.organisation.units import load_tree
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import list_prospects_to_contact
 from services.membership.joining.prospects.schemas import ProspectsQuery
-from services.membership.member_details.member import UnionRequest
 from services.membership.member_details.queries import list_in_union
+from services.membership.member_details.schemas import UnionRequest
 from services.membership.member_details.vault import Vault
 from tests.membership.factories.prospects import create_prospect
 from tests.support.typed_requests import request_of

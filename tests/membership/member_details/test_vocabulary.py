@@ -12,7 +12,7 @@ from infra.programme.current import PROGRAMME
 from infra.validation.query_strings import Paging
 from infra.validation.schema import load
 from services.campaign.campaigns.topics import add_topics, list_topics
-from services.membership.member_details.member import MemberPatch
+from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import (
     VocabularyQuery,

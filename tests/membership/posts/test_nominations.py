@@ -11,7 +11,8 @@ from infra import clock
 from infra.database import Database
 from infra.database.paging import Page
 from infra.organisation.units import load_tree
-from services.membership.member_details.member import Member, MemberPatch, UnionRequest
+from services.membership.member_details.member import Member
+from services.membership.member_details.schemas import MemberPatch, UnionRequest
 from services.membership.member_details.vault import Vault
 from services.membership.posts.assignments import end_assignment
 from services.membership.posts.models import Assignment

@@ -12,14 +12,10 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, NotFound
-from services.membership.member_details.member import (
-    PERSONAL_FIELDS,
-    Member,
-    MemberRequest,
-    Transfer,
-)
+from services.membership.member_details.member import PERSONAL_FIELDS, Member, Transfer
 from services.membership.member_details.permissions import reaches_all
 from services.membership.member_details.queries import decrypt_member
+from services.membership.member_details.schemas import MemberRequest
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member

@@ -11,7 +11,8 @@ from sqlalchemy.orm import Session
 from infra.errors import Forbidden, Invalid
 from infra.validation.query_strings import UnitPageQuery
 from services.membership.member_details.identities import erase_identity_indexes
-from services.membership.member_details.member import Member, MemberRequest
+from services.membership.member_details.member import Member
+from services.membership.member_details.schemas import MemberRequest
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register.duplicates import (

@@ -13,7 +13,8 @@ from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
-from services.membership.member_details.member import Member, UnionRequest
+from services.membership.member_details.member import Member
+from services.membership.member_details.schemas import UnionRequest
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree, register_unit
 from services.membership.register.memberships import (

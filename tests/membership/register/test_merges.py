@@ -13,12 +13,8 @@ from infra.database.queries import get_row
 from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from infra.validation.schema import schema_of
 from services.membership.member_details.identities import LIKELY_INDEXES, Duplicate
-from services.membership.member_details.member import (
-    Member,
-    PastMembership,
-    UnionRequest,
-    revision_of,
-)
+from services.membership.member_details.member import Member, PastMembership
+from services.membership.member_details.schemas import UnionRequest, revision_of
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register import joins as members_joins

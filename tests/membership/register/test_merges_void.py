@@ -9,8 +9,9 @@ from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Forbidden
-from services.membership.member_details.member import Member, MemberPatch
+from services.membership.member_details.member import Member
 from services.membership.member_details.queries import decrypt_member
+from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.posts.assignments import lock_open_assignments

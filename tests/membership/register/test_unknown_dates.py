@@ -13,7 +13,8 @@ from infra.database import Database
 from infra.organisation.units import load_tree
 from infra.validation.partial_dates import LONG_AGO, PartialDate
 from infra.validation.schema import schema_of
-from services.membership.member_details.member import Member, MemberPatch
+from services.membership.member_details.member import Member
+from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.export import export_member
 from services.membership.privacy.history import membership_history

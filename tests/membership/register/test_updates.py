@@ -13,13 +13,8 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
 from infra.validation.schema import load
-from services.membership.member_details.member import (
-    PERSONAL_FIELDS,
-    UPDATABLE_COLUMNS,
-    Member,
-    MemberPatch,
-    UnionRequest,
-)
+from services.membership.member_details.member import PERSONAL_FIELDS, UPDATABLE_COLUMNS, Member
+from services.membership.member_details.schemas import MemberPatch, UnionRequest
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register.joins import join

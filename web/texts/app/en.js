@@ -1093,7 +1093,6 @@ export default {
   "import.says.merged_cells": "A merged cell counts for each of its rows.",
   "import.field.association": "{Association.one}",
   "import.field.care_of": "c/o",
-  "import.field.gender": "Gender",
   "import.field.union.official": "Union official",
   "import.field.union.consent_at": "Consent to the union detail",
   "import.help.columns":

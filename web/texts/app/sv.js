@@ -1085,7 +1085,6 @@ export default {
   "import.says.merged_cells": "En sammanfogad cell gäller för var och en av sina rader.",
   "import.field.association": "{Association.one}",
   "import.field.care_of": "c/o",
-  "import.field.gender": "Kön",
   "import.field.union.official": "Fackligt förtroendevald",
   "import.field.union.consent_at": "Samtycke till fackuppgift",
   "import.help.columns":

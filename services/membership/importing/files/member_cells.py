@@ -18,7 +18,7 @@ from services.membership.importing.files.days import Days
 from services.membership.importing.files.findings import SKIP, Finding, ask
 from services.membership.importing.files.spellings import WORDS, fold_words
 from services.membership.importing.rows.schemas import FIELD_TYPES, RegisterRow
-from services.membership.member_details.member import UnionRequest
+from services.membership.member_details.schemas import UnionRequest
 
 FIELDS = schema_of(RegisterRow).fields | {
     f"union.{name}": field for name, field in schema_of(UnionRequest).fields.items()

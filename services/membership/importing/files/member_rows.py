@@ -28,7 +28,7 @@ from services.membership.importing.rows.schemas import (
     is_for_one,
 )
 from services.membership.member_details.formats import fold_name
-from services.membership.member_details.member import UnionRequest
+from services.membership.member_details.schemas import UnionRequest
 
 DATE_FIELDS = [name for name, kind in FIELD_TYPES.items() if kind == "date"]
 PLACE_FIELDS = ("unit", "association", "posts", "post_unit")

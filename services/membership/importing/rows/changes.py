@@ -13,13 +13,9 @@ from services.membership.importing.files.findings import Rejected
 from services.membership.importing.rows.first_chair import is_first_row
 from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.member_details.formats import birth_date_of, fold_name
-from services.membership.member_details.member import (
-    PERSONAL_FIELDS,
-    UPDATABLE_COLUMNS,
-    Member,
-    MemberPatch,
-)
+from services.membership.member_details.member import PERSONAL_FIELDS, UPDATABLE_COLUMNS, Member
 from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.register.corrections import CorrectionRequest, correct_membership
 from services.membership.register.memberships import (

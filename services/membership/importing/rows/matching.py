@@ -23,8 +23,9 @@ from services.membership.member_details.identities import (
     identity_indexes_of,
     marks_of_name,
 )
-from services.membership.member_details.member import Member, personal_part
+from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.schemas import personal_part
 from services.membership.member_details.vault import Vault
 
 

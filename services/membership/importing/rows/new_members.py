@@ -14,8 +14,9 @@ from infra.errors import Invalid
 from infra.organisation.tree import Tree
 from services.membership.importing.rows.matching import Lookup
 from services.membership.member_details.identities import ErasedPeople
-from services.membership.member_details.member import Member, MemberRequest
+from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.schemas import MemberRequest
 from services.membership.member_details.vault import Vault
 from services.membership.register.joins import (
     JoinRules,

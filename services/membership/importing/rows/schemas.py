@@ -12,7 +12,8 @@ from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import provided_fields, schema_of
 from services.membership.importing.files.findings import Rejected
 from services.membership.member_details.events import LEAVE_REASONS
-from services.membership.member_details.member import SIDE_ORGANISATIONS, MemberPatch, MemberRequest
+from services.membership.member_details.member import SIDE_ORGANISATIONS
+from services.membership.member_details.schemas import MemberPatch, MemberRequest
 
 OWN_FIELDS = ("posts", "post_started_on", "is_name_partial", "has_left")
 """A row's fields that are no fields of a member."""

@@ -41,6 +41,7 @@ from services.membership.member_details.identities import (
 )
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.schemas import MemberRequest
 from services.membership.member_details.vault import Vault
 from services.membership.register.updates import GUARDED_FIELDS
 

@@ -10,8 +10,8 @@ from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from services.membership.joining.prospects.models import ANSWERS, STATUSES, WISHES
 from services.membership.member_details.formats import CONSENT_PERIOD, Email, Phone, VocabularyWords
-from services.membership.member_details.member import Revised, UnionRequest, check_any_field
 from services.membership.member_details.queries import UnionQuery
+from services.membership.member_details.schemas import Revised, UnionRequest, check_any_field
 from services.membership.member_details.views import ContactResponse
 from services.membership.member_details.vocabulary import InterestQuery
 

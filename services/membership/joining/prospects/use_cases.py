@@ -29,8 +29,9 @@ from services.membership.joining.prospects.schemas import ProspectPatch, Prospec
 from services.membership.member_details.contact_marks import copy_bounces
 from services.membership.member_details.formats import fold_name
 from services.membership.member_details.identities import ProspectNameWord, replace_prospect_name
-from services.membership.member_details.member import Member, changed_fields, union_data
+from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.schemas import changed_fields, union_data
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import check_words
 

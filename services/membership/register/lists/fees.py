@@ -19,7 +19,8 @@ from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.membership.member_details.audit_log import record
-from services.membership.member_details.member import HOME_KINDS, Member, MemberPatch
+from services.membership.member_details.member import HOME_KINDS, Member
+from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.register.fee_system.outgoing import count_lacking
 from services.membership.register.lists.named_lists import MemberListQuery, page_of_ids

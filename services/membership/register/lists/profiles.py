@@ -20,9 +20,10 @@ from services.membership.joining.prospects.queries import decrypt_prospect
 from services.membership.joining.prospects.schemas import ProspectResponse
 from services.membership.joining.prospects.use_cases import prospect_revision
 from services.membership.member_details.events import LEAVE_REASONS, Source
-from services.membership.member_details.member import STATUSES, Member, revision_of
+from services.membership.member_details.member import STATUSES, Member
 from services.membership.member_details.permissions import CONTACTS_SCOPE, Reaches
 from services.membership.member_details.queries import decrypt_member
+from services.membership.member_details.schemas import revision_of
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView, PersonalResponse
 from services.membership.posts.events import Role

@@ -16,8 +16,9 @@ from infra.validation.fields import Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.member_details.formats import Gender, Phone, PostalCode, VocabularyWords
-from services.membership.member_details.member import Member, UnionRequest, check_any_field
+from services.membership.member_details.member import Member
 from services.membership.member_details.queries import get_own_member
+from services.membership.member_details.schemas import UnionRequest, check_any_field
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import UnionResponse
 

@@ -13,8 +13,8 @@ from infra.texts import TEXTS
 from infra.validation.schema import provided_fields
 from services.membership.dependencies import EntrypointsBase
 from services.membership.member_details.identities import lock_identities
-from services.membership.member_details.member import MemberPatch
 from services.membership.member_details.queries import get_own_member
+from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import (
     VocabularyQuery,

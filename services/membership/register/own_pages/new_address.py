@@ -25,7 +25,8 @@ from infra.security.mailed_codes import (
 )
 from services.membership.member_details.attempts import mailbox_of, use_attempt
 from services.membership.member_details.formats import Email
-from services.membership.member_details.member import Member, MemberPatch
+from services.membership.member_details.member import Member
+from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.posts.holders import check_may_change
 from services.membership.register.addresses import (

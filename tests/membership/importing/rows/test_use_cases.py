@@ -9,7 +9,8 @@ import pytest
 from infra import clock
 from infra.database import Database
 from services.membership.importing.rows.schemas import OWN_FIELDS, RegisterRow
-from services.membership.member_details.member import Member, MemberPatch
+from services.membership.member_details.member import Member
+from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree, register_unit
 from services.membership.register.updates import update_member

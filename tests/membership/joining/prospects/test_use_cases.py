@@ -14,7 +14,7 @@ from infra.errors import Conflict, Invalid, NotFound
 from services.membership.joining.prospects.asks import RecruitmentContact
 from services.membership.joining.prospects.schemas import BirthYearRequest, ProspectRequest
 from services.membership.joining.prospects.use_cases import register_prospect
-from services.membership.member_details.member import UnionRequest
+from services.membership.member_details.schemas import UnionRequest
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from tests.membership.factories.members import (

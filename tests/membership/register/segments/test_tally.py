@@ -13,7 +13,8 @@ from infra import context
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.organisation.units import load_tree
-from services.membership.member_details.member import Member, UnionRequest
+from services.membership.member_details.member import Member
+from services.membership.member_details.schemas import UnionRequest
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register.joins import join_all

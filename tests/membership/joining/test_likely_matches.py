@@ -12,6 +12,8 @@ from infra import clock, context
 from infra.errors import Forbidden
 from infra.events.outbox import OutboxRow
 from infra.validation.query_strings import Paging, UnitPageQuery
+from services.membership.importing.rows.schemas import RegisterRow
+from services.membership.importing.rows.use_cases import RegisterImport
 from services.membership.joining.applications.queries import list_waiting
 from services.membership.member_details.access_log import Access, accesses_to_member
 from services.membership.member_details.confirmation import (
@@ -88,6 +90,8 @@ def count_listed(session: Session, unit: str = "SE") -> int:
             ["name_and_address"],
         ),
         ({"unit": "0180", "name": "Bo Ek"}, {"phone": ASA["phone"]}, ["phone"]),
+        ({"unit": "0180", "birth_date": "1980"}, {}, ["name_and_birth_date"]),
+        ({"name": "Åsa Ek", "birth_date": "1980"}, {}, None),
         ({"unit": "0180"}, {}, None),
         ({"birth_date": date(1955, 1, 2)}, {}, None),
         ({"name": "Åsa Ek"}, {}, None),
@@ -138,11 +142,13 @@ def absorb_confirmed(session: Session, vault: Vault, member: Member) -> None:
     merge_members(session, vault, other.id, member.id, anywhere)
 
 
-def call(session: Session, vault: Vault, member: Member) -> None:
-    confirm_member(session, member)
+def import_payment(session: Session, vault: Vault, member: Member) -> None:
+    row = RegisterRow(id=member.id, paid_until=clock.today())
+    RegisterImport(session, lock_tree(session), vault, lambda _: True).store([row])
+    assert member.paid_until == clock.today()
 
 
-@pytest.mark.parametrize("action", [pay, call, rejoin, absorb_confirmed])
+@pytest.mark.parametrize("action", [pay, import_payment, rejoin, absorb_confirmed])
 def test_nothing_confirms_an_undecided_match(
     session: Session, vault: Vault, action: Callable[[Session, Vault, Member], None]
 ) -> None:

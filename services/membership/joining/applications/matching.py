@@ -134,19 +134,19 @@ def _shares_name(tree: Tree, vault: Vault, name: str, branch: str) -> ColumnElem
 
 
 def _compare(details: Details, known: PersonalData, *, is_in_branch: bool) -> list[Reason]:
-    """With the same birthday, one name in common is enough, since people change surnames."""
+    """With the same whole birth date, one word is enough, since people change surnames."""
     born = birth_date_of(known.get("birth_date"), known.get("personal_number"))
     if not includes(born, details["birth_date"]):
         return []
     typed, stored = details["name"], known["name"]
     is_namesake = _is_part_of(typed, stored) or _is_part_of(stored, typed)
+    shares_word = words_of_name(typed) & words_of_name(stored)
     street = typed_words(details["street"] or "")
     is_neighbour = (street and street == typed_words(known.get("street") or "")) or (
         details["postal_code"] and details["postal_code"] == known.get("postal_code")
     )
     evidence: dict[Reason, object] = {
-        "name_and_birth_date": isinstance(born, date)
-        and words_of_name(typed) & words_of_name(stored),
+        "name_and_birth_date": shares_word if isinstance(born, date) else born and is_namesake,
         "name_and_address": is_namesake and is_neighbour,
         "name_and_branch": is_namesake and is_in_branch,
     }

@@ -1,11 +1,20 @@
 """Query helpers shared by several services."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from typing import Any, TypeVar
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, SQLColumnExpression, inspect, select, true
-from sqlalchemy.orm import Session
+from sqlalchemy import (
+    ARRAY,
+    ColumnElement,
+    SQLColumnExpression,
+    any_,
+    inspect,
+    literal,
+    select,
+    true,
+)
+from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from infra.database import Base
 from infra.errors import NotFound
@@ -27,12 +36,21 @@ def get_row(session: Session, model: type[Row], row_id: UUID | str, *, lock: boo
     return row
 
 
+def is_among(
+    session: Session, column: ColumnElement[Any] | InstrumentedAttribute[Any], values: Iterable[Any]
+) -> ColumnElement[bool]:
+    """Like `in_`, but PostgreSQL gets one array, which is much faster for hundreds of values."""
+    if session.get_bind().dialect.name != "postgresql":
+        return column.in_(values)
+    return column == any_(literal(list(values), ARRAY(column.type)))
+
+
 def rows_by_id(session: Session, model: type[Row], ids: Collection[UUID]) -> dict[UUID, Row]:
     """Return the rows with these ids, keyed by id. Unknown ids are left out."""
     if not ids:
         return {}
     (id_column,) = inspect(model).primary_key
-    rows = session.scalars(select(model).where(id_column.in_(ids)))
+    rows = session.scalars(select(model).where(is_among(session, id_column, ids)))
     return {getattr(row, id_column.name): row for row in rows}
 
 

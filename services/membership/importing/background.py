@@ -1,5 +1,6 @@
 """Reads, previews and applies imports in short transactions, with the uploader's rights."""
 
+import time
 from base64 import b64decode
 from collections.abc import Callable, Collection, Generator, Iterator
 from contextlib import closing, contextmanager
@@ -26,6 +27,10 @@ from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.vault import Vault, Vaults
 from services.membership.organisation.units import lock_tree
 from services.membership.posts.holders import APPOINT_SCOPE, check_still_holder
+
+MIN_PREVIEW_ROWS = 50
+PREVIEW_SECONDS = 0.3
+"""How long a preview's transaction should take. A changed row takes ten times as long as others."""
 
 RIGHTS_ENDED = "The uploader's post or token has ended. Upload the file again to import the rest."
 INTERNAL = "An unexpected error occurred. Upload the file again, and report the time if it recurs."
@@ -76,25 +81,40 @@ class ImportRunner:
             return session.scalar(query.limit(1))
 
     def _read(self, upload: Import) -> Iterator[bool]:
-        vault, position = self._open_vault(upload), 0
+        vault, done, size = self._open_vault(upload), 0, MIN_PREVIEW_ROWS
         with closing(
             self.run_reader(self._build_task(vault, upload), self._read_pieces(vault, upload))
         ) as messages:
             for message in messages:
                 rows = message.get("rows", ()) if message else ()
-                position += len(rows)
-                # After a restart, the reader repeats the rows that are already stored.
-                if not rows or position > upload.rows_done:
+                if not rows:
                     with self._open_chunk(upload) as chunk:
                         if chunk is None:
                             return
                         if message:
-                            _store_message(chunk, message, position)
-                yield True
+                            _store_message(chunk, message)
+                    yield True
+                while rows:
+                    part, rows, started = rows[:size], rows[size:], time.monotonic()
+                    # After a restart, the reader repeats the rows that are already stored.
+                    if done + len(part) > upload.rows_done:
+                        if not self._preview(upload, part, done):
+                            return
+                        fitting = len(part) * PREVIEW_SECONDS / (time.monotonic() - started)
+                        size = max(int(fitting), MIN_PREVIEW_ROWS)
+                    done += len(part)
+                    yield True
         with self._open_chunk(upload) as chunk:
             if chunk:
                 chunk.upload.status = "previewed"
                 chunk.upload.has_leftovers |= chunk.upload.is_file_erased
+
+    def _preview(self, upload: Import, rows: list[dict[str, Any]], before: int) -> bool:
+        """Preview the rows that follow the first `before`. Returns False if the import changed."""
+        with self._open_chunk(upload) as chunk:
+            if chunk and (new := rows[chunk.upload.rows_done - before :]):
+                chunk.preview(new)
+            return chunk is not None
 
     def _build_task(self, vault: Vault, upload: Import) -> Task:
         details = upload.read_details(vault)
@@ -174,13 +194,9 @@ def _lock_unchanged(session: Session, snapshot: Import) -> Import | None:
     return session.scalar(unchanged.with_for_update())
 
 
-def _store_message(chunk: Chunk, message: dict[str, Any], position: int) -> None:
-    """Store a message from the reader. `position` is the position of its last row."""
+def _store_message(chunk: Chunk, message: dict[str, Any]) -> None:
+    """Store the reader's description of the table, or its problem."""
     upload = chunk.upload
-    if "rows" in message:
-        if position > upload.rows_done:
-            chunk.preview(message["rows"])
-        return
     if upload.status == "reading":
         if copy := message.get("copy"):
             replace_file(chunk.session, chunk.vault, upload, copy)

@@ -18,6 +18,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import insert_all, update_all
 from infra.database.idempotent_create import Outcome
+from infra.database.queries import is_among
 from infra.errors import Problem, describe_errors
 from infra.organisation.tree import ROOT, Node, Tree
 from infra.organisation.units import Unit
@@ -37,7 +38,7 @@ from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import UnitRequest, register_unit
 from services.membership.posts.holders import APPOINT_SCOPE
 
-CHUNK_WEIGHT = 500
+CHUNK_WEIGHT = 400
 WEIGHTS = {"created": 1, "changed": 4, "ended": 4}
 """The work of applying a row, by its status in the preview. Other rows are not applied."""
 
@@ -253,7 +254,9 @@ class Chunk:
         # With a filter on the import, SQLite would read all of its rows.
         columns = (ImportRow.member_id, ImportRow.number, ImportRow.status)
         query = select(*columns, ImportRow.import_id, ImportRow.attempt)
-        earlier = self.session.execute(query.where(ImportRow.member_id.in_(ids)))
+        earlier = self.session.execute(
+            query.where(is_among(self.session, ImportRow.member_id, ids))
+        )
         first_rows = {
             row.member_id: row.number
             for row in earlier

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column, undefer
 from infra import clock, context
 from infra.chunks import in_chunks
 from infra.database import Base, advisory_lock, insert_all, insert_ignore
-from infra.database.queries import get_row
+from infra.database.queries import get_row, is_among
 from infra.errors import Conflict
 from infra.organisation.tree import ROOT, Tree
 from infra.organisation.units import load_tree
@@ -106,7 +106,7 @@ class Matches:
         self._members: dict[tuple[str, bytes | None], list[Member]] = defaultdict(list)
         columns = [getattr(Member, name) for name in IDENTIFYING_INDEXES]
         conditions = [
-            column.in_(values)
+            is_among(session, column, values)
             for column in columns
             if (values := {indexes.get(column.key) for indexes in people} - {None})
         ]
@@ -286,7 +286,9 @@ class ErasedPeople:
         self._rows: dict[bytes | None, list[ErasedIndex]] = defaultdict(list)
         marks = {indexes[name] for indexes in people for name in IDENTIFYING_INDEXES} - {None}
         if marks:
-            for row in session.scalars(select(ErasedIndex).where(ErasedIndex.mark.in_(marks))):
+            for row in session.scalars(
+                select(ErasedIndex).where(is_among(session, ErasedIndex.mark, marks))
+            ):
                 self._rows[row.mark].append(row)
 
     def may_include(self, indexes: Indexes) -> bool:

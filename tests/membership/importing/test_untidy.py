@@ -83,6 +83,9 @@ def test_real_register_gets_in_with_proposed_answers(database: Database, vault: 
         ("Ordförnade", ["Dalby: Ordförnade"]),
         ("Ordförande i valberedningen", ["Dalby: Ordförande i valberedningen"]),
         ("Ordförande Malmö", ["Dalby: Ordförande Malmö"]),
+        ("Ordförande, valberedningen", ["Dalby: Valberedningen"]),
+        ("Kassör, Malmö", ["Dalby: Malmö"]),
+        ("Ordförande?", []),
         ("Medlem", []),
     ],
 )

@@ -34,7 +34,9 @@ def read_posts(
     """Return the values of a RowPost for each present post."""
     posts: list[dict[str, Any]] = []
     is_former = False
-    for part in map(str.strip, WORDS["between_posts"].split(text)[:MAX_POSTS]):
+    parts = [part.strip() for part in WORDS["between_posts"].split(text)[:MAX_POSTS]]
+    qualifiers = set()
+    for part in parts:
         if WORDS["nothing"].fullmatch(part) or WORDS["member"].fullmatch(part):
             continue
         if WORDS["former_post"].search(part):
@@ -49,8 +51,19 @@ def read_posts(
             posts[-1] |= where
         elif post := _read_post(part, place, places, answers, findings):
             # In "former chair and treasurer", both may have ended.
-            posts.append(post | {"is_doubtful": is_former or place.is_guess})
+            posts.append(post | {"is_doubtful": is_former or place.is_guess or "?" in part})
+            if not post.keys() & {"unit", "level"} and _is_qualifier(part, places):
+                qualifiers.add(len(posts) - 1)
+    # In "chair, nominating committee", the chair may be that of the committee.
+    for index, post in enumerate(posts):
+        post["is_doubtful"] |= bool(qualifiers - {index})
     return posts
+
+
+def _is_qualifier(text: str, places: Places) -> bool:
+    with suppress(ValueError):
+        return bool(places.names.code_of(text))
+    return bool(WORDS["qualifier"].search(text))
 
 
 def _read_post(

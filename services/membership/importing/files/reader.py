@@ -45,7 +45,7 @@ LOOKS: dict[str, Callable[[str], bool]] = {
 """Recognises a column with an unknown header by its values."""
 
 CHUNK_ROWS = 500
-"""Rows per line, and so per transaction."""
+"""Rows per line, and so the most in a transaction."""
 
 
 NO_TABLE: dict[str, Any] = {

@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.database.queries import is_among
 from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.member_details.formats import typed_words
 from services.membership.member_details.identities import Indexes
@@ -33,7 +34,9 @@ def awaits_import(member: Member) -> bool:
 def find_awaiting(session: Session, people: Sequence[Indexes]) -> list[Member]:
     """Return the members from setup who have the address of one of these people."""
     marks = {indexes["email_mark"] for indexes in people} - {None}
-    query = select(Member).where(Member.email_mark.in_(marks), Member.recruited_by == SETUP)
+    query = select(Member).where(
+        is_among(session, Member.email_mark, marks), Member.recruited_by == SETUP
+    )
     return list(session.scalars(query.order_by(Member.id))) if marks else []
 
 

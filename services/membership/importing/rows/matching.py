@@ -61,7 +61,6 @@ def find_members(
     lookup = lookup or Lookup(session, vault, rows)
     people, matches = lookup.people, lookup.matches
     by_id = rows_by_id(session, Member, {row.id for row in rows if row.id})
-    awaiting = [m for m in find_awaiting(session, people) if reaches(m.unit)]
     members: list[Member | Ambiguous | None] = []
     for row, indexes in zip(rows, people, strict=True):
         member = by_id.get(row.id) if row.id else None
@@ -69,8 +68,12 @@ def find_members(
             members.append(member)
         else:
             visible = [(name, m) for name, m in matches.of(indexes) if reaches(m.unit)]
-            from_setup = next((m for m in awaiting if is_first_row(vault, m, row)), None)
-            members.append(_choose(tree, row, visible) or from_setup)
+            members.append(_choose(tree, row, visible))
+    unmatched = [n for n, each in enumerate(members) if each is None]
+    for first in find_awaiting(session, [people[n] for n in unmatched]):
+        for n in unmatched:
+            if members[n] is None and reaches(first.unit) and is_first_row(vault, first, rows[n]):
+                members[n] = first
     return members
 
 

@@ -10,6 +10,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import insert_ignore
 from infra.database.idempotent_create import Outcome
+from infra.database.queries import is_among
 from infra.errors import Invalid
 from infra.organisation.tree import Tree
 from services.membership.importing.rows.matching import Lookup
@@ -64,7 +65,11 @@ class NewMembers:
                 with suppress(Invalid):
                     check_days_and_unit(self.tree, request)
                     ids[n] = id_of_join(self.vault, request)
-        stored = set(self.session.scalars(select(Member.id).where(Member.id.in_(ids.values()))))
+        stored = set(
+            self.session.scalars(
+                select(Member.id).where(is_among(self.session, Member.id, ids.values()))
+            )
+        )
         return {n: Outcome(ids[n], created=True) for n in ids if ids[n] not in stored}
 
     def _judge(self, requests: Requests) -> tuple[JoinRules, Outcomes]:

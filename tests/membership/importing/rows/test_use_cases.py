@@ -41,6 +41,7 @@ DIFFERENCES: list[Row] = [
     {"phone": "070-174 06 20"},
     {"street": "Provgatan 1", "postal_code": "21119", "city": "Malmö"},
     {"language": "en"},
+    {"gender": "woman"},
     {"personal_number": personal_number_of("19600101")},
     {"birth_date": "1960-01-01"},
     {"union": {"organisation": "Kommunal", "consent_at": "2024-05-06T12:00:00Z"}},

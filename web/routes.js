@@ -67,7 +67,7 @@ const ALL_ROUTES = [
   {
     path: "/members/import",
     title: "import.title",
-    scope: "membership:write",
+    scope: "membership:fees",
     screen: () => import("./screens/members/import/page.js"),
   },
   {

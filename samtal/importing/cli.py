@@ -78,6 +78,9 @@ def command() -> None:
     metavar="QUESTION=CHOICE",
     help="Another answer than the proposed one, such as posts=invite. Can be repeated.",
 )
+@click.option("--fees-only", is_flag=True, help="Only change fees, and fill in missing numbers.")
+@click.option("--complete/--partial", default=None, help="Whether the file has all members.")
+@click.option("--any-year", is_flag=True, help="Apply a file that seems to be for another year.")
 def members(unit: str | None, ended: int | None, answer: tuple[str, ...], **values: Any) -> None:
     """Upload a file of members, print the preview and apply it, as the page does.
 
@@ -85,11 +88,12 @@ def members(unit: str | None, ended: int | None, answer: tuple[str, ...], **valu
     Elsewhere it gives no right without --answer, and ends no membership without --ended.
     """
     scopes = ["membership:read", "membership:write", "membership:personal", "membership:appoint"]
+    fees_only, complete, any_year = map(values.pop, ("fees_only", "complete", "any_year"))
     options, client = TableOptions(**values), _client(scopes)
     code = ROOT if unit is None else _code_of_unit(client, unit)
     if warning := exposure(config.load()):
         click.echo(f"Warning: {warning}", err=True)
-    upload, answers = Upload(client), parse_answers(answer)
+    upload, answers = Upload(client, is_fees_only=fees_only), parse_answers(answer)
     if options.date_order:
         answers = dict.fromkeys(("date_order", "short_date_order"), options.date_order) | answers
     with open_rejects(options.rejects, options.file) as rejects:
@@ -100,8 +104,9 @@ def members(unit: str | None, ended: int | None, answer: tuple[str, ...], **valu
             if withheld:
                 preview = upload.preview(fields, answers | dict.fromkeys(withheld, "skip"))
             _print(describe_findings(upload.findings()) + list(withheld.values()))
+            is_complete = _check_coverage(preview, complete=complete, any_year=any_year)
             _confirm(upload.summarise(preview), preview, ended)
-            result = upload.apply(preview["counts"]["ended"])
+            result = upload.apply(preview["counts"]["ended"], is_complete=is_complete)
         except BaseException:
             upload.cancel()
             raise
@@ -182,6 +187,23 @@ def _withhold(
             "Party accounts would open the posts at once. Confirm with --answer posts=add."
         )
     return withheld
+
+
+def _check_coverage(preview: Json, *, complete: bool | None, any_year: bool) -> bool:
+    """Stop at a file for another year. Returns whether the file counts as complete."""
+    if preview["is_wrong_year"] and not any_year:
+        text = "The file seems to be for another year."
+        if not _is_terminal():
+            raise click.ClickException(f"{text} Nothing was changed. Confirm with --any-year.")
+        click.confirm(f"{text} Is it the right file?", abort=True)
+    if complete is None:
+        complete = not (preview["lacks_many"] or preview["is_wrong_year"])
+    if preview["missing"]:
+        effect = "They are listed under Fees." if complete else "--complete lists them under Fees."
+        click.echo(
+            f"Not in the file: {preview['missing']} of {preview['members']} members. {effect}"
+        )
+    return complete
 
 
 def _confirm(summary: Summary, preview: Json, ended: int | None) -> None:

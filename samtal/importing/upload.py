@@ -24,8 +24,8 @@ LANGUAGE = "en" if "en" in PROGRAMME.languages else PROGRAMME.language
 class Upload:
     """One import. Each step waits until membership has finished it."""
 
-    def __init__(self, client: Client) -> None:
-        self._client, self._id = client, new_id()
+    def __init__(self, client: Client, *, is_fees_only: bool = False) -> None:
+        self._client, self._id, self._is_fees_only = client, new_id(), is_fees_only
 
     def read(self, file: Path, unit: str, layout: Layout) -> Json:
         """Upload the file, and return its table, with a proposed field for each column."""
@@ -33,6 +33,7 @@ class Upload:
         if not content:
             raise click.ClickException(f"{file.name} is empty. Choose another file.")
         body = {"id": self._id, "unit": unit, "name": file.name, "size": len(content)}
+        body["is_fees_only"] = self._is_fees_only
         part_bytes = self._client.post("membership", "/imports", body)["part_bytes"]
         for offset in range(0, len(content), part_bytes):
             encoded = b64encode(content[offset : offset + part_bytes]).decode()
@@ -52,8 +53,10 @@ class Upload:
         path = f"/imports/{self._id}/findings"
         return list(self._client.get("membership", path, language=LANGUAGE)["findings"])
 
-    def apply(self, ended: int) -> Json:
-        self._client.post("membership", f"/imports/{self._id}/apply", {"ended": ended})
+    def apply(self, ended: int, *, is_complete: bool) -> Json:
+        """The command has already asked about the year."""
+        body = {"ended": ended, "is_complete": is_complete, "is_year_checked": True}
+        self._client.post("membership", f"/imports/{self._id}/apply", body)
         return self._wait_while("applying")
 
     def cancel(self) -> None:

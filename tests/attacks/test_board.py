@@ -10,6 +10,7 @@ from infra import clock
 from tests.access.client import Member, ok
 from tests.attacks.officers import BRANCH, EMBEDDED, Officers, send
 from tests.conftest import System
+from tests.support.workbooks import cells
 
 pytestmark = EMBEDDED
 
@@ -64,3 +65,32 @@ def test_committee_reads_contacts_only_of_nominees_and_candidates(officer: Offic
     text = str([ok(ask(committee, f"GET {read}")) for read in reads])
     people = (nominee, candidate, helper, nominator, committee)
     assert [each.email in text for each in people] == [True, True, False, False, False]
+
+
+def test_treasurer_imports_only_fees_and_sees_only_own_files(officer: Officers) -> None:
+    treasurer, other, registrar = officer("treasurer"), officer("treasurer"), officer("registrar")
+    body = {"unit": BRANCH, "name": "avgifter.csv", "size": 10}
+    assert ask(treasurer, "POST /imports", body).status_code == 403
+    own, *foreign = (
+        ok(ask(by, "POST /imports", body | {"is_fees_only": True}))["id"]
+        for by in (treasurer, other, registrar)
+    )
+
+    assert [each["id"] for each in ok(ask(treasurer, "GET /imports"))["items"]] == [own]
+    for each in foreign:
+        for part in ("", "/table", "/rows", "/findings", "/rejected.csv"):
+            assert ask(treasurer, f"GET /imports/{each}{part}").status_code == 403
+        assert ask(treasurer, f"POST /imports/{each}/cancel", {}).status_code == 403
+
+
+def test_download_for_the_fee_system_is_audited_and_logged(officer: Officers) -> None:
+    treasurer, chair, joiner = officer("treasurer"), officer("chair"), officer("member")
+
+    download = ask(treasurer, "GET /fee-system/changes.xlsx")
+
+    rows = str(cells(download.content))
+    assert (joiner.member_id in rows, "@" in rows) == (True, False)
+    assert ask(treasurer, "GET /fee-system/changes").status_code == 403
+    assert "list_exported" in [each["kind"] for each in ok(ask(chair, "GET /audit"))["items"]]
+    log = ok(joiner.call("GET", "membership", "/me/export"))["access_log"]
+    assert (treasurer.member_id, "export") in [(each["who"], each["what"]) for each in log]

@@ -21,7 +21,6 @@ from services.membership.importing.files.reader_process import run_reader
 from services.membership.importing.memory import recall
 from services.membership.importing.models import Import, ImportPiece
 from services.membership.importing.queries import chosen_columns
-from services.membership.importing.rows.schemas import FIELD_TYPES
 from services.membership.importing.use_cases import delete_leftovers, fail_import, replace_file
 from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.vault import Vault, Vaults
@@ -106,8 +105,7 @@ class ImportRunner:
                     yield True
         with self._open_chunk(upload) as chunk:
             if chunk:
-                chunk.upload.status = "previewed"
-                chunk.upload.has_leftovers |= chunk.upload.is_file_erased
+                chunk.finish_preview()
 
     def _preview(self, upload: Import, rows: list[dict[str, Any]], before: int) -> bool:
         """Preview the rows that follow the first `before`. Returns False if the import changed."""
@@ -118,15 +116,17 @@ class ImportRunner:
 
     def _build_task(self, vault: Vault, upload: Import) -> Task:
         details = upload.read_details(vault)
-        task = Task(fields=list(FIELD_TYPES), layout=details.get("layout", {}))
+        task = Task(fields=upload.fields, layout=details.get("layout", {}))
         task["is_screened"] = details.get("is_screened", False)
         with self.database.read_only() as session:
             tree = self.tree.get(session)
-            task["remembered"] = recall(session, vault, upload.who_unit)["columns"]
+            task["remembered"] = recall(session, vault, upload.memory_key)["columns"]
         if choices := details.get("choices"):
             task["units"] = [asdict(node) for node in tree]
             task["columns"], task["answers"] = dict(chosen_columns(details)), choices["answers"]
-            task["may_create"] = APPOINT_SCOPE in upload.rights["scopes"]
+            task["may_create"] = (
+                APPOINT_SCOPE in upload.rights["scopes"] and not upload.is_fees_only
+            )
             task["unit"] = None if upload.unit == ROOT else upload.unit
         return task
 

@@ -22,12 +22,14 @@ from infra.database.queries import is_among
 from infra.errors import Problem, describe_errors
 from infra.organisation.tree import ROOT, Node, Tree
 from infra.organisation.units import Unit
+from services.membership.importing.comparison import Comparison, count_missing
 from services.membership.importing.erasure import index_row
 from services.membership.importing.files.findings import SKIP, Finding, Rejected
 from services.membership.importing.files.items import PURPOSE
 from services.membership.importing.files.member_rows import restore_row
 from services.membership.importing.findings import add_row, id_of, without_cells
 from services.membership.importing.models import Details, Import, ImportRow, RowContent, findings_of
+from services.membership.importing.rows.fees_only import FeesImport
 from services.membership.importing.rows.matching import Ambiguous
 from services.membership.importing.rows.posts import POST_QUESTIONS
 from services.membership.importing.rows.use_cases import RegisterImport, matched_ids
@@ -45,6 +47,8 @@ WEIGHTS = {"created": 1, "changed": 4, "ended": 4}
 CAUSES = {Erased: "removed", Ambiguous: "several_members", Duplicate: "several_members"}
 """The causes of the rejections that do not name their own."""
 
+WRONG_FEES = ("older_fee", "distant_fee")
+
 OUTDATED = "The register changed after the preview. Check the member, and import the row again."
 
 
@@ -56,6 +60,7 @@ class Result(NamedTuple):
     is_erased: bool = False
     findings: Sequence[Finding] = ()
     indexes: Indexes | None = None
+    has_unsent_changes: bool = False
 
     def exceeds(self, row: ImportRow, previewed: RowContent) -> bool:
         is_previewed = self.status == row.status and set(self.fields) <= set(previewed["fields"])
@@ -126,6 +131,16 @@ class Chunk:
         upload.count(Counter(result.status for result in results))
         upload.rows_done = upload.rows_listed = upload.rows_done + len(rows)
 
+    def finish_preview(self) -> None:
+        upload = self.upload
+        totals = self._details.get("findings", {}).values()
+        upload.wrong_fees = sum(
+            each["rows"] for each in totals if each["first"]["cause"] in WRONG_FEES
+        )
+        upload.missing = count_missing(self.session, self.tree, upload)
+        upload.status = "previewed"
+        upload.has_leftovers |= upload.is_file_erased
+
     def _with_units(self, planned: dict[str, dict[str, str]]) -> "Chunk":
         """Add associations for a preview, without the events and locks of real ones."""
         common = {
@@ -163,7 +178,9 @@ class Chunk:
         """Apply the next rows. Each is compared again, since the register may have changed."""
         upload, rows = self.upload, self._next_rows()
         if not rows:
-            upload.status, upload.rows_done = "applied", upload.rows
+            upload.rows_done = upload.rows
+            if not Comparison(self.session, self.tree, self.vault, upload).step():
+                upload.status = "applied"
             return
         contents = [row.read_content(self.vault) for row in rows]
         counts = Counter[str]()
@@ -226,7 +243,8 @@ class Chunk:
         caller = self.upload.uploader
         reaches = partial(caller.reaches, self.tree)
         answers = (self._details["choices"] or {})["answers"]
-        register = RegisterImport(self.session, self.tree, self.vault, reaches, preview, answers)
+        kind = FeesImport if self.upload.is_fees_only else RegisterImport
+        register = kind(self.session, self.tree, self.vault, reaches, preview, answers)
         results = [self._find_refusal(content) for content in contents]
         valid = [each for each, result in zip(contents, results, strict=True) if result is None]
         outcomes = register.store([restore_row(content["values"]) for content in valid])
@@ -293,7 +311,7 @@ def _with_result(content: RowContent, result: Result) -> RowContent:
         findings = [each for each in findings if each["subject"] and each["field"] != "posts"]
     return RowContent(
         texts=[] if result.is_erased else content["texts"],
-        values=content["values"] if result.status in WEIGHTS else {},
+        values=content["values"] if result.status in WEIGHTS or result.has_unsent_changes else {},
         fields=result.fields,
         problem=result.problem,
         findings=findings,
@@ -313,12 +331,12 @@ def _result_of(register: RegisterImport, n: int, outcome: Outcome[Member]) -> Re
         member_id,
         [],
         findings=register.findings.get(n, ()),
-        indexes=register.people[n],
+        indexes=register.people[n] if register.people else None,
     )
     if outcome.created:
         # The id can be derived from the personal number, so a preview must not show it.
         return result._replace(status="created", member_id=None if register.preview else member_id)
     if not outcome.changed:
-        return result
+        return result._replace(has_unsent_changes=member_id in register.stale_cells.replaced)
     status = "ended" if outcome.id in register.ended else "changed"
     return result._replace(status=status, fields=register.changed_fields[outcome.id])

@@ -20,14 +20,21 @@ from services.membership.importing.models import Import
 from services.membership.importing.schemas import PART_BYTES, ImportResponse
 from services.membership.member_details.permissions import PERSONAL_SCOPE, RequiredPurpose
 from services.membership.member_details.vault import Vault
+from services.membership.register.lists.fees import FEES_SCOPE
 
 
 def check_visible(caller: Caller, tree: Tree, upload: Import) -> None:
     """Apply the rule of `Import.is_visible_to` to one import."""
-    caller.require(PERSONAL_SCOPE)
     is_own = upload.who == caller.subject and caller.reaches(tree, upload.who_unit or ROOT)
     if not is_own and upload.who_unit != caller.unit:
         raise Forbidden("The import is another unit's. Use a token for that unit.")
+    if not (is_own and upload.is_fees_only):
+        require_register_scopes(caller)
+
+
+def require_register_scopes(caller: Caller) -> None:
+    caller.require(PERSONAL_SCOPE)
+    caller.require("membership:write")
 
 
 VisibleImport = Annotated[Import, check_visible]
@@ -57,23 +64,24 @@ class ReaderProvider(DependencyProvider):
 class ImportingEntrypoints(EntrypointsBase):
     import_reader = ReaderProvider()
 
-    @route("POST", "/imports", "membership:write")
+    @route("POST", "/imports", FEES_SCOPE)
     def create_import(
         self, session: Session, tree: Tree, vault: Vault, body: schemas.ImportRequest
     ) -> Created[ImportResponse]:
         """Announce a file of members, and then upload its parts. A file over 30 MB gets 413.
 
-        An import needs the scope `membership:personal` too. Only the uploader, and tokens for
-        the same unit as theirs, can see it. The demo accepts only the sample file.
+        Unless it `is_fees_only`, it needs `membership:write` and `membership:personal` too. Only
+        its uploader, and such tokens for the same unit, see it. The demo accepts only the sample.
         """
-        self.caller.require(PERSONAL_SCOPE)
+        if not body.is_fees_only:
+            require_register_scopes(self.caller)
         if self.settings.plays_demo:
             sample.check_size(body.size)
         check_open_unit(tree, body.unit)
         upload, new = use_cases.create_import(session, vault, self.caller, body)
         return Created(queries.describe_import(vault, self.caller, upload), new)
 
-    @route("POST", "/imports/<uuid:import_id>/parts", "membership:write", max_body=PART_BYTES * 2)
+    @route("POST", "/imports/<uuid:import_id>/parts", FEES_SCOPE, max_body=PART_BYTES * 2)
     def upload_import_part(
         self,
         session: Session,
@@ -88,7 +96,7 @@ class ImportingEntrypoints(EntrypointsBase):
         use_cases.store_part(session, vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
 
-    @route("POST", "/imports/<uuid:import_id>/read", "membership:write")
+    @route("POST", "/imports/<uuid:import_id>/read", FEES_SCOPE)
     def read_import(
         self,
         session: Session,
@@ -101,7 +109,7 @@ class ImportingEntrypoints(EntrypointsBase):
         use_cases.start_reading(vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
 
-    @route("POST", "/imports/<uuid:import_id>/preview", "membership:write")
+    @route("POST", "/imports/<uuid:import_id>/preview", FEES_SCOPE)
     def preview_import(
         self,
         session: Session,
@@ -114,7 +122,7 @@ class ImportingEntrypoints(EntrypointsBase):
         use_cases.start_preview(session, self.unit_tree(session), vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
 
-    @route("POST", "/imports/<uuid:import_id>/apply", "membership:write")
+    @route("POST", "/imports/<uuid:import_id>/apply", FEES_SCOPE)
     def apply_import(
         self,
         session: Session,
@@ -132,7 +140,7 @@ class ImportingEntrypoints(EntrypointsBase):
         use_cases.start_applying(session, vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
 
-    @route("POST", "/imports/<uuid:import_id>/cancel", "membership:write")
+    @route("POST", "/imports/<uuid:import_id>/cancel", FEES_SCOPE)
     def cancel_import(
         self, session: Session, vault: Vault, member_import: VisibleImport
     ) -> ImportResponse:
@@ -140,33 +148,33 @@ class ImportingEntrypoints(EntrypointsBase):
         use_cases.cancel_import(session, member_import)
         return queries.describe_import(vault, self.caller, member_import)
 
-    @route("GET", "/imports", PERSONAL_SCOPE)
+    @route("GET", "/imports", FEES_SCOPE)
     def list_imports(
         self, session: Session, tree: Tree, vault: Vault, query: UnitPageQuery
     ) -> Page[ImportResponse]:
         """List the last seven days' imports into a unit and its descendants, newest first."""
         return queries.list_imports(session, tree, vault, self.caller, query)
 
-    @route("GET", "/imports/<uuid:import_id>", PERSONAL_SCOPE, polled=True)
+    @route("GET", "/imports/<uuid:import_id>", FEES_SCOPE, polled=True)
     def get_import(self, vault: Vault, member_import: VisibleImport) -> ImportResponse:
         """Get an import's status, progress and figures."""
         return queries.describe_import(vault, self.caller, member_import)
 
-    @route("GET", "/imports/<uuid:import_id>/table", PERSONAL_SCOPE)
+    @route("GET", "/imports/<uuid:import_id>/table", FEES_SCOPE)
     def get_import_table(
         self, vault: Vault, member_import: VisibleImport
     ) -> schemas.ImportTableResponse:
         """Get the file's sheets and columns, with a proposed field for each column."""
         return queries.describe_table(vault, member_import)
 
-    @route("GET", "/imports/<uuid:import_id>/findings", PERSONAL_SCOPE)
+    @route("GET", "/imports/<uuid:import_id>/findings", FEES_SCOPE)
     def list_import_findings(
         self, tree: Tree, vault: Vault, member_import: VisibleImport, query: schemas.LanguageQuery
     ) -> schemas.ImportFindingsResponse:
         """List the preview's questions, warnings and rejections, once for each cause."""
         return queries.list_findings(tree, vault, member_import, query.language)
 
-    @route("GET", "/imports/<uuid:import_id>/rows", PERSONAL_SCOPE)
+    @route("GET", "/imports/<uuid:import_id>/rows", FEES_SCOPE)
     def list_import_rows(
         self,
         session: Session,
@@ -179,7 +187,7 @@ class ImportingEntrypoints(EntrypointsBase):
         self.caller.require_confirmation()
         return queries.list_rows(session, vault, self.caller, member_import, query, headers.purpose)
 
-    @route("GET", "/imports/<uuid:import_id>/rejected.csv", PERSONAL_SCOPE)
+    @route("GET", "/imports/<uuid:import_id>/rejected.csv", FEES_SCOPE)
     def export_rejected_rows(
         self,
         vault: Vault,
@@ -200,7 +208,7 @@ class ImportingEntrypoints(EntrypointsBase):
 
         return Raw.streamed(read, csv.CONTENT_TYPE)
 
-    @route("GET", "/imports/sample.csv", PERSONAL_SCOPE)
+    @route("GET", "/imports/sample.csv", FEES_SCOPE)
     def export_import_sample(self) -> Raw:
         """Download a file of invented people that shows the columns. The demo imports no other."""
         return Raw(sample.CONTENT, csv.CONTENT_TYPE)

@@ -14,7 +14,9 @@ from infra.organisation.tree import ROOT, Tree
 from infra.security.caller import Caller, Person
 from services.membership.importing.files.findings import Finding
 from services.membership.importing.findings import Totals
+from services.membership.importing.rows.schemas import FEE_FIELDS, FIELD_TYPES
 from services.membership.member_details.access_log import Acted, acting_as
+from services.membership.member_details.permissions import PERSONAL_SCOPE
 from services.membership.member_details.vault import Vault
 
 RETENTION = timedelta(days=7)
@@ -22,6 +24,12 @@ SHORT_RETENTION = timedelta(days=1)
 
 MANY_ENDED_RATIO = 10
 """An import needs a confirmation if it ends at least one in this many of the unit's memberships."""
+
+MANY_MISSING_RATIO = 5
+"""A file seems incomplete if it lacks more than one in this many of the unit's members."""
+
+WRONG_YEAR_RATIO, MIN_WRONG_FEES = 10, 3
+"""A file seems to be for another year if one row in this many has an older or a distant fee."""
 
 FILE_ERASED = "The file was deleted, because a member was erased. Upload a current file."
 
@@ -76,6 +84,8 @@ class Import(Acted, Replayable):
 
     `counts` covers the attempt's first `rows_listed` rows. Other rows are leftovers, as is a file
     that will not be read again. A job deletes them.
+
+    The first `rows_settled` rows have been compared with the changes that the fee system lacked.
     """
 
     __tablename__ = "member_import"
@@ -92,6 +102,11 @@ class Import(Acted, Replayable):
     rows_listed: Mapped[int]
     counts: Mapped[dict[str, int]] = mapped_column(JSON)
     members: Mapped[int]
+    missing: Mapped[int] = mapped_column(default=0)
+    wrong_fees: Mapped[int] = mapped_column(default=0)
+    rows_settled: Mapped[int] = mapped_column(default=0)
+    is_fees_only: Mapped[bool] = mapped_column(default=False)
+    is_complete: Mapped[bool] = mapped_column(default=False)
     has_leftovers: Mapped[bool]
     is_file_erased: Mapped[bool] = mapped_column(default=False)
     created_at: Mapped[datetime] = mapped_column(Instant)
@@ -102,7 +117,28 @@ class Import(Acted, Replayable):
     def is_visible_to(cls, caller: Caller, tree: Tree) -> ColumnElement[bool]:
         """Build a filter. It excludes higher units, since a file holds more than the register."""
         is_reached = cls.who_unit.in_(tree.subtree(caller.unit)) | literal(caller.unit == ROOT)
-        return (cls.who_unit == caller.unit) | ((cls.who == caller.subject) & is_reached)
+        is_own = (cls.who == caller.subject) & is_reached
+        if PERSONAL_SCOPE not in caller.scopes:
+            return is_own & cls.is_fees_only
+        return (cls.who_unit == caller.unit) | is_own
+
+    @property
+    def fields(self) -> list[str]:
+        """The fields that the file's columns can have."""
+        return list(FEE_FIELDS if self.is_fees_only else FIELD_TYPES)
+
+    @property
+    def memory_key(self) -> str:
+        """A treasurer's choices must not become a registrar's."""
+        return f"{self.who_unit}/fees" if self.is_fees_only else self.who_unit or ""
+
+    @property
+    def lacks_many(self) -> bool:
+        return self.missing * MANY_MISSING_RATIO > self.members
+
+    @property
+    def is_wrong_year(self) -> bool:
+        return self.wrong_fees >= max(MIN_WRONG_FEES, self.rows / WRONG_YEAR_RATIO)
 
     @property
     def ends_many(self) -> bool:
@@ -144,6 +180,7 @@ class Import(Acted, Replayable):
             raise Conflict("The file was unreadable, or a member was erased. Upload a new file.")
         self.status, self.attempt, self.has_leftovers = status, self.attempt + 1, True
         self.rows_done, self.rows_listed, self.counts = 0, 0, {}
+        self.missing = self.wrong_fees = 0
 
     def erase_file(self, *, may_stop: bool) -> None:
         """Give up the file: at once, or after its preview. A finished preview can be applied."""

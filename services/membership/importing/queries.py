@@ -32,7 +32,7 @@ from services.membership.importing.models import (
     findings_of,
 )
 from services.membership.importing.rows.posts import POST_QUESTIONS
-from services.membership.importing.rows.schemas import FIELD_TYPES, KEY_COLUMNS
+from services.membership.importing.rows.schemas import KEY_COLUMNS
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.vault import Vault
 
@@ -80,8 +80,8 @@ def describe_table(vault: Vault, upload: Import) -> schemas.ImportTableResponse:
             for column, field in zip(table["columns"], fields, strict=True)
         ],
         answers=choices.get("answers", {}),
-        fields=with_name_parts(FIELD_TYPES),
-        key_fields=list(KEY_COLUMNS),
+        fields=with_name_parts(upload.fields),
+        key_fields=[each for each in KEY_COLUMNS if each in with_name_parts(upload.fields)],
         repeatable_fields=list(REPEATABLE),
         notes=table["notes"],
     )

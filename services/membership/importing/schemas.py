@@ -34,13 +34,15 @@ Encoding = Literal["utf-8-sig", "cp1252", "mac_roman", "cp850"]
 class ImportRequest:
     """A file of at most 30 MB that is about to be uploaded. `size` is in bytes.
 
-    Rows without a unit belong to `unit`, and rows outside it are rejected.
+    Rows without a unit belong to `unit`, and rows outside it are rejected. A file that
+    `is_fees_only` changes only current members' fees, and fills in missing member numbers.
     """
 
     id: NewId = field(default_factory=new_id)
     unit: UnitCode
     name: str
     size: Annotated[int, Count(1)]
+    is_fees_only: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -76,9 +78,16 @@ class PreviewRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ApplyRequest:
-    """If the import `ends_many`, `ended` must repeat how many memberships it ends."""
+    """If the import `ends_many`, `ended` must repeat how many memberships it ends.
+
+    An import that `is_wrong_year` needs `is_year_checked`. The members whom a file that
+    `is_complete` lacks are listed as missing. By default, a file is complete unless it `lacks_many`
+    or `is_wrong_year`.
+    """
 
     ended: int | None = None
+    is_complete: bool | None = None
+    is_year_checked: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -110,6 +119,8 @@ class ImportResponse:
 
     `members` is how many members the unit had at the preview. `ends_many` is true if the file ends
     at least a tenth of them. `is_mine` is true for the uploader, who alone can continue.
+    The file lacks `missing` members whom the fee system should have, and `lacks_many` if that is
+    over a fifth. It `is_wrong_year` if a tenth of its fees are older than Samtal's, or years ahead.
     The import is deleted at `expires_at`, with its file and rows.
     """
 
@@ -128,6 +139,11 @@ class ImportResponse:
     counts: ImportCounts
     members: int
     ends_many: bool
+    missing: int
+    lacks_many: bool
+    is_wrong_year: bool
+    is_fees_only: bool
+    is_complete: bool
     problem: ImportProblem | None
 
 

@@ -26,7 +26,7 @@ from services.membership.importing.models import (
     rights_of,
 )
 from services.membership.importing.queries import chosen_columns
-from services.membership.importing.rows.schemas import FIELD_TYPES, KEY_COLUMNS
+from services.membership.importing.rows.schemas import KEY_COLUMNS
 from services.membership.importing.schemas import MAX_FILE_BYTES, PART_BYTES
 from services.membership.member_details.access_log import acting_as
 from services.membership.member_details.member import Member
@@ -52,6 +52,8 @@ def create_import(
         id=request.id,
         unit=request.unit,
         size=request.size,
+        is_fees_only=request.is_fees_only,
+        is_complete=False,
         details=vault.encrypt({"name": request.name}),
         rights=rights_of(caller),
         status="uploading",
@@ -60,12 +62,14 @@ def create_import(
         created_at=now,
         expires_at=now + RETENTION,
         **dict.fromkeys(("attempt", "rows", "rows_done", "rows_listed", "members"), 0),
+        **dict.fromkeys(("rows_settled", "missing", "wrong_fees"), 0),
         **acting_as(caller.subject),
     )
 
     def is_replay(stored: Import) -> bool:
         name = stored.read_details(vault)["name"]
-        return (stored.unit, stored.size, name) == (request.unit, request.size, request.name)
+        stored_request = (stored.unit, stored.size, name, stored.is_fees_only)
+        return stored_request == (request.unit, request.size, request.name, request.is_fees_only)
 
     return create_one(session, upload, is_replay=is_replay)
 
@@ -128,19 +132,19 @@ def start_preview(
     columns = upload.read_details(vault)["table"]["columns"]
     if len(request.fields) != len(columns):
         raise invalid("fields", f"Send a field or null for each of the {len(columns)} columns.")
-    answers = recall(session, vault, upload.who_unit)["answers"] | request.answers
+    answers = recall(session, vault, upload.memory_key)["answers"] | request.answers
     choices = {"fields": request.fields, "answers": answers}
     upload.update_details(vault, choices=choices, findings={}, new_units={})
-    _check_fields(chosen_columns(upload.read_details(vault)))
+    _check_fields(chosen_columns(upload.read_details(vault)), upload.fields)
     upload.restart("previewing")
     is_counted = is_within(Member.unit, tree, upload.unit) & ~Member.has_code_name
     members = select(func.count()).where(Member.status == "member", is_counted)
     upload.members = session.scalars(members).one()
 
 
-def _check_fields(columns: Mapping[str, str]) -> None:
+def _check_fields(columns: Mapping[str, str], fields: list[str]) -> None:
     try:
-        check_columns(columns, FIELD_TYPES)
+        check_columns(columns, fields)
     except TableError:
         # The error names columns, and a wrong header row has personal data in their names.
         text = "Use the table's `fields`, each at most once, and either `name` or its two parts."
@@ -162,6 +166,14 @@ def start_applying(
             f"{ended} as `ended`."
         )
         raise Conflict(text, {"ended": [text]})
+    if upload.is_wrong_year and not request.is_year_checked:
+        text = (
+            f"The file seems to be for another year: {upload.wrong_fees} fees are older than the "
+            "register's, or years ahead. If it is the right file, send true as `is_year_checked`."
+        )
+        raise Conflict(text, {"is_year_checked": [text]})
+    seems_complete = not (upload.lacks_many or upload.is_wrong_year)
+    upload.is_complete = seems_complete if request.is_complete is None else request.is_complete
     _remember_choices(session, vault, upload)
     upload.status, upload.rows_done, upload.has_leftovers = "applying", 0, True
     upload.applied_at = clock.now()
@@ -175,7 +187,7 @@ def _remember_choices(session: Session, vault: Vault, upload: Import) -> None:
     corrected = dict(chosen_columns(details).items() - proposed.items())
     answers = (details["choices"] or {})["answers"]
     asked = {key: answers[key] for key in answers.keys() & details["findings"].keys()}
-    remember(session, vault, upload.who_unit, corrected, asked)
+    remember(session, vault, upload.memory_key, corrected, asked)
 
 
 def cancel_import(session: Session, upload: Import) -> None:

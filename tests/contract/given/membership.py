@@ -28,6 +28,8 @@ from tests.support.uploads import BUSY, WAIT_SECONDS, Uploader
 if TYPE_CHECKING:
     from tests.contract.given import Given
 
+IMPORTING = "membership:write membership:personal"
+IMPORT_PARTS = ("", "/table", "/findings", "/rows", "/rejected.csv")
 UNKNOWN_MEMBER = b"Medlemsnr;Betald till\nfinns-inte;2030-12-31\n"
 """A file whose only row is rejected, so that importing it changes nothing in the background."""
 
@@ -515,17 +517,20 @@ EXAMPLES = {
             "unit": given.home,
             "name": "medlemmar.csv",
             "size": len(UNKNOWN_MEMBER),
+            "is_fees_only": False,
         },
         conflict={"name": "andra.csv"},
-        extra_scope="membership:personal",
+        extra_scope=IMPORTING,
     ),
     "membership POST /imports/{import_id}/apply": Example(
-        lambda _: {"ended": 0}, replay="harmless", extra_scope="membership:personal"
+        lambda _: {"ended": 0, "is_complete": False, "is_year_checked": True},
+        replay="harmless",
+        extra_scope=IMPORTING,
     ),
     "membership POST /imports/{import_id}/cancel": Example(
         path={"import_id": lambda given: given.membership.new_import()},
         replay="harmless",
-        extra_scope="membership:personal",
+        extra_scope=IMPORTING,
     ),
     "membership POST /imports/{import_id}/parts": Example(
         lambda _: {
@@ -534,7 +539,7 @@ EXAMPLES = {
         },
         path={"import_id": lambda given: given.membership.new_import()},
         replay="harmless",
-        extra_scope="membership:personal",
+        extra_scope=IMPORTING,
     ),
     "membership POST /imports/{import_id}/preview": Example(
         lambda _: {
@@ -543,7 +548,7 @@ EXAMPLES = {
         },
         path={"import_id": lambda given: given.membership.read_import},
         replay="harmless",
-        extra_scope="membership:personal",
+        extra_scope=IMPORTING,
     ),
     "membership POST /imports/{import_id}/read": Example(
         lambda _: {
@@ -553,8 +558,13 @@ EXAMPLES = {
         },
         path={"import_id": lambda given: given.membership.reread_import},
         replay="harmless",
-        extra_scope="membership:personal",
+        extra_scope=IMPORTING,
     ),
+    **{
+        f"membership GET /imports{path}": Example(extra_scope=IMPORTING)
+        for path in ("", *(f"/{{import_id}}{part}" for part in IMPORT_PARTS))
+    },
+    "membership GET /fee-system/changes": Example(extra_scope="membership:personal"),
     "membership POST /interest": Example(_interest, replay="harmless"),
     "membership POST /interest/withdraw": Example(
         lambda given: {"key": given.membership.interest_key()}, replay="harmless"

@@ -48,14 +48,18 @@ def read_in_process(task, pieces):
 class Upload:
     """An uploaded file that has been read."""
 
-    def __init__(self, database: Database, vault: Vault, *lines, caller=OPERATOR, content=b""):
+    def __init__(
+        self, database: Database, vault: Vault, *lines, caller=OPERATOR, content=b"", **more
+    ):
         self.database, self.vault, self.caller = database, vault, caller
         vaults = Mock(open=lambda *_: vault)
         self.jobs = background.ImportRunner(
             database, vaults, VersionCache(load_tree), (), read_in_process
         )
         content = content or "\n".join([HEADER, *lines]).encode()
-        request = schemas.ImportRequest(unit=caller.unit, name="Åsa Ek.csv", size=len(content))
+        request = schemas.ImportRequest(
+            unit=caller.unit, name="Åsa Ek.csv", size=len(content), **more
+        )
         self.id = request.id
         with self.open() as (session, _):
             use_cases.create_import(session, vault, caller, request)
@@ -120,12 +124,14 @@ class Upload:
         list(self.jobs.read_steps())
         return self
 
-    def start_applying(self, ended: int | None = None) -> None:
+    def start_applying(self, ended: int | None = None, **more) -> None:
         with self.open() as (session, upload):
-            use_cases.start_applying(session, self.vault, upload, schemas.ApplyRequest(ended=ended))
+            use_cases.start_applying(
+                session, self.vault, upload, schemas.ApplyRequest(ended=ended, **more)
+            )
 
-    def apply(self, ended: int | None = None) -> "Upload":
-        self.start_applying(ended)
+    def apply(self, ended: int | None = None, **more) -> "Upload":
+        self.start_applying(ended, **more)
         while self.jobs.apply_step():
             pass
         return self

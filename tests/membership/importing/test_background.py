@@ -115,7 +115,11 @@ def test_row_does_no_more_than_its_preview_said(any_database: Database, vault: V
     assert upload.statuses == ["changed", "created", "created"]
     with database.transaction() as session:
         update_member(
-            session, locked(session, Member, member_id), MemberPatch(name="Åsa Ek Öberg"), vault
+            session,
+            locked(session, Member, member_id),
+            MemberPatch(name="Åsa Ek Öberg"),
+            vault,
+            "import",
         )
     other_id = seed_member(database, vault, member_number="72", name="Åsa Ek")
     before = count_members(database)

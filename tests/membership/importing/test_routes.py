@@ -40,7 +40,7 @@ def test_sample_file_is_previewed_and_applied(membership: Client) -> None:
     assert (amir["number"], amir["values"]["name"]) == (3, "Amir Exempelsson")
     stored = membership.with_purpose(f"/imports/../members/{amir['member_id']}").json()["personal"]
     assert (stored["street"], stored["language"]) == ("Provvägen 2", "en")
-    (finding,) = membership.with_purpose(f"/imports/{import_id}/findings").json()["findings"]
+    _posts, finding = membership.with_purpose(f"/imports/{import_id}/findings").json()["findings"]
     assert finding["title"] == "1 e-postadress är ingen adress"
 
 

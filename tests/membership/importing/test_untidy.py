@@ -147,7 +147,7 @@ def test_registrar_creates_no_association(database: Database, vault: Vault, uplo
 def test_guarded_cell_of_holder_is_left_out(database: Database, vault: Vault, upload) -> None:
     caller, _ = appoint(database, vault, "registrar")
     chair, _ = appoint(database, vault, "chair")
-    lines = "id;E-post;Betald till", f"{chair.subject};ny@example.org;2030-12-31"
+    lines = "id;E-post;Betald till", f"{chair.subject};ny@example.org;2026-12-31"
     done = upload(*lines, caller=caller).preview().apply()
     assert (done.rows[0].fields, list(done.findings)) == (["paid_until"], ["guarded:email"])
 

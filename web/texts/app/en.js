@@ -721,7 +721,7 @@ export default {
     "The file has new members, changes and leavers, with contact details. The {post.leadership} and the members see that you exported it.",
   "fees.system.has_names":
     "The file has names, numbers and fees. The {post.register} can also download contact details and leavers. The {post.leadership} and the members see that you exported it.",
-  "fees.system.import": "Import its file",
+  "fees.system.import": "Import this month’s file",
   "fees.system.lacks": {
     one: "It lacks one new or changed member.",
     other: "It lacks {count} new or changed members.",
@@ -988,6 +988,17 @@ export default {
   "history.kind.waiting": "Is on the waiting list for {title}",
 
   "import.all": "All imports",
+  "import.complete": "The file has everybody in the fee system",
+  "import.complete_hint": {
+    one: "The member whom it lacks is then listed under Fees.",
+    other: "The {count} members whom it lacks are then listed under Fees.",
+  },
+  "import.fees_only.about":
+    "Your file changes only fees, and fills in missing member numbers. It adds nobody and ends no membership.",
+  "import.fees_only.columns":
+    "Two columns are enough: the member number, and the day or year that is paid. A new member also needs their name, or the Samtal ID from the download.",
+  "import.lacks": "The file lacks {missing} of the {members} members. They stay members.",
+  "import.lacks_many": "If it should have everybody, save it again from the fee system.",
   "import.members": "Members",
   "import.steps": "Steps",
   "import.step.file": "File",
@@ -998,6 +1009,7 @@ export default {
   "import.safe": "The register does not change until you have seen and approved the result.",
   "import.file": "File of members",
   "import.file_hint": "Excel, OpenDocument or CSV, at most {limit} MB.",
+  "import.to_fees": "To the fees",
   "import.upload": "Upload",
   "import.too_large":
     "The file has {size} MB, and the limit is {limit} MB. Save only the list of members, as .xlsx, or split it.",
@@ -1079,8 +1091,8 @@ export default {
   "import.apply_members": { one: "Import 1 member", other: "Import {count} members" },
   "import.apply_rows": { one: "Import 1 row", other: "Import {count} rows" },
   "import.questions": { one: "Check one choice", other: "Check {count} choices" },
-  "import.warning": "This is left empty. The people are imported anyway.",
-  "import.warning.done": "This was left empty",
+  "import.warning": "This is left out. The people are imported anyway.",
+  "import.warning.done": "This was left out",
   "import.rejection": "These rows are not imported",
   "import.rejection.done": "These rows were not imported",
   "import.show_rows": "Show the rows",
@@ -1161,6 +1173,9 @@ export default {
   "import.field.post_unit": "The post's unit",
   "import.field.post_started_on": "Post since",
   "import.field.prospect_id": "Id as a prospect",
+  "import.wrong_year":
+    "The file seems to be for another year. Many fees are older than Samtal’s, or years ahead. Check that it is the right file.",
+  "import.year_checked": "I have checked the year, and it is the right file",
   "import.field.union.organisation": "Trade union",
 
   "inputs.answer": "Answer",

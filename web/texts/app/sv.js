@@ -714,12 +714,12 @@ export default {
     "Filen har nya medlemmar, ändringar och utträden, med kontaktuppgifter. Medlemmarna och den som är {post.leadership} ser att du har exporterat.",
   "fees.system.has_names":
     "Filen har namn, nummer och avgifter. Den som är {post.register} kan även hämta kontaktuppgifter och utträden. Medlemmarna och den som är {post.leadership} ser att du har exporterat.",
-  "fees.system.import": "Läs in dess fil",
+  "fees.system.import": "Läs in månadens fil",
   "fees.system.lacks": {
-    one: "Det saknar en ny eller ändrad medlem.",
-    other: "Det saknar {count} nya eller ändrade medlemmar.",
+    one: "En ny eller ändrad medlem saknas där.",
+    other: "{count} nya eller ändrade medlemmar saknas där.",
   },
-  "fees.system.lacks_nothing": "Det saknar ingen ny medlem och ingen ändring.",
+  "fees.system.lacks_nothing": "Avgiftssystemet har alla nya medlemmar och ändringar.",
   "fees.system.title": "Avgiftssystemet",
   "fees.unconfirmed": "Obekräftad",
   "duplicates.people": "Medlemmar",
@@ -980,6 +980,17 @@ export default {
   "history.kind.waiting": "Står i kö till {title}",
 
   "import.all": "Alla inläsningar",
+  "import.complete": "Filen har alla som finns i avgiftssystemet",
+  "import.complete_hint": {
+    one: "Medlemmen som saknas visas då under Avgifter.",
+    other: "De {count} medlemmar som saknas visas då under Avgifter.",
+  },
+  "import.fees_only.about":
+    "Din fil ändrar bara avgifter och fyller i medlemsnummer som saknas. Den lägger inte till någon och avslutar inget medlemskap.",
+  "import.fees_only.columns":
+    "Två kolumner räcker: medlemsnummer och betald dag eller betalt år. För en ny medlem behövs också namnet, eller Samtal-id från den hämtade filen.",
+  "import.lacks": "Filen saknar {missing} av {members} medlemmar. De förblir medlemmar.",
+  "import.lacks_many": "Om alla ska vara med, spara filen på nytt från avgiftssystemet.",
   "import.members": "Medlemmar",
   "import.steps": "Steg",
   "import.step.file": "Fil",
@@ -990,6 +1001,7 @@ export default {
   "import.safe": "Registret ändras inte förrän du har granskat och godkänt resultatet.",
   "import.file": "Fil med medlemmar",
   "import.file_hint": "Excel, OpenDocument eller CSV, högst {limit} MB.",
+  "import.to_fees": "Till avgifterna",
   "import.upload": "Ladda upp",
   "import.too_large":
     "Filen är på {size} MB, och gränsen är {limit} MB. Spara bara medlemslistan, som .xlsx, eller dela upp den.",
@@ -1071,8 +1083,8 @@ export default {
   "import.apply_members": { one: "Läs in 1 medlem", other: "Läs in {count} medlemmar" },
   "import.apply_rows": { one: "Läs in 1 rad", other: "Läs in {count} rader" },
   "import.questions": { one: "Kontrollera ett val", other: "Kontrollera {count} val" },
-  "import.warning": "Det här lämnas tomt. Personerna läses in ändå.",
-  "import.warning.done": "Det här lämnades tomt",
+  "import.warning": "Det här hoppas över. Personerna läses in ändå.",
+  "import.warning.done": "Det här hoppades över",
   "import.rejection": "De här raderna läses inte in",
   "import.rejection.done": "De här raderna lästes inte in",
   "import.show_rows": "Visa raderna",
@@ -1153,6 +1165,9 @@ export default {
   "import.field.post_unit": "Uppdragets enhet",
   "import.field.post_started_on": "Uppdrag sedan",
   "import.field.prospect_id": "Id som intresserad",
+  "import.wrong_year":
+    "Filen verkar gälla ett annat år. Många avgifter är äldre än Samtals, eller ligger flera år framåt. Kontrollera att det är rätt fil.",
+  "import.year_checked": "Jag har kontrollerat året, och det är rätt fil",
   "import.field.union.organisation": "Fackförbund",
 
   "inputs.answer": "Svara",

@@ -16,6 +16,7 @@ from services.membership.member_details.formats import birth_date_of, fold_name
 from services.membership.member_details.identities import (
     ERROR_TEXTS,
     NUMBER_INDEXES,
+    Indexes,
     Match,
     Matches,
     NameWord,
@@ -27,6 +28,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import Reaches
 from services.membership.member_details.schemas import personal_part
 from services.membership.member_details.vault import Vault
+from services.membership.register.fee_system.changes import FORMER_IDENTITY, UnsentChange
 
 
 class Ambiguous(Conflict):
@@ -60,6 +62,7 @@ def find_members(
     """Return the matching member for each row, among the members visible to the caller."""
     lookup = lookup or Lookup(session, vault, rows)
     people, matches = lookup.people, lookup.matches
+    renamed = _find_renamed(session, people)
     by_id = rows_by_id(session, Member, {row.id for row in rows if row.id})
     members: list[Member | Ambiguous | None] = []
     for row, indexes in zip(rows, people, strict=True):
@@ -67,7 +70,8 @@ def find_members(
         if member and reaches(member.unit):
             members.append(member)
         else:
-            visible = [(name, m) for name, m in matches.of(indexes) if reaches(m.unit)]
+            found = matches.of(indexes) or renamed.get(indexes[FORMER_IDENTITY], [])
+            visible = [(name, m) for name, m in found if reaches(m.unit)]
             members.append(_choose(tree, row, visible))
     unmatched = [n for n, each in enumerate(members) if each is None]
     for first in find_awaiting(session, [people[n] for n in unmatched]):
@@ -137,3 +141,13 @@ def _choose(tree: Tree, row: RegisterRow, matches: list[Match]) -> Member | Ambi
 
 def _is_trusted(tree: Tree, member: Member, unit: str | None) -> bool:
     return member.identified_by is None if unit is None else blocks(tree, member, unit)
+
+
+def _find_renamed(session: Session, people: Sequence[Indexes]) -> dict[bytes | None, list[Match]]:
+    """Find the members without a number who have changed their name or address, by the former."""
+    marks = [mark.hex() for indexes in people if (mark := indexes[FORMER_IDENTITY])]
+    query = select(UnsentChange.former, Member).join(Member).where(UnsentChange.former.in_(marks))
+    rows = session.execute(
+        query.where(Member.member_number_mark.is_(None), Member.status != "merged")
+    )
+    return {bytes.fromhex(former): [(FORMER_IDENTITY, member)] for former, member in rows}

@@ -104,3 +104,6 @@ FIELD_TYPES = {
     if IS_USED.get(name.partition(".")[0], True)
 }
 """The fields that the columns of a file of members can have."""
+
+FEE_FIELDS = ("id", "member_number", "paid_until", "name", "unit", "joined_on")
+"""The fields of a file that may only change fees."""

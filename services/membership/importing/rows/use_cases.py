@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 from uuid import UUID
 
 from sqlalchemy.orm import Session
@@ -31,6 +32,7 @@ from services.membership.importing.rows.matching import (
 from services.membership.importing.rows.new_members import NewMembers
 from services.membership.importing.rows.posts import RowPosts
 from services.membership.importing.rows.schemas import RegisterRow
+from services.membership.importing.rows.stale_cells import StaleCells
 from services.membership.member_details.identities import (
     Duplicate,
     Erased,
@@ -41,8 +43,8 @@ from services.membership.member_details.identities import (
 )
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import Reaches
-from services.membership.member_details.schemas import MemberRequest
 from services.membership.member_details.vault import Vault
+from services.membership.register.fee_system.changes import PLAIN_FIELDS, delete_changes
 from services.membership.register.updates import GUARDED_FIELDS
 
 LEAVE_FIELDS = ("left_on", "reason", "has_left")
@@ -76,6 +78,10 @@ class RegisterImport:
     people: list[Indexes] = field(default_factory=list)
     """The blind indexes of the stored rows."""
 
+    @cached_property
+    def stale_cells(self) -> StaleCells:
+        return StaleCells(self.session, self.tree, self.vault)
+
     def store(self, rows: Sequence[RegisterRow]) -> list[Outcome[Member]]:
         """Store the rows and return one outcome per row, in order."""
         lock_identities(self.session)
@@ -89,6 +95,7 @@ class RegisterImport:
         # They may refer to a member that this batch just created.
         if 0 < len(others) < len(outcomes):
             members.update(zip(others, self._find([rows[n] for n in others]), strict=True))
+        self.stale_cells.load(members.values())
         for n, row in enumerate(rows):
             member = members[n] or outcomes[n].thing
             if isinstance(member, Ambiguous):
@@ -183,6 +190,8 @@ class RegisterImport:
     def _reconcile(self, n: int, member: Member, row: RegisterRow) -> Outcome[Member]:
         if self._is_own_branch(member, row):
             row = replace(row, unit=member.unit)
+        row, warnings = self.stale_cells.remove(member, row)
+        self.findings[n] += warnings
         trimmed: RegisterRow | None = self._with_leave(n, row, member)
         while trimmed:
             try:
@@ -255,6 +264,9 @@ class RegisterImport:
                 return False
             was_member = member.status == "member"
             apply_row(self.session, self.tree, self.vault, self.reaches, member, row)
+            if not set(fields).isdisjoint(MEMBERSHIP_FIELDS):
+                # The changes came from the fee system, so it does not lack them.
+                delete_changes(self.session, member.id, fields if was_member else PLAIN_FIELDS)
         self.changed_fields[member.id] = fields
         if was_member and member.status == "left":
             self.ended.add(member.id)

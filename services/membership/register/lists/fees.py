@@ -28,10 +28,12 @@ from services.membership.register.updates import update_member
 
 FEES_SCOPE = "membership:fees"
 
+FeeList = Literal["unpaid", "never_paid", "unknown", "paid", "missing"]
+
 
 @dataclass(frozen=True, kw_only=True)
 class FeesQuery(UnitPageQuery):
-    fee_list: Literal["unpaid", "never_paid", "unknown", "paid", "missing"] | None = None
+    fee_list: FeeList | None = None
     member_id: UUID | None = None
 
 

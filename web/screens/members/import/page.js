@@ -3,6 +3,7 @@
 /** @import { Content, Screen } from "../../../types.js" */
 /** @import { Import } from "./imports.js" */
 import { get } from "../../../api/client.js";
+import { hasScope } from "../../../api/session.js";
 import { addressOf } from "../../../parts/address.js";
 import { loadStyles, redraw } from "../../../parts/drawing.js";
 import { html, keyed, nothing } from "../../../parts/html.js";
@@ -96,12 +97,15 @@ class Follower {
 }
 
 /** @type {Screen} */
-export default function importScreen({ query, unit }) {
+export default function importScreen({ session, query, unit }) {
   const id = query.get("id");
   const title = t("import.title");
   if (!id) {
-    const start = startStep(unit);
-    const back = { label: t("import.members"), address: addressOf("/members") };
+    const isFeesOnly = !hasScope(session.scopes, "membership:write");
+    const start = startStep(unit, isFeesOnly);
+    const back = isFeesOnly
+      ? { label: t("fees.title"), address: addressOf("/fees") }
+      : { label: t("import.members"), address: addressOf("/members") };
     return () => page({ title, subtitle: unit.name, back }, html`${stepper("file")}${start()}`);
   }
   const follower = new Follower(id);

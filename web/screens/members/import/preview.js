@@ -3,7 +3,6 @@
 /** @import { Import, Show } from "./imports.js" */
 import { download, post } from "../../../api/client.js";
 import { addressOf } from "../../../parts/address.js";
-import { confirm } from "../../../parts/dialog.js";
 import { Invalid } from "../../../parts/errors.js";
 import { openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
@@ -12,6 +11,7 @@ import { act } from "../../../parts/notice.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, formatNumber } from "../../../texts/formats.js";
 import { language } from "../../../texts/language.js";
+import { coverageAlerts, coverageFields, coverageIn } from "./coverage.js";
 import { findingCards } from "./findings.js";
 import { cancelButton, PURPOSE, pathOf, problemAlert } from "./imports.js";
 import { rowsCard } from "./rows.js";
@@ -42,22 +42,16 @@ const manyEnded = ({ counts, members }) => html`<p class="ds-alert" data-color="
 async function apply(upload) {
   const [title, action] = [t("import.apply_title"), t("import.apply")];
   const consequence = `${summary(upload)} ${t("import.final")}`;
-  /** @param {number | null} ended */
-  const start = async (ended) => {
-    await post("/membership/imports/{import_id}/apply", { ...pathOf(upload), body: { ended } });
-  };
-  if (!upload.ends_many) {
-    if (await confirm({ title, consequence, action, isDestructive: false })) await act(() => start(null));
-    return;
-  }
   await openForm({
     title,
     submit: action,
-    fields: (fields) => html`${manyEnded(upload)}<p>${consequence}</p>${fields.input("ended", t("import.type_ended"))}`,
+    fields: (fields) => html`${upload.ends_many ? manyEnded(upload) : nothing}<p>${consequence}</p>
+      ${upload.ends_many ? fields.input("ended", t("import.type_ended")) : nothing}${coverageFields(upload, fields)}`,
     save: async (values) => {
-      const ended = Number(values.text("ended").replace(/\s/g, ""));
+      const ended = upload.ends_many ? Number(values.text("ended").replace(/\s/g, "")) : upload.counts.ended;
       if (ended !== upload.counts.ended) throw new Invalid({ ended: t("import.wrong_ended") });
-      await start(ended);
+      const body = { ended, ...coverageIn(upload, values) };
+      await post("/membership/imports/{import_id}/apply", { ...pathOf(upload), body });
     },
   });
 }
@@ -69,10 +63,14 @@ export function previewHeading(upload) {
   const [good, all] = [formatNumber(upload.rows - rejected), formatNumber(upload.rows)];
   const title = rejected ? t("import.some_fit", { good, all }) : t("import.all_fit", { count: upload.rows });
   const label = t(count === created ? "import.apply_members" : "import.apply_rows", { count });
+  // A file that changes nothing still says who is missing, and what the fee system has got.
+  const canApply = upload.is_mine && upload.rows > rejected;
   return {
     title: count || rejected ? title : t("import.no_changes"),
     subtitle: `${t("import.nothing_yet")} ${summary(upload)}`,
-    actions: count && upload.is_mine ? button(label, () => apply(upload), { variant: "primary" }) : nothing,
+    actions: canApply
+      ? button(count ? label : t("import.apply"), () => apply(upload), { variant: "primary" })
+      : nothing,
   };
 }
 
@@ -85,7 +83,8 @@ export function previewHeading(upload) {
 export function previewStep(upload, show, back) {
   const [findings, rows] = [findingCards(upload, { show, back }), rowsCard(upload)];
   const columns = upload.is_mine ? button(t("import.change_columns"), back) : html`<p>${t("import.not_mine")}</p>`;
-  return () => html`${upload.ends_many ? manyEnded(upload) : nothing}${findings()}${rejectedNotice(upload)}
+  return () => html`${upload.ends_many ? manyEnded(upload) : nothing}${coverageAlerts(upload)}
+    ${findings()}${rejectedNotice(upload)}
     <div class="buttons">${columns}${cancelButton(upload)}</div>${rows()}`;
 }
 
@@ -100,6 +99,6 @@ export function resultStep(upload) {
       html`${problemAlert(upload)}<p><b>${summary(upload)}</b> ${isWhole ? nothing : partly}</p>${rejectedNotice(upload)}
       <p class="soft">${t("import.expires", { day: formatDay(upload.expires_at) })}</p>
       <div class="buttons">${button(t("import.to_overview"), addressOf("/"), { variant: "primary" })}
-        ${button(t("import.to_members"), addressOf("/members"))}</div>`,
+        ${button(t("import.to_members"), addressOf("/members"))}${button(t("import.to_fees"), addressOf("/fees"))}</div>`,
     )}${findings()}${rows()}`;
 }

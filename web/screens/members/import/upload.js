@@ -55,13 +55,13 @@ function checkSize({ size }) {
 /**
  * Uploads the file in parts, and opens its import.
  * @param {File} file
- * @param {Unit} unit
+ * @param {Pick<Membership["ImportRequest"], "unit" | "is_fees_only">} target
  * @param {(share: number) => void} onProgress
  * @returns {Promise<never>}
  */
-async function send(file, unit, onProgress) {
+async function send(file, target, onProgress) {
   checkSize(file);
-  const body = { id: newId(), unit: unit.code, name: file.name.slice(-200), size: file.size };
+  const body = { id: newId(), ...target, name: file.name.slice(-200), size: file.size };
   const upload = await post("/membership/imports", { body });
   for (let offset = 0; offset < file.size; offset += upload.part_bytes) {
     onProgress(offset / file.size);
@@ -72,8 +72,8 @@ async function send(file, unit, onProgress) {
   return new Promise(() => {});
 }
 
-/** @param {Unit} unit */
-function uploadForm(unit) {
+/** @param {Parameters<typeof send>[1]} target */
+function uploadForm(target) {
   /** @type {number | null} */
   let share = null;
   /** @param {number | null} value */
@@ -94,7 +94,7 @@ function uploadForm(unit) {
       ${share === null ? nothing : progressBar(t("import.upload"), share)}`,
     save: async ({ data }) => {
       const file = IS_DEMO ? new File([await getBlob(SAMPLE, {})], t("import.sample_name")) : data.get("file");
-      if (file instanceof File) await send(file, unit, showProgress).finally(() => showProgress(null));
+      if (file instanceof File) await send(file, target, showProgress).finally(() => showProgress(null));
     },
   });
 }
@@ -108,9 +108,16 @@ function helpCard() {
   );
 }
 
-/** Starts to load the earlier imports, and returns the function that draws the step. @param {Unit} unit */
-export function startStep(unit) {
-  const form = uploadForm(unit);
+const feesHelpCard = () =>
+  card({ title: t("import.help") }, html`<p>${t("import.fees_only.columns")}</p><p>${t("import.fees_only.about")}</p>`);
+
+/**
+ * Starts to load the earlier imports, and returns the function that draws the step.
+ * @param {Unit} unit
+ * @param {boolean} isFeesOnly
+ */
+export function startStep(unit, isFeesOnly) {
+  const form = uploadForm({ unit: unit.code, is_fees_only: isFeesOnly });
   const earlier = load(() => getAll("/membership/imports", {}));
   /** @param {Import} upload */
   const link = ({ id, name }) => html`<a href=${addressOf("/members/import", { id })}>${name}</a>`;
@@ -128,7 +135,7 @@ export function startStep(unit) {
   });
   return () => html`
     <div class="columns wide import-start">
-      ${card({ title: t("import.choose") }, html`<p class="soft">${t("import.safe")}</p>${form.view()}`)}${helpCard()}
+      ${card({ title: t("import.choose") }, html`<p class="soft">${t("import.safe")}</p>${form.view()}`)}${isFeesOnly ? feesHelpCard() : helpCard()}
     </div>
     ${card(
       { title: t("import.earlier") },

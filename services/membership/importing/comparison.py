@@ -1,0 +1,161 @@
+"""Compares an applied file with the register: who is missing, and what the fee system now has."""
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from typing import Any
+
+from sqlalchemy import ColumnElement, CompoundSelect, case, exists, func, select, union, update
+from sqlalchemy.orm import Session, aliased
+
+from infra import clock
+from infra.database.queries import is_within
+from infra.organisation.tree import ROOT, Tree
+from services.membership.importing.files.member_rows import restore_row
+from services.membership.importing.models import Import, ImportRow
+from services.membership.importing.queries import chosen_columns
+from services.membership.importing.rows.changes import differences
+from services.membership.importing.rows.schemas import RegisterRow
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+from services.membership.register.fee_system.changes import (
+    FORMER_IDENTITY,
+    UnsentChange,
+    delete_changes,
+    details_of,
+)
+from services.membership.register.fee_system.outgoing import is_joiner
+
+MARK_BATCH_SIZE = 2000
+SETTLE_BATCH_SIZE = 200
+
+
+def _rows_of(upload: Import) -> ColumnElement[bool]:
+    """Like `has_row`, but SQLite then looks a member up, and does not read all of the rows."""
+    return (ImportRow.import_id != upload.id).is_(False) & (ImportRow.attempt == upload.attempt)
+
+
+def _is_absent(upload: Import) -> ColumnElement[bool]:
+    """A rejected row counts too, so that a wrong cell puts nobody among the missing."""
+    other = aliased(Member)
+    rejected = select(ImportRow).where(upload.has_row(), ImportRow.status == "rejected").subquery()
+    named: CompoundSelect[Any] = union(
+        select(other.id).join(rejected, other.member_number_mark == rejected.c.member_number_mark),
+        select(other.id).join(
+            rejected, other.personal_number_mark == rejected.c.personal_number_mark
+        ),
+        select(other.merged_into)
+        .join(rejected, other.id == rejected.c.member_id)
+        .where(other.merged_into.is_not(None)),
+    )
+    has_row = exists().where(ImportRow.member_id == Member.id, _rows_of(upload))
+    return ~has_row & Member.id.not_in(named)
+
+
+def _is_missing(tree: Tree, upload: Import) -> ColumnElement[bool]:
+    """Leave out those who have joined, returned or moved here without the fee system's knowing."""
+    fields = ("left_on",) if upload.unit == ROOT else ("left_on", "unit")
+    has_arrived = exists().where(
+        UnsentChange.member_id == Member.id,
+        UnsentChange.field.in_(fields),
+        UnsentChange.status != "assumed",
+    )
+    is_expected = Member.is_current() & ~Member.has_code_name & ~is_joiner() & ~has_arrived
+    return is_within(Member.unit, tree, upload.unit) & is_expected & _is_absent(upload)
+
+
+def count_missing(session: Session, tree: Tree, upload: Import) -> int:
+    query = select(func.count()).select_from(Member).where(_is_missing(tree, upload))
+    return session.scalars(query).one()
+
+
+@dataclass(frozen=True)
+class Comparison:
+    """The last steps of an import, after its rows are applied."""
+
+    session: Session
+    tree: Tree
+    vault: Vault
+    upload: Import
+
+    def step(self) -> bool:
+        """Do a batch of the work. Returns False if none is left."""
+        fields = set(chosen_columns(self.upload.read_details(self.vault)).values())
+        return self._settle_rows(fields) or self._mark_members(fields)
+
+    def _mark_members(self, fields: Collection[str]) -> bool:
+        upload, today = self.upload, clock.today()
+        is_reached = is_within(Member.unit, self.tree, upload.unit)
+        was_missing = Member.missing_since.is_not(None)
+        marks: list[tuple[ColumnElement[bool], dict[str, Any]]] = []
+        if "paid_until" in fields:
+            taken = exists().where(
+                ImportRow.member_id == Member.id, _rows_of(upload), ImportRow.status != "rejected"
+            )
+            has_gap = Member.member_number_mark.is_(None) | Member.paid_until.is_(None)
+            marks.append((Member.filed_on.is_(None) & has_gap & taken, {"filed_on": today}))
+        if "paid_until" in fields or upload.is_complete:
+            marks.append((is_reached & was_missing & ~_is_absent(upload), {"missing_since": None}))
+        if upload.is_complete:
+            marks.append((~was_missing & _is_missing(self.tree, upload), {"missing_since": today}))
+            self._assume_leaves()
+        for condition, values in marks:
+            query = select(Member.id).where(condition).order_by(Member.id).limit(MARK_BATCH_SIZE)
+            ids = self.session.scalars(query.with_for_update()).all()
+            self.session.execute(update(Member).where(Member.id.in_(ids)).values(values))
+            if len(ids) == MARK_BATCH_SIZE:
+                return True
+        return False
+
+    def _assume_leaves(self) -> None:
+        """The fee system has learnt of a leave if it no longer lists the member."""
+        is_reached = is_within(Member.unit, self.tree, self.upload.unit)
+        gone = select(Member.id).where(is_reached, Member.status == "left", _is_absent(self.upload))
+        self.session.execute(
+            update(UnsentChange)
+            .where(UnsentChange.status == "sent", UnsentChange.member_id.in_(gone))
+            .values(status="assumed")
+        )
+
+    def _settle_rows(self, fields: Collection[str]) -> bool:
+        upload = self.upload
+        query = (
+            select(ImportRow, Member)
+            .join(Member, Member.id == ImportRow.member_id)
+            .where(
+                upload.has_row(),
+                ImportRow.position > upload.rows_settled,
+                ImportRow.member_id.in_(select(UnsentChange.member_id)),
+            )
+        )
+        rows = self.session.execute(
+            query.order_by(ImportRow.position).limit(SETTLE_BATCH_SIZE)
+        ).all()
+        for row, member in rows:
+            if values := row.read_content(self.vault)["values"]:
+                self._settle(member, restore_row(values), fields)
+            upload.rows_settled = row.position
+        return len(rows) == SETTLE_BATCH_SIZE
+
+    def _settle(self, member: Member, row: RegisterRow, fields: Collection[str]) -> None:
+        """Forget the changes that the row has. List again those that it should have had."""
+        personal = self.vault.decrypt(member.personal)
+        if self.upload.is_fees_only:
+            stated = {"paid_until", "member_number"}.intersection(fields)
+        else:
+            stated = {*fields, *row.member_fields, "left_on"}
+        current = details_of(member, personal) | {"left_on": member.left_on}
+        agreed = row.member_fields.keys() - set(differences(member, personal, row))
+        agreed |= {name for name, value in current.items() if not (value or getattr(row, name))}
+        if row.unit and self.tree.within(member.unit, row.unit):
+            agreed.add("unit")
+        if row.has_left or row.reason:
+            agreed = agreed | {"left_on"} if member.left_on else agreed - {"left_on"}
+        known = {FORMER_IDENTITY} if personal.get("member_number") else set()
+        delete_changes(self.session, member.id, (agreed & stated) | known)
+        # A fee system may keep its own joining day, such as that of the first payment.
+        is_checked = UnsentChange.field.in_(stated - {"joined_on"})
+        status = case((is_checked, "sent"), else_="assumed")
+        sent = (
+            update(UnsentChange).filter_by(member_id=member.id).where(UnsentChange.status != "new")
+        )
+        self.session.execute(sent.values(status=status))

@@ -1,0 +1,96 @@
+"""Imports a treasurer's file, which changes only fees and fills in missing member numbers.
+
+A treasurer cannot search by address or personal number, so no row is matched by them. Former
+members and other units' members get the same answer as strangers.
+"""
+
+from collections.abc import Sequence
+
+from sqlalchemy import select
+
+from infra import context
+from infra.database.idempotent_create import Outcome
+from infra.ids import new_id
+from infra.validation.schema import UNSET
+from services.membership.importing.files.findings import Finding, Rejected
+from services.membership.importing.rows.schemas import RegisterRow
+from services.membership.importing.rows.use_cases import RegisterImport
+from services.membership.member_details.audit_log import record
+from services.membership.member_details.confirmation import undecided_matches
+from services.membership.member_details.formats import fold_name, typed_words
+from services.membership.member_details.identities import lock_identities
+from services.membership.member_details.member import Member
+from services.membership.register.lists.search import may_have_name
+
+
+class FeesImport(RegisterImport):
+    """Names, units and joining days only find the members who have no number."""
+
+    def store(self, rows: Sequence[RegisterRow]) -> list[Outcome[Member]]:
+        lock_identities(self.session)
+        members = self._find_known(rows)
+        self.stale_cells.load(members)
+        return [self._store_fee(n, members[n], row) for n, row in enumerate(rows)]
+
+    def _find_known(self, rows: Sequence[RegisterRow]) -> list[Member | None]:
+        marks = [self.vault.index("member_number", row.member_number or "") for row in rows]
+        ids = [row.id for row in rows if row.id]
+        query = select(Member, Member.member_number_mark).where(
+            Member.member_number_mark.in_(marks) | Member.id.in_(ids)
+        )
+        members: dict[object, Member] = {}
+        # A current member comes last, and so wins over a former one with the same number.
+        for member, mark in self.session.execute(query.order_by(Member.is_current())):
+            if self.reaches(member.unit):
+                members[member.id] = members[mark] = member
+        return [
+            members.get(mark) or (row.id and members.get(row.id)) or self._find_by_name(row)
+            for row, mark in zip(rows, marks, strict=True)
+        ]
+
+    def _find_by_name(self, row: RegisterRow) -> Member | None:
+        """Find the only one without a number who has the name, and the unit or joining day."""
+        if not row.name:
+            return None
+        query = select(Member).where(
+            Member.is_current(),
+            Member.member_number_mark.is_(None),
+            *may_have_name(self.vault, Member, typed_words(row.name)),
+        )
+        namesakes = [
+            member
+            for member in self.session.scalars(query)
+            if self.reaches(member.unit)
+            and (
+                self.tree.within(member.unit, row.unit)
+                if row.unit
+                else row.joined_on and member.joined == row.joined_on
+            )
+            and fold_name(self.vault.decrypt(member.personal)["name"]) == fold_name(row.name)
+        ]
+        # Anybody can join under the name of a member whom the fee system has.
+        is_certain = len(namesakes) == 1 and not undecided_matches(self.session, namesakes[0])
+        return namesakes[0] if is_certain else None
+
+    def _store_fee(self, n: int, member: Member | None, row: RegisterRow) -> Outcome[Member]:
+        if member is None or member.status != "member" or member.has_code_name:
+            text = "No current member matches this row. Ask a registrar to import it."
+            return Outcome(new_id(), problem=Rejected("no_current_member", "member_number", text))
+        personal = self.vault.decrypt(member.personal)
+        number, words = personal.get("member_number"), fold_name(personal["name"]).split()
+        is_other_number = number and row.member_number and row.member_number != number
+        is_other_name = row.name and set(fold_name(row.name).split()).isdisjoint(words)
+        if is_other_number or is_other_name or row.id not in (None, member.id):
+            text = "The member with this id or number seems to be another person. Correct the row."
+            return Outcome(member.id, member, problem=Rejected("other_person", "name", text))
+        new_number = UNSET if number else row.member_number
+        # A number decides whose details a later file gives to the record.
+        if new_number and context.current().caller == str(member.id):
+            self.findings[n].append(Finding("guarded", "member_number"))
+            new_number = UNSET
+        was_confirmed = member.confirmed_at is not None
+        fee = RegisterRow(id=member.id, paid_until=row.paid_until, member_number=new_number)
+        outcome = self._reconcile(n, member, fee)
+        if not was_confirmed and member.confirmed_at is not None:
+            record(self.session, "member_confirmed", member.unit, [member.id])
+        return outcome

@@ -1,0 +1,111 @@
+"""Keeps a file from undoing what was changed in Samtal, and from winding a fee back."""
+
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass, field, replace
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.organisation.tree import Tree
+from infra.validation.partial_dates import first_day, includes, last_day
+from services.membership.importing.files.findings import Finding
+from services.membership.importing.rows.changes import differences, is_rejoin
+from services.membership.importing.rows.schemas import RegisterRow
+from services.membership.member_details.member import Member
+from services.membership.member_details.schemas import personal_part
+from services.membership.member_details.vault import PersonalData, Vault
+from services.membership.register.fee_system.changes import (
+    Replaced,
+    mark_of,
+    read_replaced,
+)
+from services.membership.register.merges import POSTAL_ADDRESS
+
+
+@dataclass(frozen=True)
+class StaleCells:
+    """Removes the cells in which rows are behind Samtal. Call `load` with their members first."""
+
+    session: Session
+    tree: Tree
+    vault: Vault
+    replaced: dict[UUID, Replaced] = field(default_factory=dict)
+
+    def load(self, members: Iterable[object]) -> None:
+        ids = [each.id for each in members if isinstance(each, Member)]
+        self.replaced.update(read_replaced(self.session, ids))
+
+    def remove(self, member: Member, row: RegisterRow) -> tuple[RegisterRow, list[Finding]]:
+        """Return the rest of the row, and the warnings about the cells that were removed."""
+        findings = []
+        if replaced := self.replaced.get(member.id):
+            personal = self.vault.decrypt(member.personal)
+            before = differences(member, personal, row)
+            row = row.without(*self._stale_details(member, personal, row, replaced))
+            row = replace(row, **self._current_membership(member, row, replaced))
+            after = differences(member, personal, row)
+            findings = [
+                Finding("newer_here", name)
+                for name in before
+                if name not in after and name != "reason"
+            ]
+        if row.paid_until and not includes(row.paid_until, member.paid_until):
+            day = last_day(row.paid_until)
+            if member.paid_until and day < member.paid_until:
+                return row.without("paid_until"), [*findings, Finding("older_fee", "paid_until")]
+            if day.year > clock.today().year + 1:
+                findings.append(Finding("distant_fee", "paid_until"))
+        return row, findings
+
+    def _stale_details(
+        self, member: Member, personal: PersonalData, row: RegisterRow, replaced: Replaced
+    ) -> set[str]:
+        values = row.member_fields | personal_part(row)
+        values["paid_until"] = last_day(row.paid_until or None)
+        stale = {
+            name
+            for name in (replaced.keys() & row.member_fields.keys())
+            - {"unit", "joined_on", "left_on"}
+            if mark_of(self.vault, member.id, name, values[name]) in replaced[name]
+        }
+        if stale.isdisjoint(POSTAL_ADDRESS):
+            return stale
+        # Parts of two postal addresses would make a third.
+        others = (set(POSTAL_ADDRESS) & row.member_fields.keys()) - stale
+        has_moved = any(values[name] != personal.get(name) for name in others)
+        return stale.difference(POSTAL_ADDRESS) if has_moved else stale
+
+    def _current_membership(
+        self, member: Member, row: RegisterRow, replaced: Replaced
+    ) -> dict[str, Any]:
+        """Return Samtal's unit, start and end for the cells that have replaced ones."""
+        cells: dict[str, Any] = {}
+        former_units = replaced.get("unit", ())
+        if any(self.tree.within(unit, row.unit or "") for unit in former_units):
+            cells["unit"] = member.unit
+        if row.joined_on and str(first_day(row.joined_on)) in replaced.get("joined_on", ()):
+            cells |= {"joined_on": None, "source": None}
+        if _is_stale_leave(member, row, replaced.get("left_on", ())):
+            cells |= {"left_on": member.left_on, "reason": member.leave_reason, "has_left": False}
+            if member.left_on:
+                cells["unit"] = member.unit
+        return cells
+
+
+def _is_stale_leave(member: Member, row: RegisterRow, formers: Collection[str]) -> bool:
+    """An empty text among the `formers` says that the person was a member."""
+    if row.left_on:
+        return str(row.left_on) in formers
+    if row.reason or row.has_left:
+        return member.left_on is None and any(formers)
+    return "" in formers and not (is_rejoin(member, row) or _has_paid_late(member, row))
+
+
+def _has_paid_late(member: Member, row: RegisterRow) -> bool:
+    """Such a row is rejected, so that a registrar sees it and can void the leave."""
+    if member.leave_reason != "unpaid" or not row.paid_until:
+        return False
+    day = last_day(row.paid_until)
+    return day >= clock.today() and day != member.paid_until

@@ -1,0 +1,227 @@
+"""The fee system's files: what they may change, and what they say about who is missing."""
+
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+import pytest
+
+from infra import clock
+from infra.database import Database
+from infra.errors import Conflict, Invalid
+from infra.security.caller import Caller
+from services.membership.importing import comparison
+from services.membership.member_details.vault import Vault
+from tests.membership.factories.changes import LEFT, Changes
+from tests.membership.factories.fee_files import import_rows, lacking, listed, preview_rows
+from tests.membership.factories.members import JOINED, leave, stored_member
+
+YEAR = clock.today().year
+LAST_YEAR, THIS_YEAR = date(YEAR - 1, 12, 31), date(YEAR, 12, 31)
+NAMES = [f"{name} Ek" for name in "Ada Bo Cia Dan Eva Finn Gun Hans Ida Jan".split()]  # noqa: SIM905
+TREASURER = Caller("treasurer", frozenset({"membership:fees", "membership:names"}), "1280", 0)
+
+
+@pytest.fixture
+def do(database: Database, vault: Vault) -> Changes:
+    return Changes(database, vault)
+
+
+def row(n: int, **cells: object) -> dict[str, Any]:
+    person = {"member_number": f"70{n}", "name": NAMES[n], "email": f"{n}@example.se"}
+    return {**person, "unit": "1280", "joined_on": JOINED, "paid_until": THIS_YEAR, **cells}
+
+
+def add(do: Changes, n: int, **cells: object) -> UUID:
+    return do.join(**row(n, **cells))
+
+
+def read(do: Changes, member_id: UUID, *names: str) -> list[Any]:
+    member = stored_member(do.database, member_id)
+    personal = do.vault.decrypt(member.personal)
+    return [getattr(member, name, personal.get(name)) for name in names]
+
+
+def test_file_keeps_samtals_changes_and_brings_its_own(do: Changes) -> None:
+    ada = add(do, 0, city="Malmö")
+    do.edit(ada, email="second@example.se")
+    do.edit(ada, email="third@example.se")
+    do.transfer(ada)
+
+    for email in ("0@example.se", "second@example.se"):
+        upload = preview_rows(do, [row(0, email=email, city="Lund")]).apply()
+        assert read(do, ada, "email", "unit", "city") == ["third@example.se", "1281", "Lund"]
+        assert set(upload.findings) == {"newer_here:email", "newer_here:unit"}
+    assert [each.changed for each in lacking(do)] == [["unit", "email"]]
+
+    import_rows(do, [row(0, email="fourth@example.se", unit="1281")])
+    assert (read(do, ada, "email"), lacking(do)) == (["fourth@example.se"], [])
+    import_rows(do, [row(0)])
+    assert read(do, ada, "email", "unit") == ["0@example.se", "1280"]
+
+
+def test_file_restores_no_removed_detail_and_mixes_no_addresses(do: Changes) -> None:
+    ada = add(do, 0, street="Storgatan 1", city="Malmö")
+    do.edit(ada, email=None, street="Nygatan 2", city="Lund")
+
+    import_rows(do, [row(0, street="Torget 3", city="Malmö")])
+
+    assert read(do, ada, "email", "street", "city") == [None, "Torget 3", "Malmö"]
+
+
+def test_file_undoes_neither_leave_nor_return(do: Changes) -> None:
+    ada, bo = add(do, 0), add(do, 1, paid_until=None, left_on=LEFT, reason="unpaid")
+    do.leave(ada)
+    do.rejoin(bo)
+
+    state = import_rows(do, [row(0), row(1, paid_until=None, left_on=LEFT, reason="unpaid")])
+
+    assert state.counts.unchanged == 2
+    assert {each.name: each.left_on for each in lacking(do)} == {"Ada Ek": LEFT, "Bo Ek": None}
+
+
+def test_payment_after_leave_for_unpaid_fee_is_pointed_out(do: Changes) -> None:
+    leave(do.database, add(do, 0, paid_until=LAST_YEAR), clock.today(), "unpaid")
+
+    assert set(preview_rows(do, [row(0)]).findings) == {"has_left"}
+
+
+def test_sent_change_is_unlisted_if_files_lack_its_column(do: Changes) -> None:
+    ada = add(do, 0)
+    do.edit(ada, email="new@example.se")
+    fees = [{"member_number": "700", "paid_until": THIS_YEAR}]
+
+    import_rows(do, fees)
+    assert len(lacking(do)) == 1
+    import_rows(do, fees)
+    assert lacking(do) == []
+    import_rows(do, [row(0)])
+    assert [each.email for each in lacking(do)] == ["new@example.se"]
+
+
+def test_joiner_gets_number_despite_new_address(do: Changes) -> None:
+    ada = add(do, 0, member_number=None, paid_until=None)
+    assert [each.is_new for each in lacking(do)] == [True]
+    do.edit(ada, email="new@example.se")
+
+    assert import_rows(do, [row(0)]).counts.created == 0
+
+    assert read(do, ada, "member_number", "email") == ["700", "new@example.se"]
+    assert [(each.is_new, each.changed) for each in lacking(do)] == [(False, ["email"])]
+
+
+def test_only_a_file_with_fees_says_who_never_paid(do: Changes) -> None:
+    veteran = row(0, member_number=None)
+    del veteran["paid_until"]
+
+    import_rows(do, [veteran])
+    assert (listed(do, "unknown"), listed(do, "never_paid")) == (["Ada Ek"], [])
+    import_rows(do, [veteran | {"paid_until": None}, row(1)])
+    assert (listed(do, "unknown"), listed(do, "never_paid"), lacking(do)) == ([], ["Ada Ek"], [])
+
+
+def test_complete_file_lists_the_missing_and_ends_nobody(
+    any_database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(comparison, "MARK_BATCH_SIZE", 1)
+    monkeypatch.setattr(comparison, "SETTLE_BATCH_SIZE", 1)
+    do = Changes(any_database, vault)
+    ids = [add(do, n) for n in range(10)]
+    do.join(name="Joiner Ny")
+    for each in ids[2:4]:
+        do.edit(each, city="Lund")
+    rows = [row(n, city="Lund") for n in range(2, 9)]
+
+    state = import_rows(do, [*rows, row(9, name="Somebody Else")])
+
+    assert (state.missing, state.is_complete, state.counts.rejected) == (2, True, 1)
+    assert listed(do, "missing") == ["Ada Ek", "Bo Ek"]
+    assert [each.name for each in lacking(do)] == ["Joiner Ny"]
+    import_rows(do, [row(0)])
+    assert listed(do, "missing") == ["Bo Ek"]
+
+
+def test_half_a_file_is_complete_only_if_uploader_says_so(do: Changes) -> None:
+    for n in range(10):
+        add(do, n)
+    half = [row(n) for n in range(5)]
+
+    state = import_rows(do, half)
+    assert (state.missing, state.lacks_many, listed(do, "missing")) == (5, True, [])
+    import_rows(do, half, is_complete=True)
+    assert (listed(do, "missing"), listed(do, "paid")) == (NAMES[5:], NAMES)
+
+
+@pytest.mark.parametrize("paid_until", [LAST_YEAR, date(YEAR + 2, 12, 31)])
+def test_file_for_another_year_needs_a_confirmation(do: Changes, paid_until: date) -> None:
+    ids = [add(do, n) for n in range(10)]
+    upload = preview_rows(do, [row(n, paid_until=paid_until) for n in range(9)])
+
+    with pytest.raises(Conflict, match="another year"):
+        upload.apply()
+    upload.apply(is_year_checked=True)
+
+    assert read(do, ids[0], "paid_until") == [max(paid_until, THIS_YEAR)]
+    assert listed(do, "missing") == []
+
+
+def test_file_does_not_restore_a_payment_removed_by_hand(do: Changes) -> None:
+    ada = add(do, 0)
+    do.edit(ada, paid_until=LAST_YEAR)
+
+    import_rows(do, [row(0)])
+
+    assert read(do, ada, "paid_until") == [LAST_YEAR]
+
+
+def test_treasurers_file_changes_only_fees_and_missing_numbers(do: Changes) -> None:
+    ada, bo = add(do, 0, paid_until=None), add(do, 1, member_number=None, paid_until=None)
+    cia = add(do, 2, member_number=None)
+    others = {"email": "new@example.se", "left_on": LEFT, "reason": "death", "posts": "chair"}
+    rows = [row(0, name="Ada Berg", **others), row(1), row(2, name=None, id=cia), row(3)]
+
+    upload = preview_rows(do, rows, TREASURER)
+    with pytest.raises(Invalid):
+        upload.start_preview([each.name for each in upload.table.columns])
+
+    assert upload.apply().statuses == ["changed", "changed", "changed", "rejected"]
+    fields = ("name", "email", "status", "member_number", "paid_until")
+    assert [read(do, each, *fields) for each in (ada, bo, cia)] == [
+        [NAMES[n], f"{n}@example.se", "member", f"70{n}", THIS_YEAR] for n in range(3)
+    ]
+
+
+def test_treasurers_file_reveals_no_former_or_foreign_member(do: Changes) -> None:
+    do.leave(add(do, 0))
+    add(do, 1, unit="1281")
+    add(do, 2, member_number=None)
+    for email in ("one@example.se", "other@example.se"):
+        add(do, 3, member_number=None, email=email)
+    rows = [row(0), row(1), row(2, name="Guess Work"), row(3), row(4)]
+
+    upload = preview_rows(do, rows, TREASURER)
+
+    assert len({(each.status, each.member_id, each.problem) for each in upload.rows}) == 1
+    assert upload.statuses[0] == "rejected"
+
+
+def test_treasurer_cannot_fill_in_own_number(do: Changes) -> None:
+    ada = add(do, 0, member_number=None, paid_until=None)
+
+    preview_rows(do, [row(0)], Caller(str(ada), TREASURER.scopes, "1280", 0)).apply()
+
+    assert read(do, ada, "member_number", "paid_until") == [None, THIS_YEAR]
+
+
+def test_treasurers_download_has_no_details_and_no_leavers(do: Changes) -> None:
+    add(do, 0, member_number=None)
+    do.leave(add(do, 1))
+    do.edit(add(do, 2), email="new@example.se")
+    do.edit(add(do, 3, paid_until=None), paid_until=THIS_YEAR, email="other@example.se")
+
+    changes = sorted(lacking(do, TREASURER.scopes), key=lambda each: each.name)
+
+    assert [(each.name, each.changed, each.email, each.phone) for each in changes] == [
+        ("Ada Ek", [], None, None),
+        ("Dan Ek", ["paid_until"], None, None),
+    ]

@@ -1,0 +1,94 @@
+"""The treasurer's month with the fee system, and the registrar who ends the missing."""
+
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from infra.clock import today
+from tests.access.client import Member, ok
+from tests.conftest import System
+from tests.support.workbooks import cells
+from tests.web.conftest import check, expect_on_board, sign_in
+from tests.web.test_doors import click, row_of
+from tests.web.test_import import upload
+from tests.web.test_tasks import open_tab
+
+BRANCH = "1407"
+"""Öckerö, which no other test uses."""
+
+NAMES = ("Ada Alm", "Bo Björk", "Cia Ceder", "Dan Ek", "Eva En", "Finn Fur", "Gun Gran")
+
+
+def preview(page: Page, file: Path, rows: list[str]) -> None:
+    file.write_text("\n".join(["Medlemsnr;Namn;Betalt år;E-post", *rows]), "utf-8")
+    page.goto("/fees")
+    page.get_by_role("link", name="Läs in månadens fil").click()
+    upload(page, file)
+    click(page, "Granska resultatet")
+
+
+def apply(page: Page, label: str) -> None:
+    click(page, label)
+    expect(page.get_by_role("dialog")).to_be_visible()
+    check(page)
+    click(page.get_by_role("dialog"), "Läs in")
+    page.get_by_role("link", name="Till avgifterna").click()
+
+
+@pytest.mark.story(12)
+def test_treasurer_keeps_samtal_and_the_fee_system_in_step(
+    page: Page, embedded: System, tmp_path: Path
+) -> None:
+    year, file, main = today().year, tmp_path / "avgifter.csv", page.get_by_role("main")
+    numbers = {name: f"{BRANCH}{n}" for n, name in enumerate(NAMES)}
+    for name in NAMES[1:]:
+        Member(embedded, BRANCH, name=name, member_number=numbers[name])
+    joiner = Member(embedded, BRANCH, name="Nour Ny", joined_on=str(today()))
+    sign_in(page, embedded, "treasurer", BRANCH, name=NAMES[0], member_number=numbers[NAMES[0]])
+    rows = [f"{numbers[name]};{name};{year};gammal@example.se" for name in NAMES[:5]]
+    rows.append(f"{numbers['Finn Fur']};Finn Fur;;")
+
+    preview(page, file, rows)
+    expect(main).to_contain_text("Filen saknar 1 av 8 medlemmar")
+    check(page)
+    apply(page, "Läs in 5 rader")
+    open_tab(page, "Aldrig betalat 3")
+    expect(row_of(page, "Aldrig betalat", "Finn Fur")).to_be_visible()
+    open_tab(page, "Saknas i senaste filen 1")
+    expect(row_of(page, "Saknas i senaste filen", "Gun Gran")).to_be_visible()
+    expect(main.get_by_role("checkbox")).to_have_count(0)
+
+    click(page, "Hämta det som saknas")
+    with page.expect_download() as download:
+        click(page.get_by_role("dialog"), "Hämta det som saknas")
+    header, new = cells(download.value.path().read_bytes())
+    assert (new[0], new[header.index("Namn")], new[-1]) == (
+        "Ny medlem",
+        "Nour Ny",
+        joiner.member_id,
+    )
+    assert "E-post" not in header
+
+    preview(page, file, [each.replace(f";{year};", f";{year - 1};") for each in rows[:3]])
+    expect(main).to_contain_text("Filen verkar gälla ett annat år")
+    expect(main).to_contain_text("Filen saknar 4 av 8 medlemmar")
+    check(page)
+
+    preview(page, file, [*rows, f"{BRANCH}9;Nour Ny;{year};"])
+    apply(page, "Läs in 1 rad")
+    expect(main).to_contain_text("har alla nya medlemmar")
+    personal = ok(joiner.use_code()) and ok(joiner.call("GET", "membership", "/me/export"))
+    assert personal["member"]["personal"]["member_number"] == f"{BRANCH}9"
+
+    sign_in(page, embedded, "registrar", BRANCH)
+    page.goto("/fees?list=missing")
+    for is_undone in (True, False):
+        page.get_by_label("Välj Gun Gran").check()
+        check(page)
+        click(page, "Avsluta medlemskap")
+        click(page.get_by_role("dialog"), "Avsluta medlemskapet")
+        expect(main).to_contain_text("Ingen saknas")
+        if is_undone:
+            click(page, "Ångra")
+    expect_on_board(page, embedded, members_total=8, members_left=1)

@@ -235,6 +235,8 @@ def join(curious: Visitor, system: System) -> None:
 
 
 def sign_in(member: Visitor, system: System) -> None:
+    """Joining has signed the member in on this browser."""
+    member.page.context.clear_cookies()
     member.page.goto("/")
     member.fill({"E-mail address": "sean@example.org"})
     member.click("Send a code")

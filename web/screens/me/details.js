@@ -11,7 +11,10 @@ import { knownLanguage, languageField } from "../../subjects/members/languages.j
 import { Vocabulary, wordsAfter } from "../../subjects/members/vocabulary.js";
 import { t } from "../../texts/app/index.js";
 import { formatDay, formatPhone } from "../../texts/formats.js";
+import { isInUse } from "../../texts/programme.js";
 import { changeAddress } from "./address.js";
+
+const backgroundTitle = () => t(isInUse("union") ? "background.change" : "background.change_without_union");
 
 /** @typedef {Membership["MeResponse"]} Me */
 
@@ -65,7 +68,7 @@ function change(me, vocabulary) {
 /** @param {Me} me */
 const changeBackground = (me) =>
   openForm({
-    title: t("background.change"),
+    title: backgroundTitle(),
     fields: (fields) =>
       html`<p>${t("background.about")}</p>${backgroundFields(fields, me, t("background.own_consent"))}`,
     save: (values) => {
@@ -93,7 +96,7 @@ function view(me, vocabulary, session) {
     <div class="buttons">
       ${button(t("me.change_details"), () => change(me, vocabulary), { icon: "pencil" })}
       ${button(t("me.change_address"), () => changeAddress(session), { icon: "mail" })}
-      ${button(t("background.change"), () => changeBackground(me), { icon: "circle-user" })}
+      ${button(backgroundTitle(), () => changeBackground(me), { icon: "circle-user" })}
     </div>
     <p class="soft">${t("me.correct")}</p>`;
 }

@@ -2053,6 +2053,7 @@ export default {
   "background.no_consent": "A union is stored only with consent. Tick the box, or empty the field.",
   "background.no_union": "Write the union in which the office is held.",
   "background.change": "Age, gender and union",
+  "background.change_without_union": "Age and gender",
   "background.about":
     "These details are voluntary. They show whom {party.the} reaches, in statistics that name nobody. Those who keep the register can read them.",
   "person.member_number": "Member number",

@@ -2039,6 +2039,7 @@ export default {
   "background.no_consent": "Fackförbundet sparas bara med samtycke. Kryssa i rutan eller töm fältet.",
   "background.no_union": "Skriv vilket fackförbund uppdraget gäller.",
   "background.change": "Ålder, kön och fack",
+  "background.change_without_union": "Ålder och kön",
   "background.about":
     "Uppgifterna är frivilliga. De visar vilka {party.the} når, i statistik som inte pekar ut någon. Den som sköter registret kan läsa dem.",
   "person.member_number": "Medlemsnummer",

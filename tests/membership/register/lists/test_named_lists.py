@@ -49,13 +49,14 @@ def task_of(member_id: UUID, **changes: Any) -> Assignment:
 def test_imported_veteran_is_not_listed_as_never_came(any_database: Database, vault: Vault) -> None:
     days = (None, "1998", clock.add_months(clock.today(), -7), clock.add_months(clock.today(), -5))
     *veterans, new = (
-        seed_member(any_database, vault, joined_on=day, source="import") for day in days
+        seed_member(any_database, vault, joined_on=day, source="import", unit="1283")
+        for day in days
     )
 
-    assert listed(any_database, vault, member_list="never_came").items == [new]
+    assert listed(any_database, vault, member_list="never_came", unit="1283").items == [new]
     with any_database.read_only() as session:
         rows = describe_members(session, load_tree(session), vault, veterans, with_details=False)
-        exported = export_rows(session, load_tree(session), vault, MemberListQuery(unit=BRANCH))
+        exported = export_rows(session, load_tree(session), vault, MemberListQuery(unit="1283"))
     assert [(row.joined_on, row.next_step) for row in rows] == [(day, None) for day in days[:3]]
     assert [exported[each][9] for each in veterans] == [None, "1998", str(days[2])]
 

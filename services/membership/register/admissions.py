@@ -32,7 +32,7 @@ from services.membership.joining.applications.models import Application, details
 from services.membership.joining.applications.schemas import ConfirmationRequest
 from services.membership.joining.applications.settings import get_rule
 from services.membership.joining.prospects.use_cases import link_prospects
-from services.membership.member_details.confirmation import LikelyMatch
+from services.membership.member_details.confirmation import LikelyMatch, confirm_member
 from services.membership.member_details.identities import Erased, lock_identities
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch, MemberRequest, UnionRequest
@@ -125,12 +125,12 @@ def _admit(
     record_quietly(session, [member.id], "joining")
     link_prospects(session, prospects[1:], member)
     session.add_all(
-        LikelyMatch(
-            member_id=member.id, earlier_id=each.id, reasons=reasons, holds_confirmation=by_officer
-        )
+        LikelyMatch(member_id=member.id, earlier_id=each.id, reasons=reasons)
         for each, reasons in likely.items()
     )
-    if not by_officer:
+    if by_officer:
+        confirm_member(session, session.get_one(Member, member.id))
+    else:
         application.sign_in_mark = application.email_mark
 
 

@@ -7,7 +7,7 @@ from datetime import date
 from typing import Annotated, TypeVar
 from uuid import UUID
 
-from sqlalchemy import select, update
+from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -47,7 +47,11 @@ from services.membership.posts.assignments import (
 from services.membership.posts.holders import check_may_change
 from services.membership.posts.models import Assignment
 from services.membership.register.fee_system.changes import note_membership
-from services.membership.register.memberships import end_assignments_and_mentorships
+from services.membership.register.memberships import (
+    LeaveRequest,
+    end_assignments_and_mentorships,
+    end_membership,
+)
 from services.membership.welcome.calls import publish_welcomes
 from services.membership.welcome.mentorships import resume_mentorships
 from services.membership.welcome.onboarding import erase_owed_training
@@ -140,6 +144,27 @@ def void_leave(
     if member.joined != joined:
         update_days_since_joined(session, member)
     return _resume(session, tree, member, left_on)
+
+
+def void_rejoin(session: Session, member: Member) -> None:
+    """Remove the latest membership of a locked member, who has then left as they had before."""
+    past = select(PastMembership).where(PastMembership.member_id == member.id)
+    earlier, *before = session.scalars(past.order_by(PastMembership.number.desc())).all()
+    today = clock.today()
+    if not member.is_published(earlier.left_on) and earlier.left_on < today:
+        # The earlier leave gets no event, and subscribers need one. Its counts are voided below.
+        end_membership(session, member, LeaveRequest(left_on=today, reason=earlier.reason))
+    end_assignments_and_mentorships(session, member.id, today)
+    with corrected(session, member):
+        later = delete(Transfer).where(Transfer.on > earlier.left_on)
+        session.execute(later.filter_by(member_id=member.id))
+        member.joined_unit, member.joined = earlier.unit, earlier.joined
+        member.source, member.unit = earlier.source, earlier.left_unit
+        member.status, member.left_on, member.leave_reason = "left", earlier.left_on, earlier.reason
+        member.previous_left_on = before[0].left_on if before else None
+        moves = _transfers_since_join(session, member)
+        member.moved_on = moves[-1].on if moves else None
+        session.delete(earlier)
 
 
 def correct_membership(

@@ -148,17 +148,17 @@ def merge_match(
     member, earlier = _lock_pair(session, match, must_reach)
     if member.merged_into == earlier.id:
         return MatchDecision(member_id=earlier.id)
-    if match.is_dismissed or member.status != "member":
+    if match.is_dismissed or member.status != "member" or earlier.status == "merged":
         raise Conflict("The match is decided, or the new member has left. Read the list again.")
     personal = vault.decrypt(member.personal)
     names = [name for name in ("email", "phone", "language") if personal.get(name)]
     if any(personal.get(name) for name in POSTAL_ADDRESS):
         names += POSTAL_ADDRESS
-    if earlier.status == "left" and earlier.left_on:
-        joined_on = max(member.joined_on, earlier.left_on)
+    if left_on := earlier.left_on:
+        joined_on = max(member.joined_on, left_on)
         request = RejoinRequest(unit=member.unit, joined_on=joined_on, source=member.source)
         rejoin_member(session, tree, earlier, request)
-    merge_members(session, vault, member.id, earlier.id, must_reach)
+    merge_members(session, vault, member.id, earlier.id, must_reach, rejoined_after=left_on)
     changes = MemberPatch(**{name: personal.get(name) for name in names})
     update_member(session, earlier, changes, vault)
     return MatchDecision(member_id=earlier.id)

@@ -14,7 +14,7 @@ from infra.programme.vocabulary import SOURCES
 from infra.validation.fields import UnitCode, Word
 from infra.validation.partial_dates import PartialDate, first_day
 from infra.validation.schema import from_attributes
-from services.membership.member_details.confirmation import undecided_matches
+from services.membership.member_details.confirmation import confirm_member, undecided_matches
 from services.membership.member_details.events import (
     LEAVE_REASONS,
     MemberJoined,
@@ -169,6 +169,7 @@ def rejoin_member(
         member.rejoin(tree, request.unit, request.joined_on, request.source)
         if is_undecided:
             member.confirmed_at = None
+            confirm_member(session, member)
         session.add(past)
     # Consents and the harassment contact role ended when the member left. They were kept only in
     # case the departure was voided.

@@ -64,11 +64,12 @@ from services.membership.register.corrections import (
     publish_memberships,
     published_memberships,
     update_days_since_joined,
+    void_rejoin,
 )
 from services.membership.register.duplicates import (
     mark_different,
 )
-from services.membership.register.fee_system.changes import details_of, note_details
+from services.membership.register.fee_system.changes import details_of, note_details, note_update
 from services.membership.register.memberships import end_assignments_and_mentorships
 from services.membership.register.party_accounts import (
     check_holder_keeps_number,
@@ -143,6 +144,7 @@ def merge_members(
     must_reach: CheckReach,
     *,
     revisions: tuple[str | None, str | None] = (None, None),
+    rejoined_after: date | None = None,
 ) -> tuple[Member, bool]:
     """Merge a duplicate member into the target member `into_id`.
 
@@ -150,7 +152,8 @@ def merge_members(
 
     Personal data that the target lacks is copied from the duplicate.
     Raises Duplicate if the target would then match a third member. `revisions` are those that the
-    caller read, of the duplicate and of the target.
+    caller read, of the duplicate and of the target. If the target rejoined for this merge,
+    `rejoined_after` is the day on which they had left, and a void takes the rejoin back.
     """
     lock_identities(session)
     members = lock_members(session, member_id, into_id)
@@ -166,7 +169,7 @@ def merge_members(
         each.check_no_code_name()
     keep_officer_name(session, vault, member)
     outbox.append(session, *published_memberships(session, member, MemberMerged, into_id=into_id))
-    store_details(session, vault, member, target)
+    store_details(session, vault, member, target, rejoined_after)
     record_merge(session, vault, member, target, "merge")
     _move_details(session, vault, member, target)
     with publish_welcomes(session, member, target):
@@ -258,7 +261,9 @@ def void_merge(
     target = members[into_id]
     _check_voidable(session, tree, member, target, must_reach)
     details = vault.decrypt(merge.details)
-    _restore_details(session, vault, member, target, details)
+    # The fee system may have got the duplicate's details, and its file must not bring them back.
+    with note_update(session, vault, target):
+        _restore_details(session, vault, member, target, details)
     member.status, member.merged_into = "member" if member.left_on is None else "left", None
     member.revision = (member.revision or 0) + 1
     session.delete(merge)
@@ -271,6 +276,8 @@ def void_merge(
     with publish_welcomes(session, member, target):
         _return_references(session, member, target, details)
     _correct_assignments(session, tree, member, target)
+    if target.status == "member" and str(target.previous_left_on) == details["rejoined_after"]:
+        void_rejoin(session, target)
     mark_different(session, member_id, into_id)
     return member, True
 
@@ -306,6 +313,9 @@ def _restore_details(
     """Restore both members' details, except values that changed after the merge."""
     before, own = details["target"], details["member"]
     personal = vault.decrypt(target.personal)
+    address = [own["personal"].get(name) for name in POSTAL_ADDRESS]
+    if any(address) and address == [personal.get(name) for name in POSTAL_ADDRESS]:
+        personal |= {name: before["personal"].get(name) for name in POSTAL_ADDRESS}
     for name, value in own["personal"].items():
         # Deciding a likely match also gives the target the duplicate's newer contact details.
         is_taken = value is not None and personal.get(name) == value
@@ -358,8 +368,11 @@ def _return_references(
                 setattr(row, column.key, member.id)
 
 
-def store_details(session: Session, vault: Vault, member: Member, target: Member) -> None:
+def store_details(
+    session: Session, vault: Vault, member: Member, target: Member, rejoined_after: date | None
+) -> None:
     details: dict[str, object] = {
+        "rejoined_after": rejoined_after,
         "member": _details_of(vault, member),
         "target": _details_of(vault, target),
     }

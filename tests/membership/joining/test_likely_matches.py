@@ -1,9 +1,11 @@
 """Somebody joins with a new address, and may already be in the register."""
 
+from collections import Counter
 from collections.abc import Callable
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
+import orjson
 import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -12,6 +14,7 @@ from infra import clock, context
 from infra.errors import Forbidden
 from infra.events.outbox import OutboxRow
 from infra.validation.query_strings import Paging, UnitPageQuery
+from infra.validation.schema import schema_of
 from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.importing.rows.use_cases import RegisterImport
 from services.membership.joining.applications.queries import list_waiting
@@ -30,13 +33,17 @@ from services.membership.posts.assignments import AssignmentRequest, start_assig
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.export import export_member
 from services.membership.register.duplicates import count_duplicates
+from services.membership.register.fee_system.changes import mark_of, read_replaced
 from services.membership.register.likely_matches import dismiss_match, list_matches, merge_match
 from services.membership.register.memberships import (
+    LeaveRequest,
     RejoinRequest,
+    end_membership,
     rejoin_member,
 )
 from services.membership.register.merges import merge_members, void_merge
 from services.membership.register.updates import update_member
+from services.metrics.counting import goal_rules, schemas
 from tests.membership.joining.applicants import (
     ASA,
     BORN,
@@ -248,6 +255,7 @@ def test_merge_keeps_earlier_record_with_the_new_address(
 
     void_merge(session, tree, vault, member.id, anywhere)
     assert vault.decrypt(earlier.personal)["email"] == ASA["email"]
+    assert (earlier.status, earlier.unit) == ("left" if has_left else "member", "1281")
     assert (member.confirmed_at, count_listed(session)) == (None, 1)
 
 
@@ -280,3 +288,68 @@ def test_erasing_the_earlier_record_releases_the_confirmation(
     erase_member(session, earlier, lambda _: True)
     assert member.confirmed_at is not None
     assert session.scalar(select(LikelyMatch)) is None
+
+
+def test_undoing_a_match_restores_the_address_also_in_the_fee_system(
+    session: Session, vault: Vault
+) -> None:
+    earlier, tree = register(session, vault, birth_date=BORN, street="Torget 1"), lock_tree(session)
+    member = join_anew(session, vault, city="Lund")
+    merge_match(session, tree, vault, only_match(session), anywhere)
+    void_merge(session, tree, vault, member.id, anywhere)
+    personal = vault.decrypt(earlier.personal)
+    assert (personal["street"], personal["city"]) == ("Torget 1", None)
+    replaced = read_replaced(session, [earlier.id])[earlier.id]
+    assert mark_of(vault, earlier.id, "email", NEW_ADDRESS) in replaced["email"]
+
+
+def counted(session: Session) -> dict[tuple[str, str, date], int]:
+    """Apply the rules of metrics to the published events."""
+    rules: dict[str, Any] = {
+        "member_joined": schemas.JoinedData,
+        "member_left": schemas.LeftData,
+        "member_merged": schemas.MergedData,
+        "membership_voided": schemas.VoidedMembershipData,
+    }
+    session.flush()
+    counts: Counter[tuple[str, str, date]] = Counter()
+    for name, cls in rules.items():
+        for body in session.scalars(select(OutboxRow.body).where(OutboxRow.name.contains(name))):
+            data = schema_of(cls, ignore_unknown=True).load(orjson.loads(body)["data"])
+            for each in getattr(goal_rules, name)(data):
+                counts[each.unit, each.measure, each.day] += each.amount
+    return {key: count for key, count in counts.items() if count}
+
+
+@pytest.mark.parametrize("joined_on", [None, "2019", date(2019, 5, 3)])
+@pytest.mark.parametrize("was_imported_as_former", [False, True])
+def test_undoing_a_match_with_a_former_member_restores_the_counters(
+    session: Session, vault: Vault, joined_on: Any, was_imported_as_former: bool
+) -> None:
+    left: dict[str, Any] = {"left_on": clock.today() - timedelta(days=400), "reason": "exclusion"}
+    values = {"unit": "1281", "joined_on": joined_on, **(left if was_imported_as_former else {})}
+    earlier, tree = register(session, vault, birth_date=BORN, **values), lock_tree(session)
+    end_membership(session, earlier, LeaveRequest(**left))
+    member = join_anew(session, vault)
+    before = counted(session)
+    merge_match(session, tree, vault, only_match(session), anywhere)
+    void_merge(session, tree, vault, member.id, anywhere)
+    assert counted(session) == before
+    assert (earlier.joined, earlier.left_on, earlier.reason) == (joined_on, *left.values())
+
+
+@pytest.mark.parametrize("way", ["approval", "rejoin"])
+def test_officer_who_can_infer_a_match_is_in_the_earlier_members_log(
+    session: Session, vault: Vault, way: str
+) -> None:
+    earlier = register(session, vault, unit="0180", birth_date=BORN)
+    require_approval(session, way == "approval")
+    form = Form(session, vault, email=NEW_ADDRESS)
+    form.confirm()
+    with context.working_on(context.NOTHING.of("registrar", "1280")):
+        form.approve()
+        if way == "rejoin":
+            rejoin(session, vault, session.get_one(Member, form.row.id))
+    assert session.scalars(select(Access.who).filter_by(member_id=earlier.id)).all() == [
+        "registrar"
+    ]

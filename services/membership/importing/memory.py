@@ -8,6 +8,7 @@ from sqlalchemy import LargeBinary
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, upsert_all
+from services.membership.importing.files.findings import SKIP
 from services.membership.member_details.vault import Vault
 
 ASKED_EACH_TIME = ("more_posts", "doubtful_posts", "leaves", "paid_mark", "union")
@@ -40,12 +41,19 @@ def remember(
     columns: Mapping[str, str],
     answers: Mapping[str, str],
 ) -> None:
+    """An erasure does not search the memory, so it keeps no cell that may name a person.
+
+    A skipped cell may. One that the uploader mapped to a unit or a post names that.
+    """
     memory = recall(session, vault, unit)
     memory["columns"] |= columns
     memory["answers"] |= {
         key: answer
         for key, answer in answers.items()
         if key not in ASKED_EACH_TIME and answer != "invite"
+    }
+    memory["answers"] = {
+        key: answer for key, answer in memory["answers"].items() if answer != SKIP or ":" not in key
     }
     row = {"id": uuid5(NAMESPACE_URL, unit or ""), "content": vault.encrypt(memory)}
     upsert_all(session, ImportMemory, [row], "content")

@@ -1,6 +1,7 @@
 """Tests whom a party account signs in, and that nobody changes that unseen."""
 
 from collections.abc import Callable
+from contextlib import nullcontext
 from dataclasses import replace
 from datetime import timedelta
 from uuid import UUID, uuid4
@@ -94,7 +95,9 @@ def test_first_number_is_audited_mailed_and_warned_of(do: Changes, way: str) -> 
 def test_registrar_cannot_give_chair_a_number(do: Changes, way: str) -> None:
     chair = officer(do.database, do.vault, "chair", "1280")
 
-    with acting(uuid4(), "1280", "registrar"), pytest.raises(Forbidden):
+    # An import leaves the cell out, and keeps the row.
+    refusal = nullcontext() if way == "import" else pytest.raises(Forbidden)
+    with acting(uuid4(), "1280", "registrar"), refusal:
         WAYS[way](do, chair)
 
     assert owner(do, "666") != chair

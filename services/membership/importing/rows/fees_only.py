@@ -68,9 +68,14 @@ class FeesImport(RegisterImport):
             )
             and fold_name(self.vault.decrypt(member.personal)["name"]) == fold_name(row.name)
         ]
+        if len(namesakes) != 1:
+            return None
         # Anybody can join under the name of a member whom the fee system has.
-        is_certain = len(namesakes) == 1 and not undecided_matches(self.session, namesakes[0])
-        return namesakes[0] if is_certain else None
+        if matches := undecided_matches(self.session, namesakes[0]):
+            # The joiner's own log must look the same with and without a match.
+            self.revealed.update([namesakes[0].id], (each.earlier_id for each in matches))
+            return None
+        return namesakes[0]
 
     def _store_fee(self, n: int, member: Member | None, row: RegisterRow) -> Outcome[Member]:
         if member is None or member.status != "member" or member.has_code_name:

@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from itertools import count
+from uuid import UUID
 
 from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
@@ -16,6 +17,7 @@ from infra.programme.current import PROGRAMME
 from services.membership.importing.files.findings import SKIP, Finding, ask
 from services.membership.importing.files.spellings import WORDS
 from services.membership.importing.rows.schemas import RegisterRow, RowPost, is_for_one
+from services.membership.member_details.confirmation import UndecidedMatch
 from services.membership.member_details.member import Member
 from services.membership.posts.assignments import AssignmentRequest, post_of, start_assignment
 from services.membership.posts.holders import APPOINT_SCOPE
@@ -31,6 +33,7 @@ class RowPosts:
     tree: Tree
     reaches: Callable[[str], bool]
     answers: Mapping[str, str]
+    revealed: set[UUID]
 
     def start(self, member: Member, row: RegisterRow) -> Iterator[Finding]:
         """Start the posts that the member lacks, and yield what became of each."""
@@ -92,7 +95,9 @@ class RowPosts:
         try:
             with self.session.begin_nested():
                 start_assignment(self.session, self.tree, request, imported=not is_invited)
-        except Problem:
+        except Problem as problem:
+            if isinstance(problem, UndecidedMatch):
+                self.revealed.update(problem.member_ids)
             return Finding("post_refused", "posts", question.detail)
         return question
 

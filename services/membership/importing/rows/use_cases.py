@@ -74,6 +74,8 @@ class RegisterImport:
     """The fields that the rows have changed, by member id."""
     ended: set[UUID] = field(default_factory=set)
     """The members whose membership the rows have ended."""
+    revealed: set[UUID] = field(default_factory=set)
+    """The members whom a refusal reveals through a likely match, for the access log."""
 
     people: list[Indexes] = field(default_factory=list)
     """The blind indexes of the stored rows."""
@@ -208,7 +210,7 @@ class RegisterImport:
 
     def _appoint(self, n: int, outcome: Outcome[Member], row: RegisterRow) -> Outcome[Member]:
         member = self.session.get_one(Member, outcome.id)
-        posts = RowPosts(self.session, self.tree, self.reaches, self.answers)
+        posts = RowPosts(self.session, self.tree, self.reaches, self.answers, self.revealed)
         findings = list(posts.start(member, row))
         self.findings[n] += findings
         if outcome.created or all(each.answer in (None, SKIP) for each in findings):

@@ -179,6 +179,8 @@ def row_of(table: Table, **values: object) -> dict[str, object]:
             row[column.name] = stored_as(column, SOMEBODY)
         elif isinstance(column.type, Uuid):
             row[column.name] = THING
+        elif column.name == "joined_precision":
+            row[column.name] = "day"
         elif column.computed is None and (not column.nullable or isinstance(column.type, Date)):
             is_json = isinstance(column.type, JSON)
             row[column.name] = [] if is_json else FILLERS[column.type.python_type]

@@ -135,6 +135,7 @@ def test_second_rotation_reports_no_rows_reencrypted(database: Database) -> None
             "address_change.former": 0,
             "address_request.wanted": 0,
             "member_import.details": 0,
+            "import_memory.content": 0,
             "import_piece.content": 0,
             "import_row.content": 0,
         }

@@ -116,7 +116,7 @@ def test_summary_reports_skipped_sheets_and_rejected_rows(running: Running) -> N
     ]
     assert "Totals and repeated headers are not imported: row 9." in lines
     members = running.call("GET", "membership", "/members?unit=1280&limit=500").json()["items"]
-    assert [member["joined_on"] for member in members].count("2024-03-01") == 1
+    assert [member["joined_on"] for member in members].count("2024-03-01") == 2
 
 
 def test_options_choose_unit_columns_encoding_and_date_order(

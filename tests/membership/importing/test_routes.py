@@ -40,13 +40,8 @@ def test_sample_file_is_previewed_and_applied(membership: Client) -> None:
     assert (amir["number"], amir["values"]["name"]) == (3, "Amir Exempelsson")
     stored = membership.with_purpose(f"/imports/../members/{amir['member_id']}").json()["personal"]
     assert (stored["street"], stored["language"]) == ("Provvägen 2", "en")
-<<<<<<< HEAD
-    _posts, finding = membership.with_purpose(f"/imports/{import_id}/findings").json()["findings"]
-    assert finding["title"] == "1 e-postadress är ingen adress"
-=======
     posts, finding = membership.with_purpose(f"/imports/{import_id}/findings").json()["findings"]
     assert (posts["answer"], finding["title"]) == ("add", "1 e-postadress är ingen adress")
->>>>>>> 9e0116f6 (Expect the import's memory and findings in tests)
 
 
 def test_import_is_hidden_from_units_above(membership: Client) -> None:

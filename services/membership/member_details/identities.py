@@ -165,6 +165,14 @@ def blocks(tree: Tree, record: Record, unit: str) -> bool:
     return author is None or record.unit == unit or tree.within(unit, author)
 
 
+def is_trusted_in(tree: Tree, identified_by: str | None, unit: str) -> bool:
+    """Whether a record's name and address can claim what is stored about such a person in `unit`.
+
+    An officer can give a record any name and address, so it counts only within their unit.
+    """
+    return tree.within(unit, identified_by or ROOT)
+
+
 def lock_identities(session: Session) -> None:
     """Take the advisory lock that stops concurrent requests from creating duplicates.
 

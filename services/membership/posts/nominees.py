@@ -27,6 +27,7 @@ from infra import clock
 from infra.database import Base
 from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
+from infra.database.queries import is_within
 from infra.errors import Conflict, Forbidden, TooManyRequests, invalid
 from infra.ids import new_id
 from infra.organisation.tree import Tree
@@ -36,7 +37,12 @@ from infra.validation.fields import NewId, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.member_details.attempts import use_attempt
-from services.membership.member_details.identities import NameWord, mark_of_first_name
+from services.membership.member_details.formats import typed_words, words_of_name
+from services.membership.member_details.identities import (
+    NameWord,
+    is_trusted_in,
+    mark_of_first_name,
+)
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import CONTACTS_SCOPE
 from services.membership.member_details.queries import lock_eligible_member
@@ -207,7 +213,7 @@ def export_nominations(
     session: Session, vault: Vault, member_id: UUID
 ) -> list[Mapping[str, object]]:
     """Return the nominations by and of the member, without the nominator or the match."""
-    query = select(Nomination).where(_is_named(member_id))
+    query = select(Nomination).where(_is_named(member_id) | _may_name(session, member_id))
     return [
         {
             "on": each.made_on,
@@ -216,19 +222,38 @@ def export_nominations(
             **{name: vault.decrypt(each.content).get(name) for name in ("name", "post", "reason")},
         }
         for each in session.scalars(query.order_by(Nomination.made_on, Nomination.id))
+        if member_id in (each.nominator_id, each.nominee_id)
+        or _names_only(session, vault, each, session.get_one(Member, member_id))
     ]
 
 
-def erase_nominations(session: Session, member_id: UUID) -> None:
-    """Delete the unmatched nominations of the member's name too. Call it before `erase_name`."""
+def _may_name(session: Session, member_id: UUID) -> ColumnElement[bool]:
+    """Select the unmatched nominations, in the member's units, of a name that begins alike."""
     words = select(NameWord.mark).where(NameWord.member_id == member_id)
-    may_be_theirs = (
+    return (
         Nomination.nominee_id.is_(None)
         & Nomination.unit.in_(load_tree(session).path(session.get_one(Member, member_id).unit))
         & Nomination.first_name_mark.in_(words)
         & Nomination.last_name_mark.in_(words)
     )
-    session.execute(delete(Nomination).where(_is_named(member_id) | may_be_theirs))
+
+
+def _names_only(session: Session, vault: Vault, nomination: Nomination, member: Member) -> bool:
+    """Whether the name fits this member, and no other. Anybody can join under any name."""
+    tree, typed = load_tree(session), typed_words(vault.decrypt(nomination.content)["name"])
+    if not (member.confirmed_at and is_trusted_in(tree, member.identified_by, nomination.unit)):
+        return False
+    query = select(Member.id, Member.personal).where(is_within(Member.unit, tree, nomination.unit))
+    for mark in (nomination.first_name_mark, nomination.last_name_mark):
+        query = query.where(Member.id.in_(select(NameWord.member_id).filter_by(mark=mark)))
+    rows = session.execute(query.where(Member.is_current() | (Member.id == member.id)))
+    named = [row.id for row in rows if typed <= words_of_name(vault.decrypt(row.personal)["name"])]
+    return named == [member.id]
+
+
+def erase_nominations(session: Session, member_id: UUID) -> None:
+    """Delete the unmatched nominations of the member's name too. Call it before `erase_name`."""
+    session.execute(delete(Nomination).where(_is_named(member_id) | _may_name(session, member_id)))
 
 
 def reassign_nominations(session: Session, from_id: UUID, into_id: UUID) -> None:

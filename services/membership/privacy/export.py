@@ -16,6 +16,7 @@ from infra.privacy.schemas import PersonRequest, Rows
 from infra.privacy.sections import Section, by_day, read_sections
 from infra.security.caller import Caller
 from services.membership.importing.use_cases import export_import_rows
+from services.membership.joining.applications.queries import export_applications
 from services.membership.joining.prospects.asks import RecruitmentContact
 from services.membership.joining.prospects.models import InterestKey, Prospect
 from services.membership.joining.prospects.queries import (
@@ -74,7 +75,10 @@ ProspectExportResponse = make_dataclass(
     "ProspectExportResponse",
     [
         ("prospect", Mapping[str, object]),
-        *((name, Rows) for name in (*PROSPECT_SECTIONS, "contact_marks", "access_log")),
+        *(
+            (name, Rows)
+            for name in (*PROSPECT_SECTIONS, "applications", "contact_marks", "access_log")
+        ),
         *_OF_EVERY_EXPORT,
     ],
 )
@@ -142,6 +146,13 @@ def export_member(
         name: [row for each in ids for row in export_rows(session, vault, each)]
         for name, export_rows in EXPORTS.items()
     }
+    rows["applications"] = [
+        row
+        for each in ids
+        for row in export_applications(
+            session, vault, get_row(session, Member, each), is_own=is_own
+        )
+    ]
     as_prospect = without_members(session, prospect_ids_of(session, ids))
     for name, earlier in _marks_and_log(session, vault, as_prospect).items():
         rows[name] = [*earlier, *rows[name]]
@@ -159,6 +170,7 @@ def export_prospect(session: Session, vault: Vault, prospect: Prospect) -> Mappi
     return {
         "prospect": {**fields, "personal": decrypt_prospect(vault, prospect)},
         **read_sections(session, PROSPECT_SECTIONS, PersonRequest(ids=[prospect.id])),
+        **by_day({"applications": export_applications(session, vault, prospect)}),
         **by_day(_marks_and_log(session, vault, without_members(session, [prospect.id]))),
     }
 
@@ -205,7 +217,7 @@ ExportResponse = make_dataclass(
     "ExportResponse",
     [
         ("member", Mapping[str, object]),
-        *((name, Rows) for name in ("merged", *EXPORTS)),
+        *((name, Rows) for name in ("merged", *EXPORTS, "applications")),
         ("mentions", Mapping[str, Rows]),
         *_OF_EVERY_EXPORT,
     ],

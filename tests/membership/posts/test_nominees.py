@@ -1,6 +1,6 @@
 from datetime import timedelta
 from typing import Any
-from uuid import UUID
+from uuid import UUID, uuid4
 
 import pytest
 from sqlalchemy import select, update
@@ -17,6 +17,7 @@ from services.membership.posts.nominees import Nomination, NominationRequest
 from services.membership.privacy.export import export_member
 from tests.membership.concurrency import locked
 from tests.membership.factories.changes import Changes
+from tests.membership.factories.officers import acting
 
 COMMITTEE = Caller("a committee", frozenset(), "SE", expires=0)
 
@@ -80,6 +81,25 @@ def test_only_own_export_has_nominations_and_names_nobody_else(do: Changes) -> N
             assert "Är noggrann." in own
             assert str(other) not in own
             assert export_member(session, do.vault, member)["nominations"] == []
+
+
+def test_export_has_unmatched_nomination_that_fits_nobody_else(do: Changes) -> None:
+    def exported(member_id: UUID) -> list[str]:
+        with do.database.read_only() as session:
+            rows: Any = export_member(session, do.vault, member_id, is_own=True)["nominations"]
+        return sorted(row["unit"] for row in rows)
+
+    nominator, nominee = do.join(), do.join(name="Nora Maria Norén")
+    for unit in ("1280", "SE"):
+        nominate(do, nominator, unit=unit)
+    nominate(do, nominator, name="Nora Norell")
+    assert exported(nominee) == ["1280", "SE"]
+
+    with acting(uuid4(), "1281", "registrar"):
+        invented = do.join(unit="1281", name="Nora Norén")
+    assert (exported(nominee), exported(invented)) == (["1280"], [])
+    do.leave(nominee)
+    assert exported(invented) == []
 
 
 def test_erasure_finds_matched_and_unmatched_nominations(do: Changes) -> None:

@@ -1,6 +1,7 @@
 /** A readable export's titles of sections, labels of fields, and words for enum values. */
 
 export default {
+  "title.applications": "Applications for membership",
   "title.document": "Your personal data",
   "title.preface":
     "This is what Samtal stores about you. If something is wrong, or you want to be erased, contact your {branch.one}.",
@@ -214,6 +215,7 @@ export default {
   "word.number_changed": "Number for signing in changed",
   "word.true": "Yes",
   "word.false": "No",
+  "word.unconfirmed": "Unconfirmed",
   "word.woman": "Woman",
   "word.man": "Man",
   "word.other": "Other",

@@ -1,6 +1,7 @@
 /** A readable export's titles of sections, labels of fields, and words for enum values. */
 
 export default {
+  "title.applications": "Ansökningar om medlemskap",
   "title.document": "Registerutdrag",
   "title.preface":
     "Det här är vad Samtal har sparat om dig. Är något fel, eller vill du bli raderad? Kontakta {branch.the}.",
@@ -214,6 +215,7 @@ export default {
   "word.number_changed": "Nummer för inloggning ändrades",
   "word.true": "Ja",
   "word.false": "Nej",
+  "word.unconfirmed": "Obekräftad",
   "word.woman": "Kvinna",
   "word.man": "Man",
   "word.other": "Annat",

@@ -3,7 +3,7 @@
 from datetime import timedelta
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, delete, func, select, update
+from sqlalchemy import ColumnElement, delete, false, func, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -132,22 +132,27 @@ def delete_expired(session: Session) -> None:
     session.execute(marked.values(client_mark=None))
 
 
+def has_sender(person: Member | Prospect) -> ColumnElement[bool]:
+    """SQL condition: the form has the person's address and first name."""
+    if person.email_mark is None:
+        return false()
+    names = select(NameWord.mark).filter_by(member_id=person.id)
+    if isinstance(person, Prospect):
+        names = select(ProspectNameWord.mark).filter_by(prospect_id=person.id)
+    return (Application.email_mark == person.email_mark) & Application.first_name_mark.in_(names)
+
+
 def erase_applications(session: Session, person: Member | Prospect) -> None:
     """Empty the forms with the person's address and first name. Relatives share addresses.
 
     Forms outside the caller's unit stay, or an invented record could cancel anybody's.
     An emptied form is like one whose code was never entered, so it still counts for the limits.
     """
-    if person.email_mark is None:
-        return
-    names = select(NameWord.mark).filter_by(member_id=person.id)
-    if isinstance(person, Prospect):
-        names = select(ProspectNameWord.mark).filter_by(prospect_id=person.id)
-    forms = update(Application).filter_by(email_mark=person.email_mark)
+    forms = update(Application).where(has_sender(person))
     if top := caller_unit():
         forms = forms.where(is_within(Application.unit, load_tree(session), top))
     session.execute(
-        forms.where(Application.first_name_mark.in_(names)).values(
+        forms.values(
             personal=None,
             email_mark=None,
             first_name_mark=None,

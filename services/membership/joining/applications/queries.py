@@ -1,5 +1,6 @@
-"""What mail and the registrars read about applications."""
+"""What mail, the registrars and a person's export read about applications."""
 
+from collections.abc import Mapping
 from uuid import UUID
 
 from sqlalchemy import func, select
@@ -10,9 +11,10 @@ from infra.correspondence.recipients import ApplicantLetter, Recipient
 from infra.database.paging import page
 from infra.database.queries import get_row, is_within
 from infra.errors import NotFound
-from infra.organisation.tree import Tree
+from infra.organisation.tree import ROOT, Tree
+from infra.organisation.units import load_tree
 from infra.validation.query_strings import UnitPageQuery
-from services.membership.joining.applications.forms import code_of
+from services.membership.joining.applications.forms import code_of, has_sender
 from services.membership.joining.applications.matching import find_likely_members, find_member
 from services.membership.joining.applications.models import Application, details_of
 from services.membership.joining.applications.schemas import (
@@ -21,9 +23,12 @@ from services.membership.joining.applications.schemas import (
     ApplicationsResponse,
     LikelyMember,
 )
+from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.identities import (
     caller_unit,
+    is_trusted_in,
 )
+from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 
 
@@ -89,3 +94,24 @@ def _applicant(session: Session, tree: Tree, vault: Vault, application: Applicat
         known=known,
         likely=[each for each in likely if not known or each.member_id != known.member_id],
     )
+
+
+def export_applications(
+    session: Session, vault: Vault, person: Member | Prospect, *, is_own: bool = False
+) -> list[Mapping[str, object]]:
+    """Return the form that made the member, and those with the person's address and first name.
+
+    Relatives share addresses. An officer gets only the forms that were sent to their units.
+    """
+    tree, top = load_tree(session), None if is_own else caller_unit()
+    author = person.identified_by if isinstance(person, Member) else None
+    forms = select(Application).where((Application.id == person.id) | has_sender(person))
+    rows: list[Mapping[str, object]] = []
+    for form in session.scalars(forms.order_by(Application.id)):
+        is_trusted = form.id == person.id or is_trusted_in(tree, author, form.unit)
+        if is_trusted and tree.within(form.unit, top or ROOT):
+            details = dict(details_of(vault, form))
+            details.pop("interest_key", None)
+            row = {"sent_at": form.sent_at, "unit": form.unit, "status": form.status}
+            rows.append(row | details)
+    return rows

@@ -40,6 +40,8 @@ x-settings: &settings
   SAMTAL_DATABASE_URL_FILE: /run/secrets/database_url
   SAMTAL_TOKEN_JWKS: /run/secrets/token_jwks.json
   SAMTAL_REVOKED_SUBJECTS: ${SAMTAL_REVOKED_SUBJECTS:-}
+  # What party accounts are matched on: docs/operating/configure.md#party-accounts
+  SAMTAL_OIDC_MEMBER_FIELD: ${SAMTAL_OIDC_MEMBER_FIELD:-id}
   # Passkeys are bound to its host name: docs/operating/configure.md#the-public-address
   SAMTAL_PUBLIC_ADDRESS: ${SAMTAL_PUBLIC_ADDRESS:-http://localhost:8080}
   SAMTAL_DEFAULT_HOST: "{service}"
@@ -173,12 +175,7 @@ services:
       - {source: membership_service_token, target: /run/secrets/service_token}
       - data_key
     # It alone has personal data, which it encrypts.
-    environment:
-      <<: *environment
-      SAMTAL_LISTEN_ADDRESS: "0.0.0.0:8001"
-      SAMTAL_DATA_KEY_FILE: /run/secrets/data_key
-      # What party accounts are matched on: docs/operating/configure.md#party-accounts
-      SAMTAL_OIDC_MEMBER_FIELD: ${SAMTAL_OIDC_MEMBER_FIELD:-id}
+    environment: {<<: *environment, SAMTAL_LISTEN_ADDRESS: "0.0.0.0:8001", SAMTAL_DATA_KEY_FILE: /run/secrets/data_key}
     depends_on: *needs
 
   campaign:

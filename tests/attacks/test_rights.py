@@ -125,6 +125,7 @@ FROM_THE_ROOT = {
     "POST /dead-letters/discard",
     "POST /events/revoke",
     "GET /sign-in/provider",
+    "GET /account-matching",
     "POST /invitations/setup",
     "PUT /organisation",
     "GET /status",

@@ -242,7 +242,7 @@ class RegisterEntrypoints(EntrypointsBase):
         transfer_member(session, tree, member, body)
         return describe_member(MemberResponse, member)
 
-    @route("GET", "/members/<uuid:member_id>/movers", "membership:write")
+    @route("GET", "/members/<uuid:member_id>/movers", PERSONAL_SCOPE)
     def list_movers(
         self,
         session: Session,
@@ -253,7 +253,7 @@ class RegisterEntrypoints(EntrypointsBase):
     ) -> Page[movers.Mover]:
         """List the officers to ask for a move to a unit that the caller does not reach.
 
-        Needs `membership:personal`. The request is recorded in their access logs.
+        The request is recorded in their access logs.
         """
         view = self.member_view(session, headers.purpose)
         return Page(movers.list_movers(view, tree, member, query.to), None)

@@ -582,7 +582,9 @@ EXAMPLES = {
         replay="harmless",
     ),
     "membership POST /matches/{match_id}/dismiss": Example(empty, replay="harmless"),
-    "membership POST /matches/{match_id}/merge": Example(empty, replay="harmless"),
+    "membership POST /matches/{match_id}/merge": Example(
+        empty, replay="harmless", extra_scope="membership:personal"
+    ),
     "membership PATCH /me": Example(
         lambda _: {
             "phone": "070-174 06 05",

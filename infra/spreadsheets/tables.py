@@ -25,6 +25,9 @@ TOTAL = re.compile(
     r"(?:(?:del|total)?summa|s:a|antal|(?:sub|grand )?totalt?)\b.*|.* totalt?[: 0-9]*",
     re.IGNORECASE,
 )
+AMOUNT = re.compile(r"[\W\d_]*(?:(?<=[0-9] )[^\W\d]{2,3}\.?)?")
+"""A number, perhaps with a short unit."""
+
 IS_TOTAL = "The row is a total. Remove it."
 IS_HEADER = "The row repeats the header. Remove it."
 PERSONAL_VALUE = re.compile(r"@|[0-9]{6}")
@@ -85,7 +88,7 @@ class Table:
 
     def _problem(self, texts: list[str]) -> str:
         first, *others = filter(None, texts)
-        if TOTAL.fullmatch(first) and not any(map(str.isalpha, "".join(others))):
+        if TOTAL.fullmatch(first) and all(map(AMOUNT.fullmatch, others)):
             return IS_TOTAL
         if any(texts[len(self.columns) :]):
             return "The row has more cells than the header. Look for a delimiter in a value."

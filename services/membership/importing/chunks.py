@@ -47,6 +47,9 @@ WEIGHTS = {"created": 1, "changed": 4, "ended": 4}
 CAUSES = {Erased: "removed", Ambiguous: "several_members", Duplicate: "several_members"}
 """The causes of the rejections that do not name their own."""
 
+READINGS = ("similar_unit", "paid_year")
+"""These are not asked again about a row that, read in this way, equals the register."""
+
 WRONG_FEES = ("older_fee", "distant_fee")
 
 OUTDATED = "The register changed after the preview. Check the member, and import the row again."
@@ -309,6 +312,8 @@ def _with_result(content: RowContent, result: Result) -> RowContent:
     if result.status == "rejected" and not content["problem"]:
         # Only another unit can still bring the row in.
         findings = [each for each in findings if each["subject"] and each["field"] != "posts"]
+    elif result.status == "unchanged":
+        findings = [e for e in findings if e["cause"] not in READINGS or e["answer"] == SKIP]
     return RowContent(
         texts=[] if result.is_erased else content["texts"],
         values=content["values"] if result.status in WEIGHTS or result.has_unsent_changes else {},

@@ -87,6 +87,8 @@ def test_real_register_gets_in_with_proposed_answers(database: Database, vault: 
         ("Kassör, Malmö", ["Dalby: Malmö"]),
         ("Ordförande?", []),
         ("Medlem", []),
+        ("ORDF AK o KASS FÖR", ["Dalby: treasurer", "Lund: chair"]),
+        ("Revisor AK", ["Lund: Revisor AK"]),
     ],
 )
 def test_only_certain_post_gives_rights(database: Database, upload, cell: str, expected) -> None:
@@ -204,3 +206,36 @@ def test_status_ends_membership_only_if_answered(database: Database, vault: Vaul
     with database.read_only() as session:
         member = session.get_one(Member, member_id)
         assert (member.left_on, member.reason) == (clock.today(), "death")
+
+
+def test_post_in_association_is_never_one_in_branch(database: Database, upload) -> None:
+    done = upload(HEADER, "1;Bo Ek;Lund;;Ordförande i föreningen").preview().apply()
+    assert (list(done.findings)[-1], posts(database)) == ("post_without_unit:posts", [])
+
+
+def test_former_member_is_no_rival_chair(database: Database, upload) -> None:
+    lines = "1;Bo Ek;Lund;;ordförande;avliden", "2;Al Ek;Lund;;ordförande;"
+    upload(f"{HEADER};Status", *lines).preview().apply()
+    assert posts(database) == ["Lund: chair"]
+
+
+def test_latest_of_two_memberships_is_taken(database: Database, upload) -> None:
+    header = "Personnr;Namn;Kommun;Inträde;Utträde"
+    lines = "420616-9973;Bo Ek;Lund;2001;2025-08-31", "420616-9973;Bo Ek;Malmö;2025-09-01;"
+    assert upload(header, *lines).preview().apply().statuses == ["rejected", "created"]
+    assert homes(database) == {"Malmö": 1}
+
+
+def test_ditto_repeats_cell_and_heading_is_nobody(database: Database, upload) -> None:
+    lines = "Efternamn;Förnamn;Kommun", "Ek;Bo;Malmö", "〃;Al;〃", "Summa;2 st;", "Övriga:;;"
+    caller = replace(OPERATOR, unit="1280")
+    assert upload(*lines, caller=caller).preview().statuses == ["created", "created", "rejected"]
+
+
+def test_spellings_make_one_unit_and_are_not_asked_again(database: Database, upload) -> None:
+    cells = ["Enköping;B-Hoby"] * 2 + ["Enköping;Bräkne-Hoby", "Enköping;Bräkne-Hoby (norra)"]
+    cells += ["Enköping;Enköpings S-förening", "Enkoping;", "Lund Labour Commune;"]
+    lines = HEADER, *(f"{n};Bo Ek{n};{each};" for n, each in enumerate(cells, 1))
+    upload(*lines).preview().apply()
+    expected = {"Bräkne-Hoby": 4, "Enköpings S-förening": 1, "Enköping": 1, "Lund": 1}
+    assert (homes(database), upload(*lines).preview().findings) == (expected, {})

@@ -3,7 +3,7 @@
 import re
 import tomllib
 from collections.abc import Collection, Mapping, Sequence
-from itertools import combinations
+from itertools import combinations, pairwise
 from pathlib import Path
 
 from rapidfuzz import fuzz, process
@@ -14,6 +14,7 @@ from infra.spreadsheets.rejects import PROBLEM_COLUMN
 from infra.spreadsheets.sheets import IsHeader
 from infra.spreadsheets.tables import Row
 from infra.texts import CATALOGUES
+from services.membership.importing.files.spellings import WORDS, expand, fold_words
 
 NAME_PARTS = ("first_name", "last_name")
 """Columns that are joined into the `name` field."""
@@ -26,10 +27,14 @@ HEADERS: dict[str, list[str]] = {
 }
 """Alternative column headers for each field. The field's own name always matches."""
 
-REPEATABLE = ("email", "phone", "paid_until", "posts")
+REPEATABLE = ("email", "phone", "paid_until", "posts", "reason")
 """Several columns can have these fields. The first address or number counts, and the latest day."""
 
 MIN_LIKENESS = 85
+MIN_ABBREVIATION = 4
+
+ASKED_FOR = ("name", *NAME_PARTS, "birth_date", "unit", "association", "joined_on", "paid_until")
+"""The fields that are recognised inside a form's question."""
 
 OTHER_PERSON = re.compile("|".join(HEADERS.pop("other_person")), re.IGNORECASE)
 
@@ -70,14 +75,27 @@ def _guess(header: str, known: Mapping[str, str]) -> tuple[int, str] | None:
         return (0 if text in BRANCH_NAMES else 1), known[text]
     if OTHER_PERSON.search(header):
         return None
+    if WORDS["still_member"].fullmatch(fold_words(header)) and "reason" in known:
+        return 2, "reason"
+    if re.fullmatch(r"20\d\d", text) and "paiduntil" in known:
+        return 2, "paid_until"
     # A year or a remark in brackets says nothing about the field.
     bare = _normalise(re.sub(r"\(.*\)|\d+", "", header))
     if match := process.extractOne(bare, list(known), scorer=fuzz.ratio, score_cutoff=MIN_LIKENESS):
         field = known[match[0]]
         is_vague = field == "posts" and (match[0] != bare or not bare[4:])
         return None if is_vague else (102 - round(match[1]), field)
-    fields = {known.get(_normalise(word)) for word in re.split(r"[ /,_]", header)}
-    return next(((100, field) for field in ("email", "phone") if field in fields), None)
+    found = (len(text) >= MIN_ABBREVIATION and expand(header, known)) or _field_in(header, known)
+    return (100, found) if found else None
+
+
+def _field_in(header: str, known: Mapping[str, str]) -> str | None:
+    """Find a known header among the words of a longer one. Two words say more than one."""
+    words = header.replace("/", " ").replace("_", " ").split()
+    phrases = [*map("".join, pairwise(words)), *words]
+    allowed = ("email", "phone", *(ASKED_FOR if WORDS["question"].search(header) else ()))
+    fields = (known.get(_normalise(phrase)) for phrase in phrases)
+    return next((field for field in fields if field in allowed), None)
 
 
 def fields_of_row(row: Row, columns: Columns) -> dict[str, str]:

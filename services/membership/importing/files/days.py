@@ -28,7 +28,8 @@ THREE_NUMBERS = re.compile(rf"(\d\d?)([-/.]) ?(\d\d?)[-/. ]+(\d\d|\d{{4}}){TIME}
 SIX_DIGITS = re.compile(r"(\d\d)()(\d\d)(\d\d)")
 YEAR_MONTH = re.compile(r"(?P<year>(?:19|20)\d\d)[-/. ]?(?P<month>0[1-9]|1[0-2])(?:-?00)?")
 MONTH_YEAR = re.compile(r"(?P<month>\d\d?)[-/. ](?P<year>\d{4})")
-YEAR = re.compile(r"\D*(\d{4})(?:-00-00)?\D*")
+YEAR = re.compile(r"(?:[QK][1-4] )?\D*(\d{4})(?:-00-00)?\D*")
+SHORT_YEAR = re.compile(r"[-'](\d\d)")
 
 
 class Day(NamedTuple):
@@ -50,11 +51,14 @@ class Days:
 
     def __init__(self, texts: Iterable[str], answers: Mapping[str, str]) -> None:
         fits: dict[str, Counter[str]] = defaultdict(Counter)
-        counts = Counter[str]()
+        counts, digits = Counter[str](), Counter[int]()
         for text in texts:
+            digits[len(text)] += text.isdecimal()
             if readings := _read_in_each_order(text, 0):
                 fits[_shape(text)].update(readings.keys())
                 counts[_shape(text)] += 1
+        # Among dates of six digits, one of five has lost a zero, and is no spreadsheet's count.
+        self._lacks_zeros = digits[6] > digits[5]
         self._orders: dict[str, str] = {}
         self._questions: dict[str, Finding] = {}
         for shape, orders in fits.items():
@@ -66,12 +70,14 @@ class Days:
 
     def read(self, text: str, findings: list[Finding], years_ahead: int = 0) -> Day:
         """Raise ValueError for no date. A two-digit year is at most `years_ahead` from now."""
+        if self._lacks_zeros and re.fullmatch(r"\d{5}", text):
+            text = f"0{text}"
         if ISO_DAY.fullmatch(text) and not text.endswith("-00"):
             day = Day(date.fromisoformat(text))
         elif readings := _read_in_each_order(text, years_ahead):
             if question := self._questions.get(_shape(text)):
                 findings.append(Finding(**vars(question) | {"detail": text}))
-            if (order := self._orders[_shape(text)]) not in readings:
+            if (order := self._orders.get(_shape(text), "")) not in readings:
                 raise ValueError("another order")
             day = Day(readings[order])
         else:
@@ -82,7 +88,7 @@ class Days:
 
 
 def _shape(text: str) -> str:
-    return "date_order" if re.search(r"\D\d{4}", text) else "short_date_order"
+    return "date_order" if re.search(r"\D\d{4}| -\d\d$", text) else "short_date_order"
 
 
 def _read_in_each_order(text: str, years_ahead: int) -> dict[str, date]:
@@ -120,6 +126,6 @@ def _read_other(text: str, years_ahead: int) -> Day:
         return Day(date(_year(numbers[0], years_ahead), month, 1), "month")
     if month and numbers[1:] and not numbers[2:]:
         return Day(date(_year(numbers[1], years_ahead), month, int(numbers[0])))
-    if match := YEAR.fullmatch(text):
-        return Day(date(int(match[1]), 1, 1), "year")
+    if match := YEAR.fullmatch(text) or SHORT_YEAR.fullmatch(text):
+        return Day(date(_year(match[1], years_ahead), 1, 1), "year")
     return Day(date.fromisoformat(iso_day(text)))

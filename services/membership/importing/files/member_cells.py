@@ -11,10 +11,10 @@ from marshmallow import ValidationError
 from infra import clock
 from infra.spreadsheets.cells import restore
 from infra.spreadsheets.fields import convert
-from infra.validation.partial_dates import with_precision
+from infra.validation.partial_dates import first_day, with_precision
 from infra.validation.schema import schema_of
 from services.membership.importing.files import spellings
-from services.membership.importing.files.days import Days
+from services.membership.importing.files.days import Day, Days
 from services.membership.importing.files.findings import SKIP, Finding, ask
 from services.membership.importing.files.spellings import WORDS, fold_words
 from services.membership.importing.rows.schemas import FIELD_TYPES, RegisterRow
@@ -38,6 +38,10 @@ POSTAL_LINE = re.compile(r"(\d[\d ]{2,6}\d) (\D{3,})")
 WHOLE_ADDRESS = re.compile(rf"(.+), ?{POSTAL_LINE.pattern}")
 YEARS = re.compile(r"\b20\d\d\b")
 MAX_YEARS_PAID = 10
+MIN_ABBREVIATION = 3
+
+EPOCH = date(1970, 1, 1)
+"""Many programs write this for a day that they do not have."""
 
 
 class Cells:
@@ -49,6 +53,10 @@ class Cells:
         self._days, self._answers = days, answers
 
     def read(self, field: str, text: str, header: str) -> None:
+        if field == "reason" and self._read_status(text, header):
+            return
+        if field.endswith("name") and WORDS["dead"].search(text):
+            self.values["reason"], text = "death", WORDS["dead"].sub("", text).strip()
         if field in OFTEN_EMPTY and WORDS["nothing"].fullmatch(text):
             return
         try:
@@ -68,6 +76,10 @@ class Cells:
             self.read("name", " ".join(parts), "")
         if len(parts) == 1 and "name" in values:
             values["is_name_partial"] = True
+        is_plain_leave = "left_on" in values and not values.keys() & {"reason", "has_left"}
+        # The person has joined again since.
+        if is_plain_leave and values["left_on"] < first_day(values.get("joined_on")):
+            self.findings.append(Finding("impossible", "left_on", str(values.pop("left_on"))))
         if care_of := values.pop("care_of", None):
             street = values.pop("street", "")
             care_of = WORDS["care_of"].sub("", care_of).strip()
@@ -79,6 +91,16 @@ class Cells:
                 union["consent_at"] = clock.now()
         if {"organisation", "consent_at"} <= union.keys():
             values["union"] = union
+
+    def _read_status(self, text: str, header: str) -> bool:
+        """Return whether the header gives a yes or a no its meaning."""
+        if WORDS["still_member"].fullmatch(fold_words(header)):
+            if WORDS["denial"].search(text):
+                self.values["has_left"] = True
+                return True
+            return bool(WORDS["yes"].fullmatch(text))
+        # The status "unpaid" is that of a member who is late, and no reason for a leave.
+        return bool(WORDS["status"].search(header) and WORDS["no"].fullmatch(text))
 
     def _ask(self, question: Finding) -> str | None:
         self.findings.append(ask(self._answers, question))
@@ -125,11 +147,15 @@ class Cells:
             names = ("street", "postal_code", "city")[-pattern.groups :]
             for name, part in zip(names, match.groups(), strict=True):
                 self._store(name, part)
+        elif field == "postal_code" and not re.search(r"\d", text):
+            raise ValueError("no postcode")
         else:
             self.read_plain(field, text)
 
     def read_day(self, field: str, text: str) -> None:
         day = self._days.read(text, self.findings)
+        if field == "joined_on" and day == Day(EPOCH):
+            raise ValueError("a placeholder")
         if field == "left_on":
             self.values[field] = day.last if day.last <= clock.today() else day.first
         elif field == "union.consent_at":
@@ -151,6 +177,9 @@ class Cells:
         years, this_year = YEARS.findall(header), clock.today().year
         if len(listed := YEARS.findall(text)) > 1:
             text = max(listed)
+        # Where a column is not for one year, 25 is a year and no amount.
+        if not years and re.fullmatch(r"\d\d", text) and int(text) <= this_year % 100 + 2:
+            text = f"20{text}"
         day: date | None
         if WORDS["yes"].fullmatch(text):
             choices = [*map(str, (this_year, this_year - 1, this_year + 1)), SKIP]
@@ -175,6 +204,8 @@ class Cells:
             self.values[field] = spellings.REASONS[words]
         elif WORDS["left"].fullmatch(text):
             self.values["has_left"] = True
+        elif len(short := re.split(r" \d", words)[0]) >= MIN_ABBREVIATION:
+            self._store(field, spellings.expand(short, spellings.REASONS) or text)
         else:
             raise ValueError("no reason")
 

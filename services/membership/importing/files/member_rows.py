@@ -10,7 +10,7 @@ from uuid import UUID
 from infra.errors import describe_errors
 from infra.spreadsheets.cells import restore_unit_code
 from infra.spreadsheets.tables import Row, Table
-from infra.validation.partial_dates import PartialDate, agree
+from infra.validation.partial_dates import PartialDate, agree, first_day
 from infra.validation.schema import load
 from services.membership.importing.files.columns import Columns, fields_of_row
 from services.membership.importing.files.days import Days
@@ -22,6 +22,7 @@ from services.membership.importing.files.protected_rows import DROPPED
 from services.membership.importing.files.spellings import WORDS
 from services.membership.importing.rows.schemas import (
     FIELD_TYPES,
+    LEAVE_FIELDS,
     MEMBER_KEYS,
     RegisterRow,
     RowPost,
@@ -55,15 +56,18 @@ class MemberRows:
         self._plain = [(h, columns[h]) for h in headers if columns[h] not in ("", *PLACE_FIELDS)]
         self._headers = {
             field: [header for header in columns if columns[header] == field]
-            for field in PLACE_FIELDS
+            for field in (*PLACE_FIELDS, "personal_number", "joined_on", "left_on")
         }
         self._people = People()
         self._claims: dict[tuple[str, str | None], set[str]] = defaultdict(set)
-        self._days = self._survey()
+        self._last_rows: dict[str, tuple[int, str]] = {}
+        """The number and the joining day of the last row with each personal number."""
+        self._days, holders = self._survey()
+        self._count_claims(holders)
 
     def __iter__(self) -> Iterator[dict[str, Any]]:
         """Yield each row's number and content, its person, and the association that it needs."""
-        for row in self._table.records():
+        for row in self._records():
             content: dict[str, Any] = {"texts": row.texts, "fields": [], "problem": None}
             try:
                 cells = self._read(row)
@@ -79,26 +83,43 @@ class MemberRows:
             person = values or self._person(row)
             yield {"number": row.number, "content": content, "person": person, "new_units": new}
 
-    def _survey(self) -> Days:
-        """Plan the units, count the claims to each post, and find the order of the dates."""
+    def _records(self) -> Iterator[Row]:
+        """Yield the rows, with the cell above in place of each ditto mark."""
+        above: dict[str, str] = {}
+        for row in self._table.records():
+            for header, text in row.cells.items():
+                if text and WORDS["ditto"].fullmatch(text):
+                    row.cells[header] = above.get(header, "")
+            above = row.cells
+            yield row
+
+    def _survey(self) -> tuple[Days, list[Row]]:
+        """Plan the units, and return the order of the dates and the rows with posts."""
         dated = [header for header, field in self._plain if field in DATE_FIELDS]
         pairs, days, holders = Counter[tuple[str, str]](), set[str](), []
-        for row in self._table.records():
+        for row in self._records():
             if not row.problem:
+                if self._headers["left_on"] and (number := self._text(row, "personal_number")):
+                    self._last_rows[number] = row.number, self._text(row, "joined_on")
                 pairs[self._unit_cells(row)] += 1
                 days.update(row.cells[header] for header in dated)
                 if self._text(row, "posts"):
                     holders.append(row)
         self._places.plan(pairs)
+        return Days(sorted(days), self._answers), holders
+
+    def _count_claims(self, holders: list[Row]) -> None:
         for row in holders:
+            values = self._read_cells(row).values
+            if not values.keys().isdisjoint(LEAVE_FIELDS):
+                continue
             try:
                 place = self._places.of(*self._unit_cells(row))
             except Rejected:
                 continue
-            name = fold_name(self._person(row).get("name", str(row.number)))
+            name = fold_name(values.get("name", str(row.number)))
             for post in self._read_posts(row, place, []):
                 self._claims[self._claim(post, place)].add(name)
-        return Days(sorted(days), self._answers)
 
     def _text(self, row: Row, field: str) -> str:
         return ", ".join(filter(None, (row.cells[header] for header in self._headers[field])))
@@ -111,18 +132,34 @@ class MemberRows:
         cells = dict(zip(self._table.columns, row.texts, strict=False))
         return fields_of_row(Row(row.number, row.texts, cells), self._columns)
 
-    def _read(self, row: Row) -> Cells:
-        if row.problem:
-            is_hidden = row.problem.startswith("The row is hidden")
-            cause = "protected" if row.problem == DROPPED else "hidden" if is_hidden else "broken"
-            raise Rejected(cause, "body", row.problem)
+    def _read_cells(self, row: Row) -> Cells:
         cells = Cells(self._days, self._answers)
         for header, field in self._plain:
             if text := row.cells[header]:
                 cells.read(field, text, header)
         cells.combine()
+        return cells
+
+    def _check_not_returned(self, row: Row, left_on: date) -> None:
+        """Reject an ended membership if a later row has the person's next one."""
+        last, joined_on = self._last_rows.get(self._text(row, "personal_number"), (0, ""))
+        later = Cells(self._days, self._answers)
+        later.read("joined_on", joined_on, "")
+        if last > row.number and first_day(later.values.get("joined_on")) >= left_on:
+            text = f"Row {last} has the person's next membership. Remove this row."
+            raise Rejected("earlier_membership", "left_on", text)
+
+    def _read(self, row: Row) -> Cells:
+        if row.problem:
+            is_hidden = row.problem.startswith("The row is hidden")
+            cause = "protected" if row.problem == DROPPED else "hidden" if is_hidden else "broken"
+            raise Rejected(cause, "body", row.problem)
+        cells = self._read_cells(row)
         values, place = cells.values, self._places.of(*self._unit_cells(row))
-        is_person = "name" in values and (len(values) > 1 or any(self._unit_cells(row)))
+        details = values.keys() - {"name", "is_name_partial"}
+        is_person = "name" in values and (details or any(self._unit_cells(row)))
+        if "left_on" in values:
+            self._check_not_returned(row, values["left_on"])
         self._people.check(row.number, cells)
         if not is_person and values.keys().isdisjoint(MEMBER_KEYS):
             raise Rejected("no_person", "name", "The row does not say who it is. Add a name.")

@@ -15,8 +15,11 @@ from services.membership.importing.files.unit_names import (
     OtherUnit,
     Unit,
     UnitNames,
+    has_initial,
     is_misspelling,
+    may_mean,
     names_association,
+    stem_of,
 )
 from services.membership.member_details.member import HOME_KINDS
 
@@ -63,7 +66,11 @@ class Places:
         names = {association for _, association in cells}
         if len(names) > max(FEW_ASSOCIATIONS, cells.total() / 2):
             self._choices.reverse()
-        for pair, _ in cells.most_common():
+        stems = Counter[str]()
+        for (_, name), rows in cells.items():
+            stems[stem_of(name)] += rows
+        pairs = [pair for pair, _ in cells.most_common()]
+        for pair in sorted(pairs, key=lambda p: (has_initial(p[1]), -stems[stem_of(p[1])])):
             try:
                 self._places[pair] = self._resolve(*pair)
             except Rejected as rejection:
@@ -129,7 +136,7 @@ class Places:
             if is_misspelling(text, name, edits=0):
                 return self._create(code)
         known = self.names.local_names(branch) | planned
-        alike = [code for code, name in known.items() if is_misspelling(text, name, edits=1)]
+        alike = [code for code, name in known.items() if may_mean(text, name)]
         if not alike:
             return self._create(self._plan_association(text, branch))
         subject = f"{text}, {self.names.name_of(branch)}"

@@ -78,6 +78,8 @@ def _read_post(
             if name in POSTS and (where := _read_where(rest, place, places)):
                 return {"role": POSTS[name], **where}
     title = {"role": TITLE, "title": text[0].upper() + text[1:]}
+    if WORDS["branch"].fullmatch(words[-1]):
+        title["level"] = "branch"
     likeness = process.extractOne(" ".join(words), list(POSTS), scorer=fuzz.ratio)
     if likeness is None or likeness[1] < MIN_LIKENESS:
         return title
@@ -94,6 +96,9 @@ def _read_where(words: str, place: Place, places: Places) -> dict[str, str] | No
     words = WORDS["before_unit"].sub("", words)
     if words in LEVELS:
         return {"level": LEVELS[words]}
+    for kind in ("branch", "association"):
+        if WORDS[kind].fullmatch(words):
+            return {"level": kind}
     if branch := places.branch_of(place.unit):
         with suppress(ValueError):
             return {"unit": places.names.code_of(words, branch)}

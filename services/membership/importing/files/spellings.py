@@ -8,6 +8,8 @@ from pathlib import Path
 from infra.programme.current import PROGRAMME
 from infra.texts import CATALOGUES, TEXTS
 
+MAX_ABBREVIATED_PARTS = 3
+
 WORDS = {
     name: re.compile(pattern, re.IGNORECASE)
     for name, pattern in tomllib.loads(
@@ -18,6 +20,19 @@ WORDS = {
 
 def fold_words(text: str) -> str:
     return " ".join(re.findall(r"[^\W_]+", text.casefold()))
+
+
+def abbreviates(short: str, name: str) -> bool:
+    """Return whether `short` has the beginnings of the name's parts, as "Memb. no" has."""
+    parts = fold_words(short).split()
+    pattern = r"\w* ?".join([*parts, ""])
+    return len(parts) <= MAX_ABBREVIATED_PARTS and bool(re.fullmatch(pattern, fold_words(name)))
+
+
+def expand(short: str, known: Mapping[str, str]) -> str | None:
+    """Return the value of the known names that `short` abbreviates, if they have only one."""
+    values = {value for name, value in known.items() if abbreviates(short, name)}
+    return values.pop() if len(values) == 1 else None
 
 
 def _by_spelling(spellings: Mapping[str, Iterable[str]]) -> dict[str, str]:

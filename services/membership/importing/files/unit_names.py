@@ -5,6 +5,7 @@ import tomllib
 import unicodedata
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
+from contextlib import suppress
 from functools import lru_cache
 from pathlib import Path
 from typing import Any
@@ -13,6 +14,7 @@ from rapidfuzz import fuzz, process
 from rapidfuzz.distance import OSA
 
 from infra.spreadsheets.lists import list_some
+from services.membership.importing.files.spellings import abbreviates
 
 Unit = Mapping[str, Any]
 
@@ -26,6 +28,8 @@ AFFIXES = {
 
 SHORT_FORMS = {"falu": "falun"}
 CODE_WITH_NAME = re.compile(r"([0-9]{3,4}) (\D+)|(\D+) ([0-9]{3,4})")
+
+REMARK = re.compile(r" \(.*\)$")
 
 MIN_LIKENESS, SURE_LIKENESS = 65, 80
 MAX_SIMILAR = 3
@@ -94,9 +98,19 @@ class UnitNames:
         scores = self._similar(text, within)
         codes = list(scores)
         sure = [code for code in codes if scores[code] >= SURE_LIKENESS]
-        sure = [code for code in codes if is_misspelling(text, self.name_of(code), 1)] or sure
-        likely = sure[0] if len(sure) == 1 else None
+        sure = [code for code in codes if may_mean(text, self.name_of(code))] or sure
+        likely = sure[0] if len(sure) == 1 else self._branch_at_start(text, within)
         return likely, [code for code in codes if code != likely]
+
+    def _branch_at_start(self, text: str, within: str | None) -> str | None:
+        """Return the branch whose name is followed by words that we do not know."""
+        words = text.split()
+        for end in reversed(range(1, len(words))):
+            with suppress(ValueError):
+                code = self.code_of(" ".join(words[:end]), within)
+                is_branch = self.kind_of(code) == "branch" and not names_association(text)
+                return code if is_branch else None
+        return None
 
     def _find(self, text: str) -> list[Unit]:
         coded = self._units.get(text)
@@ -129,6 +143,7 @@ class UnitNames:
         # Two matching associations remain ambiguous.
         branches = [unit for unit in units if unit["kind"] == "branch"]
         exact = [unit for unit in units if _fold(unit["name"]) == folded]
+        exact = exact or [u for u in branches if _without_accents(_fold(u["name"])) == folded]
         return exact if branches and exact else units
 
     def _is_within(self, unit: Unit, code: str) -> bool:
@@ -155,6 +170,20 @@ class UnitNames:
 
 def names_association(text: str) -> bool:
     return bool(AFFIXES["association"].search(_fold(text)))
+
+
+def stem_of(name: str) -> str:
+    return min(sorted(_stems(name)), key=len)
+
+
+def has_initial(name: str) -> bool:
+    return any(len(word) == 1 and word.isalpha() for word in stem_of(name).split())
+
+
+def may_mean(text: str, name: str) -> bool:
+    """Return whether the text is the name misspelt, with a remark, or with an initial."""
+    is_short = has_initial(text) and abbreviates(stem_of(text), stem_of(name))
+    return is_short or is_misspelling(REMARK.sub("", text), REMARK.sub("", name), edits=1)
 
 
 def is_misspelling(text: str, name: str, edits: int) -> bool:

@@ -15,6 +15,7 @@ from infra.organisation.posts import POSTS
 from infra.organisation.tree import Tree
 from infra.programme.current import PROGRAMME
 from services.membership.importing.files.findings import SKIP, Finding, ask
+from services.membership.importing.files.places import LOCAL_KINDS
 from services.membership.importing.files.spellings import WORDS
 from services.membership.importing.rows.schemas import RegisterRow, RowPost, is_for_one
 from services.membership.member_details.confirmation import UndecidedMatch
@@ -50,6 +51,8 @@ class RowPosts:
             about = context.current()
             if member.status != "member":
                 yield Finding("former_post", "posts", detail)
+            elif post.level in LOCAL_KINDS and self.tree.check_known(unit).kind not in LOCAL_KINDS:
+                yield Finding("post_without_unit", "posts", detail)
             # An old file must give nobody their rights back.
             elif any(end and (row.post_started_on or end) <= end for end in ends):
                 yield Finding("post_ended", "posts", detail)

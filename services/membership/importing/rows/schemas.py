@@ -18,6 +18,8 @@ from services.membership.member_details.schemas import MemberPatch, MemberReques
 OWN_FIELDS = ("posts", "post_started_on", "is_name_partial", "has_left")
 """A row's fields that are no fields of a member."""
 
+LEAVE_FIELDS = ("left_on", "reason", "has_left")
+
 MEMBER_KEYS: tuple[str, ...] = ("id", "member_number", "email", "phone")
 if PROGRAMME.country.personal_number:
     MEMBER_KEYS = ("personal_number", *MEMBER_KEYS)

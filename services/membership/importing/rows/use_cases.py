@@ -31,7 +31,7 @@ from services.membership.importing.rows.matching import (
 )
 from services.membership.importing.rows.new_members import NewMembers
 from services.membership.importing.rows.posts import RowPosts
-from services.membership.importing.rows.schemas import RegisterRow
+from services.membership.importing.rows.schemas import LEAVE_FIELDS, RegisterRow
 from services.membership.importing.rows.stale_cells import StaleCells
 from services.membership.member_details.identities import (
     Duplicate,
@@ -47,7 +47,6 @@ from services.membership.member_details.vault import Vault
 from services.membership.register.fee_system.changes import PLAIN_FIELDS, delete_changes
 from services.membership.register.updates import GUARDED_FIELDS
 
-LEAVE_FIELDS = ("left_on", "reason", "has_left")
 MEMBERSHIP_FIELDS = ("unit", "joined_on", "source", "left_on", "reason")
 LEAVING = ("leaves", "no_leaving_day", "no_reason")
 """The causes of the findings about a leave."""

@@ -31,6 +31,14 @@ def read(header: str = "", **texts: str) -> Cells:
         ("Tel. hem", "phone"),
         ("Betalt 2026", "paid_until"),
         ("Utträdesår", "left_on"),
+        ("UTTR.DAT", "left_on"),
+        ("BET.ÅR", "paid_until"),
+        ("BET.DAT", None),
+        ("2026", "paid_until"),
+        ("Your full name", "name"),
+        ("Which local party do you belong to? (municipality)", "unit"),
+        ("Are you still a member?", "reason"),
+        ("Would you like a position?", None),
         ("Telefon anhörig", None),
         ("Tidigare uppdrag", None),
         ("Betaldatum", None),
@@ -52,7 +60,9 @@ def test_branch_column_wins_over_place_of_residence() -> None:
         *((text, DAY) for text in ("20190325", "190325", "43549", "25/3 2019", "3/25/2019")),
         *((text, DAY) for text in ("25.3.19", "25 mars 2019", "March 25th, 2019", "25-Mar-19")),
         *((text, "2019-03") for text in ("2019-03", "201903", "3/2019", "mars 2019", "mar-19")),
-        *((text, "2019") for text in ("2019", "ca 2019", "våren 2019", "2019-00-00")),
+        *((text, "2019") for text in ("2019", "ca 2019", "våren 2019", "2019-00-00", "-19")),
+        ("25/3 -19", DAY),
+        ("1/1/1970", None),
         *((text, None) for text in ("okänt", "2019-02-30", "1900-01-01", "0", "12")),
     ],
 )
@@ -75,6 +85,9 @@ def test_date_order_is_asked_only_if_unclear(other: str, day: int, is_asked: boo
     [
         ("Betalt", "2025", 2025, ["paid_year"]),
         ("Betalt", "2024, 2025", 2025, ["paid_year"]),
+        ("Betalt", "25", 2025, ["paid_year"]),
+        ("Betalt", "00", None, []),
+        ("2024", "swish", 2024, []),
         ("Betalt", "Ja", clock.today().year, ["paid_mark"]),
         ("Avgift 2024", "x", 2024, []),
         ("Avgift 2024", "300 kr", 2024, []),
@@ -105,9 +118,33 @@ def test_fee_is_paid_until_year_end(header: str, text: str, year: int, causes: l
         ({"reason": "På egen begäran."}, {"reason": "own_request"}),
         ({"reason": "inte avliden"}, {}),
         ({"reason": "Aktiv"}, {}),
+        ({"reason": "AVL"}, {"reason": "death"}),
+        ({"reason": "OBET 2 ÅR"}, {"reason": "unpaid"}),
+        ({"name": "Bo Ek †"}, {"name": "Bo Ek", "reason": "death"}),
+        ({"joined_on": "2019-03-25", "left_on": "2010-01-01"}, {"joined_on": DAY}),
+        ({"postal_code": "Male"}, {}),
         ({"interests": "Skola, klimat"}, {"interests": ["skola", "klimat"]}),
         ({"gender": "K"}, {"gender": "woman"}),
     ],
 )
 def test_cell_is_tidied_or_left_out(texts: dict, values: dict) -> None:
     assert read(**texts).values == values
+
+
+@pytest.mark.parametrize(
+    ("header", "text", "values"),
+    [
+        ("Aktiv", "Nej", {"has_left": True}),
+        ("Are you still a member?", "No, I have left", {"has_left": True}),
+        ("Are you still a member?", "TRUE", {}),
+        ("Status", "Obetald", {}),
+        ("Orsak", "Obetald", {"reason": "unpaid"}),
+    ],
+)
+def test_header_says_whether_cell_is_a_leave(header: str, text: str, values: dict) -> None:
+    cells = read(header, reason=text)
+    assert (cells.values, cells.findings) == (values, [])
+
+
+def test_short_date_gets_back_its_zero() -> None:
+    assert Days(["740209", "10402", "610316"], {}).read("10402", []).first == date(2001, 4, 2)

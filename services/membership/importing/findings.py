@@ -19,7 +19,15 @@ MAX_UNKNOWN_UNITS = 20
 MAX_EXAMPLES = 3
 MIN_WRONG_ROWS = 3
 
-WRONG_COLUMN = ("unreadable", "impossible", "repeated", "no_person", "no_unit", "same_person")
+WRONG_COLUMN = (
+    "unreadable",
+    "impossible",
+    "repeated",
+    "no_person",
+    "no_unit",
+    "same_person",
+    "replaced",
+)
 """If most rows have one of these causes, a column probably has the wrong field."""
 
 

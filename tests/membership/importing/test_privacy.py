@@ -37,7 +37,7 @@ def test_preview_that_reveals_a_match_is_in_both_logs(
 
 
 def test_memory_keeps_no_skipped_cell(database: Database, vault: Vault) -> None:
-    content = "Namn;E-post;Kommun\nBo Ek;bo@example.se;Hos Cia Berg".encode()
+    content = b"Namn;E-post;Kommun\nBo Ek;bo@example.se;Hos Cia Berg"
     upload = Upload(database, vault, content=content)
     [key] = [each for each in upload.preview().findings if "Cia Berg" in each]
 

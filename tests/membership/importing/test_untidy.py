@@ -239,3 +239,15 @@ def test_spellings_make_one_unit_and_are_not_asked_again(database: Database, upl
     upload(*lines).preview().apply()
     expected = {"Bräkne-Hoby": 4, "Enköpings S-förening": 1, "Enköping": 1, "Lund": 1}
     assert (homes(database), upload(*lines).preview().findings) == (expected, {})
+
+
+def test_spreadsheets_error_moves_nobody(database: Database, upload) -> None:
+    upload(HEADER, "1;Bo Ek;Lund;Dalby;").preview().apply()
+    done = upload(HEADER, "1;Bo Ek;Lund;#REF!;").preview()
+    assert (done.statuses, list(done.findings)) == (["unchanged"], ["unreadable:association"])
+
+
+def test_column_that_renames_most_members_is_called_wrong(upload) -> None:
+    upload(HEADER, *(f"{n};Bo Ek;Lund;;" for n in "123")).preview().apply()
+    done = upload(HEADER, *(f"{n};Ek {n};Lund;;" for n in "123")).preview()
+    assert done.findings["replaced:name"].is_wrong_column

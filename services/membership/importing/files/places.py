@@ -8,7 +8,7 @@ from itertools import count
 from typing import NamedTuple
 
 from infra.programme.current import PROGRAMME
-from infra.spreadsheets.cells import plain_number, restore_unit_code
+from infra.spreadsheets.cells import ERROR_VALUE, plain_number, restore_unit_code
 from services.membership.importing.files.findings import SKIP, Finding, Rejected, ask
 from services.membership.importing.files.spellings import WORDS
 from services.membership.importing.files.unit_names import (
@@ -129,6 +129,8 @@ class Places:
         return self._choose(Finding(cause, field, subject=text, choices=choices))
 
     def _look_up_local(self, text: str, branch: str) -> Place:
+        if ERROR_VALUE.fullmatch(text):
+            return self._create(None)
         with suppress(ValueError):
             return Place(self.names.code_of(text, branch))
         planned = {code: self.new[code]["name"] for code in self._new_in[branch]}

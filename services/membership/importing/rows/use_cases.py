@@ -193,6 +193,7 @@ class RegisterImport:
             row = replace(row, unit=member.unit)
         row, warnings = self.stale_cells.remove(member, row)
         self.findings[n] += warnings
+        had_number = member.member_number_mark is not None
         trimmed: RegisterRow | None = self._with_leave(n, row, member)
         while trimmed:
             try:
@@ -205,6 +206,10 @@ class RegisterImport:
                     return Outcome(member.id, member, problem=problem)
         if row.is_name_partial:
             self.findings[n].append(Finding("half_name", "name"))
+        # Any text passes as a name or a number, so nothing else would reveal a wrong column.
+        for name in self.changed_fields[member.id] if is_changed else ():
+            if name == "name" or (name == "member_number" and had_number):
+                self.findings[n].append(Finding("replaced", name))
         return Outcome(member.id, member, changed=is_changed)
 
     def _appoint(self, n: int, outcome: Outcome[Member], row: RegisterRow) -> Outcome[Member]:

@@ -130,6 +130,8 @@ def test_joiner_sees_the_same_with_and_without_a_match(session: Session, vault: 
         export: Any = export_member(session, vault, member.id, is_own=True)
         for row in export["address_changes"]:
             del row["at"]
+        for row in export["applications"]:
+            del row["sent_at"]
         export["member"] |= {"id": None, "personal": None}
         log = accesses_to_member(session, [member.id], Paging()).items
         seen.append((session.scalars(events).all(), export, log))

@@ -65,6 +65,13 @@ const ALL_ROUTES = [
     screen: () => import("./screens/members/duplicates/page.js"),
   },
   {
+    path: "/members/union-officials",
+    isAbsent: !programme.features.trade_unions,
+    title: "members.officials",
+    scope: "membership:personal",
+    screen: () => import("./screens/members/union_officials.js"),
+  },
+  {
     path: "/members/import",
     title: "import.title",
     scope: "membership:fees",

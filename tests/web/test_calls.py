@@ -155,7 +155,7 @@ def test_prospect_declines_is_brought_back_and_joins(page: Page, embedded: Syste
 
     answer(page, name, "Tackade nej")
     press(page, "Spara")
-    expect(page.get_by_text("Ingen väntar på dig.")).to_be_visible()
+    expect(page.get_by_text("Ingen väntar i den här listan.")).to_be_visible()
     assert figures(embedded, unit)["prospects_asked"] == before["prospects_asked"] + 1
     page.get_by_role("link", name="Klara 1").click()
     press(page, f"Öppna: {name}")
@@ -197,7 +197,7 @@ def test_welcome_is_recorded_and_undone_exactly(page: Page, embedded: System) ->
     check(page)
     page.get_by_role("textbox", name="Första uppdrag").fill("Koka kaffe")
     press(page, "Spara")
-    expect(page.get_by_text("Ingen väntar på dig.")).to_be_visible()
+    expect(page.get_by_text("Ingen väntar i den här listan.")).to_be_visible()
     assert figures(embedded, unit)["mentorships"] == before["mentorships"] + 1
     search(page, "nour")
     expect(row_of(page, name)).to_contain_text(

@@ -4,12 +4,17 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from infra.clock import today
-from tests.access.client import ok
+from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.web.conftest import check, expect_on_board, new_page, sign_in
 
 BRANCH = "2061"
 """Smedjebacken, which no other browser test uses."""
+
+OFFICIALS_BRANCH = "2082"
+"""Säter, which no other test uses."""
+
+CONSENT_AT = "2020-01-02T10:00:00Z"
 
 
 def press(page: Page, name: str) -> None:
@@ -86,3 +91,16 @@ def test_union_leader_works_with_a_workplace_and_contacts(
 
     expect_on_board(page, embedded, conversations=before + 14)
     expect(page.locator("a[href='/plan']")).to_have_count(0)
+
+
+def test_registrar_lists_the_union_officials(page: Page, embedded: System) -> None:
+    for name, is_official in {"Olga Ombud": True, "Mats Medlem": False}.items():
+        union = {"organisation": "Kommunal", "official": is_official, "consent_at": CONSENT_AT}
+        Member(embedded, OFFICIALS_BRANCH, name=name, union=union)
+    sign_in(page, embedded, "registrar", OFFICIALS_BRANCH)
+    page.goto("/members")
+    page.get_by_role("link", name="Fackliga uppdrag").click()
+
+    expect(page.get_by_role("row", name="Olga Ombud")).to_contain_text("Kommunal")
+    expect(page.get_by_text("Mats Medlem")).to_have_count(0)
+    check(page)

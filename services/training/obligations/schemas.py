@@ -24,7 +24,10 @@ class ObligationResponse:
     kind: Annotated[str, Word(*OBLIGATION_KINDS)]
     """The kind of training that the member is owed."""
     opened_on: date
-    """The day on which the member joined, or began their first elected post."""
+    """The day on which the member joined, or began their first elected post.
+
+    If only the month or the year of joining is known, this is its first day.
+    """
     due_on: date | None
     """The last day for the offer. Leader education has none."""
     offered_on: date | None

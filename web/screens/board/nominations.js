@@ -85,6 +85,7 @@ function holderFacts({ holders }) {
     holders[name] ? formatNumber(holders[name]) : null,
   ]);
   return html`${facts([[t("nominations.people"), formatNumber(holders.members)], ...shares, ...unknown])}
+    <p class="soft">${t("nominations.holders_about")}</p>
     ${shares.some(([, share]) => share === null) ? html`<p class="soft">${t("nominations.suppressed")}</p>` : nothing}`;
 }
 

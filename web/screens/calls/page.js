@@ -11,6 +11,7 @@ import { load, loadPages, part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
 import { COLUMNS, contactCell, nameOf, PURPOSES } from "../../subjects/calls/cells.js";
 import { openPerson } from "../../subjects/calls/person.js";
+import { placeName } from "../../subjects/posts/holders.js";
 import { t } from "../../texts/app/index.js";
 import { addresses, programme } from "../../texts/programme.js";
 import { readCounts, waiting } from "./counts.js";
@@ -115,7 +116,7 @@ export default function calls({ session, unit, query }) {
 
   return () => {
     const { value } = counts;
-    const subtitle = value ? t("calls.subtitle", { count: waiting(value), unit: unit.name }) : unit.name;
+    const subtitle = value ? t("calls.subtitle", { count: waiting(value), unit: placeName(unit) }) : unit.name;
     const spam = button(t("calls.spam"), addressWith({ list: "requests" }), { icon: "trash", variant: "tertiary" });
     const content = html`${listTabs(search.text ? null : list, value)}${search.box()}${search.text ? search.results(hits) : rows()}`;
     const foot = html`<div class="heading">

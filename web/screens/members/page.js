@@ -12,6 +12,7 @@ import { WORD_KINDS } from "../../subjects/mail/selection.js";
 import { placeName } from "../../subjects/posts/holders.js";
 import { t } from "../../texts/app/index.js";
 import { compareTexts } from "../../texts/formats.js";
+import { isInUse } from "../../texts/programme.js";
 import { columnsOf, unitLabel } from "./columns.js";
 import { MemberList } from "./list.js";
 import { actionBar } from "./list_actions.js";
@@ -106,10 +107,15 @@ function heading(list) {
     ${button(t("members.to_duplicates"), addressOf("/members/duplicates"))}
     ${button(t("members.to_import"), addressOf("/members/import"))}`;
   const add = button(t("members.new"), () => registerMember(list), { variant: "primary", icon: "plus" });
+  const officials =
+    isInUse("union") && list.may("membership:personal")
+      ? button(t("members.officials"), addressOf("/members/union-officials"))
+      : nothing;
   return {
     title: t("members.title"),
     subtitle: count === undefined ? list.unit.name : t("members.in_unit", { count, unit: placeName(list.unit) }),
-    actions: list.may("membership:join") && html`${list.may("membership:write") ? forRegistrar : nothing}${add}`,
+    actions:
+      list.may("membership:join") && html`${officials}${list.may("membership:write") ? forRegistrar : nothing}${add}`,
   };
 }
 

@@ -95,13 +95,20 @@ const nearest = (unit) => (sessions) => {
 const deadline = ({ due_on }) =>
   due_on && html`${dayCell(due_on)} ${due_on < today() ? tag(t("courses.late"), "warning") : nothing}`;
 
+/**
+ * A new member's `opened_on` is not shown: it is only the first possible day, if the register has a month or a year.
+ * @type {(filter: Filter) => Column<Owed>}
+ */
+const dayColumn = ({ kind, stage }) => {
+  if (stage === "offered") return { label: t("courses.offered_on"), cell: (each) => dayCell(each.offered_on) };
+  if (kind === "leader_education") return { label: t("courses.owed_since"), cell: (each) => dayCell(each.opened_on) };
+  return { label: t("courses.offer_by"), cell: deadline };
+};
+
 /** @type {(filter: Filter, unit: Unit) => Column<Owed>[]} */
-const columns = ({ stage }, unit) => [
+const columns = (filter, unit) => [
   { label: t("calls.name"), cell: (each) => withUnit(personLink(each.member_id, each.name), each.unit, unit) },
-  { label: t("courses.owed_since"), cell: (each) => dayCell(each.opened_on) },
-  stage === "owed"
-    ? { label: t("courses.offer_by"), cell: deadline }
-    : { label: t("courses.offered_on"), cell: (each) => dayCell(each.offered_on) },
+  dayColumn(filter),
 ];
 
 /**

@@ -81,10 +81,11 @@ export default {
   "calls.list.fees": "Fees",
   "calls.list.leaving": "Want to leave",
   "calls.list.done": "Done",
-  "calls.empty.prospects": "Nobody is waiting for you. People who leave their number on the public page appear here.",
+  "calls.empty.prospects":
+    "Nobody is waiting in this list. People who leave their number on the public page appear here.",
   "calls.empty.newcomers":
-    "Nobody is waiting for you. New members stay here until they have had what you promise them.",
-  "calls.empty.fees": "Nobody is waiting for you. Members appear here 30 days before their fee runs out.",
+    "Nobody is waiting in this list. New members stay here until they have had what you promise them.",
+  "calls.empty.fees": "Nobody is waiting in this list. Members appear here 30 days before their fee runs out.",
   "calls.empty.leaving": "Nobody has said that they want to leave {party.the}.",
   "calls.empty.done": "People who got a call or an offer in the last 30 days appear here.",
   "calls.about.leaving": "Ask the keeper of the register to end the membership. The row then disappears.",
@@ -1115,8 +1116,8 @@ export default {
   "import.type_ended": "Type how many memberships are to end",
   "import.wrong_ended": "That is not how many the file ends. Cancel if the file is wrong.",
   "import.rejected": {
-    one: "{count} row has errors and is not imported. Download it, correct it, and upload it by itself.",
-    other: "{count} rows have errors and are not imported. Download them, correct them, and upload them by themselves.",
+    one: "{count} row is not imported. If it belongs here, download it, correct it, and upload it by itself.",
+    other: "{count} rows are not imported. If they belong here, download them, correct them, and upload them again.",
   },
   "import.download": "Download rejected rows",
   "import.rejected_name": "rejected-rows.csv",
@@ -1744,6 +1745,11 @@ export default {
   "members.export_too_many": "An export has at most {limit} people. Choose {district.a} or a smaller list.",
   "members.exported": "The file is downloaded.",
   "members.file": "members",
+  "members.officials": "Union officials",
+  "members.officials_none":
+    "No union office is recorded. Members state theirs on their own pages, or you do on their page.",
+  "members.officials_about":
+    "Only those whose office is recorded are listed, so there may be more. They can see that you have read the list.",
   "members.to_duplicates": "Duplicates",
   "members.to_import": "Import",
   "members.new": "New member",
@@ -1781,6 +1787,8 @@ export default {
   "nominations.elect_title": "Elected post for {name}",
   "nominations.from": "Elected from",
   "nominations.holders": "Those elected today",
+  "nominations.holders_about":
+    "Only recorded elections count here. A post under Officers counts once its election is recorded.",
   "nominations.no_rights": "An election gives no access to Samtal. You give that under Officers.",
   "nominations.people": "People",
   "nominations.refused.taken": "Somebody holds that post at that time. End it first, or number the seats: Member 2.",
@@ -2216,7 +2224,7 @@ export default {
   "posts.address.goes_to": "The invitation goes to",
   "posts.address.import": "The address was changed on {time} in an import, by {who}.",
   "posts.address.is": "The e-mail address is",
-  "posts.address.joining": "The member joined on {time} by the form that anybody can fill in.",
+  "posts.address.joining": "The details came on {time} by the form that anybody can fill in.",
   "posts.address.lower": "Somebody with fewer rights than you created or changed this record in the last 90 days.",
   "posts.address.lower_advice":
     "Whoever reads the invitation gets the access. Check the address with the member, in person or on a number that you already have.",
@@ -2391,7 +2399,8 @@ export default {
     "The figures show what was reported in Samtal. “Not reported” means that there is no record, not that nothing happened. “This year” and “now” mean the report's year and last day.",
   "report.about_panel":
     "From the wave that closed on {day}. Under each share are the number of answers and the margin of error (95 % confidence interval).",
-  "report.about_trends": "Members are counted at the end of each period, the rest during it.",
+  "report.about_trends":
+    "Members are counted at the end of each period, the rest during it. The time before an import is worked out from the file, and lacks those who were not in it.",
   "report.about_units":
     "In alphabetical order. The sum can differ from the total, which also includes what was done jointly.",
   "report.all": "All reports",

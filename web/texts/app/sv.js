@@ -79,9 +79,10 @@ export default {
   "calls.list.fees": "Avgifter",
   "calls.list.leaving": "Vill lämna",
   "calls.list.done": "Klara",
-  "calls.empty.prospects": "Ingen väntar på dig. Den som lämnar sitt nummer på den öppna sidan hamnar här.",
-  "calls.empty.newcomers": "Ingen väntar på dig. Nya medlemmar står här tills de har fått det som ni lovar dem.",
-  "calls.empty.fees": "Ingen väntar på dig. Medlemmar hamnar här 30 dagar innan avgiften går ut.",
+  "calls.empty.prospects": "Ingen väntar i den här listan. Den som lämnar sitt nummer på den öppna sidan hamnar här.",
+  "calls.empty.newcomers":
+    "Ingen väntar i den här listan. Nya medlemmar står här tills de har fått det som ni lovar dem.",
+  "calls.empty.fees": "Ingen väntar i den här listan. Medlemmar hamnar här 30 dagar innan avgiften går ut.",
   "calls.empty.leaving": "Ingen har sagt att de vill lämna {party.the}.",
   "calls.empty.done": "Här står de som har fått ett samtal eller ett erbjudande de senaste 30 dagarna.",
   "calls.about.leaving": "Be den som sköter medlemsregistret att avsluta medlemskapet. Sedan försvinner raden.",
@@ -1107,8 +1108,8 @@ export default {
   "import.type_ended": "Skriv hur många medlemskap som ska avslutas",
   "import.wrong_ended": "Det är inte så många som filen avslutar. Avbryt om filen är fel.",
   "import.rejected": {
-    one: "{count} rad har fel och läses inte in. Hämta den, rätta den och ladda upp den för sig.",
-    other: "{count} rader har fel och läses inte in. Hämta dem, rätta dem och ladda upp dem för sig.",
+    one: "{count} rad läses inte in. Om den ska med kan du hämta den, rätta den och ladda upp den för sig.",
+    other: "{count} rader läses inte in. Om de ska med kan du hämta dem, rätta dem och ladda upp dem för sig.",
   },
   "import.download": "Hämta avvisade rader",
   "import.rejected_name": "avvisade-rader.csv",
@@ -1735,6 +1736,11 @@ export default {
   "members.export_too_many": "En export har högst {limit} personer. Välj {district.a} eller en mindre lista.",
   "members.exported": "Filen är hämtad.",
   "members.file": "medlemmar",
+  "members.officials": "Fackliga uppdrag",
+  "members.officials_none":
+    "Inget fackligt uppdrag är inlagt. Medlemmen anger det på sina sidor, eller du på medlemmens sida.",
+  "members.officials_about":
+    "Bara de som har sitt uppdrag inlagt visas, så det kan finnas fler. De kan se att du har läst listan.",
   "members.to_duplicates": "Dubbletter",
   "members.to_import": "Importera",
   "members.new": "Ny medlem",
@@ -1772,6 +1778,8 @@ export default {
   "nominations.elect_title": "Förtroendeuppdrag för {name}",
   "nominations.from": "Vald från",
   "nominations.holders": "De förtroendevalda i dag",
+  "nominations.holders_about":
+    "Här räknas bara registrerade val. Ett uppdrag under Ansvariga räknas när valet är registrerat.",
   "nominations.no_rights": "Ett val ger ingen behörighet i Samtal. Den ger du under Ansvariga.",
   "nominations.people": "Personer",
   "nominations.refused.taken": "Någon har redan det uppdraget då. Avsluta det först, eller numrera: Ledamot 2.",
@@ -2201,7 +2209,7 @@ export default {
   "posts.address.goes_to": "Inbjudan går till",
   "posts.address.import": "Adressen ändrades {time} i en import, av {who}.",
   "posts.address.is": "E-postadressen är",
-  "posts.address.joining": "Medlemmen gick med {time} via formuläret som vem som helst kan fylla i.",
+  "posts.address.joining": "Uppgifterna kom {time} via formuläret som vem som helst kan fylla i.",
   "posts.address.lower": "Någon med lägre behörighet än du har lagt in eller ändrat medlemmen de senaste 90 dagarna.",
   "posts.address.lower_advice":
     "Den som läser inbjudan får behörigheten. Stäm av adressen med medlemmen, på plats eller på ett nummer som du redan har.",
@@ -2375,7 +2383,8 @@ export default {
     "Siffrorna visar vad som har rapporterats i Samtal. ”Ej rapporterat” betyder att uppgift saknas, inte att inget har hänt. ”I år” och ”nu” avser rapportens år och sista dag.",
   "report.about_panel":
     "Från omgången som avslutades {day}. Under varje andel står antalet svar och felmarginalen (95 % konfidensintervall).",
-  "report.about_trends": "Medlemmar räknas vid periodens slut, det övriga under perioden.",
+  "report.about_trends":
+    "Medlemmar räknas vid periodens slut, det övriga under perioden. Tiden före en inläsning räknas ut från filen, och saknar dem som inte stod i den.",
   "report.about_units":
     "I bokstavsordning. Summan kan skilja sig från helheten, där också det som har gjorts gemensamt ingår.",
   "report.all": "Alla rapporter",

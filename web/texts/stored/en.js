@@ -28,6 +28,7 @@ export default {
   "purpose.spam": "Removing spam",
   "purpose.support": "Support for the unit",
   "purpose.tasks": "Volunteer tasks",
+  "purpose.union_officials": "List of union officials",
   "purpose.union": "Contact about union work",
   "wheel.title": "Yearly plan",
 };

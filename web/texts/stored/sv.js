@@ -28,6 +28,7 @@ export default {
   "purpose.spam": "Rensning av skräp",
   "purpose.support": "Stöd till enheten",
   "purpose.tasks": "Ideella uppdrag",
+  "purpose.union_officials": "Lista över fackligt förtroendevalda",
   "purpose.union": "Kontakt om fackligt arbete",
   "wheel.title": "Årshjul",
 };

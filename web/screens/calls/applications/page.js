@@ -9,6 +9,7 @@ import { button, card, empty, mailLink, page, phoneLink } from "../../../parts/l
 import { loadPages, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
+import { placeName } from "../../../subjects/posts/holders.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay } from "../../../texts/formats.js";
 import { storedText } from "../../../texts/stored/index.js";
@@ -90,7 +91,7 @@ export default function applications({ unit }) {
   });
   const heading = {
     title: t("applications.title"),
-    subtitle: t("applications.about", { unit: unit.name }),
+    subtitle: t("applications.about", { unit: placeName(unit) }),
     actions: posterButton(unit),
   };
   const list = () => part(waiting, ({ items, more }) => table.view(items, { total, more }));

@@ -1,0 +1,45 @@
+/** `/members/union-officials`: the members who hold an office in their union. */
+
+/** @import { Screen } from "../../types.js" */
+import { get } from "../../api/client.js";
+import { addressOf } from "../../parts/address.js";
+import { html } from "../../parts/html.js";
+import { card, empty, page } from "../../parts/layout.js";
+import { loadPages, part } from "../../parts/loading.js";
+import { Table } from "../../parts/table.js";
+import { personLink, withUnit } from "../../subjects/posts/cells.js";
+import { t } from "../../texts/app/index.js";
+import { storedText } from "../../texts/stored/index.js";
+
+/** Members read this in their access log. */
+const purpose = storedText("purpose.union_officials");
+
+/** @type {Screen} */
+export default function unionOfficials({ unit }) {
+  const list = loadPages((cursor) =>
+    get("/membership/members", {
+      query: { unit: unit.code, status: "member", union_official: true, limit: 50, cursor },
+      purpose,
+    }),
+  );
+  /** @type {Table<Membership["ShownMemberResponse"]>} */
+  const table = new Table({
+    label: t("members.officials"),
+    key: (member) => member.id,
+    empty: empty(t("members.officials_none")),
+    columns: [
+      {
+        label: t("members.column.name"),
+        cell: (member) => withUnit(personLink(member.id, member.personal?.name), member.unit, unit),
+      },
+      { label: t("background.union"), cell: (member) => member.personal?.union?.organisation },
+    ],
+  });
+  const heading = {
+    title: t("members.officials"),
+    subtitle: unit.name,
+    back: { label: t("members.title"), address: addressOf("/members") },
+  };
+  const rows = () => part(list, ({ items, more }) => table.view(items, { more }));
+  return () => page(heading, html`${card({}, rows())}<p class="soft">${t("members.officials_about")}</p>`);
+}

@@ -1745,7 +1745,6 @@ export default {
   "members.export_too_many": "An export has at most {limit} people. Choose {district.a} or a smaller list.",
   "members.exported": "The file is downloaded.",
   "members.file": "members",
-  "members.officials": "Union officials",
   "members.officials_none":
     "No union office is recorded. Members state theirs on their own pages, or you do on their page.",
   "members.officials_about":

@@ -1736,7 +1736,6 @@ export default {
   "members.export_too_many": "En export har högst {limit} personer. Välj {district.a} eller en mindre lista.",
   "members.exported": "Filen är hämtad.",
   "members.file": "medlemmar",
-  "members.officials": "Fackliga uppdrag",
   "members.officials_none":
     "Inget fackligt uppdrag är inlagt. Medlemmen anger det på sina sidor, eller du på medlemmens sida.",
   "members.officials_about":

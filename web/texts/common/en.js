@@ -206,6 +206,7 @@ export default {
   "meetings.templates": "Templates",
   "meetings.to": "To",
 
+  "members.officials": "Union officials",
   "members.title": "Members",
 
   "overview.title": "Overview",

@@ -206,6 +206,7 @@ export default {
   "meetings.templates": "Mallar",
   "meetings.to": "Till",
 
+  "members.officials": "Fackliga uppdrag",
   "members.title": "Medlemmar",
 
   "overview.title": "Översikt",

@@ -12,7 +12,7 @@ from infra.security.scopes import INCLUDED_SCOPES, SCOPES
 from tests.attacks.over_rpc import BOTH_WAYS, RpcApi
 from tests.contract.api import Api, Operation
 from tests.contract.client import Answer
-from tests.contract.given import Given
+from tests.contract.given import Given, example_of
 
 OPEN = {
     "/health/live",
@@ -140,6 +140,10 @@ ELSEWHERE = ("stockholms-lan", "1281", "nowhere", "se", "")
 """Unit codes that are outside the test data or do not exist."""
 
 
+def needed_scopes(op: Operation) -> str:
+    return f"{op.scope or ''} {example_of(op).extra_scope}".strip()
+
+
 def place(op: Operation) -> str:
     """Return the route's method and path, without the service name."""
     return f"{op.method} {op.path}"
@@ -248,7 +252,7 @@ def test_unit_parameter_defaults_to_the_unit_in_the_token(given: Given, api: Api
     for op in lists:
         if place(op) not in FROM_ANY_UNIT:
             query = {name: value for name, value in given.query(op).items() if name != "unit"}
-            token = api.token(op.scope or "", given.home)
+            token = api.token(needed_scopes(op), given.home)
             implicit = api.send(op, query=query, token=token)
             explicit = api.send(op, query={**query, "unit": given.home}, token=token)
             assert implicit.status_code == 200, f"{op}: {implicit.text}"
@@ -278,7 +282,7 @@ def test_branch_token_cannot_list_district_wide_data(given: Given, api: Api) -> 
     lists = [op for op in api.operations if "unit" in op.query and place(op) not in FROM_ANY_UNIT]
     assert lists
     for op in lists:
-        token, path = api.token(str(op.scope), "1280"), given.path_values(op)
+        token, path = api.token(needed_scopes(op), "1280"), given.path_values(op)
         assert refused(api.send(op, path, query={"unit": "skane"}, token=token)), str(op)
         assert api.send(op, path, query={"unit": "1280"}, token=token).status_code == 200, str(op)
 

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from itertools import chain
 from typing import Any
 
+from infra.validation import partial_dates
 from tests.contract.api import JSON_TYPES, Operation, Schema, types
 from tests.contract.given.values import INSTEAD, TOMORROW
 
@@ -192,7 +193,7 @@ def wrong_texts(schema: Schema, name: str, good: str, closed: str) -> Iterator[s
         bare = good.replace("-", "")
         others = (bare, f"{{{good}}}", f"urn:uuid:{good}", f"{good}\n", f"{good[:-1]}١")
         yield from ("", f"{MARK}id", *others)
-    elif form == "date":
+    elif form == "date" or schema.get("pattern") == partial_dates.PATTERN:
         future = () if name in MAY_BE_FUTURE else (str(TOMORROW), "9999-12-31")
         yield from ("", f"{MARK}day", *NO_DAYS, *future)
     elif form == "date-time":

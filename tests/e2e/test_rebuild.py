@@ -60,11 +60,15 @@ def register_members(system: System, count: int) -> None:
 
 
 def boards(system: System) -> dict[str, Any]:
-    """Return the goals of the party, a district and the branches with reports."""
-    return {
-        unit: system.call("GET", "metrics", f"/goals?unit={unit}&year={YEAR}").json()["goals"]
-        for unit in ("SE", "skane", *UNITS)
-    }
+    """Return the goals of the party, a district and the branches with reports.
+
+    Commitments are left out, since a job judges them some time after the reports.
+    """
+    result = {}
+    for unit in ("SE", "skane", *UNITS):
+        goals = system.call("GET", "metrics", f"/goals?unit={unit}&year={YEAR}").json()["goals"]
+        result[unit] = [goal for goal in goals if goal["counts"] != "commitments"]
+    return result
 
 
 def conversations(system: System) -> int:

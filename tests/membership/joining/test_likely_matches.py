@@ -292,7 +292,7 @@ def test_erasing_the_earlier_record_releases_the_confirmation(
     assert session.scalar(select(LikelyMatch)) is None
 
 
-def test_undoing_a_match_restores_the_address_also_in_the_fee_system(
+def test_undone_match_restores_the_address_in_the_fee_system(
     session: Session, vault: Vault
 ) -> None:
     earlier, tree = register(session, vault, birth_date=BORN, street="Torget 1"), lock_tree(session)
@@ -341,7 +341,7 @@ def test_undoing_a_match_with_a_former_member_restores_the_counters(
 
 
 @pytest.mark.parametrize("way", ["approval", "rejoin"])
-def test_officer_who_can_infer_a_match_is_in_the_earlier_members_log(
+def test_earlier_members_log_names_who_could_infer_the_match(
     session: Session, vault: Vault, way: str
 ) -> None:
     earlier = register(session, vault, unit="0180", birth_date=BORN)

@@ -16,6 +16,7 @@ from infra.organisation.departures import JoinedData, LeftData
 from infra.organisation.merges import MergeData
 from infra.organisation.units import UnitData
 from infra.validation.fields import Code, Count, Day, Flag, Id, Text, UnitCode, Word
+from infra.validation.partial_dates import PartialDay
 from infra.validation.schema import schema_of
 from services.metrics.counting import schemas as counting_schemas
 from services.metrics.counting.schemas import ConversationData, ObligationData, TransferredData
@@ -68,6 +69,7 @@ GOOD: dict[type, st.SearchStrategy[Any]] = {
     Day: st.dates(date(2014, 12, 30)).map(str),
     Flag: st.booleans(),
     Id: UUIDS,
+    PartialDay: st.builds(lambda day, end: str(day)[:end], st.dates(), st.sampled_from([4, 7, 10])),
     Text: st.text(min_size=1, max_size=40),
     fields.String: st.text(min_size=1, max_size=40),
 }

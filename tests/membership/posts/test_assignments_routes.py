@@ -127,14 +127,14 @@ def test_registrar_neither_shapes_the_organisation_nor_names_recipients(
         )
 
 
-def test_import_rejects_only_the_row_of_the_holder(membership: Client) -> None:
+def test_import_leaves_out_only_the_holders_address(membership: Client) -> None:
     (chair, _), (_, token) = sign_in(membership, "chair"), sign_in(membership, "registrar")
     ids = (chair["member_id"], membership.post_member()["id"])
     items = [{"id": each, "email": f"{each}@example.se"} for each in ids]
 
     statuses = membership.import_rows(*items, token=token)
 
-    assert statuses == ["rejected", "changed"]
+    assert statuses == ["exists", "changed"]
 
 
 def test_member_who_shares_an_address_receives_no_reports(membership: Client) -> None:

@@ -42,9 +42,6 @@ OF_CURRENT: dict[str, Change] = {
     "leave": Changes.leave,
     "transfer": Changes.transfer,
     "correction": lambda do, holder: do.correct(holder, joined_on=date(2024, 1, 1)),
-    "imported address": lambda do, holder: do.apply_row(holder, email="ny@example.se"),
-    "imported unit": lambda do, holder: do.apply_row(holder, unit="1281"),
-    "imported leave": lambda do, holder: do.apply_row(holder, left_on=str(LEFT), reason="unpaid"),
     "merged away": lambda do, holder: do.merge(holder, OTHER),
     "merged into": lambda do, holder: do.merge(OTHER, holder),
 }
@@ -57,6 +54,7 @@ OF_FORMER: dict[str, Change] = {
 }
 OF_MERGED: dict[str, Change] = {"void merge": Changes.void_merge}
 CHANGES = OF_CURRENT | OF_FORMER | OF_MERGED
+LEAVE_CELLS = {"left_on": str(LEFT), "reason": "unpaid"}
 
 
 @pytest.fixture
@@ -105,6 +103,25 @@ def test_only_who_could_appoint_changes_a_holder(do: Changes, name: str) -> None
     assert published_events(do.database) == before
     with acting(above, "skane", "chair"):
         CHANGES[name](do, holder)
+
+
+@pytest.mark.parametrize("cells", [{"email": "ny@example.se"}, {"unit": "1281"}, LEAVE_CELLS])
+def test_only_who_could_appoint_imports_a_holders_cells(do: Changes, cells: dict[str, str]) -> None:
+    holder = officer(do.database, do.vault, "registrar", "skane")
+    below, above = (officer(do.database, do.vault, "chair", unit) for unit in ("1280", "skane"))
+    before = published_events(do.database)
+
+    for caller in (
+        acting(uuid4(), "SE", "registrar", reach="SE"),
+        acting(below, "1280", "chair", reach="SE"),
+        as_system("membership:write", "membership:personal"),
+    ):
+        with caller:
+            assert do.apply_row(holder, **cells) == "exists"
+
+    assert published_events(do.database) == before
+    with acting(above, "skane", "chair"):
+        assert do.apply_row(holder, **cells) == "changed"
 
 
 def test_holder_changes_own_address_but_moves_no_post(do: Changes) -> None:
@@ -167,7 +184,7 @@ def test_recipients_of_reports_hold_a_post_in_the_party(do: Changes, has_report:
 REMOVALS: dict[str, Change] = {
     "end": lambda do, chair: end_post(do.database, chair),
     "void": lambda do, chair: void_post(do.database, chair),
-    **{name: OF_CURRENT[name] for name in ("leave", "imported leave", "merged away")},
+    **{name: OF_CURRENT[name] for name in ("leave", "merged away")},
 }
 
 
@@ -182,6 +199,15 @@ def test_only_the_operator_removes_the_last_chair(do: Changes, name: str) -> Non
 
     with as_system("membership:appoint"):
         REMOVALS[name](do, first)
+
+
+def test_import_leaves_out_the_last_chairs_leave(do: Changes) -> None:
+    chair = officer(do.database, do.vault, "chair", "SE")
+
+    with acting(chair, "SE", "chair", reach="SE"):
+        assert do.apply_row(chair, **LEAVE_CELLS) == "exists"
+    with as_system("membership:appoint"):
+        assert do.apply_row(chair, **LEAVE_CELLS) == "changed"
 
 
 def test_vice_chair_counts_as_the_last_chair(do: Changes) -> None:

@@ -52,6 +52,7 @@ NOT_ENCRYPTED = {
     "interest_key.person_mark",
     "application.email_mark",
     "application.first_name_mark",
+    "application.sign_in_mark",
     *(f"import_row.{name}" for name in ROW_INDEXES),
     "erased_index.mark",
     "follow_up.digest",

@@ -16,6 +16,7 @@ from bench import (
     importing,
     latency,
     mailing,
+    mailing_rate,
     page,
     posting,
     register,
@@ -38,6 +39,7 @@ PARTS = {
     "screens": screens,
     "register": register,
     "mailing": mailing,
+    "mailing-rate": mailing_rate,
     "election": election,
     "growth": growth,
 }

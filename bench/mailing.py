@@ -19,6 +19,7 @@ from bench.results import Results, Row, limit_row
 from bench.system import BRANCHES, System, start_system
 from infra import clock
 from infra.config import SERVICES
+from infra.mail_settings import DEFAULT_RATE
 from tests.servers import free_ports
 from tests.servers.smtp import SmtpServer
 from tests.support import process
@@ -52,12 +53,12 @@ class Arrivals:
         return self
 
 
-def measure(home: Path) -> Results:
-    members = int(os.environ.get("BENCH_MEMBERS") or MEMBERS)
+def measure(home: Path, members: int = MEMBERS, rate: int = DEFAULT_RATE) -> Results:
+    members = int(os.environ.get("BENCH_MEMBERS") or members)
     write_register(home / "members.csv", members)
     with SmtpServer(home / "smtp", free_ports(1)[0]) as smtp:
         with (
-            start_system(home, SERVICES, smtp.env) as system,
+            start_system(home, SERVICES, smtp.env | {"SAMTAL_MAIL_RATE": str(rate)}) as system,
             (smtp.folder / "received").open("rb") as file,
         ):
             command = ["import", "members", str(home / "members.csv")]

@@ -2,12 +2,13 @@
 
 import re
 from dataclasses import dataclass, field
+from datetime import timedelta
 from email.headerregistry import Address
 from email.utils import parseaddr
+from typing import NamedTuple
 from urllib.parse import unquote, urlsplit
 
 from environs import Env
-from marshmallow.validate import Range
 
 from infra.errors import ConfigError
 from infra.programme.current import PROGRAMME
@@ -17,6 +18,14 @@ SMTP_PORTS = {"smtp": 587, "smtps": 465, "smtp+plain": 25}
 DEFAULT_NAME = PROGRAMME.root.name
 IMAP_PORTS = {"imaps": 993}
 ASCII_ADDRESS = re.compile(r"[\w+-]+(\.[\w+-]+)*@[\w-]+(\.[\w-]+)*", re.ASCII)
+DEFAULT_RATE, MAX_RATE = 100, 10_000
+RATE = re.compile(r"([0-9]{1,9})(?:/(s|min|h|d))?")
+PERIODS = {"min": timedelta(minutes=1), "h": timedelta(hours=1), "d": timedelta(days=1)}
+
+
+class Quota(NamedTuple):
+    messages: int
+    period: timedelta
 
 
 @dataclass(frozen=True)
@@ -33,11 +42,15 @@ class MailServer:
 
 @dataclass(frozen=True)
 class MailSettings:
-    """Without `smtp`, messages go to a local Maildir. `rate` is in messages a second, or 0."""
+    """Without `smtp`, messages go to a local Maildir.
+
+    `rate` is in messages a second for each process, or 0. `quota` is for all replicas together.
+    """
 
     smtp: MailServer | None
     sender: Address
     rate: int
+    quota: Quota | None
     bounce_address: Address | None
     bounce_mailbox: MailServer | None
 
@@ -64,12 +77,27 @@ def read_mail_settings(env: Env, smtp_url: str | None, bounce_url: str | None) -
         raise ConfigError(
             "SAMTAL_BOUNCE_URL and SAMTAL_BOUNCE_ADDRESS go together: set both, or neither"
         )
+    rate, quota = _read_rate(env)
     return MailSettings(
         smtp=_parse_server("SAMTAL_SMTP_URL", smtp_url, SMTP_PORTS),
         sender=sender or Address(DEFAULT_NAME, "samtal", "localhost"),
-        rate=env.int("SAMTAL_MAIL_RATE", 100, validate=Range(0, 10_000)),
+        rate=rate,
+        quota=quota,
         bounce_address=bounce_address,
         bounce_mailbox=_parse_server("SAMTAL_BOUNCE_URL", bounce_url, IMAP_PORTS),
+    )
+
+
+def _read_rate(env: Env) -> tuple[int, Quota | None]:
+    if match := RATE.fullmatch(env.str("SAMTAL_MAIL_RATE", str(DEFAULT_RATE)).strip()):
+        messages, period = int(match[1]), PERIODS.get(match[2])
+        if messages and period:
+            return DEFAULT_RATE, Quota(messages, period)
+        if messages <= MAX_RATE:
+            return messages, None
+    raise ConfigError(
+        f"SAMTAL_MAIL_RATE is not a rate. Write whole messages a second, up to {MAX_RATE}, "
+        "or a quota such as 30/min, 500/h or 2000/d."
     )
 
 

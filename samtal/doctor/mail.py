@@ -28,6 +28,11 @@ def check_server(status: Json) -> str:
     if problem := status["problem"]:
         remedy = f"that mail can write to {mailbox}" if mailbox else "it and SAMTAL_SMTP_URL"
         raise click.ClickException(f"{problem.rstrip('.')}. Check {remedy}: {GUIDE}")
+    if (pause := status["pause"]) and pause["reason"] == "refusing":
+        raise click.ClickException(
+            f'has refused all mail since {pause["since"]}: "{pause["reply"]}". Sending goes on by '
+            f"itself. Compare the server's limits with SAMTAL_MAIL_RATE: {GUIDE}"
+        )
     if mailbox:
         return f"none: nothing is sent, and messages stay in {mailbox}. To send, {GUIDE}"
     return "accepts mail's connection"
@@ -35,6 +40,8 @@ def check_server(status: Json) -> str:
 
 def check_waiting(status: Json) -> str:
     text = f"{status['waiting']} deliveries, the oldest for {status['wait_seconds'] // 60:.0f} min"
+    if (pause := status["pause"]) and pause["reason"] == "quota":
+        return f"{text}. SAMTAL_MAIL_RATE holds mailings back until {pause['until']}"
     if status["wait_seconds"] > MAX_WAIT_SECONDS:
         raise click.ClickException(f"{text}. Check the mail server, SAMTAL_MAIL_RATE and the log")
     return text if status["waiting"] or status["wait_seconds"] else "none"

@@ -25,10 +25,11 @@ from infra.database import Database
 from infra.errors import NotFound, Unavailable
 from infra.mail_settings import read_mail_settings
 from infra.organisation.tree import Node, Tree
-from services.mail.messages.deliveries import Delivery, any_due
+from services.mail.messages.deliveries import Delivery
 from services.mail.messages.kinds import BULK
 from services.mail.messages.models import new_message
 from services.mail.sending.preparation import prepare_messages
+from services.mail.sending.relay import next_priority
 from services.mail.sending.sender import RateLimiter, Sender
 from services.mail.texts.contents import ContentReader
 
@@ -140,7 +141,7 @@ class Office:
             pass
 
     def send(self) -> bool:
-        """Send everything that is due. Returns False if the mail server or a service is down."""
+        """Send all that may be tried. Returns False if the mail server or a service is down."""
         reader = ContentReader(self.others, TREE, "https://samtal.party.example", "Partiet")
         sender = Sender(self.settings, self.database, reader, RateLimiter(self.settings.mail.rate))
         while self._is_anything_due():
@@ -162,4 +163,4 @@ class Office:
 
     def _is_anything_due(self) -> bool:
         with self.database.read_only() as session:
-            return any_due(session, PRIORITIES)
+            return next_priority(session, self.settings.mail.quota, PRIORITIES) is not None

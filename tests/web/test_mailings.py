@@ -4,7 +4,7 @@ from email import message_from_bytes, policy
 from mailbox import Maildir
 from pathlib import Path
 
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Page, Route, expect
 
 from infra.clock import today
 from tests.conftest import System
@@ -93,3 +93,26 @@ def test_template_is_previewed_saved_and_reset(page: Page, embedded: System) -> 
     page.get_by_label("vars språk är").select_option("sv")
     page.get_by_role("button", name="Återställ standardtexten").click()
     expect(subject).to_have_value(default)
+
+
+def test_waiting_mailing_says_why_sending_is_paused(page: Page, embedded: System) -> None:
+    def as_waiting(route: Route) -> None:
+        counts = [{"state": "waiting", "reason": None, "count": 30}]
+        changes = {"is_finished": False, "deliveries": counts}
+        route.fulfill(json=route.fetch().json() | changes)
+
+    sign_in(page, embedded, unit="2505")
+    body = {"unit": "2505", "subject": "Torgdag", "text": "Kom."}
+    message_id = embedded.call("POST", "mail", "/mailings", body).json()["id"]
+    reply, instant = "550 5.4.5 Daily user sending quota exceeded", "2026-12-29T10:00:00Z"
+    pause = {"reason": "refusing", "reply": reply, "since": instant, "until": instant}
+    transport = {"is_local_mailbox": False, "pause": pause}
+    page.route(f"**/mail/messages/{message_id}", as_waiting)
+    page.route("**/mail/transport", lambda route: route.fulfill(json=transport))
+    page.goto(f"/mailings/{message_id}")
+    notice = page.locator(".ds-alert", has_text="Utskicket är pausat")
+    expect(notice).to_contain_text(reply)
+    check(page)
+    transport["pause"] = None
+    expect(notice).to_have_count(0)
+    page.unroute_all(behavior="ignoreErrors")

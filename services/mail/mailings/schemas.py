@@ -95,7 +95,7 @@ class MessageResponse:
 
     Nothing is sent before `due_at`. `deliveries` grows until `is_prepared`. `is_finished` is true
     once nothing waits; a bounce can still come later. `member_list` is null for chosen members.
-    `is_server_down` is true if the message waits because the mail server is unavailable.
+    `GET /transport` says why deliveries wait.
     `creator` is the member who sent it, and null for another system.
     """
 
@@ -114,7 +114,6 @@ class MessageResponse:
     stopped_at: datetime | None
     is_prepared: bool
     is_finished: bool
-    is_server_down: bool
     deliveries: list[DeliveryCount]
 
 

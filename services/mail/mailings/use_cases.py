@@ -11,7 +11,6 @@ from infra.database.idempotent_create import create_one, digest_of
 from infra.database.paging import Page, page
 from infra.database.queries import agrees
 from infra.errors import Conflict, NotFound, Unavailable
-from infra.observability import outages
 from infra.organisation.tree import Tree
 from infra.security.caller import Caller
 from infra.validation.schema import from_attributes
@@ -34,6 +33,7 @@ from services.mail.messages.deliveries import (
 from services.mail.messages.kinds import SENT_BY_OFFICERS
 from services.mail.messages.models import Message, is_automatic_id, new_message
 from services.mail.sending.composing import Composer
+from services.mail.sending.refusals import Refusal
 from services.mail.sending.smtp import ServerDown, open_transport
 from services.mail.texts.contents import Content
 from services.mail.texts.templates import Wording
@@ -101,7 +101,9 @@ def send_test_mail(
             outcome = transport.send(envelope, lambda: True)
     except ServerDown:
         outcome = None
-    if outcome is None or outcome.state in ("waiting", "unknown"):
+    if isinstance(outcome, Refusal) and outcome.blames_address:
+        raise Conflict(UNREACHABLE)
+    if outcome is None or isinstance(outcome, Refusal) or outcome.state == "unknown":
         raise Unavailable(
             "The mail server does not take mail now. Try later, or tell the operator."
         )
@@ -140,6 +142,5 @@ def _with_result(message: Message, counts: Counts) -> MessageResponse:
         interest=audience.get("interest"),
         competence=audience.get("competence"),
         is_finished=is_finished,
-        is_server_down=not is_finished and outages.mail_server().is_down,
         deliveries=sorted(deliveries, key=lambda each: (STATES.index(each.state), -each.count)),
     )

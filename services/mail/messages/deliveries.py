@@ -1,7 +1,7 @@
 """Deliveries: one for each message and recipient, with its state."""
 
 from collections import defaultdict
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from typing import Any
@@ -111,7 +111,7 @@ BEGUN = (SENDING, "unknown")
 
 EXPIRY_BATCH_SIZE = 500
 FIRST_RETRY = timedelta(seconds=10)
-MAX_RETRY = timedelta(hours=2)
+MAX_RETRY = timedelta(minutes=30)
 
 
 def add_deliveries(
@@ -141,13 +141,23 @@ def _is_due(priorities: Collection[int]) -> ColumnElement[bool]:
     return is_waiting & (Delivery.due_at <= clock.now())
 
 
-def any_due(session: Session, priorities: Collection[int]) -> bool:
-    return session.scalar(select(Delivery.id).where(_is_due(priorities)).limit(1)) is not None
+def first_due_priority(
+    session: Session, priorities: Collection[int], where: ColumnElement[bool]
+) -> int | None:
+    query = select(Delivery.priority).where(_is_due(priorities), where)
+    return session.scalar(query.order_by(Delivery.priority).limit(1))
 
 
-def claim(session: Session, priorities: Collection[int], limit: int) -> dict[UUID, list[Delivery]]:
+def claim(
+    session: Session,
+    priorities: Collection[int],
+    limit: int,
+    *where: ColumnElement[bool],
+    order: Sequence[ColumnElement[Any]] = (),
+) -> dict[UUID, list[Delivery]]:
     """Lease the next due deliveries, and return them by message id."""
-    query = select(Delivery).where(_is_due(priorities)).order_by(Delivery.priority, Delivery.due_at)
+    query = select(Delivery).where(_is_due(priorities), *where)
+    query = query.order_by(Delivery.priority, *order, Delivery.due_at)
     by_message: dict[UUID, list[Delivery]] = {}
     leased_until = clock.now() + LEASE
     for delivery in session.scalars(query.limit(limit).with_for_update(skip_locked=True)).all():

@@ -2,6 +2,8 @@ from dataclasses import replace
 from functools import cache, partial
 from typing import Any
 
+from sqlalchemy.orm import Session
+
 from infra.errors import NotFound
 from infra.http import route
 from infra.observability import outages
@@ -18,6 +20,7 @@ from services.mail.sending.bounces import record_notifications
 from services.mail.sending.imap import Mailbox
 from services.mail.sending.local_mailbox import MailboxPage, MailboxQuery
 from services.mail.sending.preparation import prepare_messages
+from services.mail.sending.relay import find_pause, next_priority
 from services.mail.sending.schemas import StatusResponse, TransportResponse
 from services.mail.sending.sender import RateLimiter, Sender
 from services.mail.sending.smtp import ServerDown, mailbox_path, open_transport
@@ -55,11 +58,13 @@ class SendingEntrypoints(MailBase):
             problem = str(error)
         with self.database.read_only() as session:
             waiting, seconds = measure_queue(session)
+            pause = find_pause(session, self.settings.mail.quota, BULK)
         path = mailbox_path(self.settings)
         bounces = self.settings.mail.bounce_mailbox
         return StatusResponse(
             mailbox=str(path) if path else None,
             problem=problem,
+            pause=pause,
             reads_bounces=bounces is not None,
             bounce_problem=Mailbox(bounces).find_problem() if bounces else None,
             waiting=waiting,
@@ -67,9 +72,12 @@ class SendingEntrypoints(MailBase):
         )
 
     @route("GET", "/transport", "mail:invite")
-    def get_transport(self) -> TransportResponse:
-        """Say whether messages go to the local mailbox, where they reach nobody."""
-        return TransportResponse(is_local_mailbox=mailbox_path(self.settings) is not None)
+    def get_transport(self, session: Session) -> TransportResponse:
+        """Say whether messages go to the local mailbox, and whether mailings are paused."""
+        return TransportResponse(
+            is_local_mailbox=mailbox_path(self.settings) is not None,
+            pause=find_pause(session, self.settings.mail.quota, BULK),
+        )
 
     @route("GET", "/mailbox", None)
     def list_mailbox(self, headers: HostHeader, query: MailboxQuery) -> MailboxPage:
@@ -149,7 +157,8 @@ class SendingEntrypoints(MailBase):
 
     def _send(self, *priorities: int) -> bool:
         with self.database.read_only() as session:
-            if self.limiter.is_paused or not deliveries.any_due(session, priorities):
+            is_due = next_priority(session, self.settings.mail.quota, priorities) is not None
+            if not is_due or self.limiter.is_paused(min(priorities)):
                 return False
             tree = self.units.tree(session)
         lookups = self._lookups()

@@ -2,6 +2,7 @@ from dataclasses import dataclass
 from typing import Annotated
 
 from infra.validation.fields import Text
+from services.mail.sending.relay import Pause
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -10,11 +11,12 @@ class StatusResponse:
 
     `problem` says why sending fails at present. `waiting` counts the deliveries that await a first
     attempt, and `wait_seconds` is the age of the oldest message among them. `bounce_problem` says
-    why the bounce mailbox cannot be opened.
+    why the bounce mailbox cannot be opened. `pause` says why mailings wait, if they do.
     """
 
     mailbox: Annotated[str | None, Text(high=4096)]
     problem: Annotated[str | None, Text(high=1000)]
+    pause: Pause | None
     reads_bounces: bool
     bounce_problem: Annotated[str | None, Text(high=1000)]
     waiting: int
@@ -24,3 +26,4 @@ class StatusResponse:
 @dataclass(frozen=True, kw_only=True)
 class TransportResponse:
     is_local_mailbox: bool
+    pause: Pause | None

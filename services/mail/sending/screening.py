@@ -25,6 +25,7 @@ from services.mail.texts.contents import Content, ContentReader
 log = structlog.get_logger(__name__)
 
 MAX_WAIT = timedelta(days=7)
+EXPIRED = Outcome("failed", "expired")
 
 
 @dataclass
@@ -45,7 +46,7 @@ def outcome_for_all(message: Message, restored_at: datetime | None) -> Outcome |
     if restored_at is not None and message.due_at < restored_at:
         return Outcome("unknown", "restored")
     if message.due_at + MAX_WAIT < clock.now():
-        return Outcome("failed", "expired")
+        return EXPIRED
     return None
 
 

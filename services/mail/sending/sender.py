@@ -4,7 +4,7 @@ import math
 import time
 from collections.abc import Collection, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from uuid import UUID
 
 import structlog
@@ -21,10 +21,12 @@ from infra.security.url_keys import digest, new_key
 from services.mail.choices.preferences import unsubscribed
 from services.mail.messages import deliveries
 from services.mail.messages.deliveries import Delivery
-from services.mail.messages.kinds import KINDS
+from services.mail.messages.kinds import CODE, KINDS
 from services.mail.messages.models import Message, restored_at
+from services.mail.sending import quota, relay
 from services.mail.sending.composing import Composer
-from services.mail.sending.screening import outcome_for_all, screen, screen_secret
+from services.mail.sending.refusals import Refusal
+from services.mail.sending.screening import EXPIRED, outcome_for_all, screen, screen_secret
 from services.mail.sending.smtp import (
     ConnectionExhausted,
     Outcome,
@@ -43,7 +45,8 @@ class RateLimiter:
 
     def __init__(self, rate: int) -> None:
         self._interval_seconds = 1 / rate if rate else math.inf
-        self._next_at = self._paused_until = self._pause_seconds = 0.0
+        self._next_at = 0.0
+        self._backoffs: dict[int, tuple[float, float]] = {}
 
     def wait(self) -> None:
         """Sleep until one more message keeps within the rate."""
@@ -52,17 +55,18 @@ class RateLimiter:
         self._next_at = leaves_at + self._interval_seconds
         time.sleep(leaves_at - now)
 
-    @property
-    def is_paused(self) -> bool:
-        return math.isinf(self._interval_seconds) or time.monotonic() < self._paused_until
+    def is_paused(self, priority: int) -> bool:
+        paused_until, _ = self._backoffs.get(priority, (0, 0))
+        return math.isinf(self._interval_seconds) or time.monotonic() < paused_until
 
-    def pause(self) -> None:
-        """Pause sending after a failure, with exponential backoff."""
-        self._pause_seconds = min(self._pause_seconds * 2 or 0.5, MAX_PAUSE_SECONDS)
-        self._paused_until = time.monotonic() + self._pause_seconds
+    def pause(self, priority: int) -> None:
+        """Back off while the relay is down. A mailing's backoff does not delay a sign-in code."""
+        _, seconds = self._backoffs.get(priority, (0, 0))
+        seconds = min(seconds * 2 or 0.5, MAX_PAUSE_SECONDS)
+        self._backoffs[priority] = time.monotonic() + seconds, seconds
 
     def resume(self) -> None:
-        self._paused_until = self._pause_seconds = 0.0
+        self._backoffs.clear()
 
 
 log = structlog.get_logger(__name__)
@@ -76,36 +80,66 @@ Unsent deliveries are released and screened again. Twice this must fit in a grac
 """
 
 
-@dataclass(frozen=True)
+@dataclass
+class Batch:
+    """`use_id` is its reservation in the quota. `used` counts the messages that may have left."""
+
+    has_run: bool = False
+    is_paused: bool = False
+    use_id: UUID | None = None
+    used: int = 0
+
+
+@dataclass
 class Sender:
     settings: Config
     database: Database
     reader: ContentReader
     limiter: RateLimiter
+    _batch: Batch = field(default_factory=Batch, init=False)
 
     def send_batch(self, priorities: Collection[int]) -> bool:
-        """Send the next due deliveries. Returns False if the mail server or a service is down."""
-        limit = min(BATCH_SIZE, self.settings.mail.rate * BATCH_SECONDS)
+        """Send the next due deliveries. Returns False if none could be tried."""
         try:
             # Connect first, so that no address is read while nothing can be sent.
             with open_transport(self.settings) as transport:
-                with self.database.transaction() as session:
-                    claimed = deliveries.claim(session, priorities, limit)
-                has_progressed = self._send_claimed(transport, claimed)
+                has_progressed = self._send_claimed(transport, self._claim(priorities))
         except ConnectionExhausted:
             has_progressed = True
         except ServerDown as error:
             outages.mail_server().failed(error, "sender")
-            self.limiter.pause()
+            self.limiter.pause(min(priorities))
             return False
         outages.mail_server().succeeded("sender")
         self.limiter.resume()
         return has_progressed
 
+    def _claim(self, priorities: Collection[int]) -> dict[UUID, list[Delivery]]:
+        mail = self.settings.mail
+        limit = min(BATCH_SIZE, mail.rate * BATCH_SECONDS)
+        with self.database.transaction() as session:
+            state = relay.read_relay(session)
+            if mail.quota or state:
+                state = relay.lock_relay(session)
+            self._batch = Batch(has_run=state is not None)
+            if mail.quota:
+                priority = relay.next_priority(session, mail.quota, priorities)
+                if priority is None:
+                    return {}
+                priorities = [priority]
+                limit = min(limit, quota.count_remaining(session, mail.quota, priority))
+            if state and state.paused_until:
+                claimed = relay.claim_probe(session, state, priorities)
+            else:
+                claimed = deliveries.claim(session, priorities, limit)
+            if mail.quota and claimed:
+                self._batch.use_id = quota.reserve(session, sum(map(len, claimed.values())))
+            return claimed
+
     def _send_claimed(self, transport: Transport, claimed: dict[UUID, list[Delivery]]) -> bool:
         deadline, has_progressed = time.monotonic() + BATCH_SECONDS, False
         try:
-            while claimed and time.monotonic() < deadline:
+            while claimed and time.monotonic() < deadline and not self._batch.is_paused:
                 message_id = next(iter(claimed))
                 # On failure these stay leased, so that other messages are sent first.
                 with suppress(Unavailable):
@@ -113,6 +147,9 @@ class Sender:
                     has_progressed = True
         finally:
             self._release([each.id for batch in claimed.values() for each in batch])
+            if (limit := self.settings.mail.quota) and self._batch.use_id:
+                with self.database.transaction() as session:
+                    quota.record_use(session, limit, self._batch.use_id, self._batch.used)
         return has_progressed
 
     def _send_message(self, transport: Transport, message_id: UUID, batch: list[Delivery]) -> None:
@@ -122,6 +159,10 @@ class Sender:
             outcome = outcome_for_all(message, restored_at(session))
             opted_out = unsubscribed(session, KINDS[message.kind].choice, ids)
             composers = {each: self._composer(session, message.kind, each) for each in LANGUAGES}
+        # A large mailing can take weeks within a quota, so only its refused deliveries expire.
+        if outcome == EXPIRED and self.settings.mail.quota:
+            self._drop([each.id for each in batch if each.reason], outcome)
+            outcome = None
         if outcome is not None:
             self._drop([each.id for each in batch], outcome)
             return
@@ -138,7 +179,7 @@ class Sender:
         deadline = time.monotonic() + BATCH_SECONDS
         try:
             for delivery_id, (recipient, content) in [*unsent.items()]:
-                if time.monotonic() < deadline:
+                if time.monotonic() < deadline and not self._batch.is_paused:
                     composer = composers[recipient.language]
                     self._deliver(transport, composer, delivery_id, recipient, content)
                     del unsent[delivery_id]
@@ -163,6 +204,7 @@ class Sender:
             nonlocal has_begun
             with self.database.transaction() as session:
                 has_begun = deliveries.begin(session, delivery_id, address_id, digest(key))
+            self._batch.used += has_begun
             return has_begun
 
         try:
@@ -172,9 +214,13 @@ class Sender:
             return
         self.limiter.wait()
         outcome = transport.send(envelope, begin)
-        if outcome and outcome.state == "sent":
+        if isinstance(outcome, Refusal):
+            self._batch.used -= has_begun
+        elif outcome and outcome.state == "sent":
             self._record_sent(delivery_id, outcome.reason, content)
-        elif outcome:
+            self._end_run(composer.kind)
+            return
+        if outcome:
             states = deliveries.BEGUN if has_begun else ("waiting",)
             self._record_failure(delivery_id, states, outcome, address_id)
 
@@ -187,16 +233,31 @@ class Sender:
                 delivery = session.get_one(Delivery, delivery_id)
                 deliveries.record_offer(session, delivery, content.offered_id)
 
+    def _end_run(self, kind: str) -> None:
+        if self._batch.has_run and KINDS[kind].priority != CODE:
+            with self.database.transaction() as session:
+                relay.end_run(session)
+            self._batch.has_run = False
+
     def _record_failure(
-        self, delivery_id: UUID, states: Collection[str], outcome: Outcome, address_id: UUID | None
+        self,
+        delivery_id: UUID,
+        states: Collection[str],
+        outcome: Outcome | Refusal,
+        address_id: UUID | None,
     ) -> None:
         """Store an outcome, unless a bounce or an erasure has changed the delivery's state."""
         with self.database.transaction() as session:
+            state = relay.lock_relay(session)
             delivery = session.get_one(Delivery, delivery_id, with_for_update=True)
             if delivery.state not in states:
                 return
             delivery.address_id = address_id if delivery.person_id else None
-            deliveries.settle(session, delivery, *outcome)
+            if isinstance(outcome, Refusal):
+                self._batch.is_paused = relay.record_refusal(session, state, delivery, outcome)
+                self._batch.has_run = True
+            else:
+                deliveries.settle(session, delivery, *outcome)
 
     def _release(self, ids: Collection[UUID]) -> None:
         if ids:

@@ -1,10 +1,9 @@
 """The two transports: an SMTP server, and a Maildir.
 
-Errors never quote the server's replies, which can contain addresses.
+The server's replies can contain addresses. Errors never quote them, and refusals are redacted.
 """
 
 import mailbox
-import re
 import smtplib
 import ssl
 from collections.abc import Callable, Iterator
@@ -17,6 +16,7 @@ import eventlet
 
 from infra.config import Config
 from infra.mail_settings import MailServer
+from services.mail.sending.refusals import Refusal, redact
 
 TIMEOUT_SECONDS = 60.0
 START_CONTENT = 354
@@ -28,7 +28,7 @@ class ServerDown(OSError):
 
 
 class ConnectionExhausted(ServerDown):
-    """The server has accepted messages, but accepts no more on this connection."""
+    """The server has answered for earlier messages, but takes no more on this connection."""
 
 
 class Envelope(NamedTuple):
@@ -44,11 +44,11 @@ class Outcome(NamedTuple):
     reason: str | None = None
 
 
-DEFERRED = Outcome("waiting", "deferred")
+CONNECTION_LOST = Refusal("The connection was lost.")
 
 
 class Transport(Protocol):
-    def send(self, envelope: Envelope, begin: Callable[[], bool]) -> Outcome | None:
+    def send(self, envelope: Envelope, begin: Callable[[], bool]) -> Outcome | Refusal | None:
         """Send a message, or raise ServerDown.
 
         Calls `begin` just before the message can leave. If that returns False, nothing is sent
@@ -82,13 +82,13 @@ class Maildir:
             raise ServerDown(f"The mailbox cannot be created: {error.strerror}") from None
         self._mailbox = mailbox.Maildir(path, create=False)
 
-    def send(self, envelope: Envelope, begin: Callable[[], bool]) -> Outcome | None:
+    def send(self, envelope: Envelope, begin: Callable[[], bool]) -> Outcome | Refusal | None:
         if not begin():
             return None
         try:
             self._mailbox.add(envelope.content.replace(b"\r\n", b"\n"))
         except OSError:
-            return DEFERRED
+            return Refusal("The mailbox cannot be written.")
         return Outcome("sent", "local_mailbox")
 
 
@@ -113,7 +113,7 @@ class _TlsClient(_Client, smtplib.SMTP_SSL):
 
 class Smtp:
     def __init__(self, server: MailServer, own_name: str, timeout: float) -> None:
-        self._has_sent = False
+        self._is_used = False
         with _as_server_down():
             self._client = _connect(server, own_name, timeout)
         try:
@@ -132,61 +132,56 @@ class Smtp:
             self._client.quit()
         self._client.close()
 
-    def send(self, envelope: Envelope, begin: Callable[[], bool]) -> Outcome | None:
+    def send(self, envelope: Envelope, begin: Callable[[], bool]) -> Outcome | Refusal | None:
         is_ascii = envelope.recipient.isascii()
         if not is_ascii and not self._client.has_extn("smtputf8"):
             return Outcome("failed", "unsupported_address")
-        with _as_server_down(ConnectionExhausted if self._has_sent else ServerDown):
+        with _as_server_down(ConnectionExhausted if self._is_used else ServerDown):
             code, reply = self._client.mail(envelope.sender, [] if is_ascii else ["SMTPUTF8"])
-            if code != 250:
+            if code == LOGIN_REQUIRED or (code != 250 and self._is_used):
                 raise smtplib.SMTPSenderRefused(code, reply, "")
+        self._is_used = True
+        if code != 250:
+            return Refusal(redact(code, reply, envelope.recipient), is_of_sender=True)
         try:
             code, reply = self._client.rcpt(envelope.recipient)
         except OSError:
             # As an outage, this would keep the recipient first in the queue, ahead of all others.
-            return DEFERRED
+            return CONNECTION_LOST
         if code == LOGIN_REQUIRED:
             raise ServerDown(f"The server answered {code}.")
         if code not in (250, 251):
             self._reset()
-            return _refusal(code, reply)
+            return Refusal(redact(code, reply, envelope.recipient))
         if not begin():
             self._reset()
             return None
-        return self._send_content(envelope.content)
+        return self._send_content(envelope)
 
-    def _send_content(self, content: bytes) -> Outcome:
+    def _send_content(self, envelope: Envelope) -> Outcome | Refusal:
         try:
-            code, reply = self._client.data(content)
+            code, reply = self._client.data(envelope.content)
         except smtplib.SMTPDataError as error:
             # The server did not ask for the content, so even a 250 is a refusal.
             self._reset()
-            return _refusal(error.smtp_code, b"")
+            text = error.smtp_error if isinstance(error.smtp_error, bytes) else b""
+            return Refusal(redact(error.smtp_code, text, envelope.recipient))
         except OSError:
             has_left = self._client.last_code == START_CONTENT
             self._client.close()
-            return Outcome("unknown", "interrupted") if has_left else DEFERRED
+            return Outcome("unknown", "interrupted") if has_left else CONNECTION_LOST
         if code == 250:
-            self._has_sent = True
             return Outcome("sent")
         if code < 400:
             self._client.close()
             return Outcome("unknown", "interrupted")
         self._reset()
-        return _refusal(code, reply)
+        return Refusal(redact(code, reply, envelope.recipient))
 
     def _reset(self) -> None:
         # The next message notices a lost connection.
         with suppress(OSError):
             self._client.rset()
-
-
-def _refusal(code: int, reply: bytes) -> Outcome:
-    if code < 500:
-        return DEFERRED
-    if is_dead_address(status_of(reply.decode(errors="replace"))):
-        return Outcome("bounced", "no_such_address")
-    return Outcome("failed", "refused")
 
 
 def _connect(server: MailServer, own_name: str, timeout: float) -> _Client:
@@ -224,16 +219,8 @@ def _as_server_down(down: type[ServerDown] = ServerDown) -> Iterator[None]:
         raise down(str(error) or type(error).__name__) from None
 
 
-STATUS = re.compile(r"\b[245]\.\d{1,3}\.\d{1,3}\b")
-
 DEAD_ADDRESS = {"5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10", "5.2.1"}
 """No such mailbox or domain, a malformed address, or a mailbox that has moved or is disabled."""
-
-
-def status_of(reply: str) -> str | None:
-    """Return the first enhanced status code (RFC 3463) in a reply, such as `5.1.1`."""
-    match = STATUS.search(reply)
-    return match[0] if match else None
 
 
 def is_dead_address(status: str | None) -> bool:

@@ -58,8 +58,10 @@ def test_number_is_reported_to_address(office: Office, smtp: SmtpServer, way: st
     assert "Kontot som har det numret kan logga in som du" in mail.text
 
 
-def test_bounce_of_former_address_publishes_no_event(office: Office) -> None:
+def test_bounce_of_former_address_publishes_no_event(office: Office, travel) -> None:
     _, former = change_address(office, "nobody")
+    travel(seconds=11)
+    office.send()
     assert (office.state_of(former), office.published()) == (("bounced", "no_such_address"), [])
 
 

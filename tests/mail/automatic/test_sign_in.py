@@ -126,7 +126,7 @@ def test_code_shows_in_no_count_or_event(office: Office, prefix: str | None) -> 
     office.send()
     with office.database.read_only() as session:
         state = session.scalars(select(Delivery.state)).one()
-    assert state == {"": "sent", "nobody": "bounced", None: "suppressed"}[prefix]
+    assert state == {"": "sent", "nobody": "waiting", None: "suppressed"}[prefix]
     assert (generate_latest(SETTLED), office.published()) == (before, [])
     assert office.others.read_ids == []
 

@@ -5,16 +5,11 @@ from datetime import timedelta
 from uuid import UUID, uuid4
 
 import pytest
-from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.observability import outages
 from infra.security.caller import Person as SignedIn
-from services.mail.mailings.use_cases import with_results
 from services.mail.messages.models import automatic_id
-from services.mail.sending.smtp import ServerDown
 from tests.mail.client import MailSystem, Person
-from tests.mail.factories import stored_message
 from tests.support.process import eventually
 
 pytestmark = pytest.mark.long
@@ -176,14 +171,6 @@ def test_test_message_goes_to_own_address_only(mail: MailSystem) -> None:
     refusal = send(None)
     assert (refusal.status_code, "Sign in" in refusal.json()["detail"]) == (403, True)
     assert mail.call("GET", "mail", "/messages?unit=2521").json()["items"] == []
-
-
-def test_result_says_when_the_mail_server_is_down(session: Session) -> None:
-    waiting, finished = (stored_message(session, unit="1280", is_prepared=e) for e in (False, True))
-    outages.mail_server().failed(ServerDown("refused"), "sender")
-    assert [e.is_server_down for e in with_results(session, [waiting, finished])] == [True, False]
-    outages.mail_server().succeeded("sender")
-    assert not with_results(session, [waiting])[0].is_server_down
 
 
 def test_mailing_cannot_take_the_id_of_a_reminder(mail: MailSystem) -> None:

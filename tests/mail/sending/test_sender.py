@@ -16,7 +16,7 @@ from services.mail.choices.preferences import Choice
 from services.mail.messages import deliveries
 from services.mail.sending import sender
 from services.mail.sending.sender import RateLimiter
-from services.mail.sending.smtp import ServerDown, Smtp, _tls_context, open_transport
+from services.mail.sending.smtp import Envelope, ServerDown, Smtp, _tls_context, open_transport
 from services.mail.texts.templates import Template
 from tests.mail.office import Office, meeting, with_smtp
 from tests.servers import free_ports
@@ -41,9 +41,9 @@ def test_unanswered_message_is_unknown_and_never_repeated(
 ) -> None:
     send_content = Smtp._send_content
 
-    def impatient(self: Smtp, content: bytes):
-        self._client.sock.settimeout(1 if b"To: hang" in content else 60)
-        return send_content(self, content)
+    def impatient(self: Smtp, envelope: Envelope):
+        self._client.sock.settimeout(1 if b"To: hang" in envelope.content else 60)
+        return send_content(self, envelope)
 
     monkeypatch.setattr(Smtp, "_send_content", impatient)
     hanging, others = office.person("hang"), [office.person() for _ in range(3)]

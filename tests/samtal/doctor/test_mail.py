@@ -8,7 +8,7 @@ from uuid import uuid4
 import click
 import pytest
 
-from samtal.doctor.mail import check_waiting
+from samtal.doctor.mail import check_server, check_waiting
 from tests.samtal import in_process
 from tests.servers import free_ports
 from tests.servers.smtp import SmtpServer
@@ -70,7 +70,18 @@ def test_unreachable_servers_and_refused_login_are_reported(tmp_path: Path) -> N
 
 
 def test_message_may_wait_for_one_hour() -> None:
-    assert check_waiting({"waiting": 0, "wait_seconds": 0}) == "none"
-    assert "for 60 min" in check_waiting({"waiting": 9, "wait_seconds": 3600})
+    assert check_waiting({"waiting": 0, "wait_seconds": 0, "pause": None}) == "none"
+    assert "for 60 min" in check_waiting({"waiting": 9, "wait_seconds": 3600, "pause": None})
     with pytest.raises(click.ClickException, match="SAMTAL_MAIL_RATE"):
-        check_waiting({"waiting": 9, "wait_seconds": 3601})
+        check_waiting({"waiting": 9, "wait_seconds": 3601, "pause": None})
+
+
+def test_waiting_for_the_quota_is_explained() -> None:
+    pause = {"reason": "quota", "until": "2026-12-30T08:00:00Z"}
+    assert pause["until"] in check_waiting({"waiting": 9, "wait_seconds": 9000, "pause": pause})
+
+
+def test_refusing_relay_is_reported_with_its_reply() -> None:
+    pause = {"reason": "refusing", "reply": "550 Quota exceeded", "since": "2026-12-30T08:00:00Z"}
+    with pytest.raises(click.ClickException, match="550 Quota exceeded"):
+        check_server({"mailbox": None, "problem": None, "pause": pause})

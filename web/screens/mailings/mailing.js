@@ -11,6 +11,7 @@ import { askAndAct } from "../../parts/notice.js";
 import { describeSelection } from "../../subjects/mail/selection.js";
 import { isTextKey, t } from "../../texts/app/index.js";
 import { formatInstant, formatNumber } from "../../texts/formats.js";
+import { pauseNotice } from "./pause.js";
 import { countOf, isSending, nameOf, refreshWhile, statusOf, tally, withUnitName } from "./results.js";
 
 /** @type {State[]} */
@@ -54,8 +55,7 @@ function cards(mailing) {
     [t("mailings.when"), formatInstant(mailing.created_at)],
   ]);
   const live = isSending(mailing) ? html`<p class="soft">${t("mailings.live")}</p>` : nothing;
-  const outage = html`<p class="ds-alert" data-color="warning">${t("mailings.server_down")}</p>`;
-  return html`${mailing.is_server_down ? outage : nothing}<div class="columns">
+  return html`<div class="columns">
     ${card({ title: t("mailings.result") }, html`${live}${tally(entries)}`)}
     ${card({ title: t("mailings.message") }, html`${details}${mailing.text ? html`<p class="letter">${mailing.text}</p>` : nothing}`)}
   </div>`;
@@ -67,6 +67,7 @@ export default function mailingPage({ path }) {
     get("/mail/messages/{message_id}", { path: { message_id: path.id?.toLowerCase() ?? "" } }).then(withUnitName),
   );
   refreshWhile(mailing, () => mailing.value && isSending(mailing.value));
+  const pause = pauseNotice(() => mailing.value && countOf(mailing.value, "waiting"));
   const heading = {
     tabTitle: t("mailings.title"),
     back: { label: t("mailings.title"), address: addressOf("/mailings") },
@@ -75,6 +76,6 @@ export default function mailingPage({ path }) {
     const { value } = mailing;
     if (!value) return page({ ...heading, title: t("mailings.title") }, part(mailing, cards));
     const actions = isSending(value) && button(t("mailings.stop"), () => stop(value), { isDestructive: true });
-    return page({ ...heading, title: nameOf(value), subtitle: statusOf(value), actions }, part(mailing, cards));
+    return page({ ...heading, title: nameOf(value), subtitle: statusOf(value), actions }, html`${pause()}${part(mailing, cards)}`);
   };
 }

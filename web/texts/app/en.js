@@ -1303,6 +1303,14 @@ export default {
   "mailings.nobody": "Nobody on this list can get the message. Choose another list or unit.",
   "mailings.none": "Nothing has been sent yet. The unit's mailings and invitations appear here, with their results.",
   "mailings.other_unit": "Choose another unit",
+  "mailings.pause.down":
+    "The mail server does not answer. The messages are sent when it is back. Tell your operator if that takes long.",
+  "mailings.pause.quota":
+    "Sending is paused, because the party's limit for mail is reached. The rest is sent by itself later.",
+  "mailings.pause.refusing":
+    "Sending is paused, because the mail server refuses all messages. It goes on by itself, and everybody gets the message once. Tell your operator if that takes long.",
+  "mailings.pause.reply": "The server's reply:",
+  "mailings.pause.until": "Next attempt: {time} at the earliest.",
   "mailings.reason.bounced_before": "Address bounced earlier",
   "mailings.reason.deferred": "The mail server asked Samtal to try later",
   "mailings.reason.error": "A fault in Samtal",
@@ -1327,8 +1335,6 @@ export default {
   "mailings.send_done": "The mailing has started.",
   "mailings.send_to": "Send to {count}",
   "mailings.sending": "Sending",
-  "mailings.server_down":
-    "The mail server does not answer. The messages are sent when it is back. Tell your operator if that takes long.",
   "mailings.state.bounced": "Bounced",
   "mailings.state.failed": "Failed",
   "mailings.state.sent": "Sent",

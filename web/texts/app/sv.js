@@ -1294,6 +1294,14 @@ export default {
   "mailings.nobody": "Ingen på listan kan få mejlet. Välj en annan lista eller enhet.",
   "mailings.none": "Inget har skickats än. Här ser du enhetens utskick och inbjudningar, och hur det gick.",
   "mailings.other_unit": "Välj en annan enhet",
+  "mailings.pause.down":
+    "Mejlservern svarar inte. Mejlen skickas när den är tillbaka. Säg till den som driver Samtal om det dröjer.",
+  "mailings.pause.quota":
+    "Utskicket är pausat, eftersom partiets gräns för antalet mejl är nådd. Resten skickas automatiskt senare.",
+  "mailings.pause.refusing":
+    "Utskicket är pausat, eftersom mejlservern nekar alla mejl. Det fortsätter automatiskt, och alla får mejlet en gång. Säg till den som driver Samtal om det dröjer.",
+  "mailings.pause.reply": "Serverns svar:",
+  "mailings.pause.until": "Nästa försök: tidigast {time}.",
   "mailings.reason.bounced_before": "Adressen har studsat tidigare",
   "mailings.reason.deferred": "Mejlservern bad Samtal att försöka senare",
   "mailings.reason.error": "Ett fel i Samtal",
@@ -1318,8 +1326,6 @@ export default {
   "mailings.send_done": "Utskicket har startat.",
   "mailings.send_to": "Skicka till {count}",
   "mailings.sending": "Skickas",
-  "mailings.server_down":
-    "Mejlservern svarar inte. Mejlen skickas när den är tillbaka. Säg till den som driver Samtal om det dröjer.",
   "mailings.state.bounced": "Studsade",
   "mailings.state.failed": "Misslyckade",
   "mailings.state.sent": "Skickade",

@@ -26,6 +26,22 @@ def upgrade() -> None:
     )
     op.create_index("merged_person_by_target", "merged_person", ["into_id"])
     op.create_table(
+        "relay",
+        sa.Column("id", sa.Integer, primary_key=True, autoincrement=False),
+        sa.Column("run", sa.JSON, nullable=False),
+        sa.Column("refusals", sa.Integer, nullable=False),
+        sa.Column("reply", sa.String(200), nullable=False),
+        sa.Column("started_at", INSTANT, nullable=False),
+        sa.Column("tried_at", INSTANT, nullable=False),
+        sa.Column("paused_until", INSTANT),
+    )
+    op.create_table(
+        "quota_use",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("used_at", INSTANT, nullable=False),
+        sa.Column("messages", sa.Integer, nullable=False),
+    )
+    op.create_table(
         "mail_template",
         sa.Column("kind", sa.String(20), primary_key=True),
         sa.Column("language", sa.String(2), primary_key=True),

@@ -1,0 +1,54 @@
+"""Keeps all replicas together within the messages that the relay allows in a period."""
+
+from datetime import datetime
+from uuid import UUID, uuid4
+
+from sqlalchemy import delete, func, select, update
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base, Instant
+from infra.mail_settings import Quota
+from services.mail.messages.kinds import BULK, CODE, INVITATION, TIMELY, URGENT
+
+PERCENT = {CODE: 100, INVITATION: 90, URGENT: 90, TIMELY: 80, BULK: 80}
+"""How much of the quota may be used before a priority waits. The rest is for those above it."""
+
+
+class QuotaUse(Base):
+    """The messages of one batch. They count from the claim, so a crash cannot exceed the quota."""
+
+    __tablename__ = "quota_use"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    used_at: Mapped[datetime] = mapped_column(Instant)
+    messages: Mapped[int]
+
+
+def count_remaining(session: Session, quota: Quota, priority: int) -> int:
+    query = select(func.sum(QuotaUse.messages)).where(QuotaUse.used_at > clock.now() - quota.period)
+    allowed = max(1, quota.messages * PERCENT[priority] // 100)
+    return max(0, allowed - (session.scalar(query) or 0))
+
+
+def find_period(session: Session, quota: Quota) -> tuple[datetime, datetime]:
+    """Return when an exhausted quota was last used, and when its first use stops counting."""
+    query = select(func.max(QuotaUse.used_at), func.min(QuotaUse.used_at))
+    now = clock.now()
+    last, first = session.execute(query.where(QuotaUse.used_at > now - quota.period)).one()
+    return last or now, first + quota.period if first else now
+
+
+def reserve(session: Session, messages: int) -> UUID:
+    use = QuotaUse(id=uuid4(), used_at=clock.now(), messages=messages)
+    session.add(use)
+    return use.id
+
+
+def record_use(session: Session, quota: Quota, use_id: UUID, messages: int) -> None:
+    """Replace a reservation by the number of messages that may have left."""
+    now = clock.now()
+    reservation = update(QuotaUse).where(QuotaUse.id == use_id)
+    session.execute(reservation.values(used_at=now, messages=messages))
+    is_void = (QuotaUse.used_at <= now - quota.period) | (QuotaUse.messages == 0)
+    session.execute(delete(QuotaUse).where(is_void))

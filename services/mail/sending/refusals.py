@@ -1,0 +1,51 @@
+"""What a refusal hints at. `relay.py` draws the conclusions, from several refusals."""
+
+import re
+from typing import NamedTuple
+
+MAX_REPLY_LENGTH = 200
+
+STATUS = re.compile(r"\b[245]\.\d{1,3}\.\d{1,3}\b")
+PLAIN_WORD = re.compile(rf"([A-Za-z]+|{STATUS.pattern})[.,:;]?")
+DEAD_ADDRESS = re.compile(
+    r"\b5\.1\.(1|2|3|6|10)\b|no such (user|mailbox)|user unknown|unknown user", re.IGNORECASE
+)
+LIMIT = re.compile(r"\b5\.4\.5\b|quota|limit|exceed|too many|\brate\b|throttl", re.IGNORECASE)
+FULL_MAILBOX = re.compile(r"\b[45]\.2\.[123]\b|mailbox|size", re.IGNORECASE)
+
+
+class Refusal(NamedTuple):
+    """The message has not left. `is_of_sender` if the relay had not been told the recipient."""
+
+    reply: str
+    is_of_sender: bool = False
+
+    @property
+    def names_limit(self) -> bool:
+        return bool(LIMIT.search(self.reply)) and not FULL_MAILBOX.search(self.reply)
+
+    @property
+    def is_permanent(self) -> bool:
+        """A limit passes, whatever its code."""
+        return self.reply.startswith("5") and not (self.is_of_sender or self.names_limit)
+
+    @property
+    def blames_address(self) -> bool:
+        return self.is_permanent and bool(DEAD_ADDRESS.search(self.reply))
+
+    @property
+    def status(self) -> str | None:
+        """The enhanced status code (RFC 3463), such as `5.1.1`."""
+        match = STATUS.search(self.reply)
+        return match[0] if match else None
+
+
+def redact(code: int, reply: bytes, recipient: str) -> str:
+    """Keep a reply's codes and plain words, except the words of the recipient's address."""
+    private = set(re.findall(r"[^\W_]+", recipient.lower()))
+    words = [
+        word
+        for word in reply.decode(errors="replace").split()
+        if PLAIN_WORD.fullmatch(word) and word.lower().rstrip(".,:;") not in private
+    ]
+    return " ".join([str(code), *words])[:MAX_REPLY_LENGTH]

@@ -1,0 +1,189 @@
+"""Decides over time whether refusals are the relay's fault, and holds mail back while they are.
+
+A run is the deliveries that were refused since a message last got through. Sign-in codes are in
+no run, since a change of the pause would reveal that an address is a member's.
+"""
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Literal
+from uuid import UUID
+
+from sqlalchemy import JSON, ColumnElement, String, func, select, true, update
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base, Instant, advisory_lock
+from infra.mail_settings import Quota
+from infra.observability import outages
+from services.mail.messages import deliveries
+from services.mail.messages.deliveries import Delivery
+from services.mail.messages.kinds import CODE, INVITATION
+from services.mail.sending.quota import count_remaining, find_period
+from services.mail.sending.refusals import MAX_REPLY_LENGTH, Refusal
+
+LOCK_ID = 0x6D61696C
+
+SUSPICIOUS_RUN = 5
+"""So many recipients in a row point at the relay."""
+
+LONG_RUN = 12
+"""So many do even if the replies blame the addresses."""
+
+MAX_PAUSE_SECONDS = 120
+PROBE_INTERVAL = timedelta(seconds=1)
+
+
+class Relay(Base):
+    """The one row exists during a run. `refusals` counts its attempts, repeated ones too.
+
+    `paused_until` is set while the fault is the relay's. One delivery at a time is then tried.
+    """
+
+    __tablename__ = "relay"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    run: Mapped[list[str]] = mapped_column(JSON)
+    refusals: Mapped[int]
+    reply: Mapped[str] = mapped_column(String(MAX_REPLY_LENGTH))
+    started_at: Mapped[datetime] = mapped_column(Instant)
+    tried_at: Mapped[datetime] = mapped_column(Instant)
+    paused_until: Mapped[datetime | None] = mapped_column(Instant)
+
+    def is_in_run(self) -> ColumnElement[bool]:
+        is_open = Delivery.state.in_(("waiting", deliveries.SENDING))
+        return Delivery.id.in_([UUID(each) for each in self.run]) & is_open
+
+
+@dataclass(frozen=True, kw_only=True)
+class Pause:
+    """The relay is `down` or keeps `refusing`, or the `quota` in SAMTAL_MAIL_RATE is used up.
+
+    `reply` is the last refusal, without addresses. Sending is tried again from `until`.
+    """
+
+    reason: Literal["down", "refusing", "quota"]
+    reply: str | None = None
+    since: datetime | None = None
+    until: datetime | None = None
+
+
+def find_pause(session: Session, quota: Quota | None, priority: int) -> Pause | None:
+    """Return why mail of a priority waits, if it does."""
+    if quota and not count_remaining(session, quota, priority):
+        since, until = find_period(session, quota)
+        return Pause(reason="quota", since=since, until=until)
+    if outages.mail_server().is_down:
+        return Pause(reason="down")
+    relay = read_relay(session)
+    if relay and relay.paused_until and _count_recipients(session, relay):
+        return Pause(
+            reason="refusing", reply=relay.reply, since=relay.started_at, until=relay.paused_until
+        )
+    return None
+
+
+def read_relay(session: Session) -> Relay | None:
+    return session.scalar(select(Relay).execution_options(populate_existing=True))
+
+
+def lock_relay(session: Session) -> Relay | None:
+    """Lock the run and the quota. Take this lock before any delivery's."""
+    advisory_lock(session, LOCK_ID)
+    return read_relay(session)
+
+
+def _may_be_tried(relay: Relay | None) -> ColumnElement[bool]:
+    """A pause holds back no secret, and each new message gets one attempt."""
+    # The lower bound ends a pause when the clock is set back.
+    if relay and relay.paused_until and relay.tried_at <= clock.now() < relay.paused_until:
+        is_new = (Delivery.attempts == 0) & (Delivery.due_at > relay.tried_at)
+        return (Delivery.priority <= INVITATION) | is_new
+    return true()
+
+
+def next_priority(session: Session, quota: Quota | None, priorities: Collection[int]) -> int | None:
+    """Return the first of the priorities that has a delivery which may be tried now."""
+    where = _may_be_tried(read_relay(session))
+    priority = deliveries.first_due_priority(session, priorities, where)
+    if priority is not None and quota and not count_remaining(session, quota, priority):
+        return None
+    return priority
+
+
+def claim_probe(
+    session: Session, relay: Relay, priorities: Collection[int]
+) -> dict[UUID, list[Delivery]]:
+    """Claim the one delivery that shows whether a refusing relay works again."""
+    # An untried address gets past dead ones, and a tried one gets past greylisting.
+    is_retry = relay.refusals > LONG_RUN and relay.refusals % 2
+    attempts = Delivery.attempts.desc() if is_retry else Delivery.attempts.asc()
+    order = (attempts, Delivery.due_at.desc())
+    claimed = deliveries.claim(session, priorities, 1, _may_be_tried(relay), order=order)
+    if any(each.priority != CODE for [each] in claimed.values()):
+        relay.tried_at = clock.now()
+        relay.paused_until = relay.tried_at + PROBE_INTERVAL
+    return claimed
+
+
+def record_refusal(
+    session: Session, relay: Relay | None, delivery: Delivery, refusal: Refusal
+) -> bool:
+    """Defer or end a locked delivery. Returns whether the relay is at fault."""
+    if delivery.priority == CODE:
+        deliveries.settle(session, delivery, "waiting", "deferred")
+        return False
+    delivery.state = "waiting"
+    # Other mail got through after this delivery was refused, so it says nothing about the relay.
+    is_singled_out = delivery.attempts and not (relay and str(delivery.id) in relay.run)
+    if not is_singled_out or refusal.names_limit or (relay and relay.paused_until):
+        relay = _extend_run(session, relay, delivery, refusal)
+    is_paused = relay is not None and relay.paused_until is not None
+    retries = 1 if refusal.blames_address else 2
+    if refusal.is_permanent and delivery.attempts >= retries and not is_paused:
+        _blame_address(session, delivery, refusal)
+    else:
+        deliveries.settle(session, delivery, "waiting", "deferred")
+    return is_paused
+
+
+def end_run(session: Session) -> None:
+    """A message got through. Deliveries that waited for the relay start afresh."""
+    if relay := lock_relay(session):
+        if relay.paused_until and relay.refusals > LONG_RUN:
+            refused = update(Delivery).where(relay.is_in_run(), Delivery.state == "waiting")
+            session.execute(refused.values(attempts=0, due_at=clock.now()))
+        session.delete(relay)
+
+
+def _extend_run(
+    session: Session, relay: Relay | None, delivery: Delivery, refusal: Refusal
+) -> Relay:
+    now = clock.now()
+    run = {*session.scalars(select(Delivery.id).where(relay.is_in_run()))} if relay else set()
+    relay = relay or Relay(id=1)
+    if not run:
+        relay.refusals, relay.started_at = 0, now
+    relay.run = [str(each) for each in run | {delivery.id}]
+    relay.refusals += 1
+    relay.reply, relay.tried_at, relay.paused_until = refusal.reply, now, None
+    session.add(relay)
+    needed = LONG_RUN if refusal.blames_address else SUSPICIOUS_RUN
+    if refusal.is_of_sender or _count_recipients(session, relay) >= needed:
+        # The first ten pauses are shorter than a second, since they may be for dead addresses.
+        seconds = min(1.5 ** min(relay.refusals - 10, 100), MAX_PAUSE_SECONDS)
+        relay.paused_until = now + timedelta(seconds=seconds)
+    return relay
+
+
+def _count_recipients(session: Session, relay: Relay) -> int:
+    query = select(func.count(Delivery.person_id.distinct())).where(relay.is_in_run())
+    return session.scalar(query) or 0
+
+
+def _blame_address(session: Session, delivery: Delivery, refusal: Refusal) -> None:
+    if refusal.blames_address:
+        deliveries.settle(session, delivery, "bounced", "no_such_address")
+    else:
+        deliveries.settle(session, delivery, "failed", "refused")

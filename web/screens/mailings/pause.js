@@ -1,0 +1,26 @@
+/** Says why a mailing waits, when the mail server or the sending limit holds it back. */
+
+import { get } from "../../api/client.js";
+import { html, nothing } from "../../parts/html.js";
+import { load } from "../../parts/loading.js";
+import { t } from "../../texts/app/index.js";
+import { formatInstant } from "../../texts/formats.js";
+import { refreshWhile } from "./results.js";
+
+/**
+ * Follows the state of sending, and returns the function that draws it.
+ * @param {() => unknown} isWaiting
+ */
+export function pauseNotice(isWaiting) {
+  const transport = load(() => get("/mail/transport", {}));
+  refreshWhile(transport, isWaiting);
+  return () => {
+    const pause = transport.value?.pause;
+    if (!pause || !isWaiting()) return nothing;
+    return html`<div class="ds-alert" data-color="warning" role="status">
+      <p>${t(`mailings.pause.${pause.reason}`)}</p>
+      ${pause.reply ? html`<p>${t("mailings.pause.reply")} <q lang="en">${pause.reply}</q></p>` : nothing}
+      ${pause.until ? html`<p>${t("mailings.pause.until", { time: formatInstant(pause.until) })}</p>` : nothing}
+    </div>`;
+  };
+}

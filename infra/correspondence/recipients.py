@@ -1,6 +1,6 @@
 """What mail asks about people: who is on a list, where they are reached, and their links."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Annotated, Literal
 from uuid import UUID
@@ -16,6 +16,9 @@ AUDIENCE_PAGE_SIZE = 1000
 MemberList = Literal["all", "new", "never_came", "unpaid", "wants_task", "has_task"]
 """A named list of current members. Membership's `member_lists/selection.py` defines them."""
 
+MailList = Literal[MemberList, "board"]
+"""`board` is the unit's own board: the holders of its board posts and of its elected titles."""
+
 Obstacle = Literal["no_address", "bounced_before", "not_member"]
 """Why a person can get no mail."""
 
@@ -24,11 +27,20 @@ Ids = Annotated[list[UUID], Length(1, MAX_IDS)]
 
 @dataclass(frozen=True, kw_only=True)
 class Selection:
-    """The members on a named list who have the interest and the competence, if those are set."""
+    """The members on a named list who have the interest and the competence, if those are set.
 
-    member_list: MemberList = "all"
+    `post` selects the holders of that post in the units below.
+    """
+
+    member_list: MailList = "all"
+    post: Annotated[str | None, Text(high=40)] = None
     interest: Annotated[str | None, Text(high=50)] = None
     competence: Annotated[str | None, Text(high=50)] = None
+
+    @property
+    def is_by_post(self) -> bool:
+        """Whether members are selected by where they hold a post, and not by where they belong."""
+        return self.member_list == "board" or self.post is not None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -85,6 +97,7 @@ class Recipient:
     """A member or prospect who can get mail. A prospect has no `first_name`.
 
     `address_id` changes with the address, and reveals nothing about it.
+    `housemate_ids` are the other current members who have the address.
     """
 
     person_id: UUID
@@ -93,6 +106,7 @@ class Recipient:
     email: Annotated[str, Text(high=320)]
     address_id: UUID
     language: Language = DEFAULT_LANGUAGE
+    housemate_ids: list[UUID] = field(default_factory=list)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -107,6 +121,26 @@ class RecipientsResponse:
 
     recipients: list[Recipient]
     unreachable: list[Unreachable]
+
+
+@dataclass(frozen=True, kw_only=True)
+class PaperRequest:
+    message_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class PaperCopy:
+    """The members without a working address that a message of `unit` was for, and its occasion."""
+
+    unit: UnitCode
+    board_only: bool
+    details: Annotated[str, Text(0, 30_000)]
+    member_ids: list[UUID]
+
+
+@dataclass(frozen=True, kw_only=True)
+class PaperResponse:
+    copy: PaperCopy | None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -2,6 +2,7 @@
 
 from infra.programme.current import PROGRAMME
 from infra.programme.vocabulary import LEADERSHIP
+from infra.security.caller import Caller
 
 POSTS = tuple(key for key, post in PROGRAMME.posts.items() if post.areas)
 
@@ -10,3 +11,11 @@ LEADERS = PROGRAMME.posts_with(LEADERSHIP)
 
 FIRST_LEADER = LEADERS[0]
 """The post that `samtal setup` gives."""
+
+BOARD_POSTS = frozenset(key for key, post in PROGRAMME.posts.items() if post.board)
+
+
+def boards_of_caller(caller: Caller) -> set[str]:
+    """Return the token's unit if the token stands for a post on its board."""
+    posts = caller.person.posts if caller.person else ()
+    return {caller.unit} if BOARD_POSTS.intersection(posts) else set()

@@ -7,6 +7,7 @@ SCOPES = (
     "membership:contacts",
     "membership:names",
     "membership:export",
+    "membership:letters",
     "membership:welcome",
     "membership:organise",
     "membership:union",

@@ -1,17 +1,19 @@
 """Mail's RPC calls to the other services."""
 
 import time
-from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import date
 from typing import Any, TypeVar
 from uuid import UUID
 
 from nameko.exceptions import RemoteError
 
+from infra.chunks import in_chunks
 from infra.correspondence import occasions, weeks
 from infra.correspondence.party import Party, PartyRequest
 from infra.correspondence.recipients import (
+    MAX_IDS,
     AddressCode,
     AddressCodeRequest,
     AnswerLinks,
@@ -50,6 +52,21 @@ class Lookups:
 
     def audience_page(self, request: AudienceRequest) -> AudiencePage:
         return self._call("membership", "list_audience", request, AudiencePage)
+
+    def remaining(self, audience: Any, ids: Collection[UUID]) -> dict[UUID, bool]:
+        """Return those who are still in a stored audience's units, or still hold its posts.
+
+        A member's value says whether they have a working address.
+        """
+        request = AudienceRequest(units=audience["units"], post=audience.get("post"))
+        if audience.get("member_list") == "board":
+            request = replace(request, member_list="board")
+        members: dict[UUID, bool] = {}
+        for chunk in in_chunks(ids, MAX_IDS):
+            page = self.audience_page(replace(request, member_ids=[*chunk]))
+            members |= dict.fromkeys(page.no_address + page.bounced_before, False)
+            members |= dict.fromkeys(page.reachable, True)
+        return members
 
     def audience_counts(self, request: AudienceRequest) -> AudienceCounts:
         """Raises Invalid for an interest or a competence that is not in the vocabulary."""

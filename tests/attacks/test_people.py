@@ -35,6 +35,7 @@ WHO_HAS = {
     "history:read": POSTS,
     "campaign:guides": POSTS,
     "membership:export": {REGISTRAR, CHAIR},
+    "membership:letters": {SECRETARY, PROGRAMME, CHAIR},
     "membership:contacts": {WELCOME, REGISTRAR, CHAIR},
     "membership:welcome": {WELCOME, REGISTRAR, CHAIR},
     "membership:prospect": {WELCOME, REGISTRAR, CHAIR},

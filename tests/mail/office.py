@@ -1,7 +1,7 @@
 """Runs mail's senders in the test's own process, against scripted answers of the other services."""
 
 import json
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from typing import Any
@@ -89,6 +89,9 @@ class FakeLookups:
         ids = sorted(each for each in self.people if not request.after or each > request.after)
         last = ids[1] if len(ids) > 2 else None
         return AudiencePage(reachable=ids[:2], no_address=[], bounced_before=[], next=last)
+
+    def remaining(self, audience: object, ids: Collection[UUID]) -> dict[UUID, bool]:
+        return {each: each not in self.bounced for each in ids if each not in self.gone}
 
     def recipients(
         self, ids: Iterable[UUID], purpose: str, despite_bounce: bool, despite_leave: bool

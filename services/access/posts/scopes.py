@@ -18,7 +18,7 @@ _DOORS = f"campaign:read campaign:write access:invite {_MEETINGS}"
 SCOPES_OF_AREAS = {
     LEADERSHIP: "membership:appoint metrics:targets access:settings mail:templates",
     "meetings": f"{_MEETINGS} mail:invite",
-    "mailings": "mail:send campaign:calendar",
+    "mailings": "mail:send membership:letters campaign:calendar",
     "fees": "membership:fees",
     "welcome": "membership:contacts membership:welcome training:offer campaign:read "
     "campaign:calendar mail:invite",

@@ -13,14 +13,11 @@ from infra.database import Base, advisory_lock
 from infra.database.queries import rows_by_id
 from infra.events.event import Event
 from infra.organisation import assignments
-from infra.programme.current import PROGRAMME
+from infra.organisation.posts import BOARD_POSTS
 from infra.programme.vocabulary import ELECTED_POST, TASK_ROLES
-from infra.security.caller import Caller
 from infra.validation.fields import Text
 from services.campaign.known_members import MERGES_LOCK_ID, resolve_member_ids, with_merged_ids
 from services.campaign.meetings.models import Activity
-
-BOARD_POSTS = frozenset(key for key, post in PROGRAMME.posts.items() if post.board)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -89,12 +86,6 @@ def boards_of_member(session: Session, member_id: UUID) -> set[str]:
         BoardSeat.ended_on.is_(None),
     )
     return set(session.scalars(query))
-
-
-def boards_of_caller(caller: Caller) -> set[str]:
-    """Return the token's unit if the token stands for a post on its board."""
-    posts = caller.person.posts if caller.person else ()
-    return {caller.unit} if BOARD_POSTS.intersection(posts) else set()
 
 
 def is_seen_from(boards: Collection[str]) -> ColumnElement[bool]:

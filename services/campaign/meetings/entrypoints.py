@@ -29,6 +29,7 @@ from infra.organisation.own_calendars import (
     OwnCalendarQuery,
     OwnCalendarRequest,
 )
+from infra.organisation.posts import boards_of_caller
 from infra.organisation.tree import ROOT, Tree
 from infra.programme.current import PROGRAMME
 from infra.programme.faults import ProgrammeError
@@ -58,7 +59,6 @@ from services.campaign.meetings.attendance import (
     record_attendance,
     void_attendance,
 )
-from services.campaign.meetings.boards import boards_of_caller
 from services.campaign.meetings.kinds import ActivityKindRequest, add_kind, find_faults, list_kinds
 from services.campaign.meetings.models import Activity, ActivityKind, Signup
 from services.campaign.meetings.own_meetings import (

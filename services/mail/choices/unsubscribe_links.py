@@ -23,6 +23,7 @@ from services.mail.choices.preferences import (
     save_choices,
 )
 from services.mail.messages.deliveries import Delivery
+from services.mail.messages.households import housemates_of
 from services.mail.messages.kinds import KINDS
 from services.mail.messages.models import Message
 
@@ -59,6 +60,7 @@ def unsubscribe(session: Session, key: str) -> ChoicesResponse:
     person_id, group = _find_recipient(session, key)
     if group is not None:
         save_choices(session, person_id, {group: False})
+        unsubscribe_household(session, _find_delivery_id(session, key))
     return _describe(session, person_id, group)
 
 
@@ -68,7 +70,22 @@ def update_choices(session: Session, request: ChoicesRequest) -> ChoicesResponse
     values = {name: getattr(request, name) for name in CHOICES}
     changes = {name: wanted for name, wanted in values.items() if wanted is not UNSET}
     save_choices(session, person_id, changes)
+    if changes.get("mailings") is False:
+        unsubscribe_household(session, _find_delivery_id(session, request.key))
     return _describe(session, person_id, group)
+
+
+def unsubscribe_household(session: Session, delivery_id: UUID) -> None:
+    """Turn off mailings for the others at the address of a mailing's copy, or one would still come.
+
+    The caller holds `lock_choices`.
+    """
+    for end in follow_merges(session, MergedPerson, housemates_of(session, delivery_id)).values():
+        save_choices(session, end.last_id, {"mailings": False})
+
+
+def _find_delivery_id(session: Session, key: str) -> UUID:
+    return session.scalars(select(Delivery.id).filter_by(key_digest=url_keys.digest(key))).one()
 
 
 def _find_recipient(session: Session, key: str) -> tuple[UUID, str | None]:

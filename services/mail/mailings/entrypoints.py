@@ -1,16 +1,22 @@
 from typing import Annotated
+from uuid import UUID
 
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.correspondence.languages import LANGUAGES
+from infra.correspondence.recipients import PaperRequest, PaperResponse
 from infra.database.idempotent_create import digest_of
 from infra.database.paging import Page
+from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.http import Created, route
+from infra.organisation.posts import boards_of_caller
 from infra.organisation.tree import Tree
+from infra.rpc.internal import internal
+from infra.validation.query_strings import Paging
 from services.mail.dependencies import MailBase
-from services.mail.mailings import audiences, schemas, use_cases
+from services.mail.mailings import audiences, missed, schemas, use_cases
 from services.mail.mailings.invitations import new_invitation
 from services.mail.messages.models import Message
 from services.mail.sending.smtp import mailbox_path
@@ -78,7 +84,7 @@ class MailingEntrypoints(MailBase):
         self, session: Session, tree: Tree, query: schemas.MessagesQuery
     ) -> Page[schemas.MessageResponse]:
         """List the mailings and invitations of a unit and the units below, newest first."""
-        return use_cases.list_messages(session, tree, query)
+        return use_cases.list_messages(session, tree, self.caller, query)
 
     @route("GET", "/messages/<uuid:message_id>", "mail:invite")
     def get_message(self, session: Session, message: OfficersMessage) -> schemas.MessageResponse:
@@ -93,8 +99,42 @@ class MailingEntrypoints(MailBase):
         use_cases.stop_message(session, message)
         return use_cases.with_results(session, [message])[0]
 
+    @route("GET", "/messages/<uuid:message_id>/missed", "mail:send")
+    def list_missed_members(
+        self, message: OfficersMessage, query: Paging
+    ) -> Page[missed.MissedMember]:
+        """List the members who did not get a message, and why. Membership has their names.
+
+        Members who have left the party, the unit or the post are only in the message's counts.
+        So are all recipients of a consultation or a panel wave.
+        """
+        return missed.list_missed(self.database, self.lookups(), message, query)
+
+    @route("POST", "/messages/<uuid:message_id>/resend", "mail:send", checks_itself=("message_id",))
+    def resend_message(
+        self, tree: Tree, message_id: UUID, body: schemas.ResendRequest
+    ) -> missed.ResendResponse:
+        """Send a message again, only to those who did not get it and can be reached now.
+
+        A delivery that is `unknown` is never repeated. A stopped message goes on.
+        """
+        with self.database.read_only() as session:
+            message = get_row(session, Message, message_id)
+        use_cases.check_visible(self.caller, tree, message)
+        return missed.ResendResponse(
+            recipients=missed.resend(self.database, self.lookups(), message)
+        )
+
+    @internal("person:export")
+    def internal_get_paper_copy(self, body: PaperRequest) -> PaperResponse:
+        """List the members who can get a message only as a letter."""
+        copy = missed.read_paper_copy(self.database, self.lookups(), body.message_id)
+        return PaperResponse(copy=copy)
+
     def _create(self, tree: Tree, message: Message) -> Created[schemas.MessageResponse]:
         message.creator = self.caller.person.member_id if self.caller.person else None
+        is_to_board = (message.audience or {}).get("member_list") == "board"
+        message.board_only = is_to_board and message.unit in boards_of_caller(self.caller)
         with self.database.transaction() as session:
             stored, is_new = use_cases.create_message(session, tree, message)
             return Created(use_cases.with_results(session, [stored])[0], is_new)

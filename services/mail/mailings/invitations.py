@@ -7,6 +7,7 @@ from typing import NamedTuple
 from infra import clock
 from infra.database.idempotent_create import digest_of
 from infra.errors import Conflict, NotFound, invalid
+from infra.organisation.posts import boards_of_caller
 from infra.organisation.tree import Tree
 from infra.security.caller import Caller
 from infra.validation.fields import MAX_LINE_LENGTH
@@ -66,8 +67,10 @@ def _check_occasion(
     lookups: Lookups, tree: Tree, caller: Caller, request: InvitationRequest
 ) -> Topic:
     occasion = lookups.occasion(SOURCES[request.kind], request.about_id)
-    if occasion.board_only:
-        raise invalid("about_id", "Only the board sees a board meeting. Choose another meeting.")
+    if occasion.board_only and occasion.unit not in boards_of_caller(caller):
+        raise NotFound("Only the board sees a board meeting.")
+    if occasion.board_only and (request.member_list, request.unit) != ("board", occasion.unit):
+        raise invalid("member_list", "A board meeting is for its own board. Use `board`.")
     if not occasion.open:
         caller.must_reach(tree, occasion.unit)
     if occasion.is_over or occasion.is_cancelled:

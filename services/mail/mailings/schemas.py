@@ -6,8 +6,9 @@ from uuid import UUID
 from marshmallow import ValidationError
 from marshmallow.validate import Length
 
-from infra.correspondence.recipients import MAX_IDS, MemberList, Selection
+from infra.correspondence.recipients import MAX_IDS, MailList, Selection
 from infra.ids import new_id
+from infra.programme.current import PROGRAMME
 from infra.validation.fields import NewId, QueryFlag, Text, UnitCode, Word, check_distinct
 from infra.validation.query_strings import UnitPageQuery
 from services.mail.messages.deliveries import REASONS, STATES
@@ -15,12 +16,16 @@ from services.mail.messages.kinds import SENT_BY_OFFICERS
 
 MAX_TEXT_LENGTH = 20_000
 
+Post = Annotated[str | None, Word(*PROGRAMME.posts)]
+Reason = Annotated[str | None, Word(*(each for words in REASONS.values() for each in words))]
+
 
 @dataclass(frozen=True, kw_only=True)
 class Addressees(Selection):
     """The members in `unit` and below who match all the filters."""
 
     unit: UnitCode
+    post: Post = None
     member_ids: Annotated[list[UUID] | None, Length(1, MAX_IDS), check_distinct] = None
 
 
@@ -85,7 +90,7 @@ class InvitationRequest(Addressees):
 @dataclass(frozen=True, kw_only=True)
 class DeliveryCount:
     state: Annotated[str, Word(*STATES)]
-    reason: Annotated[str | None, Word(*(each for words in REASONS.values() for each in words))]
+    reason: Reason
     count: int
 
 
@@ -97,12 +102,14 @@ class MessageResponse:
     once nothing waits; a bounce can still come later. `member_list` is null for chosen members.
     `GET /transport` says why deliveries wait.
     `creator` is the member who sent it, and null for another system.
+    `without_address` counts the members who can get it only as a letter.
     """
 
     id: UUID
     kind: Annotated[str, Word(*SENT_BY_OFFICERS)]
     unit: UnitCode
-    member_list: MemberList | None
+    member_list: MailList | None
+    post: Post
     interest: str | None
     competence: str | None
     about_id: UUID | None
@@ -115,6 +122,7 @@ class MessageResponse:
     is_prepared: bool
     is_finished: bool
     deliveries: list[DeliveryCount]
+    without_address: int
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -124,4 +132,9 @@ class MessagesQuery(UnitPageQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class StopRequest:
+    pass
+
+
+@dataclass(frozen=True, kw_only=True)
+class ResendRequest:
     pass

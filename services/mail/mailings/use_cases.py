@@ -11,11 +11,13 @@ from infra.database.idempotent_create import create_one, digest_of
 from infra.database.paging import Page, page
 from infra.database.queries import agrees
 from infra.errors import Conflict, NotFound, Unavailable
+from infra.organisation.posts import boards_of_caller
 from infra.organisation.tree import Tree
 from infra.security.caller import Caller
 from infra.validation.schema import from_attributes
 from services.mail.lookups import Lookups
 from services.mail.mailings.audiences import audience_of, check_audience
+from services.mail.mailings.missed import count_letters
 from services.mail.mailings.schemas import (
     DeliveryCount,
     Draft,
@@ -43,8 +45,9 @@ TEST_TIMEOUT_SECONDS = 10.0
 
 
 def check_visible(caller: Caller, tree: Tree, message: Message) -> None:
-    """Raise NotFound for automatic mail, and Forbidden for a unit outside the caller's token."""
-    if message.kind not in SENT_BY_OFFICERS or message.unit is None:
+    """Raise NotFound for automatic mail and another board's, and Forbidden for another unit's."""
+    is_hidden = message.board_only and message.unit not in boards_of_caller(caller)
+    if message.kind not in SENT_BY_OFFICERS or message.unit is None or is_hidden:
         raise NotFound("There is no such message.")
     caller.must_reach(tree, message.unit)
 
@@ -111,11 +114,14 @@ def send_test_mail(
         raise Conflict(UNREACHABLE)
 
 
-def list_messages(session: Session, tree: Tree, query: MessagesQuery) -> Page[MessageResponse]:
+def list_messages(
+    session: Session, tree: Tree, caller: Caller, query: MessagesQuery
+) -> Page[MessageResponse]:
     is_waiting = exists().where(Delivery.message_id == Message.id, Delivery.state == "waiting")
     statement = select(Message).where(
         Message.kind.in_(SENT_BY_OFFICERS),
         Message.unit.in_(tree.subtree(query.unit)),
+        ~Message.board_only | Message.unit.in_(boards_of_caller(caller)),
         agrees(Message.is_prepared & ~is_waiting, query.finished),
     )
     messages = page(session, statement, (Message.created_at, Message.id), query)
@@ -139,6 +145,8 @@ def _with_result(message: Message, counts: Counts) -> MessageResponse:
         MessageResponse,
         message,
         member_list=audience.get("member_list") if is_list else None,
+        post=audience.get("post"),
+        without_address=count_letters(message, counts),
         interest=audience.get("interest"),
         competence=audience.get("competence"),
         is_finished=is_finished,

@@ -13,6 +13,7 @@ from infra.events.event import Event
 from infra.organisation.merges import MergeData, follow_merges, store_merges
 from services.mail.choices.preferences import Choice, MergedPerson, lock_choices, save_choices
 from services.mail.messages.deliveries import Delivery, add_deliveries, settle_waiting
+from services.mail.messages.households import SharedCopy
 from services.mail.messages.models import Message
 
 
@@ -81,6 +82,7 @@ def erase_people(session: Session, member_ids: Collection[UUID]) -> None:
     _remove_from_audiences(session, {str(each) for each in ids})
     session.execute(update(Message).where(Message.creator.in_(ids)).values(creator=None))
     session.execute(delete(Choice).where(Choice.person_id.in_(ids)))
+    session.execute(delete(SharedCopy).where(SharedCopy.person_id.in_(ids)))
     session.execute(delete(MergedPerson).where(MergedPerson.member_id.in_(ids)))
     settle_waiting(session, Delivery.person_id.in_(ids), "suppressed", "not_member")
     statement = update(Delivery).where(Delivery.person_id.in_(ids))
@@ -88,7 +90,9 @@ def erase_people(session: Session, member_ids: Collection[UUID]) -> None:
 
 
 def revoke_unsubscribe_keys(session: Session, member_id: UUID, sent_before: datetime) -> None:
-    theirs = Delivery.person_id.in_(_with_earlier_ids(session, [member_id]))
+    ids = _with_earlier_ids(session, [member_id])
+    session.execute(delete(SharedCopy).where(SharedCopy.person_id.in_(ids)))
+    theirs = Delivery.person_id.in_(ids)
     is_earlier = Delivery.sent_at.is_(None) | (Delivery.sent_at < sent_before)
     keyed = update(Delivery).where(theirs, is_earlier, Delivery.key_digest.is_not(None))
     session.execute(keyed.values(key_digest=None))

@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import case, null, select
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -11,13 +11,16 @@ from infra.privacy.schemas import HistoryEntry
 from infra.privacy.sections import Section
 from services.mail.choices.preferences import Choice
 from services.mail.messages.deliveries import Delivery
+from services.mail.messages.households import SharedCopy
 from services.mail.messages.kinds import KINDS
 from services.mail.messages.models import Message
+
+_SUBJECT = case((Message.board_only, null()), else_=Message.subject).label("subject")
 
 _DELIVERIES = select(
     Message.created_at,
     Message.kind,
-    Message.subject,
+    _SUBJECT,
     Message.unit,
     Delivery.sent_at,
     Delivery.state,
@@ -29,11 +32,14 @@ _IS_NOTICE = Message.kind.in_([name for name, kind in KINDS.items() if kind.is_s
 SECTIONS = {
     "deliveries": Section(_DELIVERIES.where(~_IS_NOTICE), Delivery.person_id),
     "notices": Section(_DELIVERIES.where(_IS_NOTICE), Delivery.person_id, is_secret=True),
+    "shared_copies": Section(
+        select(Delivery.sent_at).join_from(SharedCopy, Delivery), SharedCopy.person_id
+    ),
     "choices": Section(
         select(Choice.changed_at, Choice.name.label("choice"), Choice.wanted), Choice.person_id
     ),
     "written": Section(
-        select(Message.created_at, Message.kind, Message.unit, Message.subject), Message.creator
+        select(Message.created_at, Message.kind, Message.unit, _SUBJECT), Message.creator
     ),
 }
 
@@ -47,7 +53,7 @@ def history_of(session: Session, ids: Collection[UUID]) -> list[HistoryEntry]:
     query = (
         select(Delivery.sent_at, Message.kind, Message.subject, Message.unit)
         .join_from(Delivery, Message)
-        .where(Delivery.person_id.in_(ids), Message.kind.in_(VISIBLE_KINDS))
+        .where(Delivery.person_id.in_(ids), Message.kind.in_(VISIBLE_KINDS), ~Message.board_only)
         .order_by(Delivery.sent_at, Delivery.id)
     )
     return [

@@ -3,7 +3,7 @@ from typing import Any
 from uuid import UUID, uuid3
 
 import orjson
-from sqlalchemy import JSON, LargeBinary, String, Text, select
+from sqlalchemy import JSON, LargeBinary, String, Text, false, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
@@ -24,7 +24,7 @@ class Message(Replayable):
 
     `unit`, `subject` and `text` are an officer's. `digest` is a hash of the officer's request.
     In a message about security, `subject` is the post or the day that it concerns.
-    `creator` is the officer's member id.
+    `creator` is the officer's member id. A board's message to itself is `board_only`.
     """
 
     __tablename__ = "message"
@@ -43,6 +43,7 @@ class Message(Replayable):
     stopped_at: Mapped[datetime | None] = mapped_column(Instant)
     digest: Mapped[bytes | None] = mapped_column(LargeBinary)
     creator: Mapped[UUID | None]
+    board_only: Mapped[bool] = mapped_column(default=False, server_default=false())
 
 
 MORNING = time(9, tzinfo=clock.TIME_ZONE)

@@ -1,7 +1,7 @@
 """Decides, just before sending, who still gets a message and what it says."""
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Any
@@ -14,7 +14,7 @@ from infra import clock
 from infra.correspondence.languages import known_language
 from infra.correspondence.recipients import Recipient, RecipientsResponse, Unreachable
 from infra.errors import NotFound
-from infra.organisation.tree import ROOT, Tree
+from infra.organisation.tree import ROOT
 from infra.security.encryption import Cipher
 from services.mail.lookups import Lookups
 from services.mail.messages.kinds import KINDS, TO_APPLICANTS, TO_FORMER_ADDRESSES
@@ -76,8 +76,9 @@ def _screen_people(
         response = _find_recipients(reader.lookups, message, subscribed)
         for each in response.unreachable:
             screening.suppress(each.person_id, each.obstacle)
+        in_audience = _find_in_audience(reader, message, response.recipients)
         for recipient in response.recipients:
-            if _is_in_audience(reader.tree, message, recipient):
+            if recipient.person_id in in_audience:
                 recipients.append(recipient)
             else:
                 screening.suppress(recipient.person_id, "left_unit")
@@ -173,10 +174,17 @@ def _screen_address_code(reader: ContentReader, request_id: UUID, ids: Sequence[
     return screening
 
 
-def _is_in_audience(tree: Tree, message: Message, recipient: Recipient) -> bool:
-    """Whether the recipient is still within the reach of the officer who sent the message."""
-    if message.audience is None:
-        return True
-    return any(
-        unit == ROOT or tree.within(recipient.unit, unit) for unit in message.audience["units"]
-    )
+def _find_in_audience(
+    reader: ContentReader, message: Message, recipients: Sequence[Recipient]
+) -> Collection[UUID]:
+    """Return those who are still within the sender's reach, or still hold the post."""
+    audience, ids = message.audience, {each.person_id for each in recipients}
+    if audience is None:
+        return ids
+    if audience.get("post") or audience.get("member_list") == "board":
+        return reader.lookups.remaining(audience, ids)
+    return {
+        each.person_id
+        for each in recipients
+        if any(unit == ROOT or reader.tree.within(each.unit, unit) for unit in audience["units"])
+    }

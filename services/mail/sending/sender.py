@@ -21,6 +21,7 @@ from infra.security.url_keys import digest, new_key
 from services.mail.choices.preferences import unsubscribed
 from services.mail.messages import deliveries
 from services.mail.messages.deliveries import Delivery
+from services.mail.messages.households import claim_copy
 from services.mail.messages.kinds import CODE, KINDS
 from services.mail.messages.models import Message, restored_at
 from services.mail.sending import quota, relay
@@ -203,6 +204,8 @@ class Sender:
         def begin() -> bool:
             nonlocal has_begun
             with self.database.transaction() as session:
+                if composer.kind == "mailing" and not claim_copy(session, delivery_id, recipient):
+                    return False
                 has_begun = deliveries.begin(session, delivery_id, address_id, digest(key))
             self._batch.used += has_begun
             return has_begun

@@ -79,6 +79,7 @@ EXAMPLES = {
         ),
         replay="harmless",
     ),
+    "mail POST /messages/{message_id}/resend": Example(empty, replay="harmless"),
     "mail POST /messages/{message_id}/stop": Example(empty, replay="harmless"),
     "mail DELETE /templates/{kind}": Example(replay="harmless"),
     "mail PUT /templates/{kind}": Example(_mail_template, replay="harmless"),

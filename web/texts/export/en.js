@@ -12,6 +12,7 @@ export default {
   "title.campaign": "Meetings and campaigns",
   "title.mail": "Mail",
   "title.metrics": "Records behind the statistics",
+  "title.shared_copies": "Mailings to an address that you share",
   "title.training": "Training",
   "title.access_log": "Who has read your data",
   "title.address_requests": "Requested changes of e-mail address",

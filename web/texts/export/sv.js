@@ -12,6 +12,7 @@ export default {
   "title.campaign": "Möten och samtalskampanj",
   "title.mail": "E-post",
   "title.metrics": "Underlag för statistik",
+  "title.shared_copies": "Utskick till en adress som du delar",
   "title.training": "Utbildning",
   "title.access_log": "Vem som har läst dina uppgifter",
   "title.address_requests": "Begärda byten av e-postadress",

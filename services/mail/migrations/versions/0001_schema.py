@@ -64,6 +64,7 @@ def upgrade() -> None:
         sa.Column("due_at", INSTANT, nullable=False),
         sa.Column("stopped_at", INSTANT),
         sa.Column("creator", sa.Uuid),
+        sa.Column("board_only", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("digest", sa.LargeBinary),
     )
     op.create_index("message_to_prepare", "message", ["is_prepared", "due_at"])
@@ -90,3 +91,14 @@ def upgrade() -> None:
     op.create_index("delivery_by_state", "delivery", ["message_id", "state", "reason"])
     op.create_index("delivery_by_person", "delivery", ["person_id"])
     op.create_index("delivery_by_key", "delivery", ["key_digest"], unique=True)
+    op.create_table(
+        "shared_copy",
+        sa.Column(
+            "delivery_id",
+            sa.Uuid,
+            sa.ForeignKey("delivery.id", ondelete="CASCADE"),
+            primary_key=True,
+        ),
+        sa.Column("person_id", sa.Uuid, primary_key=True),
+    )
+    op.create_index("shared_copy_by_person", "shared_copy", ["person_id"])

@@ -1,18 +1,24 @@
 """Lists the members whom a message is for, without decrypting anything."""
 
+from collections.abc import Collection
+
 from sqlalchemy import ColumnElement, func, select, true
 from sqlalchemy.orm import Session
 
+from infra import clock
 from infra.correspondence.recipients import (
     AUDIENCE_PAGE_SIZE,
     AudienceCounts,
     AudiencePage,
     AudienceRequest,
 )
+from infra.organisation.posts import BOARD_POSTS
 from infra.organisation.tree import ROOT, Tree
+from infra.programme.vocabulary import ELECTED_POST
 from services.membership.member_details.contact_marks import has_bounced
 from services.membership.member_details.member import Member
 from services.membership.panel.models import Drawn
+from services.membership.posts.models import Assignment
 from services.membership.register.lists.named_lists import has_words, lists_of_current_members
 
 MAX_INDEXED_UNITS = 50
@@ -49,12 +55,16 @@ def count_audience(session: Session, tree: Tree, request: AudienceRequest) -> Au
 def _conditions(
     session: Session, tree: Tree, request: AudienceRequest
 ) -> list[ColumnElement[bool]]:
+    lists = lists_of_current_members() | {"board": _is_on_board(request.units)}
     conditions = [
         Member.is_current(),
-        _is_in_units(tree, request.units),
-        lists_of_current_members()[request.member_list],
+        true() if request.is_by_post else _is_in_units(tree, request.units),
+        lists[request.member_list],
         has_words(session, request.interest, request.competence),
     ]
+    if request.post is not None:
+        below = {code for unit in request.units for code in tree.subtree(unit)} - {*request.units}
+        conditions.append(_holds(Assignment.role == request.post, below))
     if request.member_ids is not None:
         conditions.append(Member.id.in_(request.member_ids))
     if request.only_confirmed:
@@ -67,6 +77,17 @@ def _conditions(
     if request.after is not None:
         conditions.append(Member.id > request.after)
     return conditions
+
+
+def _is_on_board(units: list[str]) -> ColumnElement[bool]:
+    is_title = (Assignment.role == ELECTED_POST) & (Assignment.sphere == "party")
+    return _holds(Assignment.role.in_(BOARD_POSTS) | is_title, units)
+
+
+def _holds(is_post: ColumnElement[bool], units: Collection[str]) -> ColumnElement[bool]:
+    is_held = Assignment.ended_on.is_(None) & (Assignment.started_on <= clock.today())
+    holders = select(Assignment.member_id).where(is_post, is_held, ~Assignment.voided)
+    return Member.id.in_(holders.where(Assignment.unit.in_(units)))
 
 
 def _is_in_units(tree: Tree, units: list[str]) -> ColumnElement[bool]:

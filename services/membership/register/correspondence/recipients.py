@@ -3,9 +3,10 @@
 Reports about erased and unknown people are dropped.
 """
 
+from collections import defaultdict
 from collections.abc import Collection, Iterable
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from hashlib import sha256
 from uuid import UUID
 
@@ -49,6 +50,9 @@ MAX_OWNERS = 8
 The records that each unit entered are counted apart, so that they cannot lock out another unit's.
 """
 
+MAX_HOUSEHOLD = 50
+"""An address that more members have is a placeholder, and one click must not unsubscribe them."""
+
 
 @dataclass(frozen=True, kw_only=True)
 class BounceData:
@@ -85,17 +89,30 @@ def get_recipients(
 ) -> RecipientsResponse:
     """Return the addresses, and log the access to each member whose address is returned."""
     people = find_people(session, request.person_ids, despite_leave=request.despite_leave)
+    households = _find_households(session, people.values())
     recipients, unreachable = [], []
     for person_id in dict.fromkeys(request.person_ids):
         outcome = _reach(vault, person_id, people.get(person_id), request.despite_bounce)
         if isinstance(outcome, Recipient):
-            recipients.append(outcome)
+            person = people[person_id]
+            others = [each for each in households.get(person.email_mark, ()) if each != person.id]
+            recipients.append(replace(outcome, housemate_ids=others))
         else:
             unreachable.append(Unreachable(person_id=person_id, obstacle=outcome))
     reached = (people[each.person_id] for each in recipients)
     members = {person.id for person in reached if person.is_member}
     log_access(session, who=who, members=members, purpose=request.purpose, what="mail")
     return RecipientsResponse(recipients=recipients, unreachable=unreachable)
+
+
+def _find_households(session: Session, people: Iterable[Person]) -> dict[bytes | None, list[UUID]]:
+    """Return the current members at each of these people's addresses."""
+    marks = {each.email_mark for each in people if each.email_mark}
+    query = select(Member.email_mark, Member.id).where(Member.email_mark.in_(marks))
+    households = defaultdict(list)
+    for mark, member_id in session.execute(query.where(Member.is_current())):
+        households[mark].append(member_id)
+    return {mark: ids for mark, ids in households.items() if len(ids) <= MAX_HOUSEHOLD}
 
 
 def find_people(

@@ -1,13 +1,16 @@
 from collections.abc import Iterable
+from functools import partial
 from typing import Annotated, Any
 from uuid import UUID
 
 from sqlalchemy.orm import Session
 
 from infra.chunks import in_chunks
+from infra.correspondence.recipients import PaperRequest, PaperResponse
 from infra.database.paging import Page
-from infra.errors import Unavailable, invalid
+from infra.errors import NotFound, Unavailable, invalid
 from infra.http import Raw, exports, route
+from infra.organisation.posts import boards_of_caller
 from infra.organisation.tree import Tree
 from infra.privacy.schemas import Seats, SeatsRequest
 from infra.validation.query_strings import UnitQuery
@@ -27,6 +30,7 @@ from services.membership.member_details.permissions import (
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import contact_of
 from services.membership.posts.oversight import report_export
+from services.membership.register.correspondence import letters
 from services.membership.register.fee_system import outgoing
 from services.membership.register.fee_system.outgoing import FeeSystemQuery
 from services.membership.register.lists import fees, named_lists, profiles
@@ -111,6 +115,32 @@ class ListEntrypoints(EntrypointsBase):
             report_export(session, tree, self.caller, query.unit)
         self._log_listed(rows, headers.purpose, "export")
         return workbook
+
+    @route("GET", "/letters/<uuid:message_id>", "membership:letters", checks_itself=("message_id",))
+    def export_letters(
+        self, tree: Tree, vault: Vault, message_id: UUID, headers: RequiredPurpose
+    ) -> letters.LettersResponse:
+        """Export the postal addresses of those whom a message missed for want of an e-mail address.
+
+        A person must have just used their passkey. It is audited, and mailed to the chair above.
+        """
+        caller, request = self.caller, PaperRequest(message_id=message_id)
+        reply = self.ask_services(["mail"], "get_paper_copy", request, PaperResponse).get("mail")
+        if reply is None:
+            raise Unavailable("Mail does not answer. Try again in a moment.")
+        copy = reply.copy
+        if copy is None or (copy.board_only and copy.unit not in boards_of_caller(caller)):
+            raise NotFound("There is no such message, or its occasion is over or cancelled.")
+        caller.must_reach(tree, copy.unit)
+        caller.require_confirmation()
+        with self.database.read_only() as session:
+            reaches = partial(caller.reaches, tree)
+            people = letters.read_addressees(session, vault, copy.member_ids, reaches)
+        if people:
+            with self.database.transaction() as session:
+                report_export(session, tree, caller, copy.unit)
+        self._log_listed(people, headers.purpose, "export")
+        return letters.address_letters(people.values(), copy.details)
 
     @route("POST", "/members/search", CONTACTS_SCOPE, writes=False, public=True)
     def search_members(

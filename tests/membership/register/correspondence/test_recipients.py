@@ -1,10 +1,10 @@
 """Tests what mail learns about members and prospects."""
 
 from datetime import date
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import select, update
 
 from infra import clock
 from infra.database import Database
@@ -12,9 +12,16 @@ from services.membership.joining.prospects.retention import delete_old_prospects
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
+from services.membership.posts.models import Assignment
 from services.membership.privacy.erasure import erase_member
 from services.membership.register.merges import merge_members
 from tests.membership.concurrency import locked
+from tests.membership.factories.assignments import (
+    STARTED,
+    assignment_request,
+    create_assignment,
+    elected_post_request,
+)
 from tests.membership.factories.mail import audience, recipients
 from tests.membership.factories.members import create_member, leave, seed_member
 from tests.membership.factories.prospects import create_prospect
@@ -102,3 +109,36 @@ def test_prospect_who_joined_is_reached_as_member(database: Database, vault: Vau
     (recipient,) = recipients(database, vault, prospect.id).recipients
 
     assert (recipient.person_id, recipient.email) == (prospect.id, "ny@example.se")
+
+
+def test_board_and_holders_are_selected_by_post(database: Database, vault: Vault) -> None:
+    def holder(role: str, unit: str, home: str = "1280") -> UUID:
+        member_id = seed_member(database, vault, unit=home)
+        create_assignment(database, assignment_request(member_id, role=role, unit=unit))
+        return member_id
+
+    chair, guest = holder("chair", "1280"), holder("treasurer", "1280")
+    district_chair, former = holder("chair", "skane"), holder("secretary", "1280")
+    holder("nominating_committee", "1280")
+    holder("chair", "0180", "0180")
+    elected, councillor = seed_member(database, vault), seed_member(database, vault)
+    for member_id, sphere in ((elected, "party"), (councillor, "public")):
+        create_assignment(database, elected_post_request(member_id, unit="1280", sphere=sphere))
+    with database.transaction() as session:
+        session.execute(update(Assignment).filter_by(member_id=former).values(ended_on=STARTED))
+        session.execute(update(Member).filter_by(id=guest).values(unit="1281"))
+
+    board = audience(database, units=["1280"], member_list="board")
+    assert board.reachable == sorted([chair, guest, elected])
+    assert audience(database, units=["skane"], member_list="board").reachable == [district_chair]
+    assert audience(database, units=["skane"], post="chair").reachable == [chair]
+
+
+def test_housemates_are_current_members_at_the_address(database: Database, vault: Vault) -> None:
+    own, spouse, left = (
+        seed_member(database, vault, name=f"{name} Berg", email="berg@example.se")
+        for name in ("Ada", "Bo", "Cia")
+    )
+    leave(database, left, clock.today())
+    people = recipients(database, vault, own, seed_member(database, vault)).recipients
+    assert [each.housemate_ids for each in people] == [[spouse], []]

@@ -1,0 +1,136 @@
+"""The members whom a mailing or an invitation missed, and the two ways to reach them still."""
+
+from dataclasses import dataclass, replace
+from typing import Annotated
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, delete, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.chunks import in_chunks
+from infra.correspondence.languages import DEFAULT_LANGUAGE
+from infra.correspondence.recipients import MAX_IDS, PaperCopy
+from infra.database import Database
+from infra.database.paging import Page, page
+from infra.errors import Conflict
+from infra.validation.fields import Word
+from infra.validation.query_strings import Paging
+from services.mail.choices.preferences import unsubscribed
+from services.mail.lookups import Lookups
+from services.mail.mailings.schemas import Reason
+from services.mail.messages.deliveries import Counts, Delivery, add_deliveries, settle_waiting
+from services.mail.messages.kinds import KINDS, QUESTIONS
+from services.mail.messages.models import Message, restored_at
+from services.mail.sending.screening import EXPIRED, outcome_for_all
+from services.mail.texts.phrases import PHRASES
+
+ON_PAPER = ("mailing", "meeting", "course")
+
+MISSED = ("bounced", "suppressed", "failed")
+"""The states of a delivery that has certainly not arrived."""
+
+ADDRESS_FAULTS = (
+    *("no_address", "bounced_before"),
+    *("no_such_address", "returned", "unsupported_address"),
+)
+"""The reasons that earn a letter. An officer cannot cause them, and so cannot read any address."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class MissedMember:
+    """A member who did not get the message. In the state `unknown`, they may have got it."""
+
+    id: UUID
+    state: Annotated[str, Word(*MISSED, "unknown")]
+    reason: Reason
+
+
+@dataclass(frozen=True, kw_only=True)
+class ResendResponse:
+    """`recipients` is the number of members to whom the message is sent again."""
+
+    recipients: int
+
+
+def list_missed(
+    database: Database, lookups: Lookups, message: Message, paging: Paging
+) -> Page[MissedMember]:
+    """Leave out those who have left or moved, since the unit's officers no longer see them."""
+    if message.kind in QUESTIONS:
+        raise Conflict("It is secret who was asked a question. Use the message's counts.")
+    query = select(Delivery).where(
+        Delivery.message_id == message.id,
+        Delivery.state.in_((*MISSED, "unknown")),
+        Delivery.person_id.is_not(None),
+    )
+    with database.read_only() as session:
+        deliveries = page(session, query, (Delivery.person_id,), paging)
+    by_id = {each.person_id: each for each in deliveries.items if each.person_id}
+    remaining = lookups.remaining(message.audience, by_id)
+    members = [
+        MissedMember(id=member_id, state=each.state, reason=each.reason)
+        for member_id, each in by_id.items()
+        if member_id in remaining
+    ]
+    return Page(members, deliveries.next)
+
+
+def resend(database: Database, lookups: Lookups, message: Message) -> int:
+    """Queue the message for those whom it missed and can reach now. Returns their number."""
+    is_missed = (Delivery.message_id == message.id) & Delivery.state.in_(MISSED)
+    with database.read_only() as session:
+        ids = _person_ids(session, is_missed)
+    remaining = lookups.remaining(message.audience, ids)
+    reachable = [each for each, is_reachable in remaining.items() if is_reachable]
+    with database.transaction() as session:
+        message = session.get_one(Message, message.id, with_for_update=True)
+        ids = []
+        for chunk in in_chunks(reachable, MAX_IDS):
+            willing = {*chunk} - unsubscribed(session, KINDS[message.kind].choice, chunk)
+            # A new delivery has a new return address, so a late report cannot undo it.
+            replaced = delete(Delivery).where(is_missed, Delivery.person_id.in_(willing))
+            ids += filter(None, session.scalars(replaced.returning(Delivery.person_id)))
+        if ids:
+            _reopen(session, message)
+            add_deliveries(session, message, ids)
+    return len(ids)
+
+
+def _reopen(session: Session, message: Message) -> None:
+    """Make the message due now. Deliveries from before a restore must not start again with it."""
+    if (outcome := outcome_for_all(message, restored_at(session))) and outcome != EXPIRED:
+        settle_waiting(session, Delivery.message_id == message.id, outcome.state, outcome.reason)
+    if message.stopped_at:
+        # The stop may have come before everybody had a delivery.
+        message.stopped_at, message.is_prepared = None, False
+    message.due_at = clock.now()
+
+
+def count_letters(message: Message, counts: Counts) -> int:
+    if message.kind not in ON_PAPER:
+        return 0
+    return sum(count for (_, reason), count in counts.items() if reason in ADDRESS_FAULTS)
+
+
+def read_paper_copy(database: Database, lookups: Lookups, message_id: UUID) -> PaperCopy | None:
+    """Return None unless the message is an officer's, and still worth printing."""
+    with database.read_only() as session:
+        message = session.get(Message, message_id)
+        if not message or not message.unit or message.kind not in ON_PAPER:
+            return None
+        has_fault = (Delivery.message_id == message_id) & Delivery.reason.in_(ADDRESS_FAULTS)
+        ids = _person_ids(session, has_fault)
+    details = ""
+    if message.source and message.about_id:
+        occasion = lookups.occasion(message.source, message.about_id)
+        if occasion.is_over or occasion.is_cancelled:
+            return None
+        details = PHRASES[DEFAULT_LANGUAGE].format_details(replace(occasion, link=None), None)
+    return PaperCopy(
+        unit=message.unit, board_only=message.board_only, details=details, member_ids=ids
+    )
+
+
+def _person_ids(session: Session, where: ColumnElement[bool]) -> list[UUID]:
+    return [each for each in session.scalars(select(Delivery.person_id).where(where)) if each]

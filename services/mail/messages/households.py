@@ -1,0 +1,68 @@
+"""Gives members who share an address one copy of a mailing. Other messages are personal."""
+
+from datetime import timedelta
+from uuid import UUID
+
+from sqlalchemy import ForeignKey, select, update
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.correspondence.recipients import Recipient
+from infra.database import Base, insert_ignore
+from services.mail.messages.deliveries import BEGUN, SENDING, Delivery, settle
+
+CHECK_INTERVAL = timedelta(seconds=2)
+
+
+class SharedCopy(Base):
+    """Another member at the address that a delivery went to, on the mailing's list or not."""
+
+    __tablename__ = "shared_copy"
+
+    delivery_id: Mapped[UUID] = mapped_column(
+        ForeignKey("delivery.id", ondelete="CASCADE"), primary_key=True
+    )
+    person_id: Mapped[UUID] = mapped_column(primary_key=True)
+
+
+def claim_copy(session: Session, delivery_id: UUID, recipient: Recipient) -> bool:
+    """Return whether this delivery carries the household's copy. Begin it in the same transaction.
+
+    The first delivery that is about to leave carries it. The others wait for its outcome, and
+    count as sent with it. So nobody depends on another member's choices.
+    """
+    if not recipient.housemate_ids:
+        return True
+    message_id = select(Delivery.message_id).filter_by(id=delivery_id).scalar_subquery()
+    query = select(Delivery).where(
+        Delivery.message_id == message_id,
+        Delivery.person_id.in_([recipient.person_id, *recipient.housemate_ids]),
+    )
+    household = session.scalars(query.order_by(Delivery.person_id).with_for_update()).all()
+    own = next((each for each in household if each.id == delivery_id), None)
+    copy = next((each for each in household if each.state in ("sent", *BEGUN)), None)
+    if own is None or own.state != "waiting":
+        return False
+    if copy is None:
+        rows = [{"delivery_id": own.id, "person_id": each} for each in recipient.housemate_ids]
+        insert_ignore(session, SharedCopy, rows, "delivery_id")
+    elif copy.state == SENDING:
+        own.due_at = clock.now() + CHECK_INTERVAL
+    else:
+        settle(session, own, copy.state, copy.reason)
+        own.sent_at = copy.sent_at
+    return copy is None
+
+
+def housemates_of(session: Session, delivery_id: UUID) -> list[UUID]:
+    return list(session.scalars(select(SharedCopy.person_id).filter_by(delivery_id=delivery_id)))
+
+
+def share_bounce(session: Session, delivery: Delivery) -> None:
+    """Record that the others in the household did not get the copy that came back either."""
+    shared = update(Delivery).where(
+        Delivery.message_id == delivery.message_id,
+        Delivery.person_id.in_(housemates_of(session, delivery.id)),
+        Delivery.state.in_(("sent", "unknown")),
+    )
+    session.execute(shared.values(state=delivery.state, reason=delivery.reason))

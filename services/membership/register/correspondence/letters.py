@@ -1,0 +1,86 @@
+"""Addresses the letters to the members whom a message could not reach by e-mail."""
+
+from collections import defaultdict
+from collections.abc import Collection
+from dataclasses import dataclass
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.chunks import in_chunks
+from infra.correspondence.recipients import MAX_IDS
+from infra.texts.sorting import name_key
+from services.membership.member_details.member import Member
+from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.vault import PersonalData, Vault
+
+MAX_NAMES = 4
+"""More members at one postal address are neighbours, who must not learn of each other."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Letter:
+    """One envelope, for the members at one postal address."""
+
+    names: list[str]
+    street: str
+    postal_code: str | None
+    city: str | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class LettersResponse:
+    """`details` has the time and place of an invitation's occasion, and is empty for a mailing.
+
+    `without_address` names the members who have no postal address either.
+    """
+
+    details: str
+    letters: list[Letter]
+    without_address: list[str]
+
+
+def read_addressees(
+    session: Session, vault: Vault, ids: Collection[UUID], reaches: Reaches
+) -> dict[UUID, PersonalData]:
+    """Return the details of the current members whom the caller reaches. The route logs it."""
+    query = select(Member.id, Member.unit, Member.personal).where(Member.is_current())
+    return {
+        member.id: vault.decrypt(member.personal)
+        for chunk in in_chunks(ids, MAX_IDS)
+        for member in session.execute(query.where(Member.id.in_(chunk))).all()
+        if reaches(member.unit)
+    }
+
+
+def address_letters(people: Collection[PersonalData], details: str) -> LettersResponse:
+    """Return one letter for each household, in order of name."""
+    households: dict[tuple[str, str], list[PersonalData]] = defaultdict(list)
+    without_address = []
+    for person in sorted(people, key=lambda each: name_key(each["name"])):
+        street, place = person.get("street"), person.get("postal_code") or person.get("city")
+        if street and place:
+            households[_simplify(street), _simplify(place)].append(person)
+        else:
+            without_address.append(person["name"])
+    letters = []
+    for household in households.values():
+        groups = [household] if len(household) <= MAX_NAMES else [[each] for each in household]
+        letters += map(_address_letter, groups)
+    return LettersResponse(details=details, letters=letters, without_address=without_address)
+
+
+def _simplify(text: str) -> str:
+    """Registers write both "Main Street 5 B" and "MAIN STREET 5B"."""
+    return "".join(text.casefold().replace(",", " ").replace(".", " ").split())
+
+
+def _address_letter(household: list[PersonalData]) -> Letter:
+    first = household[0]
+    return Letter(
+        names=[each["name"] for each in household],
+        street=first["street"] or "",
+        postal_code=first.get("postal_code"),
+        city=first.get("city"),
+    )

@@ -1,0 +1,117 @@
+"""Members who share an address get one copy of a mailing."""
+
+import re
+from collections.abc import Callable
+from dataclasses import replace
+from uuid import uuid4
+
+import pytest
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.correspondence.recipients import Recipient
+from services.mail.choices.preferences import save_choices, unsubscribed
+from services.mail.choices.unsubscribe_links import ChoicesRequest, unsubscribe, update_choices
+from services.mail.members.changes import erase_people
+from services.mail.messages.deliveries import SENDING
+from services.mail.messages.households import SharedCopy, claim_copy
+from services.mail.messages.retention import delete_old_messages
+from tests.mail.factories import stored_delivery, stored_message
+from tests.mail.office import Office
+from tests.servers.smtp import SmtpServer
+
+Travel = Callable[..., None]
+
+
+def couple(office: Office, prefix: str = "") -> tuple[Recipient, Recipient]:
+    """Return two members at one address."""
+    ids, email = (uuid4(), uuid4()), f"{prefix}{uuid4().hex}@example.se"
+    first, second = (
+        office.person(person_id=own, email=email, housemate_ids=[other])
+        for own, other in (ids, ids[::-1])
+    )
+    return first, second
+
+
+def send(office: Office, travel: Travel, kind: str = "mailing", rounds: int = 2) -> None:
+    office.write(kind)
+    for _ in range(rounds):
+        office.send()
+        travel(minutes=5)
+
+
+@pytest.mark.parametrize(("kind", "copies"), [("mailing", 1), ("meeting", 2)])
+@pytest.mark.parametrize("prefix", ["", "later"])
+def test_household_shares_only_mailings(
+    office: Office, smtp: SmtpServer, travel: Travel, kind: str, copies: int, prefix: str
+) -> None:
+    first, second = couple(office, prefix)
+    send(office, travel, kind, rounds=3)
+    assert len(smtp.received(first.email)) == copies
+    assert office.state_of(first) == office.state_of(second) == ("sent", None)
+
+
+@pytest.mark.parametrize("is_one_click", [True, False])
+def test_unsubscribe_link_covers_housemate_outside_the_list(
+    office: Office, smtp: SmtpServer, travel: Travel, is_one_click: bool
+) -> None:
+    first, second = couple(office)
+    del office.others.people[second.person_id]
+    send(office, travel)
+    (key,) = re.findall(r"key=([\w-]+)", smtp.received(first.email)[0].email["List-Unsubscribe"])
+    with office.database.transaction() as session:
+        if is_one_click:
+            unsubscribe(session, key)
+        else:
+            update_choices(session, ChoicesRequest(key=key, mailings=False, invitations=False))
+        assert not unsubscribed(session, "invitations", [second.person_id])
+    office.others.people[second.person_id] = second
+    send(office, travel)
+    assert len(smtp.received(first.email)) == 1
+
+
+def test_own_choice_does_not_stop_the_housemates_copy(
+    office: Office, smtp: SmtpServer, travel: Travel
+) -> None:
+    first, second = couple(office)
+    with office.database.transaction() as session:
+        save_choices(session, first.person_id, {"mailings": False})
+    send(office, travel)
+    assert len(smtp.received(first.email)) == 1
+    assert office.state_of(second) == ("sent", None)
+
+
+def test_copy_goes_to_housemate_when_first_has_moved(
+    office: Office, smtp: SmtpServer, travel: Travel
+) -> None:
+    first, second = couple(office)
+    office.others.people[first.person_id] = replace(first, unit="1281")
+    send(office, travel)
+    assert len(smtp.received(first.email)) == 1
+    assert office.state_of(second) == ("sent", None)
+
+
+def test_housemate_waits_while_the_copy_is_leaving(session: Session, office: Office) -> None:
+    first, second = couple(office)
+    message = stored_message(session)
+    leaving = stored_delivery(session, message, first.person_id, state=SENDING)
+    own = stored_delivery(session, message, second.person_id, state="waiting")
+    assert (claim_copy(session, own.id, second), own.state) == (False, "waiting")
+    leaving.state = "failed"
+    assert claim_copy(session, own.id, second)
+
+
+@pytest.mark.parametrize("is_erased", [True, False])
+def test_erasure_and_retention_delete_shared_copies(
+    office: Office, travel: Travel, is_erased: bool
+) -> None:
+    couple(office)
+    send(office, travel)
+    travel(days=401)
+    with office.database.transaction() as session:
+        housemate_id = session.scalars(select(SharedCopy.person_id)).one()
+        if is_erased:
+            erase_people(session, [housemate_id])
+        else:
+            delete_old_messages(session)
+        assert session.scalars(select(SharedCopy.person_id)).all() == []

@@ -1,0 +1,37 @@
+from typing import Any
+
+from infra import clock
+from infra.database import Database
+from services.membership.member_details.vault import Vault
+from services.membership.register.correspondence.letters import address_letters, read_addressees
+from tests.membership.factories.members import leave, seed_member
+
+
+def person(name: str, street: str | None, postal_code: str | None = "211 20") -> Any:
+    return {"name": name, "street": street, "postal_code": postal_code}
+
+
+def test_household_gets_one_letter_and_others_are_named() -> None:
+    people = [
+        person("Bo Berg", "STORGATAN 5 B", "21120"),
+        person("Ada Alm", "Storgatan 5B"),
+        person("Cia Ceder", "Storgatan 5B", "222 22"),
+        person("Dan Ek", None),
+        person("Eva En", "Storgatan 5B", None),
+    ]
+    result = address_letters(people, "")
+    assert [each.names for each in result.letters] == [["Ada Alm", "Bo Berg"], ["Cia Ceder"]]
+    assert result.without_address == ["Dan Ek", "Eva En"]
+
+
+def test_neighbours_in_a_large_house_get_own_letters() -> None:
+    people = [person(f"Kim {number}", "Solgården 1") for number in range(5)]
+    assert len(address_letters(people, "").letters) == 5
+
+
+def test_addressees_are_current_members_within_reach(database: Database, vault: Vault) -> None:
+    own, left, moved = (seed_member(database, vault, unit=e) for e in ("1280", "1280", "1281"))
+    leave(database, left, clock.today())
+    with database.read_only() as session:
+        people = read_addressees(session, vault, [own, left, moved], lambda unit: unit == "1280")
+    assert [*people] == [own]

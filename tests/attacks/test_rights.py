@@ -62,6 +62,7 @@ BY_A_TOKEN_OF_ITS_OWN = {
 """Routes that use an invitation, link, code, passkey or cookie instead of a bearer token."""
 
 FROM_ANY_UNIT = {
+    "POST /mailings/preview",
     "GET /imports/sample.csv",
     "GET /units",
     "GET /units/{code}",

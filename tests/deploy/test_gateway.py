@@ -14,12 +14,21 @@ import requests
 from werkzeug.wrappers import Request, Response
 
 from infra.config import SERVICES
+from services.mail.mailings.schemas import MAX_BODY
 from tests.samtal.doctor.test_cli import serve
 from tests.support.gateway import GATEWAY, gateway
 from tests.support.process import PROJECT, eventually
 from tests.support.slow_clients import crowd
 
 COMPOSE_FILES = sorted(PROJECT.glob("docker-compose*.yml"))
+
+
+def test_only_messages_with_files_may_be_larger(tmp_path: Path) -> None:
+    statuses = {"mailings": 503, "mailings/test": 503, "invitations": 503, "audience": 413}
+    with gateway(tmp_path) as (url, _):
+        for path, status in statuses.items():
+            response = requests.post(f"{url}/mail/{path}", b"x" * MAX_BODY, timeout=60)
+            assert response.status_code == status
 
 
 def test_url_keys_and_anonymous_requests_are_not_logged(tmp_path: Path) -> None:

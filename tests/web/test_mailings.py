@@ -1,12 +1,13 @@
 """An officer writes to a unit's members, and the party's chair changes a template."""
 
+from datetime import datetime, time, timedelta
 from email import message_from_bytes, policy
 from mailbox import Maildir
 from pathlib import Path
 
 from playwright.sync_api import Page, Route, expect
 
-from infra.clock import today
+from infra.clock import TIME_ZONE, today
 from tests.conftest import System
 from tests.web.conftest import check, sign_in
 
@@ -70,6 +71,58 @@ def test_mailing_is_counted_tested_sent_once_and_reported(page: Page, embedded: 
     expect(page.locator("tbody th")).to_have_text(["Torgdag i Piteå"])
     page.get_by_role("link", name="Nytt utskick").click()
     expect(page.get_by_label("Ämne")).to_have_value("")
+
+
+def test_formatted_mailing_with_file_is_scheduled_and_cancelled(
+    page: Page, embedded: System
+) -> None:
+    def attach(name: str, content: bytes) -> None:
+        file = {"name": name, "mimeType": "application/pdf", "buffer": content}
+        page.locator("[type=file]").set_input_files(file)
+
+    def send() -> None:
+        page.get_by_role("button", name="Skicka …").click()
+        page.get_by_role("button", name="Skicka till 1").click()
+
+    sign_in(page, embedded, unit="2583")
+    page.goto("/mailings/new")
+    page.get_by_label("Ämne").fill("Kallelse i Haparanda")
+    text = page.get_by_label("Text", exact=True)
+    text.fill("Kom ")
+    text.select_text()
+    page.get_by_role("button", name="Fet").click()
+    text.fill(text.input_value() + "<i>nu</i>\n\n3. [Läs](https://a.example/?b=1&c=2)")
+    page.get_by_role("button", name="Förhandsvisa").click()
+    expect(page.locator("dialog strong")).to_have_text("Kom")
+    expect(page.locator("dialog p")).to_have_text("Kom <i>nu</i>")
+    expect(page.locator("dialog li[value='3'] a")).to_have_attribute(
+        "href", "https://a.example/?b=1&c=2"
+    )
+    page.get_by_role("button", name="Stäng").click()
+
+    attach("Stor.pdf", bytes(5_000_001))
+    expect(page.get_by_role("alert")).to_contain_text("Med ”Stor.pdf” blir filerna större än 5 MB")
+    attach("Dagordning.pdf", b"%PDF-1.7")
+    attach("Falsk.pdf", b"MZ")
+    day = today() + timedelta(days=3)
+    page.get_by_label("Skicka senare").fill(f"{day}T18:30")
+    send()
+    expect(page.get_by_role("alert")).to_contain_text("”Falsk.pdf” är tom, låst eller inte det")
+    check(page)
+    page.get_by_role("button", name="Ta bort: Falsk.pdf").click()
+    send()
+
+    expect(page.get_by_text("Schemalagt")).to_be_visible()
+    expect(page.locator(".facts")).to_contain_text("Dagordning.pdf (1 kB)")
+    expect(page.locator(".letter strong")).to_have_text("Kom")
+    check(page)
+    [stored] = embedded.call("GET", "mail", "/messages?unit=2583").json()["items"]
+    assert datetime.fromisoformat(stored["due_at"]) == datetime.combine(
+        day, time(18, 30), TIME_ZONE
+    )
+    page.get_by_role("button", name="Avbryt utskicket").click()
+    page.locator("dialog").get_by_role("button", name="Avbryt utskicket").click()
+    expect(page.get_by_text("Avbrutet", exact=True)).to_be_visible()
 
 
 def test_template_is_previewed_saved_and_reset(page: Page, embedded: System) -> None:

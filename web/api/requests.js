@@ -3,6 +3,8 @@
 import { toEnglish, toStored } from "./demo.js";
 
 const TIMEOUT_MS = 15_000;
+/** A large body gets the time that a slow uplink needs. */
+const UPLOAD_BYTES_PER_MS = 50;
 const PAGE_SIZE = 500;
 const TOKEN_LIFE_MS = 8 * 60_000;
 
@@ -45,11 +47,12 @@ let renewAt = 0;
  * @param {Record<string, string>} [headers]
  */
 export async function request(path, body, headers = {}, method = body ? "POST" : "GET") {
+  const json = body ? JSON.stringify(await toStored(body)) : null;
   const response = await fetch(path, {
     method,
     headers: { "Content-Type": "application/json", ...headers },
-    body: body ? JSON.stringify(await toStored(body)) : null,
-    signal: AbortSignal.timeout(TIMEOUT_MS),
+    body: json,
+    signal: AbortSignal.timeout(TIMEOUT_MS + Math.floor((json?.length ?? 0) / UPLOAD_BYTES_PER_MS)),
     redirect: "error",
   }).catch(unreachable);
   if (response.ok) return response;

@@ -135,6 +135,9 @@ const INCLUDED_IN = {
  */
 export const hasScope = (scopes, scope) => scopes.some((held) => held === scope || INCLUDED_IN[scope]?.includes(held));
 
+/** As `hasScope`, for the page's own session. @param {string} scope */
+export const holdsScope = (scope) => pinned !== null && hasScope(sessionOf(pinned).scopes, scope);
+
 /** Opens the page for signing in, which leads back here. */
 export function goToStart() {
   const here = location.pathname + location.search;

@@ -20,6 +20,7 @@ from services.mail.mailings import audiences, missed, schemas, use_cases
 from services.mail.mailings.invitations import new_invitation
 from services.mail.messages.models import Message
 from services.mail.sending.smtp import mailbox_path
+from services.mail.texts.formatting import format_text
 from services.mail.texts.phrases import PHRASES
 from services.mail.texts.templates import template_for
 
@@ -34,7 +35,12 @@ class MailingEntrypoints(MailBase):
         counts = audiences.count_audience(self.database, self.lookups(), audience)
         return schemas.AudienceResponse(**counts, local_mailbox=self._is_local())
 
-    @route("POST", "/mailings/test", "mail:send")
+    @route("POST", "/mailings/preview", "mail:invite", max_body=100_000)
+    def preview_text(self, body: schemas.PreviewRequest) -> schemas.PreviewResponse:
+        """Format the text of a mailing or an invitation, as its recipients will see it."""
+        return schemas.PreviewResponse(html=format_text(body.text).html)
+
+    @route("POST", "/mailings/test", "mail:send", max_body=schemas.MAX_BODY)
     def send_test_mailing(self, tree: Tree, body: schemas.Draft) -> schemas.SentTestResponse:
         """Send a mailing at once to the address of the person who has signed in, as a test."""
         tree.check_active_on(body.unit, clock.today())
@@ -49,7 +55,7 @@ class MailingEntrypoints(MailBase):
         use_cases.send_test_mail(self.settings, templates[language], body, unit_name, own[0])
         return schemas.SentTestResponse(local_mailbox=self._is_local())
 
-    @route("POST", "/mailings", "mail:send")
+    @route("POST", "/mailings", "mail:send", max_body=schemas.MAX_BODY)
     def send_mailing(
         self, tree: Tree, body: schemas.MailingRequest
     ) -> Created[schemas.MessageResponse]:
@@ -61,7 +67,7 @@ class MailingEntrypoints(MailBase):
         message = use_cases.new_mailing(self.lookups(), body)
         return self._create(tree, message)
 
-    @route("POST", "/invitations", "mail:invite")
+    @route("POST", "/invitations", "mail:invite", max_body=schemas.MAX_BODY)
     def send_invitation(
         self, tree: Tree, body: schemas.InvitationRequest
     ) -> Created[schemas.MessageResponse]:
@@ -70,8 +76,9 @@ class MailingEntrypoints(MailBase):
         To invite a whole list, the token also needs `mail:send`. It must reach the unit of a
         consultation, and of an occasion that is not open. An invitation to a course counts as an
         offer once it is sent. Membership invites to a panel wave, when it draws the sample.
+        `send_at` needs `mail:send` too, which lists and stops a waiting message.
         """
-        if body.member_ids is None:
+        if body.member_ids is None or body.send_at:
             self.caller.require("mail:send")
         with self.database.read_only() as session:
             is_replay = session.get(Message, body.id) is not None

@@ -13,8 +13,9 @@ from infra.security.caller import Caller
 from infra.validation.fields import MAX_LINE_LENGTH
 from services.mail.lookups import Lookups
 from services.mail.mailings.audiences import audience_of, check_audience
+from services.mail.mailings.extras import extra_columns
 from services.mail.mailings.schemas import InvitationRequest
-from services.mail.messages.models import Message, new_message
+from services.mail.messages.models import Message, morning_of, new_message
 
 SOURCES = {"meeting": "campaign", "course": "training", "consultation": "campaign"}
 LISTS = {
@@ -27,6 +28,7 @@ LISTS = {
 class Topic(NamedTuple):
     title: str
     units: list[str]
+    deadline: datetime | None
     only_confirmed: bool
     confirmed_by: datetime | None = None
 
@@ -60,6 +62,7 @@ def new_invitation(
         subject=" ".join(topic.title.split())[:MAX_LINE_LENGTH],
         text=request.text,
         digest=digest_of(vars(request)),
+        **extra_columns(request, topic.deadline),
     )
 
 
@@ -76,7 +79,8 @@ def _check_occasion(
     if occasion.is_over or occasion.is_cancelled:
         raise Conflict(f"The {request.kind} is over or cancelled. Choose another one.")
     is_for_all = occasion.open or request.kind == "course"
-    return Topic(occasion.title, [request.unit], only_confirmed=not is_for_all)
+    start = occasion.starts_at or (morning_of(occasion.starts_on) if occasion.starts_on else None)
+    return Topic(occasion.title, [request.unit], start, only_confirmed=not is_for_all)
 
 
 def _check_consultation(
@@ -91,4 +95,10 @@ def _check_consultation(
         units = [request.unit]
     if not units:
         raise invalid("unit", "The consultation does not ask this unit. Use one that it asks.")
-    return Topic(question.title, units, only_confirmed=True, confirmed_by=question.opens_at)
+    return Topic(
+        question.title,
+        units,
+        question.closes_at,
+        only_confirmed=True,
+        confirmed_by=question.opens_at,
+    )

@@ -3,7 +3,7 @@ from datetime import datetime
 from typing import Annotated, Literal
 from uuid import UUID
 
-from marshmallow import ValidationError
+from marshmallow import ValidationError, fields
 from marshmallow.validate import Length
 
 from infra.correspondence.recipients import MAX_IDS, MailList, Selection
@@ -15,6 +15,10 @@ from services.mail.messages.deliveries import REASONS, STATES
 from services.mail.messages.kinds import SENT_BY_OFFICERS
 
 MAX_TEXT_LENGTH = 20_000
+MAX_FILES = 20
+
+MAX_BODY = 8_000_000
+"""Files of 5 MB grow by a third in base64. The gateway's limit for mail must be higher."""
 
 Post = Annotated[str | None, Word(*PROGRAMME.posts)]
 Reason = Annotated[str | None, Word(*(each for words in REASONS.values() for each in words))]
@@ -44,19 +48,53 @@ class AudienceResponse:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Draft:
-    """The text is sent as it is written. It is not a template."""
+class FileRequest:
+    """`content` is in base64. The files of a message have at most 5 MB in all."""
 
-    unit: UnitCode
-    subject: str
+    name: str
+    content: Annotated[str, fields.String()]
+
+
+Files = Annotated[list[FileRequest], Length(max=MAX_FILES)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class FileResponse:
+    """`size` is in bytes."""
+
+    name: str
+    size: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class PreviewRequest:
     text: Annotated[str, Text(high=MAX_TEXT_LENGTH)]
 
 
 @dataclass(frozen=True, kw_only=True)
+class PreviewResponse:
+    html: Annotated[str, fields.String()]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Draft:
+    """The text is Markdown with bold, italics, headings, lists and links. It is not a template."""
+
+    unit: UnitCode
+    subject: str
+    text: Annotated[str, Text(high=MAX_TEXT_LENGTH)]
+    files: Files = field(default_factory=list)
+
+
+@dataclass(frozen=True, kw_only=True)
 class MailingRequest(Draft, Addressees):
-    """A mailing to the members in `unit` and below who match all the filters."""
+    """A mailing to the members in `unit` and below who match all the filters.
+
+    With `send_at`, the mailing waits until then, and goes to those who match at that time.
+    """
 
     id: NewId = field(default_factory=new_id)
+    send_at: datetime | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -69,7 +107,7 @@ class InvitationRequest(Addressees):
     """`about_id` is an activity, a course session or a consultation, as `kind` says.
 
     The invitation goes to the members in `unit` and below who match all the filters.
-    `text` adds the sender's own words.
+    `text` adds the sender's own words. It, `files` and `send_at` are as in a mailing.
 
     A consultation goes to whole units, since a sender who picks the voters could infer a vote.
     """
@@ -78,6 +116,8 @@ class InvitationRequest(Addressees):
     kind: Literal["meeting", "course", "consultation"]
     about_id: UUID
     text: Annotated[str | None, Text(high=2000)] = None
+    files: Files = field(default_factory=list)
+    send_at: datetime | None = None
 
     def __post_init__(self) -> None:
         if self.kind != "consultation":
@@ -115,8 +155,10 @@ class MessageResponse:
     about_id: UUID | None
     subject: str | None
     text: Annotated[str | None, Text(high=MAX_TEXT_LENGTH)]
+    files: list[FileResponse]
     creator: UUID | None
     created_at: datetime
+    send_at: datetime | None
     due_at: datetime
     stopped_at: datetime | None
     is_prepared: bool

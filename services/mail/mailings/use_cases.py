@@ -17,10 +17,13 @@ from infra.security.caller import Caller
 from infra.validation.schema import from_attributes
 from services.mail.lookups import Lookups
 from services.mail.mailings.audiences import audience_of, check_audience
+from services.mail.mailings.extras import extra_columns
+from services.mail.mailings.files import read_files
 from services.mail.mailings.missed import count_letters
 from services.mail.mailings.schemas import (
     DeliveryCount,
     Draft,
+    FileResponse,
     MailingRequest,
     MessageResponse,
     MessagesQuery,
@@ -34,7 +37,7 @@ from services.mail.messages.deliveries import (
 )
 from services.mail.messages.kinds import SENT_BY_OFFICERS
 from services.mail.messages.models import Message, is_automatic_id, new_message
-from services.mail.sending.composing import Composer
+from services.mail.sending.composing import Composer, encode_files
 from services.mail.sending.refusals import Refusal
 from services.mail.sending.smtp import ServerDown, open_transport
 from services.mail.texts.contents import Content
@@ -63,6 +66,7 @@ def new_mailing(lookups: Lookups, request: MailingRequest) -> Message:
         subject=request.subject,
         text=request.text,
         digest=digest_of(vars(request)),
+        **extra_columns(request),
     )
 
 
@@ -94,7 +98,8 @@ def send_test_mail(
     values = {"subject": draft.subject, "text": draft.text, "unit": unit_name}
     content = Content(values | {"first_name": recipient.first_name or ""})
     template = template._replace(subject=f"Test: {template.subject}")
-    composer = Composer(settings, "mailing", template, recipient.language)
+    files = encode_files(read_files(draft.files))
+    composer = Composer(settings, "mailing", template, recipient.language, files)
     try:
         envelope = composer.compose(uuid4(), recipient.email, "test", content)
     except UnicodeError:
@@ -149,6 +154,7 @@ def _with_result(message: Message, counts: Counts) -> MessageResponse:
         without_address=count_letters(message, counts),
         interest=audience.get("interest"),
         competence=audience.get("competence"),
+        files=[FileResponse(**each) for each in message.files or ()],
         is_finished=is_finished,
         deliveries=sorted(deliveries, key=lambda each: (STATES.index(each.state), -each.count)),
     )

@@ -25,6 +25,9 @@ class Message(Replayable):
     `unit`, `subject` and `text` are an officer's. `digest` is a hash of the officer's request.
     In a message about security, `subject` is the post or the day that it concerns.
     `creator` is the officer's member id. A board's message to itself is `board_only`.
+
+    `send_at` is the time that the officer chose. `files` has the name and size of each file, and
+    `encoded_files` their MIME parts.
     """
 
     __tablename__ = "message"
@@ -44,6 +47,9 @@ class Message(Replayable):
     digest: Mapped[bytes | None] = mapped_column(LargeBinary)
     creator: Mapped[UUID | None]
     board_only: Mapped[bool] = mapped_column(default=False, server_default=false())
+    send_at: Mapped[datetime | None] = mapped_column(Instant)
+    files: Mapped[list[dict[str, Any]] | None] = mapped_column(JSON(none_as_null=True))
+    encoded_files: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
 
 
 MORNING = time(9, tzinfo=clock.TIME_ZONE)

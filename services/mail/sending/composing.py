@@ -1,11 +1,13 @@
-"""Builds the e-mail: plain text, the same as simple HTML, and a calendar file."""
+"""Builds the e-mail: plain text, the same as simple HTML, a calendar file and other files."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from email import policy
 from email.header import Header
-from email.message import EmailMessage
+from email.message import EmailMessage, MIMEPart
 from email.utils import format_datetime
 from functools import lru_cache
+from typing import NamedTuple
 from uuid import UUID, uuid4
 
 import idna
@@ -19,6 +21,7 @@ from infra.texts import ADDRESSES, CATALOGUES
 from services.mail.messages.kinds import KINDS
 from services.mail.sending.smtp import Envelope
 from services.mail.texts.contents import Content
+from services.mail.texts.formatting import Formatted, format_text
 from services.mail.texts.phrases import PHRASES
 from services.mail.texts.templates import Wording, render
 
@@ -32,15 +35,40 @@ HTML = (
 )
 HTML_FOOTER = '<hr>\n<p style="font-size:small">{origin} <a href="{choices}">{choose}</a>.</p>\n'
 
+BOUNDARY = "=_files"
+"""Neither base64 nor quoted-printable can contain `=_`."""
+
+OWN_WORDS = "\0"
+"""Stands for the officer's text while the template is rendered. No other value can contain it."""
+
+
+class File(NamedTuple):
+    name: str
+    media_type: str
+    content: bytes
+
+
+def encode_files(files: Iterable[File]) -> bytes:
+    """Encode the files once, as the parts that end each e-mail of a message."""
+    parts = []
+    for name, media_type, content in files:
+        part = MIMEPart(POLICY)
+        part.set_content(content, *media_type.split("/"), filename=name)
+        if media_type.startswith("text/") and content.decode(errors="replace").encode() == content:
+            part.set_param("charset", "utf-8")
+        parts += [f"--{BOUNDARY}\r\n".encode(), part.as_bytes(), b"\r\n"]
+    return b"".join(parts)
+
 
 @dataclass(frozen=True)
 class Composer:
-    """Builds the e-mails of one kind of message in one language."""
+    """Builds the e-mails of one message in one language. `files` come from `encode_files`."""
 
     settings: Config
     kind: str
     template: Wording
     language: Language = DEFAULT_LANGUAGE
+    files: bytes = b""
 
     def compose(self, delivery_id: UUID, address: str, key: str, content: Content) -> Envelope:
         """Build one e-mail. `key` opens the recipient's choices.
@@ -48,7 +76,10 @@ class Composer:
         Raises UnicodeError if the address cannot be written safely.
         """
         sender, address = self.settings.mail.sender, _with_ascii_domain(address)
-        subject, text = render(self.template, content.values)
+        words = format_text(content.values.get("text", ""))
+        subject, text = render(self.template, {**content.values, "text": words.plain and OWN_WORDS})
+        if OWN_WORDS in subject:
+            subject = subject.replace(OWN_WORDS, " ".join(words.plain.split()))
         email = EmailMessage(POLICY.clone(utf8=not address.isascii()))
         email["From"] = sender
         email.set_raw("To", address)
@@ -64,13 +95,22 @@ class Composer:
             _set_security_body(email, self.language, text)
         else:
             choices = f"{site}{ADDRESSES['unsubscribe']}#k={key}"
-            _set_body(email, self.language, text, content.values.get("unit"), choices)
+            _set_body(email, self.language, text, words, content.values.get("unit"), choices)
         if content.calendar:
             method, entry = ical.render_for_mail(content.calendar, sender.addr_spec, address)
             parameters = {"method": method, "charset": "utf-8"}
             name = CATALOGUES[self.language]["calendars"]["file"]
             email.add_attachment(entry, "text", "calendar", filename=name, params=parameters)
-        return Envelope(self._return_address(delivery_id), address, email.as_bytes())
+        return Envelope(self._return_address(delivery_id), address, self._with_files(email))
+
+    def _with_files(self, email: EmailMessage) -> bytes:
+        if not self.files:
+            return email.as_bytes()
+        if email.get_content_subtype() != "mixed":
+            email.make_mixed()
+        email.set_boundary(BOUNDARY)
+        start, end, rest = email.as_bytes().rpartition(f"--{BOUNDARY}--".encode())
+        return b"".join((start, self.files, end, rest))
 
     def _return_address(self, delivery_id: UUID) -> str:
         bounces = self.settings.mail.bounce_address
@@ -109,16 +149,26 @@ def _set_security_body(email: EmailMessage, language: Language, text: str) -> No
     email.add_alternative(html, subtype="html", cte="quoted-printable")
 
 
+def _as_paragraphs(text: str) -> str:
+    return "\n".join(f"<p>{_as_cached_html(each)}</p>" for each in text.split("\n\n") if each)
+
+
 def _set_body(
-    email: EmailMessage, language: Language, text: str, unit: str | None, choices: str
+    email: EmailMessage,
+    language: Language,
+    text: str,
+    words: Formatted,
+    unit: str | None,
+    choices: str,
 ) -> None:
     choose = PHRASES[language].choose_mail
     origin = f"{PHRASES[language].sent_by} {unit}." if unit else ""
     footer = f"{origin} {choose}:\n{choices}".strip()
-    email.set_content(f"{text}\n\n-- \n{footer}\n", cte="quoted-printable")
+    plain = text.replace(OWN_WORDS, words.plain)
+    email.set_content(f"{plain}\n\n-- \n{footer}\n", cte="quoted-printable")
     html = HTML.format(
         language=language,
-        text="\n".join(f"<p>{_as_cached_html(each)}</p>" for each in text.split("\n\n")),
+        text=words.html.join(map(_as_paragraphs, text.split(OWN_WORDS))),
         footer=HTML_FOOTER.format(origin=_as_cached_html(origin), choices=choices, choose=choose),
     )
     email.add_alternative(html, subtype="html", cte="quoted-printable")

@@ -32,7 +32,7 @@ class MailboxQuery(Paging):
 
 @dataclass(frozen=True, kw_only=True)
 class MailboxMessage:
-    """A message's plain text. `calendar` is the content of its calendar file, if it has one."""
+    """A message's plain text, the content of its calendar file, and the names of other files."""
 
     key: AnyText
     to: AnyText
@@ -40,6 +40,7 @@ class MailboxMessage:
     sent_at: datetime
     text: AnyText
     calendar: AnyText | None
+    files: list[AnyText]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -106,10 +107,11 @@ def _heading(folder: Path, key: str) -> str:
 
 def _read(maildir: Maildir, key: str) -> MailboxMessage:
     message = message_from_bytes(maildir.get_bytes(key), EmailMessage, policy=policy.default)
+    files = [e for e in message.iter_attachments() if e.get_content_type() != "text/calendar"]
     texts = {
         part.get_content_type(): part.get_content()
         for part in message.walk()
-        if part.get_content_maintype() == "text"
+        if part.get_content_maintype() == "text" and part not in files
     }
     return MailboxMessage(
         key=key,
@@ -119,4 +121,5 @@ def _read(maildir: Maildir, key: str) -> MailboxMessage:
         text=texts.get("text/plain", ""),
         # A calendar file has CRLF, which a Maildir stores as LF.
         calendar=re.sub(r"\r?\n", "\r\n", texts.get("text/calendar", "")) or None,
+        files=[str(each.get_filename()) for each in files],
     )

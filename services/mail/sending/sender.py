@@ -159,7 +159,7 @@ class Sender:
             message = session.get_one(Message, message_id)
             outcome = outcome_for_all(message, restored_at(session))
             opted_out = unsubscribed(session, KINDS[message.kind].choice, ids)
-            composers = {each: self._composer(session, message.kind, each) for each in LANGUAGES}
+            composers = {each: self._composer(session, message, each) for each in LANGUAGES}
         # A large mailing can take weeks within a quota, so only its refused deliveries expire.
         if outcome == EXPIRED and self.settings.mail.quota:
             self._drop([each.id for each in batch if each.reason], outcome)
@@ -187,8 +187,10 @@ class Sender:
         finally:
             self._release(unsent)
 
-    def _composer(self, session: Session, kind: str, language: Language) -> Composer:
-        return Composer(self.settings, kind, template_for(session, kind, language), language)
+    def _composer(self, session: Session, message: Message, language: Language) -> Composer:
+        template = template_for(session, message.kind, language)
+        files = message.encoded_files if message.files else None
+        return Composer(self.settings, message.kind, template, language, files or b"")
 
     def _deliver(
         self,

@@ -72,6 +72,7 @@ EXAMPLES = {
     ),
     "mail POST /invitations": Example(_invitation, conflict={"text": "Något annat."}),
     "mail POST /mailings": Example(_mailing, conflict={"subject": "Ett annat"}),
+    "mail POST /mailings/preview": Example(lambda _: {"text": "**Kom!**"}, replay="harmless"),
     "mail POST /mailings/test": Example(_draft, replay="differs"),
     "mail PATCH /me/choices": Example(
         lambda _: dict.fromkeys(

@@ -9,6 +9,7 @@ import { Invalid } from "../../parts/errors.js";
 import { openForm } from "../../parts/form.js";
 import { html } from "../../parts/html.js";
 import { loadOnce, part } from "../../parts/loading.js";
+import { Extras } from "../../subjects/mail/message_fields.js";
 import { MAIL_LISTS } from "../../subjects/mail/selection.js";
 import { readWords } from "../../subjects/posts/cells.js";
 import { t } from "../../texts/app/index.js";
@@ -16,6 +17,7 @@ import { t } from "../../texts/app/index.js";
 /** @param {Meeting} meeting */
 export function inviteMembers({ id: about_id, unit, unit_name }) {
   const id = newId();
+  const extras = new Extras();
   /** @type {Selection} */
   const selection = {};
   const count = async () => (await post("/mail/audience", { body: { unit, ...selection } })).recipients;
@@ -40,14 +42,13 @@ export function inviteMembers({ id: about_id, unit, unit_name }) {
           onChange: (value) => select({ interest: value || null }),
         }),
       )}
-      ${fields.textarea("text", t("invite.text"), { isOptional: true, maxLength: 2000 })}
+      ${extras.view(fields)}
       <div aria-live="polite">${part(audience, (count) => html`<p><b>${t("mailings.will_get", { count })}</b></p>`)}</div>
       <p class="soft">${t("meetings.invitation_about")}</p>`,
-    async save(values) {
+    async save() {
       if (!(await count())) throw new Invalid({ member_list: t("mailings.nobody") });
-      const text = values.optional("text");
-      await post("/mail/invitations", { body: { id, unit, kind: "meeting", about_id, text, ...selection } });
-      return { done: t("invite.done") };
+      await extras.invite({ id, unit, kind: "meeting", about_id, ...selection });
+      return { done: extras.done(t("invite.done")) };
     },
     explain: ({ status }) => (status === 409 ? t("invite.over") : undefined),
   });

@@ -15,12 +15,13 @@ import { button, card, page } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { act, leaveFor, reportFailure } from "../../parts/notice.js";
 import { pickUnit } from "../../parts/pickers.js";
+import { Extras } from "../../subjects/mail/message_fields.js";
 import { describeSelection, draftKey, MAIL_LISTS, readWords } from "../../subjects/mail/selection.js";
 import { t } from "../../texts/app/index.js";
 import { formatNumber } from "../../texts/formats.js";
 import "./results.js";
 
-/** @typedef {{id: string, selection: Selection, subject: string, text: string}} Draft */
+/** @typedef {{id: string, selection: Selection, subject: string, text: string, time?: string}} Draft */
 
 const OBSTACLES = /** @type {const} */ (["no_address", "bounced_before", "unsubscribed"]);
 
@@ -46,6 +47,8 @@ class Composer {
     this.brought = member_ids || interest || competence ? this.draft.selection : null;
     this.words = load(async () => (interest || competence ? readWords() : []));
     this.audience = load(() => this.#count());
+    const { text, time } = this.draft;
+    this.extras = new Extras({ text, time, onChange: (changes) => this.#change(changes) });
     this.form = new Form({
       fields: (fields) => this.#fields(fields),
       submit: t("mailings.send"),
@@ -79,7 +82,7 @@ class Composer {
 
   /** @param {Fields} fields */
   #fields(fields) {
-    const { selection, subject, text } = this.draft;
+    const { selection, subject } = this.draft;
     const brought = this.brought
       ? [{ value: "brought", label: describeSelection(this.brought, this.words.value) }]
       : [];
@@ -104,13 +107,7 @@ class Composer {
         invalid: t("mailings.subject_invalid"),
         onChange: (subject) => this.#change({ subject }),
       })}
-      ${fields.textarea("text", t("mailings.text"), {
-        value: text,
-        rows: 9,
-        maxLength: 20_000,
-        hint: t("mailings.text_hint"),
-        onChange: (text) => this.#change({ text }),
-      })}`;
+      ${this.extras.view(fields, t("mailings.text"), { rows: 9, maxLength: 20_000, hint: t("mailings.text_hint") })}`;
   }
 
   #content() {
@@ -122,10 +119,10 @@ class Composer {
     if (!content.subject || !content.text) return reportFailure(t("mailings.test_needs"));
     return act(
       async () => {
-        const sent = await post("/mail/mailings/test", { body: content });
+        const sent = await post("/mail/mailings/test", { body: { ...content, files: this.extras.files } });
         return { done: t(sent.local_mailbox ? "mailings.test_local" : "mailings.test_done") };
       },
-      (error) => (error.status === 409 ? t("mailings.test_refused") : undefined),
+      (error) => (error.status === 409 ? t("mailings.test_refused") : this.extras.explain(error)),
     );
   }
 
@@ -135,21 +132,23 @@ class Composer {
     if (!count) throw new Invalid({ member_list: t("mailings.nobody") });
     const isConfirmed = await confirm({
       title: t("mailings.send_ask", { count }),
-      consequence: t("mailings.send_about", { subject: this.#content().subject, unit: this.unit.name }),
+      consequence: `${t("mailings.send_about", { subject: this.#content().subject, unit: this.unit.name })} ${this.extras.summary()}`,
       action: t("mailings.send_to", { count }),
       isDestructive: false,
     });
     if (!isConfirmed) return;
     this.#change({});
     try {
-      await post("/mail/mailings", { body: { id, ...selection, ...this.#content() } });
+      await this.extras.send((extras) =>
+        post("/mail/mailings", { body: { id, ...selection, ...extras, ...this.#content() } }),
+      );
     } catch (error) {
       if (!(error instanceof ApiError && error.status === 409)) throw error;
       this.#change({ id: crypto.randomUUID() });
       throw new Invalid({ id: t("mailings.already_sent") });
     }
     sessionStorage.removeItem(this.key);
-    await leaveFor(addressOf(`/mailings/${id}`), t("mailings.send_done"));
+    await leaveFor(addressOf(`/mailings/${id}`), this.extras.done(t("mailings.send_done")));
   }
 }
 

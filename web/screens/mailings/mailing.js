@@ -8,11 +8,22 @@ import { html, nothing } from "../../parts/html.js";
 import { button, card, facts, page } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { askAndAct } from "../../parts/notice.js";
+import { describeFile, formattedText } from "../../subjects/mail/formatted_text.js";
 import { describeSelection } from "../../subjects/mail/selection.js";
 import { isTextKey, t } from "../../texts/app/index.js";
 import { formatInstant, formatNumber } from "../../texts/formats.js";
 import { pauseNotice } from "./pause.js";
-import { countOf, isSending, nameOf, refreshWhile, statusOf, tally, withUnitName } from "./results.js";
+import {
+  countOf,
+  isScheduled,
+  isSending,
+  nameOf,
+  refreshWhile,
+  startOf,
+  statusOf,
+  tally,
+  withUnitName,
+} from "./results.js";
 
 /** @type {State[]} */
 const STATES = ["sent", "waiting", "suppressed", "bounced", "failed", "unknown"];
@@ -24,6 +35,32 @@ function stop({ id }) {
     await post("/mail/messages/{message_id}/stop", { path: { message_id: id }, body: {} });
     return { done: t("mailings.stop_done") };
   });
+}
+
+/** @param {Mailing} mailing */
+function cancel({ id }) {
+  const question = {
+    title: t("mailings.cancel_ask"),
+    consequence: t("mailings.cancel_about"),
+    action: t("mailings.cancel"),
+  };
+  return askAndAct(question, async () => {
+    const { deliveries } = await post("/mail/messages/{message_id}/stop", { path: { message_id: id }, body: {} });
+    return { done: t(deliveries.length ? "mailings.cancel_late" : "mailings.cancel_done") };
+  });
+}
+
+/** @param {Mailing} mailing */
+const schedule = (mailing) => html`<p>${t("mailings.scheduled_about", { when: formatInstant(startOf(mailing)) })}</p>
+  <div>${button(t("mailings.cancel"), () => cancel(mailing), { isDestructive: true })}</div>`;
+
+/** The page is drawn often, and formats its text once. @type {ReturnType<typeof load<HTMLDivElement>> | undefined} */
+let letter;
+
+/** @param {string} text */
+function letterOf(text) {
+  letter ??= load(() => formattedText(text));
+  return part(letter, (node) => html`<div class="letter">${node}</div>`);
 }
 
 /**
@@ -52,12 +89,13 @@ function cards(mailing) {
     [t("mailings.kind"), t(`mail.kind.${mailing.kind}`)],
     [t("mailings.unit"), mailing.unit_name],
     [t("mailings.list"), member_list && describeSelection({ member_list, interest, competence })],
-    [t("mailings.when"), formatInstant(mailing.created_at)],
+    [t("mailings.when"), formatInstant(startOf(mailing))],
+    [t("mailings.files"), mailing.files.map(describeFile).join(", ")],
   ]);
   const live = isSending(mailing) ? html`<p class="soft">${t("mailings.live")}</p>` : nothing;
   return html`<div class="columns">
-    ${card({ title: t("mailings.result") }, html`${live}${tally(entries)}`)}
-    ${card({ title: t("mailings.message") }, html`${details}${mailing.text ? html`<p class="letter">${mailing.text}</p>` : nothing}`)}
+    ${card({ title: t("mailings.result") }, isScheduled(mailing) ? schedule(mailing) : html`${live}${tally(entries)}`)}
+    ${card({ title: t("mailings.message") }, html`${details}${mailing.text ? letterOf(mailing.text) : nothing}`)}
   </div>`;
 }
 

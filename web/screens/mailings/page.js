@@ -11,7 +11,7 @@ import { loadPages, part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
 import { t } from "../../texts/app/index.js";
 import { formatInstant, formatNumber } from "../../texts/formats.js";
-import { countOf, isSending, nameOf, refreshWhile, statusOf, withUnitName } from "./results.js";
+import { countOf, isSending, nameOf, refreshWhile, startOf, statusOf, withUnitName } from "./results.js";
 
 /** @param {Mailing} mailing */
 const nameCell = (mailing) => html`<a href=${addressOf(`/mailings/${mailing.id}`)}>${nameOf(mailing)}</a>
@@ -26,7 +26,7 @@ const COLUMNS = [
   { label: t("mailings.unit"), cell: (mailing) => mailing.unit_name },
   {
     label: t("mailings.when"),
-    cell: (mailing) => html`<span class="nowrap">${formatInstant(mailing.created_at)}</span>`,
+    cell: (mailing) => html`<span class="nowrap">${formatInstant(startOf(mailing))}</span>`,
   },
   { label: t("mailings.state.sent"), cell: (mailing) => formatNumber(countOf(mailing, "sent")), isNumber: true },
   { label: t("mailings.missed"), cell: (mailing) => formatNumber(missed(mailing)), isNumber: true },

@@ -23,7 +23,13 @@ export const countOf = (mailing, state) =>
   mailing.deliveries.reduce((sum, each) => sum + (each.state === state ? each.count : 0), 0);
 
 /** @param {Mailing} mailing */
-export const isSending = (mailing) => !mailing.is_finished;
+export const isScheduled = ({ send_at, is_prepared }) => !is_prepared && Date.parse(send_at ?? "") > Date.now();
+
+/** @param {Mailing} mailing */
+export const isSending = (mailing) => !mailing.is_finished && !isScheduled(mailing);
+
+/** When the mailing started, or will start. @param {Mailing} mailing */
+export const startOf = ({ send_at, created_at }) => send_at ?? created_at;
 
 /** @type {Map<string, Promise<string>>} */
 const unitNames = new Map();
@@ -43,6 +49,8 @@ export async function withUnitName(message) {
 
 /** @param {Mailing} mailing */
 export function statusOf(mailing) {
+  if (isScheduled(mailing)) return tag(t("mailings.scheduled"));
+  if (Date.parse(mailing.stopped_at ?? "") < Date.parse(mailing.send_at ?? "")) return tag(t("mailings.cancelled"));
   if (mailing.stopped_at) return tag(t("mailings.stopped"), "warning");
   return isSending(mailing) ? tag(t("mailings.sending"), "info") : tag(t("mailings.done"), "success");
 }

@@ -13,6 +13,7 @@ import { button, empty } from "../../parts/layout.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
+import { Extras } from "../mail/message_fields.js";
 import { sessionChoice } from "./words.js";
 
 /**
@@ -45,11 +46,12 @@ export function openOffer(way, { unit, chosen, sessions: read, onDone }) {
   const sessions = loadOnce(read);
   // The ids are made once, so that a second attempt saves nothing twice.
   const [id, offers] = [newId(), chosen.map((member_id) => ({ id: newId(), member_id }))];
-  /** @type {Record<typeof way, (session_id: string, text: string | null) => Promise<Outcome>>} */
+  const extras = new Extras();
+  /** @type {Record<typeof way, (session_id: string) => Promise<Outcome>>} */
   const ways = {
-    invite: async (about_id, text) => {
-      await post("/mail/invitations", { body: { id, unit, kind: "course", about_id, text, member_ids: chosen } });
-      return { done: t("courses.invited") };
+    invite: async (about_id) => {
+      await extras.invite({ id, unit, kind: "course", about_id, member_ids: chosen });
+      return { done: extras.done(t("courses.invited")) };
     },
     talked: (session_id) => recordOffers(offers.map((each) => ({ ...each, session_id, offered_on: today() }))),
     enrol: (session_id) => enrolMembers(session_id, chosen),
@@ -58,10 +60,10 @@ export function openOffer(way, { unit, chosen, sessions: read, onDone }) {
     submit: t(`courses.submit.${way}`, { count: chosen.length }),
     fields: (fields) => html`
       ${fields.select("session_id", t("courses.session"), sessions.value?.map(sessionChoice) ?? [])}
-      ${way === "invite" ? fields.textarea("text", t("invite.text"), { isOptional: true, maxLength: 2000 }) : nothing}
+      ${way === "invite" ? extras.view(fields) : nothing}
       <p class="soft">${t(`courses.about.${way}`)}</p>`,
     save: async (values) => {
-      const outcome = await ways[way](values.text("session_id"), values.optional("text"));
+      const outcome = await ways[way](values.text("session_id"));
       onDone?.();
       return outcome;
     },

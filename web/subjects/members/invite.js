@@ -2,7 +2,7 @@
 
 /** @import { Unit } from "../../types.js" */
 /** @import { Selection } from "../mail/selection.js" */
-import { getAll, post } from "../../api/client.js";
+import { getAll } from "../../api/client.js";
 import { ApiError, newId } from "../../api/requests.js";
 import { openDialog } from "../../parts/dialog.js";
 import { Form } from "../../parts/form.js";
@@ -12,6 +12,7 @@ import { loadOnce, part } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { formatInstant } from "../../texts/formats.js";
 import { aboutSession } from "../courses/words.js";
+import { Extras } from "../mail/message_fields.js";
 
 /** @typedef {string[] | {selection: Selection, count: number}} Invited Members' ids, or a whole list with its size. */
 /** @typedef {{id: string, title: string, when: string, where: string | null | undefined}} Occasion */
@@ -84,19 +85,19 @@ function invite(kind, invited, within) {
     : invited;
   const occasions = loadOnce(() => (kind === "meeting" ? readMeetings(unit) : readSessions(unit)));
   const id = newId();
+  const extras = new Extras();
   let isSent = false;
   const form = new Form({
     submit: t("invite.send", { count }),
     fields: (fields) => html`
       ${occasionField(fields, t(`invite.which.${kind}`), occasions.value ?? [])}
-      ${fields.textarea("text", t("invite.text"), { isOptional: true, maxLength: 2000 })}
+      ${extras.view(fields)}
       <p class="soft">${t("invite.about")}</p>`,
     save: async (values) => {
-      const about = { kind, about_id: values.text("about_id"), text: values.optional("text") };
-      await post("/mail/invitations", { body: { id, unit, ...about, ...selection } });
+      await extras.invite({ id, unit, kind, about_id: values.text("about_id"), ...selection });
       isSent = true;
       const rowId = selection.member_ids?.length === 1 ? selection.member_ids[0] : undefined;
-      return { done: t("invite.done"), rowId };
+      return { done: extras.done(t("invite.done")), rowId };
     },
     explain: ({ status, errors }) => {
       if (errors.member_ids) return t("invite.not_members");

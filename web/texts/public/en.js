@@ -83,6 +83,7 @@ export default {
   "mailbox.calendar": "Has a calendar file",
   "mailbox.calendar_file": "calendar.ics",
   "mailbox.download": "Download the calendar file",
+  "mailbox.files": "Files",
   "mailbox.none": "There are no such messages.",
   "mailbox.search": "Search recipient or subject",
   "mailbox.search_hint": "Try “welcome”, “code” or a name. You can sign in with a recipient's address.",

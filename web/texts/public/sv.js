@@ -83,6 +83,7 @@ export default {
   "mailbox.calendar": "Har en kalenderfil",
   "mailbox.calendar_file": "kalender.ics",
   "mailbox.download": "Hämta kalenderfilen",
+  "mailbox.files": "Filer",
   "mailbox.none": "Här finns inga sådana mejl.",
   "mailbox.search": "Sök mottagare eller ämne",
   "mailbox.search_hint": "Prova ”välkommen”, ”anmäld” eller ”kod”. Du kan logga in med en mottagares adress.",

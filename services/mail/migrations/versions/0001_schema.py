@@ -66,6 +66,10 @@ def upgrade() -> None:
         sa.Column("creator", sa.Uuid),
         sa.Column("board_only", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("digest", sa.LargeBinary),
+        sa.Column("send_at", INSTANT),
+        sa.Column("files", sa.JSON),
+        # Last, since SQLite reads through a large value to reach the columns after it.
+        sa.Column("encoded_files", sa.LargeBinary),
     )
     op.create_index("message_to_prepare", "message", ["is_prepared", "due_at"])
     op.create_index("message_by_unit", "message", ["unit", "created_at", "id"])

@@ -33,10 +33,11 @@ const calendarLink = (calendar) => html`<div class="buttons">
     href="data:text/calendar;charset=utf-8,${encodeURIComponent(calendar)}">${icon("download")}${t("mailbox.download")}</a></div>`;
 
 /** @param {Message} message */
-function read({ subject, to, sent_at, text, calendar }) {
+function read({ subject, to, sent_at, text, calendar, files }) {
   const heading = facts([
     [t("mailbox.to"), to],
     [t("mailbox.time"), formatInstant(sent_at)],
+    [t("mailbox.files"), files.join(", ")],
   ]);
   const view = () =>
     html`${heading}<p class="letter">${withLinks(text)}</p>${calendar ? calendarLink(calendar) : nothing}`;

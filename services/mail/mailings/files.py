@@ -1,0 +1,116 @@
+"""Checks the files of a mailing or an invitation. This is no virus scan."""
+
+import re
+import unicodedata
+import zlib
+from base64 import b64decode
+from codecs import BOM_UTF16_LE
+from collections.abc import Sequence
+from io import BytesIO
+from zipfile import ZIP_DEFLATED, ZIP_STORED, BadZipFile, ZipFile
+
+from infra.errors import Invalid, invalid
+from services.mail.mailings.schemas import FileRequest
+from services.mail.sending.composing import File
+
+MAX_BYTES = 5_000_000
+
+OFFICE = "application/vnd.openxmlformats-officedocument"
+OPEN_DOCUMENT = "application/vnd.oasis.opendocument"
+TYPES = {
+    "pdf": "application/pdf",
+    "docx": f"{OFFICE}.wordprocessingml.document",
+    "xlsx": f"{OFFICE}.spreadsheetml.sheet",
+    "pptx": f"{OFFICE}.presentationml.presentation",
+    "odt": f"{OPEN_DOCUMENT}.text",
+    "ods": f"{OPEN_DOCUMENT}.spreadsheet",
+    "odp": f"{OPEN_DOCUMENT}.presentation",
+    "jpg": "image/jpeg",
+    "jpeg": "image/jpeg",
+    "png": "image/png",
+    "gif": "image/gif",
+    "txt": "text/plain",
+    "csv": "text/csv",
+}
+SIGNATURES = {
+    "application/pdf": b"%PDF-",
+    "image/jpeg": b"\xff\xd8\xff",
+    "image/png": b"\x89PNG\r\n\x1a\n",
+    "image/gif": b"GIF8",
+}
+REMEDIES = {
+    "size": "The files are larger than 5 MB in all. Make this one smaller, or send a link to it.",
+    "type": f"This kind of file could be a program. Save it as one of {', '.join(TYPES)}.",
+    "program": "The file holds a macro, a script or a web page. Print it to a PDF, and send that.",
+    "content": "The file is empty, locked, or not what its name says. Open it, and save it again.",
+}
+
+PDF_SCRIPT = re.compile(rb"/S\s*/(JavaScript|Launch)\b")
+TEXT_SCRIPT = re.compile(r"(?i)\A\W*?#!|<(!doctype|html|svg|script)\b|=\w+\|'")
+MACRO_PART = re.compile(r"(?im)vbaProject|macrosheet|activeX|oleObject|^(Basic|Scripts)/.*[^/\n]$")
+MAX_MANIFEST_BYTES = 1_000_000
+
+
+def read_files(requests: Sequence[FileRequest]) -> list[File]:
+    """Decode the files, or raise Invalid. The problem's `file` has the `index` and the `cause`."""
+    files: list[File] = []
+    for index, request in enumerate(requests):
+        try:
+            content = b64decode(request.content, validate=True)
+        except ValueError:
+            raise invalid(f"files.{index}.content", "Not base64. Encode the file again.") from None
+        name = _safe_name(request.name)
+        media_type = TYPES.get(name.rpartition(".")[2].lower() if "." in name else "")
+        if media_type is None:
+            raise _refusal(index, "type")
+        files.append(File(name, media_type, content))
+        if sum(len(each.content) for each in files) > MAX_BYTES:
+            raise _refusal(index, "size")
+        if cause := _find_fault(media_type, content):
+            raise _refusal(index, cause)
+    return files
+
+
+def _refusal(index: int, cause: str) -> Invalid:
+    """A file's name can be personal data, so the page adds it."""
+    problem = invalid(f"files.{index}", REMEDIES[cause])
+    problem.more["file"] = {"index": index, "cause": cause}
+    return problem
+
+
+def _safe_name(name: str) -> str:
+    """Replace what could name a folder, encode another name, or reverse the text's direction."""
+    letters = unicodedata.normalize("NFC", name.strip())
+    return "".join(e if e.isprintable() and e not in '\\/:*?"<>|' else "_" for e in letters)
+
+
+def _find_fault(media_type: str, content: bytes) -> str | None:
+    if media_type in SIGNATURES:
+        is_genuine = content.startswith(SIGNATURES[media_type])
+        is_program = media_type == TYPES["pdf"] and bool(PDF_SCRIPT.search(content))
+    elif media_type.startswith("text/"):
+        text = content.decode("utf-16" if content.startswith(BOM_UTF16_LE) else "utf-8", "replace")
+        is_genuine = bool(text) and "\0" not in text and not text.startswith("%PDF-")
+        is_program = bool(TEXT_SCRIPT.search(text))
+    else:
+        names, manifest = _read_package(content)
+        is_genuine = manifest == media_type or f"{media_type}.main+xml" in manifest
+        is_program = bool(MACRO_PART.search(names)) or "macroEnabled.main" in manifest
+    if is_program:
+        return "program"
+    return None if is_genuine else "content"
+
+
+def _read_package(content: bytes) -> tuple[str, str]:
+    """Return the names of an office document's parts, a line each, and what states its type."""
+    try:
+        with ZipFile(BytesIO(content)) as package:
+            names = package.namelist()
+            info = package.getinfo("mimetype" if "mimetype" in names else "[Content_Types].xml")
+            if info.compress_type not in (ZIP_STORED, ZIP_DEFLATED):
+                # Python unpacks the other methods without a limit.
+                return "", ""
+            with package.open(info) as part:
+                return "\n".join(names), part.read(MAX_MANIFEST_BYTES).decode(errors="replace")
+    except (BadZipFile, KeyError, ValueError, RuntimeError, EOFError, OverflowError, zlib.error):
+        return "", ""

@@ -1,0 +1,77 @@
+"""An officer's text: Markdown with bold, italics, headings, lists and links, and nothing else."""
+
+import re
+from functools import lru_cache
+from textwrap import indent
+from typing import NamedTuple
+
+from jinja2.utils import urlize
+from markdown_it import MarkdownIt
+from markdown_it.common.utils import escapeHtml
+from markdown_it.token import Token
+from markdown_it.tree import SyntaxTreeNode
+
+BARE_URL = re.compile(
+    r"""
+    (?<!\]\() (?<![<\[])  # not a link already
+    https?:// (?: [^\s<>()\]] | \](?!\() | \([^\s<>()]*\) )+
+    (?<![.,;:!?*"'”\]])   # the sentence's punctuation is no part of it
+    """,
+    re.VERBOSE,
+)
+
+
+class Formatted(NamedTuple):
+    plain: str
+    html: str
+
+
+class _Markdown(MarkdownIt):
+    def validateLink(self, url: str) -> bool:  # noqa: N802
+        return bool(re.match("(?i)(https?://|mailto:|tel:).", url))
+
+    def normalizeLinkText(self, link: str) -> str:  # noqa: N802
+        """A URL that is shown with `%20` decoded would break in the plain text."""
+        return link
+
+
+def _render_text(_: object, tokens: list[Token], index: int, *__: object) -> str:
+    """Make links of `www.` and e-mail addresses, unless the text may be inside a link."""
+    token = tokens[index]
+    return escapeHtml(token.content) if token.level else urlize(token.content)
+
+
+MARKDOWN = _Markdown("zero", {"breaks": True})
+MARKDOWN.enable(["heading", "list", "emphasis", "link", "autolink", "newline", "escape"])
+MARKDOWN.add_render_rule("text", _render_text)
+
+
+@lru_cache(maxsize=64)
+def format_text(text: str) -> Formatted:
+    """Return the text for both parts of an e-mail. The HTML is safe to embed."""
+    # Without the brackets, underscores in a URL could turn into italics.
+    tokens = MARKDOWN.parse(BARE_URL.sub(r"<\g<0>>", text))
+    for token in tokens:
+        if token.type.startswith("heading"):
+            token.tag = "h3" if token.tag == "h1" else "h4"
+        elif token.type == "list_item_open" and token.info:
+            # An agenda keeps its numbers, also if it skips one.
+            token.attrSet("value", token.info)
+    plain = "\n\n".join(map(_as_plain, SyntaxTreeNode(tokens).children))
+    return Formatted(plain, MARKDOWN.renderer.render(tokens, MARKDOWN.options, {}))
+
+
+def _as_plain(node: SyntaxTreeNode) -> str:
+    if node.type in ("softbreak", "hardbreak"):
+        return "\n"
+    is_block = node.type in ("bullet_list", "ordered_list", "list_item")
+    text = ("\n" if is_block else "").join(map(_as_plain, node.children)) or node.content
+    if node.type == "heading":
+        return f"{text}\n{'-' * len(text)}"
+    if node.type == "list_item":
+        marker = f"{node.info}{node.markup} " if node.info else "- "
+        return marker + indent(text, " " * len(marker)).lstrip()
+    if node.type == "link" and node.markup != "autolink":
+        address = str(node.attrs["href"]).removeprefix("mailto:")
+        return text if text == address else f"{text} ({address})"
+    return text

@@ -1,0 +1,179 @@
+"""Files and a time to send."""
+
+from base64 import b64encode
+from collections.abc import Callable
+from datetime import timedelta
+from io import BytesIO
+from typing import Any
+from uuid import uuid4
+from zipfile import ZipFile
+
+import pytest
+import xlsxwriter
+
+from infra import clock
+from infra.errors import Invalid
+from services.mail.mailings.files import MAX_BYTES, TYPES, read_files
+from services.mail.mailings.schemas import FileRequest, MailingRequest
+from services.mail.mailings.use_cases import new_mailing
+from services.mail.sending.composing import Composer, File, encode_files
+from services.mail.sending.preparation import prepare_messages
+from services.mail.texts.contents import Content, calendar_entry
+from services.mail.texts.phrases import PHRASES
+from services.mail.texts.templates import Wording
+from tests.mail.client import MailSystem
+from tests.mail.office import Office, meeting
+from tests.servers.smtp import Received, SmtpServer
+
+PDF = b"%PDF-1.7\n\x00\xff"
+PROGRAM = b"MZ\x90\x00"
+WORD = {"[Content_Types].xml": f"{TYPES['docx']}.main+xml"}
+WRITER = {"mimetype": TYPES["odt"]}
+
+
+def file(name: str, content: bytes) -> FileRequest:
+    return FileRequest(name=name, content=b64encode(content).decode())
+
+
+def package(parts: dict[str, str]) -> bytes:
+    buffer = BytesIO()
+    with ZipFile(buffer, "w") as archive:
+        for name, text in parts.items():
+            archive.writestr(name, text)
+    return buffer.getvalue()
+
+
+def store(office: Office, **fields: Any) -> None:
+    request = MailingRequest(unit="1280", subject="Kallelse", text="**Kom**", **fields)
+    with office.database.transaction() as session:
+        session.add(new_mailing(office.others, request))
+
+
+def send(office: Office) -> None:
+    while prepare_messages(office.database, office.others):
+        pass
+    office.send()
+
+
+def test_ordinary_documents_are_accepted() -> None:
+    workbook = BytesIO()
+    xlsxwriter.Workbook(workbook).close()
+    contents = {
+        "a.PDF": PDF,
+        "a.docx": package(WORD),
+        "a.odt": package(WRITER),
+        "a.xlsx": workbook.getvalue(),
+        "a.csv": "namn;år".encode("cp1252"),
+        "a.txt": "år".encode("utf-16"),
+    }
+    files = read_files([file(*each) for each in contents.items()])
+    assert {each.name: each.content for each in files} == contents
+
+
+REFUSED = {
+    "program.exe": (PROGRAM, "type"),
+    "agenda.pdf.js": (b"alert(1)", "type"),
+    "pdf": (PDF, "type"),
+    "page.html": (b"<p>", "type"),
+    "logo.svg": (b"<svg/>", "type"),
+    "macro.docm": (package(WORD), "type"),
+    "program.pdf": (PROGRAM, "content"),
+    "program.txt": (PROGRAM, "content"),
+    "empty.txt": (b"", "content"),
+    "document.png": (PDF, "content"),
+    "word.xlsx": (package(WORD), "content"),
+    "archive.docx": (package({"a.exe": "MZ"}), "content"),
+    "cut.docx": (package(WORD)[:-30], "content"),
+    "macro.docx": (package(WORD | {"word/vbaProject.bin": ""}), "program"),
+    "macro.odt": (package(WRITER | {"Basic/Standard/Module1.xml": ""}), "program"),
+    "script.pdf": (PDF + b"<</S /JavaScript /JS (x)>>", "program"),
+    "script.txt": (b"#!/bin/sh", "program"),
+    "page.txt": (b"<!DOCTYPE html>", "program"),
+    "command.csv": (b"=cmd|' /C calc'!A0", "program"),
+    "large.pdf": (PDF.ljust(MAX_BYTES - len(PDF) + 1), "size"),
+}
+
+
+@pytest.mark.parametrize("name", REFUSED)
+def test_bad_file_is_refused_with_its_cause(name: str) -> None:
+    content, cause = REFUSED[name]
+    with pytest.raises(Invalid) as refusal:
+        read_files([file("good.pdf", PDF), file(name, content)])
+    assert refusal.value.more["file"] == {"index": 1, "cause": cause}
+    assert [*refusal.value.errors] == ["files.1"]
+
+
+def test_broken_base64_is_refused() -> None:
+    with pytest.raises(Invalid, match="Not base64"):
+        read_files([FileRequest(name="a.pdf", content="å")])
+
+
+def test_name_cannot_hide_another_name() -> None:
+    names = ["../a\u202eexe.pdf", "=?utf-8?q?a.exe?=.pdf"]
+    files = read_files([file(name, PDF) for name in names])
+    assert [each.name for each in files] == [".._a_exe.pdf", "=_utf-8_q_a.exe_=.pdf"]
+
+
+def test_each_recipient_gets_files_and_formatting(office: Office, smtp: SmtpServer) -> None:
+    people = [office.person(), office.person(language="en")]
+    contents = {"Årsmötets dagordning; " * 6 + ".pdf": PDF, "a.txt": "år\n.\n".encode()}
+    store(office, files=[file(*each) for each in contents.items()])
+    send(office)
+    for person in people:
+        [received] = smtp.received(person.email)
+        parts = [*received.email.iter_attachments()]
+        assert {e.get_filename(): e.get_payload(decode=True) for e in parts} == contents
+        assert parts[1].get_content() == "år\n.\n"
+        assert received.text.startswith("Kom\n")
+        assert "<strong>Kom</strong>" in received.email.get_body(("html",)).get_content()
+
+
+def test_files_follow_calendar_file_and_template_stays_plain(office: Office) -> None:
+    files = encode_files([File("a.pdf", TYPES["pdf"], PDF)])
+    template = Wording("{{ text }}", "*{{ title }}*\n\n{{ text }}")
+    content = Content({"title": "A", "text": "*b*"}, calendar_entry(meeting(), "", PHRASES["sv"]))
+    composer = Composer(office.settings, "meeting", template, files=files)
+    received = Received(*composer.compose(uuid4(), "asa@example.se", "key", content))
+    types = [each.get_content_type() for each in received.email.iter_attachments()]
+    assert types == ["text/calendar", "application/pdf"]
+    assert received.subject == "b"
+    assert "<p>*A*</p><p><em>b</em></p>" in received.email.get_body(("html",)).get_content()
+
+
+def test_scheduled_mailing_chooses_recipients_when_sent(
+    office: Office, smtp: SmtpServer, travel: Callable[..., None]
+) -> None:
+    early = office.person()
+    store(office, send_at=clock.now() + timedelta(days=30))
+    send(office)
+    assert not smtp.received(early.email)
+    late = office.person()
+    travel(days=30)
+    send(office)
+    assert [len(smtp.received(each.email)) for each in (early, late)] == [1, 1]
+
+
+@pytest.mark.parametrize("days", [-1, 181])
+def test_time_in_past_or_far_future_is_refused(office: Office, days: int) -> None:
+    with pytest.raises(Invalid, match="next 180 days"):
+        store(office, send_at=clock.now() + timedelta(days=days))
+
+
+@pytest.mark.long
+def test_invitation_takes_five_megabytes_and_refusals_store_nothing(mail: MailSystem) -> None:
+    reader, content = mail.join("2513"), PDF.ljust(MAX_BYTES)
+    body = {"id": str(uuid4()), "unit": "2513", "member_ids": [reader.id], "kind": "meeting"}
+    body |= {"about_id": mail.plan_meeting("2513"), "files": [vars(file("a.pdf", content))]}
+    soon, late = (clock.rfc3339(clock.now() + timedelta(days=days)) for days in (1, 6))
+
+    def invite(token: str | None = None, **changes: object) -> Any:
+        return mail.call("POST", "mail", "/invitations", body | changes, token).json()
+
+    assert invite(files=[vars(file("a.pdf", content + b" "))])["file"]["cause"] == "size"
+    assert "too late" in invite(send_at=late)["errors"]["send_at"][0]
+    assert invite(mail.token("mail:invite", "2513"), send_at=soon)["status"] == 403
+    assert mail.call("GET", "mail", "/messages?unit=2513").json()["items"] == []
+
+    assert invite()["files"] == invite()["files"] == [{"name": "a.pdf", "size": MAX_BYTES}]
+    [part] = mail.wait_for_mail(reader, "Skolan").email.iter_attachments()
+    assert part.get_content() == content

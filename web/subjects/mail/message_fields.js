@@ -1,0 +1,205 @@
+/** The fields that mailings and invitations share: a text with formatting, files, and a time to send. */
+
+/** @import { Fields } from "../../parts/fields.js" */
+import { post } from "../../api/client.js";
+import { ApiError } from "../../api/requests.js";
+import { holdsScope } from "../../api/session.js";
+import { openDialog } from "../../parts/dialog.js";
+import { redraw } from "../../parts/drawing.js";
+import { Invalid } from "../../parts/errors.js";
+import { html, nothing } from "../../parts/html.js";
+import { button } from "../../parts/layout.js";
+import { loadOnce, part } from "../../parts/loading.js";
+import { t } from "../../texts/app/index.js";
+import { formatInstant, instantOf } from "../../texts/formats.js";
+import { describeFile, formattedText } from "./formatted_text.js";
+
+/** @typedef {"size" | "count" | "type" | "program" | "content" | "unreadable"} Cause */
+/** @typedef {{text: string, time: string}} Typed `time` is on the programme's clocks, as `2026-09-22T18:00`. */
+
+const MAX_BYTES = 5_000_000;
+const MAX_FILES = 20;
+const ACCEPT = ".pdf,.docx,.xlsx,.pptx,.odt,.ods,.odp,.jpg,.jpeg,.png,.gif,.txt,.csv";
+
+/** What each format puts before and after a line's selected text. Those with no end apply to whole lines. */
+const FORMATS = /** @type {const} */ ([
+  ["bold", "**", "**"],
+  ["italic", "*", "*"],
+  ["heading", "# ", ""],
+  ["list", "- ", ""],
+  ["link", "[", "](https://)"],
+]);
+
+/**
+ * @param {HTMLTextAreaElement} area
+ * @param {typeof FORMATS[number]} format
+ */
+function applyFormat(area, [name, before, after]) {
+  const { value, selectionStart, selectionEnd: end } = area;
+  const start = after ? selectionStart : value.slice(0, selectionStart).lastIndexOf("\n") + 1;
+  const selected = value.slice(start, end);
+  const text = selected.trim() ? selected : t("mailings.format.sample");
+  // Markdown ignores a mark with a space on its inner side.
+  const marked = text.replace(/\S(.*\S)?/g, (line) => before + line + after);
+  if (selected.trim() || after) area.setRangeText(marked, start, end, "end");
+  else area.setRangeText(before, start, end, "end");
+  const inner = start + before.length;
+  if (after && !selected.trim()) area.setSelectionRange(inner, inner + text.length);
+  else if (name === "link")
+    area.setSelectionRange(start + marked.lastIndexOf("(") + 1, start + marked.lastIndexOf(")"));
+  area.focus();
+  area.dispatchEvent(new Event("input"));
+}
+
+/** Returns null if the file cannot be read. @type {(file: File) => Promise<string | null>} */
+const readBase64 = (file) =>
+  new Promise((resolve) => {
+    const reader = new FileReader();
+    reader.onloadend = () => resolve(reader.error ? null : (String(reader.result).split(",")[1] ?? ""));
+    reader.readAsDataURL(file);
+  });
+
+/** @type {(name: string, cause: Cause) => string} */
+const refusal = (name, cause) => t(`mailings.file.${cause}`, { name });
+
+export class Extras {
+  /** @type {(Mail["FileRequest"] & {size: number})[]} */
+  #files = [];
+  /** Why files that were just chosen are not attached. @type {string[]} */
+  #refusals = [];
+
+  /** @param {{text?: string, time?: string | undefined, onChange?: (typed: Typed) => void}} draft */
+  constructor({ text = "", time = "", onChange } = {}) {
+    this.typed = { text, time };
+    this.onChange = onChange;
+  }
+
+  get files() {
+    return this.#files.map(({ name, content }) => ({ name, content }));
+  }
+
+  get #sendAt() {
+    const [day, time] = this.typed.time.split("T");
+    return day ? instantOf(day, time) : null;
+  }
+
+  /** @param {Partial<Typed>} changes */
+  #change(changes) {
+    Object.assign(this.typed, changes);
+    this.onChange?.(this.typed);
+  }
+
+  /** @param {HTMLInputElement} input */
+  async #attach(input) {
+    this.#refusals = [];
+    for (const file of [...(input.files ?? [])]) {
+      const { name, size } = file;
+      const others = this.#files.filter((each) => each.name !== name);
+      const isTooLarge = others.reduce((sum, each) => sum + each.size, size) > MAX_BYTES;
+      const cause = isTooLarge ? "size" : others.length >= MAX_FILES ? "count" : null;
+      const content = cause ? null : await readBase64(file);
+      if (content === null) this.#refusals.push(refusal(name, cause ?? "unreadable"));
+      else this.#files = [...others, { name, size, content }];
+    }
+    input.value = "";
+    redraw();
+  }
+
+  /** @param {string} name */
+  #remove(name) {
+    this.#files = this.#files.filter((each) => each.name !== name);
+    this.#refusals = [];
+    redraw();
+  }
+
+  #preview() {
+    const text = this.typed.text.trim();
+    const letter = loadOnce(async () => (text ? formattedText(text) : t("mailings.preview_needs")));
+    const view = () => part(letter, (content) => html`<div class="letter">${content}</div>`);
+    return openDialog(t("mailings.preview"), view, { isWide: true });
+  }
+
+  /**
+   * The defaults are an invitation's.
+   * @param {Fields} fields
+   * @param {string} label
+   * @param {Parameters<Fields["textarea"]>[2]} options
+   */
+  view(fields, label = t("invite.text"), options = { isOptional: true, maxLength: 2000 }) {
+    const area = () => /** @type {HTMLTextAreaElement} */ (document.getElementById(fields.idOf("text")));
+    const look = /** @type {const} */ ({ variant: "tertiary", isRepeatable: true });
+    return html`
+      <div>
+        ${fields.textarea("text", label, { ...options, value: this.typed.text, onChange: (text) => this.#change({ text }) })}
+        <div class="formats">
+          ${FORMATS.map((format) => button(t(`mailings.format.${format[0]}`), () => applyFormat(area(), format), look))}
+          ${button(t("mailings.preview"), () => this.#preview(), look)}
+        </div>
+      </div>
+      ${this.#filesField(fields)} ${holdsScope("mail:send") ? this.#timeField(fields) : nothing}`;
+  }
+
+  /** @param {Fields} fields */
+  #filesField(fields) {
+    const field = fields.declare("files", t("mailings.files"), { isOptional: true, hint: t("mailings.files_hint") });
+    const input = () => /** @type {HTMLInputElement} */ (document.getElementById(`${field.id}-input`));
+    /** @param {Mail["FileResponse"]} file */
+    const row = (file) => html`<li><span class="anywhere">${describeFile(file)}</span>
+      ${button(t("mailings.files_remove"), () => this.#remove(file.name), { variant: "tertiary", about: file.name })}</li>`;
+    return html`<fieldset class="choices files" id=${field.id} tabindex="-1" aria-describedby=${field.describedBy}>
+      <legend class="ds-label">${field.label}</legend>${field.hint}
+      ${this.#files.length ? html`<ul>${this.#files.map(row)}</ul>` : nothing}
+      ${field.error}
+      ${this.#refusals.map((text) => html`<p class="ds-validation-message anywhere" role="alert">${text}</p>`)}
+      <input id="${field.id}-input" type="file" multiple hidden accept=${ACCEPT} @change=${() => this.#attach(input())}>
+      <div>${button(t("mailings.files_add"), () => input().click(), { icon: "plus", isRepeatable: true })}</div>
+    </fieldset>`;
+  }
+
+  /** @param {Fields} fields */
+  #timeField(fields) {
+    return fields.input("send_at", t("mailings.send_at"), {
+      type: "datetime-local",
+      isOptional: true,
+      value: this.typed.time,
+      hint: t("mailings.send_at_hint"),
+      invalid: t("mailings.send_at_invalid"),
+      onChange: (time) => this.#change({ time }),
+    });
+  }
+
+  /** Returns the sentence for a file that mail refused. @param {ApiError} error */
+  explain(error) {
+    const file = /** @type {{index: number, cause: Cause} | undefined} */ (error.more.file);
+    return file && refusal(this.#files[file.index]?.name ?? "", file.cause);
+  }
+
+  /**
+   * Makes a request with the fields' values. A refused file becomes an error at its field.
+   * @param {(values: Required<Pick<Mail["InvitationRequest"], "text" | "files" | "send_at">>) => Promise<unknown>} request
+   */
+  async send(request) {
+    try {
+      await request({ text: this.typed.text.trim() || null, files: this.files, send_at: this.#sendAt });
+    } catch (error) {
+      const files = error instanceof ApiError && this.explain(error);
+      throw files ? new Invalid({ files }) : error;
+    }
+  }
+
+  /** @param {Mail["InvitationRequest"]} invitation */
+  invite(invitation) {
+    return this.send((values) => post("/mail/invitations", { body: { ...invitation, ...values } }));
+  }
+
+  /** Returns when the message will be sent, or `now` if it leaves at once. @param {string} now */
+  done(now) {
+    return this.#sendAt ? t("mailings.scheduled_about", { when: formatInstant(this.#sendAt) }) : now;
+  }
+
+  /** The files and the time, for the question before sending. */
+  summary() {
+    const names = this.#files.map(({ name }) => name).join(", ");
+    return `${names && t("mailings.files_summary", { names })} ${this.done("")}`.trim();
+  }
+}

@@ -2949,7 +2949,8 @@ operations:
     - $ref: '#/channels/membership.assignment_started.v1/messages/event'
     tags:
     - name: access
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `uninvited`.
+    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `veteran`,
+      `uninvited`.
   campaign.follow_boards.membership.assignment_started.v1:
     action: receive
     channel:
@@ -2958,7 +2959,8 @@ operations:
     - $ref: '#/channels/membership.assignment_started.v1/messages/event'
     tags:
     - name: campaign
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `sphere`.
+    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `veteran`,
+      `sphere`.
   metrics.count_assignments.membership.assignment_started.v1:
     action: receive
     channel:
@@ -2967,8 +2969,8 @@ operations:
     - $ref: '#/channels/membership.assignment_started.v1/messages/event'
     tags:
     - name: metrics
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `first`,
-      `days_since_joined`.
+    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `veteran`,
+      `first`, `days_since_joined`.
   training.follow_posts.membership.assignment_started.v1:
     action: receive
     channel:
@@ -2977,7 +2979,7 @@ operations:
     - $ref: '#/channels/membership.assignment_started.v1/messages/event'
     tags:
     - name: training
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`.
+    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `veteran`.
   access.sync_posts.membership.assignment_voided.v1:
     action: receive
     channel:
@@ -3004,8 +3006,8 @@ operations:
     - $ref: '#/channels/membership.assignment_voided.v1/messages/event'
     tags:
     - name: metrics
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `first`,
-      `days_since_joined`.
+    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `veteran`,
+      `first`, `days_since_joined`.
   training.follow_posts.membership.assignment_voided.v1:
     action: receive
     channel:
@@ -5185,6 +5187,7 @@ components:
             days_since_joined: 0
             revision: 1
             uninvited: false
+            veteran: false
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.assignment_voided.v1:
@@ -8445,7 +8448,9 @@ components:
       description: 'A member started an assignment (a role or a task) in a unit. `first` is true for the
         member''s first assignment. `days_since_joined` counts from the member''s latest join date, and
         is omitted for an imported member or an unknown day. `uninvited` is true if the holder gets no
-        invitation now: the assignment came from a file, or their address is not theirs alone.'
+        invitation now: the assignment came from a file, or their address is not theirs alone. `veteran`
+        is true for an imported assignment that is not known to have begun in the last six months. Its
+        holder''s training is unknown.'
       x-subject: assignment/{assignment_id}
       type: object
       properties:
@@ -8493,6 +8498,8 @@ components:
           minimum: 1
           maximum: 9007199254740991
         uninvited:
+          type: boolean
+        veteran:
           type: boolean
       required:
       - assignment_id

@@ -11,6 +11,7 @@ from uuid import UUID
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.events.event import Event
+from infra.programme.vocabulary import ELECTED_POST
 from infra.validation.fields import Text, UnitCode
 
 VOIDED_EVENT = "membership.assignment_voided.v1"
@@ -28,11 +29,17 @@ class AssignmentData:
 @dataclass(frozen=True, kw_only=True)
 class StartedData(AssignmentData):
     started_on: date
+    veteran: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
 class EndedData(AssignmentData):
     ended_on: date
+
+
+def may_owe_training(data: AssignmentData) -> bool:
+    """True for an elected post, except for the start of one whose holder's training is unknown."""
+    return data.role == ELECTED_POST and not (isinstance(data, StartedData) and data.veteran)
 
 
 class AssignmentTerm:

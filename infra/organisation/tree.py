@@ -1,7 +1,7 @@
 """The organisation's units as a tree in memory."""
 
-from collections import Counter, defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 from datetime import date
 
@@ -40,7 +40,6 @@ class Tree:
             if node.parent is not None and node.kind != "side_organisation":
                 self._children[node.parent].append(code)
         self._paths: dict[str, tuple[str, ...]] = {}
-        self._open_kinds: dict[str, Counter[str]] = {}
 
     def __iter__(self) -> Iterator[Node]:
         return iter(self._nodes.values())
@@ -94,13 +93,6 @@ class Tree:
             if (node := self._nodes.get(above)) and node.kind == "branch":
                 return self.subtree(above)
         return [code]
-
-    def open_kinds(self, code: str) -> Mapping[str, int]:
-        """The number of open units in the subtree, by kind."""
-        if code not in self._open_kinds:
-            nodes = (self._nodes[below] for below in self.subtree(code) if below in self._nodes)
-            self._open_kinds[code] = Counter(node.kind for node in nodes if node.open)
-        return self._open_kinds[code]
 
     def check_known(self, code: str, field: str = "unit") -> Node:
         """Return the unit, or raise Invalid for `field` if the code is unknown."""

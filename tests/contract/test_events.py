@@ -251,7 +251,12 @@ EVENTS: dict[str, Body] = {
         "segment": SEGMENTS,
         "count": int,
     },
-    "membership.assignment_started.v1": {**ASSIGNMENT, "started_on": "day", "uninvited?": bool},
+    "membership.assignment_started.v1": {
+        **ASSIGNMENT,
+        "started_on": "day",
+        "uninvited?": bool,
+        "veteran?": bool,
+    },
     "membership.assignment_ended.v1": {**ASSIGNMENT, "ended_on": "day"},
     "membership.assignment_voided.v1": {**ASSIGNMENT, "started_on": "day", "ended_on?": "day"},
     "membership.mentorship_started.v1": {

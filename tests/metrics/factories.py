@@ -273,3 +273,10 @@ def fetch_goal(system: System, key: str, unit: str, year: int) -> dict[str, Any]
 def increment(session: Session, unit: str, measure: str, day: date, amount: int) -> None:
     """Add to a counter directly, without an event."""
     add_increments(session, load_history(session), [Increment(unit, measure, day, amount)])
+
+
+def start_units(metrics: Metrics) -> None:
+    """Give every unit members, so that it adds to the targets that count units."""
+    with metrics.database.transaction() as session:
+        for unit in ("south", "1001-a", "1001-c", "1002"):
+            increment(session, unit, "members", date(2020, 1, 1), 1)

@@ -263,7 +263,7 @@ def test_show_more_save_and_undo_each_read_one_page(page: Page, embedded: System
 
 def test_bounced_address_and_do_not_call_are_tagged(page: Page, embedded: System) -> None:
     unit = "2404"
-    about = {"joined_on": "2020-01-01", "paid_until": str(today()), "email": "hemma@example.se"}
+    about = {"joined_on": "2020-01-01", "paid_until": "2021-01-01", "email": "hemma@example.se"}
     bounced, quiet = (
         UUID(add_member(embedded, unit, name, phone=phone, **about))
         for name, phone in (("Rut Retur", "+46701740641"), ("Tyra Tyst", "+46701740642"))

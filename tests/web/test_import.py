@@ -68,3 +68,17 @@ def test_ending_half_the_memberships_needs_their_number(
     click(dialog, "Läs in")
     expect(page.get_by_role("heading", name="Filen är inläst")).to_be_visible()
     assert statuses() == {"left"}
+
+
+def test_preview_warns_that_party_accounts_open_posts(
+    page: Page, embedded: System, tmp_path: Path
+) -> None:
+    sign_in(page, embedded, "chair", BRANCH)
+    page.route("**/access/sign-in", lambda route: route.fulfill(json={"has_party_accounts": True}))
+    file = tmp_path / "board.csv"
+    file.write_text(f"Medlemsid;Uppdrag\n{Member(embedded, BRANCH).member_id};kassör", "utf-8")
+    page.goto("/members/import")
+    upload(page, file)
+    click(page, "Granska resultatet")
+    expect(page.get_by_role("main")).to_contain_text("ger behörighet direkt, utan inbjudan")
+    check(page)

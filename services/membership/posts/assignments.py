@@ -93,6 +93,8 @@ class AssignmentResponse(AssignmentRequest):
 
     role: Role
     """The post, position or kind of task. An ended post can be one of an earlier programme."""
+    is_start_known: bool
+    """False if `started_on` is only the day on which a file brought the assignment."""
     ended_on: date | None
     """The day on which the assignment ended, or null while it lasts."""
     grade: int | None
@@ -216,9 +218,16 @@ def select_assignments(tree: Tree, query: AssignmentsQuery) -> Select[Assignment
 
 
 def start_assignment(
-    session: Session, tree: Tree, request: AssignmentRequest, *, imported: bool = False
+    session: Session,
+    tree: Tree,
+    request: AssignmentRequest,
+    *,
+    imported: bool = False,
+    is_start_known: bool = True,
+    veteran: bool = False,
 ) -> tuple[Assignment, bool]:
     requested = Assignment(**vars(request), post=post_of(request), voided=False)
+    requested.is_start_known, requested.veteran = is_start_known, veteran or None
     try:
         assignment, new = create_one(
             session,

@@ -26,7 +26,8 @@ class AssignmentStarted(MembershipFact, subject="assignment/{assignment_id}"):
     `first` is true for the member's first assignment. `days_since_joined` counts from the member's
     latest join date, and is omitted for an imported member or an unknown day. `uninvited` is true
     if the holder gets no invitation now: the assignment came from a file, or their address is not
-    theirs alone.
+    theirs alone. `veteran` is true for an imported assignment that is not known to have begun in
+    the last six months. Its holder's training is unknown.
     """
 
     assignment_id: UUID
@@ -39,6 +40,7 @@ class AssignmentStarted(MembershipFact, subject="assignment/{assignment_id}"):
     days_since_joined: int | None = None
     revision: Revision | None = None
     uninvited: bool | None = None
+    veteran: bool | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,7 +1,7 @@
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import ForeignKey, String, false
+from sqlalchemy import ForeignKey, String, false, true
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database.idempotent_create import Replayable
@@ -50,6 +50,9 @@ class Assignment(Term, Replayable):
 
     `grade` and `experience` are an evaluation of the role. `voided` marks an assignment that was
     entered by mistake. `revision` increases with each correction.
+
+    Unless `is_start_known`, `started_on` is the day of an import. `veteran` marks an imported
+    assignment that is not known to have begun in the six months before its import.
     """
 
     __tablename__ = "assignment"
@@ -71,3 +74,5 @@ class Assignment(Term, Replayable):
     experience: Mapped[str | None] = mapped_column(String(1000))
     voided: Mapped[bool] = mapped_column(server_default=false())
     revision: Mapped[int | None]
+    is_start_known: Mapped[bool] = mapped_column(server_default=true())
+    veteran: Mapped[bool | None]

@@ -53,7 +53,8 @@ def membership_history(session: Session, tree: Tree, member: Member) -> Iterator
 def task_history(session: Session, ids: Collection[UUID]) -> Iterator[HistoryEntry]:
     posts = select(Assignment).where(Assignment.member_id.in_(ids), ~Assignment.voided)
     for post in session.scalars(posts.order_by(Assignment.id)):
-        for kind, on in (("post_started", post.started_on), ("post_ended", post.ended_on)):
+        started_on = post.started_on if post.is_start_known else None
+        for kind, on in (("post_started", started_on), ("post_ended", post.ended_on)):
             if on:
                 yield HistoryEntry(
                     on=on, kind=kind, word=post.role, title=post.title, unit=post.unit

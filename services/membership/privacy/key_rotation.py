@@ -22,6 +22,7 @@ from services.membership.organisation.support import FollowUp
 from services.membership.posts.nominees import Nomination
 from services.membership.posts.report_recipients import HarassmentReport
 from services.membership.register.addresses import AddressChange, AddressRequest
+from services.membership.register.fee_system.changes import RetiredNumber
 from services.membership.register.merges import MergeDetails
 
 ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (
@@ -32,6 +33,7 @@ ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (
     HarassmentReport.content,
     Nomination.content,
     MergeDetails.details,
+    RetiredNumber.content,
     OfficerName.name,
     AddressChange.former,
     AddressRequest.wanted,

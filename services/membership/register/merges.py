@@ -69,7 +69,13 @@ from services.membership.register.corrections import (
 from services.membership.register.duplicates import (
     mark_different,
 )
-from services.membership.register.fee_system.changes import details_of, note_details, note_update
+from services.membership.register.fee_system.changes import (
+    details_of,
+    note_details,
+    note_merge,
+    note_update,
+    void_noted_merge,
+)
 from services.membership.register.memberships import end_assignments_and_mentorships
 from services.membership.register.party_accounts import (
     check_holder_keeps_number,
@@ -231,6 +237,10 @@ def _move_details(session: Session, vault: Vault, member: Member, target: Member
     for name, value in merged_values(mergeable_values(target), mergeable_values(member)).items():
         setattr(target, name, value)
     note_details(session, vault, target.id, filed, details_of(target, personal))
+    is_retired = own.get("member_number") != personal.get("member_number")
+    note_merge(
+        session, vault, member.id, target.id, own.get("member_number") if is_retired else None
+    )
     # Keep the digest, so that a replay of the original registration request is still recognised.
     erase_columns(member, keep="digest")
 
@@ -267,6 +277,7 @@ def void_merge(
     member.status, member.merged_into = "member" if member.left_on is None else "left", None
     member.revision = (member.revision or 0) + 1
     session.delete(merge)
+    void_noted_merge(session, member_id, into_id)
     session.flush()
     outbox.append(
         session, MergeVoided(member_id=member_id, into_id=into_id, revision=member.revision)

@@ -1,4 +1,4 @@
-"""The welcome officer's lists of people to call: prospects, new members and lapsing fees."""
+"""The welcome officer's lists of people to call: prospects, new members and lapsed fees."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -69,7 +69,6 @@ from services.membership.welcome.onboarding import (
 
 ListName = Literal["prospects", "newcomers", "fees", "leaving", "done", "requests"]
 
-FEE_NOTICE_DAYS = 30
 DONE_DAYS = 30
 WELCOME_DAYS = max(30, 2 * WELCOME_WITHIN.days)
 """How long after joining a member is listed for the welcome call."""
@@ -146,7 +145,7 @@ class ProspectToCall:
 
 @dataclass(frozen=True, kw_only=True)
 class MemberToCall:
-    """`fee_due_on` is the day on which the fee expires, if that is past or within 30 days.
+    """`fee_due_on` is the last day that the fee covered, if that is past.
 
     `welcome_due_on` is the deadline, while a new member still waits for the welcome call.
     """
@@ -234,10 +233,6 @@ def list_mentors(session: Session, units: Sequence[str]) -> Sequence[Row[UUID, s
     return session.execute(query.order_by(mentees, Assignment.member_id)).all()
 
 
-def last_fee_day() -> date:
-    return clock.today() + timedelta(days=FEE_NOTICE_DAYS)
-
-
 def awaits_welcome() -> ColumnElement[bool]:
     """SQL condition: the member joined lately, takes calls, and no call has reached them."""
     if not WELCOME_WITHIN:
@@ -275,8 +270,8 @@ def _statement(tree: Tree, unit: str, name: ListName) -> Statement:
                 members, is_new_member(), or_(awaits_welcome(), _awaits_offer()), may_be_called()
             )
         case "fees":
-            lapses = Member.paid_until <= last_fee_day()
-            return select(Member.paid_until, Member.id).where(members, lapses, may_be_called())
+            has_lapsed = Member.paid_until < clock.today()
+            return select(Member.paid_until, Member.id).where(members, has_lapsed, may_be_called())
         case "leaving":
             return _calls(MemberCall.call_again_on.is_(None), members)
         case "done":
@@ -434,11 +429,11 @@ def _describe_members(
         call = None
         if latest := calls.get(member.id):
             call = from_attributes(LatestCall, latest, caller_name=callers.get(member.id))
-        lapses = member.paid_until is not None and member.paid_until <= last_fee_day()
+        has_lapsed = member.paid_until is not None and member.paid_until < clock.today()
         details = MemberToCall(
             joined_on=member.joined,
             left=member.status != "member",
-            fee_due_on=member.paid_until if lapses else None,
+            fee_due_on=member.paid_until if has_lapsed else None,
             welcome_due_on=member.joined_on + WELCOME_WITHIN if is_waiting else None,
             interests=member.interests,
             introduction=steps[member.id].introduction,

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base
 from infra.events.event import Event
-from infra.organisation.assignments import AssignmentData
+from infra.organisation.assignments import AssignmentData, may_owe_training
 from infra.organisation.merges import Merge, MergeData, follow_merges, store_merges
 from services.metrics.counting.counters import Increment, reversed_increments
 from services.metrics.counting.latest_state import LatestState, store_latest
@@ -68,7 +68,7 @@ class ElectedPost(NamedTuple):
 
 
 def apply_posts(session: Session, events: Sequence[Event[AssignmentData]]) -> list[Increment]:
-    elected = [event for event in events if event.data.role == "elected_post"]
+    elected = [event for event in events if may_owe_training(event.data)]
     if not elected:
         return []
     lock_assignments(session)

@@ -193,7 +193,7 @@ class GoalReader:
         has_result = bool(value) or goal.kind in SHARES
         # The party has its first chair from the start.
         has_members = measures.get("members", 0) > (1 if kind == "party" else 0)
-        if target and not has_result and not has_members:
+        if not has_result and not has_members and (target or self._counts_units(goal, unit)):
             pace = replace(pace, status="not_started", rate_needed=None)
         return schemas.GoalResponse(
             key=goal.key,
@@ -207,6 +207,10 @@ class GoalReader:
             split=goal.split(measures) if goal.has_split_in(kind) else {},
             **vars(pace),
         )
+
+    def _counts_units(self, goal: Goal, unit: str) -> bool:
+        nodes = map(self.tree.get, self.tree.subtree(unit) if goal.per_unit else ())
+        return any(node and node.kind in goal.per_unit for node in nodes)
 
 
 SUMMED_MEASURES = {

@@ -83,7 +83,7 @@ class Goal(model.Goal):
 
     @cached_property
     def per_unit(self) -> Mapping[str, int]:
-        """What each open unit adds to the target, by level. Empty unless the goal counts units."""
+        """What a started unit adds to the target, by level. Empty unless the goal counts units."""
         if self.counter == "commitments":
             return COMMITMENTS_OF_KIND
         levels = ("district", "branch") if self.counter == "conference" else self.levels

@@ -65,7 +65,7 @@ class GoalResponse:
     status: Status
     """How the value compares with the target and with what is expected by now.
 
-    A unit with a target, but neither members nor a result, is `not_started`.
+    A unit with neither members nor a result is `not_started`, if it has or would get a target.
     """
     expected: Number
     """How much of the target should be reached by now."""

@@ -11,10 +11,8 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base
 from infra.database.queries import rows_by_id
 from infra.events.event import Event
-from infra.organisation.assignments import AssignmentData, AssignmentTerm
+from infra.organisation.assignments import AssignmentData, AssignmentTerm, may_owe_training
 from services.training.known_members import lock_members, resolve_merged_ids
-
-ELECTED_ROLE = "elected_post"
 
 
 class ElectedPost(AssignmentTerm, Base):
@@ -54,7 +52,7 @@ def store_posts(
     Returns a map from member id to that member's last event about an elected post. If a member was
     merged into another, the surviving member gets the posts.
     """
-    elected = [event for event in events if event.data.role == ELECTED_ROLE]
+    elected = [event for event in events if may_owe_training(event.data)]
     members = {event.data.member_id for event in elected}
     lock_members(session, members)
     current_ids = resolve_merged_ids(session, members)

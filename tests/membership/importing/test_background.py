@@ -231,6 +231,20 @@ def test_imported_joins_and_posts_are_marked_for_mail(database: Database, vault:
     assert (join["imported"], post["uninvited"]) == (True, True)
 
 
+@pytest.mark.parametrize(("days", "veteran"), [(None, True), (200, True), (30, None)])
+def test_imported_post_is_new_only_with_a_recent_day(
+    database: Database, vault: Vault, days: int | None, veteran: bool | None
+) -> None:
+    since = clock.today() - timedelta(days=days) if days else ""
+    content = f"{HEADER};Uppdrag sedan\n{line('1', post='kassör')};{since}".encode()
+    Upload(database, vault, content=content).preview().apply()
+
+    _, (_, event) = published_events(database)
+    with database.read_only() as session:
+        is_known = session.scalars(select(Assignment.is_start_known)).one()
+    assert (is_known, event.get("veteran")) == (bool(days), veteran)
+
+
 def test_old_file_does_not_restore_an_ended_post(database: Database, vault: Vault) -> None:
     Upload(database, vault, line("1", post="registrar")).preview().apply()
     assignment_id = published_events(database)[-1][1]["assignment_id"]

@@ -12,6 +12,7 @@ from infra.errors import Conflict, Invalid
 from infra.security.caller import Caller
 from services.membership.importing import comparison
 from services.membership.member_details.vault import Vault
+from services.membership.register.fee_system.changes import read_retired_numbers
 from tests.membership.factories.changes import LEFT, Changes
 from tests.membership.factories.fee_files import import_rows, lacking, listed, preview_rows
 from tests.membership.factories.members import JOINED, leave, stored_member
@@ -97,6 +98,30 @@ def test_sent_change_is_unlisted_if_files_lack_its_column(do: Changes) -> None:
     assert lacking(do) == []
     import_rows(do, [row(0)])
     assert [each.email for each in lacking(do)] == ["new@example.se"]
+
+
+def test_merged_duplicates_number_is_listed_until_the_next_file(do: Changes) -> None:
+    ada, bo, cia = (add(do, n) for n in range(3))
+    do.merge(cia, bo)
+    do.merge(bo, ada)
+    assert [(each.id, each.retired_numbers) for each in lacking(do)] == [(ada, ["701", "702"])]
+
+    do.void_merge(bo)
+    (change,) = lacking(do, TREASURER.scopes)
+    assert (change.member_number, change.retired_numbers) == ("701", ["702"])
+
+    import_rows(do, [row(0), row(1)])
+    assert lacking(do) == []
+
+
+def test_erasure_removes_the_retired_number(do: Changes) -> None:
+    ada, bo = add(do, 0), add(do, 1)
+    do.merge(bo, ada)
+    do.leave(ada)
+    do.erase(ada)
+
+    with do.database.read_only() as session:
+        assert read_retired_numbers(session, do.vault, bo) == []
 
 
 def test_joiner_gets_number_despite_new_address(do: Changes) -> None:

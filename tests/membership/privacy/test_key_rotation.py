@@ -132,6 +132,7 @@ def test_second_rotation_reports_no_rows_reencrypted(database: Database) -> None
             "harassment_report.content": 0,
             "nomination.content": 0,
             "merge_details.details": 0,
+            "retired_number.content": 0,
             "officer_name.name": 0,
             "address_change.former": 0,
             "address_request.wanted": 0,

@@ -14,7 +14,14 @@ from services.metrics.counting import queries
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.schemas import Board, GoalResponse
-from tests.metrics.factories import TODAY, UNITS, SampleEvent, create_metrics, unit_data
+from tests.metrics.factories import (
+    TODAY,
+    UNITS,
+    SampleEvent,
+    create_metrics,
+    start_units,
+    unit_data,
+)
 from tests.metrics.feeds import Metrics
 from tests.support.example_counts import tried
 
@@ -157,6 +164,7 @@ def test_previous_year_without_activities_gives_no_target(metrics: Metrics) -> N
 
 
 def test_conference_attendance_is_expected_of_every_district_and_branch(metrics: Metrics) -> None:
+    start_units(metrics)
     for unit in ("north", "1001"):
         data = {"activity_id": str(IDS[0]), "unit": unit, "held_on": "2026-03-01"}
         metrics.feeds["campaign"].publish("conference_attended", data)

@@ -36,6 +36,7 @@ from tests.metrics.factories import (
     organisations,
     registered,
     reopened,
+    start_units,
 )
 from tests.metrics.feeds import Metrics, rows
 from tests.servers import PostgresServer
@@ -78,6 +79,7 @@ def test_commitment_is_not_counted_if_reopened_on_same_day(metrics: Metrics) -> 
 
 
 def test_target_is_total_number_of_commitments_in_subtree(metrics: Metrics) -> None:
+    start_units(metrics)
     held = Counter(level for each in CATALOGUE.values() for level in each.levels)
     result = {unit: board(metrics, unit)[GOAL].target for unit in UNITS}
     assert result == {
@@ -92,6 +94,7 @@ def test_target_is_total_number_of_commitments_in_subtree(metrics: Metrics) -> N
 
 
 def test_goal_is_met_when_all_commitments_are_fulfilled(metrics: Metrics) -> None:
+    start_units(metrics)
     keys = [key for key, each in CATALOGUE.items() if "branch" in each.levels]
     deliver(metrics, *(fulfilled("1002", key, DAYS[9]) for key in keys[1:]))
     assert board(metrics, "1002")[GOAL].status == "behind"

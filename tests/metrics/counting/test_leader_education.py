@@ -294,3 +294,12 @@ def test_goal_is_met_once_officer_is_offered_training(system: System) -> None:
     system.settle()
     result = fetch_goal(system, GOAL, unit, year)
     assert (result["value"], result["target"], result["status"]) == (1, 1, "met")
+
+
+def test_imported_veteran_is_not_counted(metrics: Metrics) -> None:
+    name, data = elected(POSTS[0], ANNA, "1001", DAYS[0])
+    deliver(metrics, (name, {**data, "veteran": True}))
+    assert board(metrics, "SE")[GOAL].value is None
+
+    deliver(metrics, resigned(POSTS[0], ANNA, "1001", DAYS[1]))
+    assert leader_split(metrics, "SE") == {}

@@ -31,6 +31,7 @@ from tests.metrics.factories import (
     new_goal,
     organisations,
     registered,
+    start_units,
 )
 from tests.metrics.feeds import Metrics, rows
 from tests.support import people
@@ -70,6 +71,7 @@ def test_same_day_handover_leaves_no_gap() -> None:
 
 
 def test_target_equals_number_of_units_requiring_officer(metrics: Metrics) -> None:
+    start_units(metrics)
     keys = [key for key, _ in ROLES.values()]
     result = {unit: [board(metrics, unit)[key].target for key in keys] for unit in UNITS}
     assert result == {
@@ -84,6 +86,7 @@ def test_target_equals_number_of_units_requiring_officer(metrics: Metrics) -> No
 
 
 def test_officer_is_counted_only_where_role_is_required(metrics: Metrics) -> None:
+    start_units(metrics)
     for number, (unit, role) in enumerate([(unit, role) for unit in UNITS for role in ROLES], 10):
         deliver(metrics, assignment_started(UUID(int=number), unit, role, DAYS[0]))
     shown = board(metrics, "SE")

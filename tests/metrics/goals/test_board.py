@@ -130,8 +130,9 @@ def test_default_party_targets_are_taken_from_programme(system: System) -> None:
     targets = {
         goal["key"]: (goal["target"], goal["baseline"])
         for goal in system.call("GET", "metrics", "/goals?year=2027").json()["goals"]
-        # Skip the targets that depend on the previous year or on the commitment catalogue.
-        if goal["key"] not in ("local_activities", "commitments_fulfilled")
+        # Skip the targets that depend on the previous year or on which units have members.
+        if goal["key"] != "local_activities"
+        and not GOALS[goal["key"]].per_unit
         and GOALS[goal["key"]].kind is not Kind.PANEL
     }
     assert targets == {
@@ -143,10 +144,6 @@ def test_default_party_targets_are_taken_from_programme(system: System) -> None:
         "member_education_offered": (1, None),
         "digital_introduction_offered": (1, None),
         "leader_education_offered": (1, None),
-        "welcome_officers": (316, None),
-        "programme_officers": (290, None),
-        "union_leaders": (290, None),
-        "conference_attendance": (316, None),
     }
     assert fetch_goal(system, "conversations", "SE", 2026)["status"] == "no_target"
 

@@ -48,3 +48,12 @@ def test_party_is_set_up_with_members_and_a_target(
             set_target(session, GOAL, 2021, "SE", 100, local=False, by="test")
         reader = GoalReader(session, load_tree(session), Period(TODAY.year, TODAY))
         assert is_set_up(reader) == (members == 2 and has_target)
+
+
+def test_default_target_counts_only_units_with_members(metrics: Metrics) -> None:
+    with metrics.database.transaction() as session:
+        increment(session, "1001", "members", EARLIER, 2)
+
+    goals = [board(metrics, unit)["welcome_officers"] for unit in ("SE", "1001", "1002")]
+    assert [each.target for each in goals] == [2, 1, None]
+    assert goals[-1].status == "not_started"

@@ -29,6 +29,7 @@ from tests.metrics.factories import (
     deliver,
     increment,
     new_goal,
+    start_units,
 )
 from tests.metrics.feeds import Metrics
 
@@ -53,6 +54,7 @@ def test_deaths_are_listed_but_not_counted_as_leavers() -> None:
 
 
 def test_added_goals_show_history_from_existing_counters(metrics: Metrics) -> None:
+    start_units(metrics)
     count(metrics, {"conversations.workplace": 5, "conversations.door": 7, "recruited.digital": 2})
     count(metrics, {"activities.annual_meeting": 1, "courses.academy": 3, "guests.social": 4})
     for unit in ("1001", "1001-c"):
@@ -110,7 +112,7 @@ def test_goal_is_on_board_only_in_its_years(metrics: Metrics) -> None:
         ("left", {"baseline": 100}, "SE", 80),
         ("obligations.welcome_call", {"target": 0.9}, "1001", 0.9),
         ("panel.voice_matters", {}, "SE", 0.25),
-        ("posts.treasurer", {"levels": ["district", "branch"]}, "north", 3),
+        ("posts.treasurer", {"levels": ["district", "branch"]}, "north", 2),
     ],
 )
 def test_default_target_is_absent_in_year_without_target(

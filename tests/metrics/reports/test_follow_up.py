@@ -11,7 +11,15 @@ from services.metrics.goals.programme import GOALS
 from services.metrics.goals.targets.use_cases import set_target
 from services.metrics.reports.follow_up import first_year, write_report
 from services.metrics.reports.schemas import Report, ReportGoal
-from tests.metrics.factories import ONCE, TODAY, deliver, fulfilled, increment, registered
+from tests.metrics.factories import (
+    ONCE,
+    TODAY,
+    deliver,
+    fulfilled,
+    increment,
+    registered,
+    start_units,
+)
 from tests.metrics.feeds import Metrics
 
 MARCH, OCTOBER = date(2025, 3, 10), date(2025, 10, 10)
@@ -111,6 +119,7 @@ def test_imported_register_gives_earlier_years_no_report(metrics: Metrics) -> No
 
 
 def test_moved_branch_is_explained_in_both_districts(metrics: Metrics) -> None:
+    start_units(metrics)
     deliver(metrics, registered("1001", 2, parent="south", valid_from="2025-06-01"))
     days = ((date(2024, 3, 1), 1), (MARCH, 3), (OCTOBER, 5))
     count(metrics, *(("1001", "conversations.door", day, amount) for day, amount in days))

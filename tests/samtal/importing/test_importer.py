@@ -8,6 +8,7 @@ from uuid import uuid4
 import pytest
 from stdnum.luhn import calc_check_digit
 
+from infra import clock
 from samtal.importing.upload import Upload
 from tests.infra.spreadsheets.spreadsheets import SAVED
 from tests.membership.factories.uploads import REGISTER
@@ -266,3 +267,33 @@ def test_script_ends_no_membership_and_opens_no_post_unasked(
         assert "month.csv: 1 created, 0 changed, 0 ended, 0 rejected, 2 unchanged" in lines
         lines = run_import(running, "members", path, "--ended", 1, "--answer", "posts=add")
     assert "month.csv: 0 created, 1 changed, 1 ended, 0 rejected, 1 unchanged" in lines
+
+
+@pytest.mark.long
+def test_flags_decide_fields_coverage_and_year(running: Running, tmp_path: Path) -> None:
+    path, year = tmp_path / "fees.csv", clock.today().year
+
+    def send(count: int, name: str, paid: int, *flags: str, ok: bool = True) -> list[str]:
+        rows = (f"F-{n};{name};1273;{paid}-12-31" for n in range(1, count + 1))
+        path.write_text("\n".join(["Medlemsnr;Namn;Kommun;Betald till", *rows]))
+        return run_import(running, "members", path, "--unit", "1273", *flags, ok=ok)
+
+    def missing() -> object:
+        return running.call("GET", "membership", "/fees/counts?unit=1273").json()["missing"]
+
+    def fees() -> set[str]:
+        members = running.call("GET", "membership", "/members?unit=1273").json()["items"]
+        return {each["paid_until"] for each in members}
+
+    send(10, "Bo Ek", year)
+    for count, flags, expected in ((9, ["--partial"], 0), (5, [], 0), (5, ["--complete"], 5)):
+        send(count, "Bo Ek", year, *flags)
+        assert missing() == expected
+
+    lines = send(10, "Bo Alm", year, "--fees-only")
+    assert "fees.csv: 0 created, 0 changed, 0 ended, 0 rejected, 10 unchanged" in lines
+
+    assert send(10, "Bo Ek", year + 3, ok=False)[-1].endswith("Confirm with --any-year.")
+    assert fees() == {f"{year}-12-31"}
+    send(10, "Bo Ek", year + 3, "--any-year")
+    assert fees() == {f"{year + 3}-12-31"}

@@ -1,5 +1,6 @@
 """Tests training obligations when a member is transferred, elected or merged."""
 
+from dataclasses import replace
 from datetime import date
 from uuid import UUID
 
@@ -88,6 +89,13 @@ def test_member_elected_twice_gets_one_leader_education_obligation(
     assert (owed.opened_on, owed.due_on, owed.status) == (date(2026, 2, 1), None, "open")
     assert [name for name, _ in published(session)] == ["obligation_opened"]
     assert mark_overdue(session, date(2036, 1, 1), 500) == 0
+
+
+def test_imported_veteran_is_owed_no_leader_education(session: Session) -> None:
+    event = elected(date(2026, 2, 1), POST)
+    deliver(session, [event._replace(data=replace(event.data, veteran=True))])
+
+    assert obligation_statuses(session) == {}
 
 
 def test_non_elected_role_needs_no_leader_education(session: Session) -> None:

@@ -139,7 +139,7 @@ function holderColumns(session, states) {
   function nameCell({ holder }) {
     if (!holder) return html`<span class="soft">${t("posts.vacant")}</span>`;
     return html`${personLink(holder.member_id, holder.contact?.name)} ${holder.member_id === session.subject ? tag(t("posts.you")) : nothing}
-      <small class="detail">${t("posts.since", { day: formatDay(holder.started_on) })}</small>`;
+      ${holder.is_start_known ? html`<small class="detail">${t("posts.since", { day: formatDay(holder.started_on) })}</small>` : nothing}`;
   }
   /** @param {Seat} seat */
   function stateCell(seat) {

@@ -114,11 +114,7 @@ function toDo(person) {
 function fee({ member }) {
   const dueOn = member?.fee_due_on;
   if (!dueOn || member.left) return null;
-  const hasLapsed = dueOn < today();
-  return tag(
-    t(hasLapsed ? "calls.fee_lapsed" : "calls.fee_due", { day: formatDay(dueOn) }),
-    hasLapsed ? "warning" : "info",
-  );
+  return tag(t("calls.fee_lapsed", { day: formatDay(dueOn) }), "warning");
 }
 
 /** @param {Person} person */

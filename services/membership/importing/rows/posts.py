@@ -26,6 +26,7 @@ from services.membership.posts.models import Assignment
 
 ADD, INVITE = "add", "invite"
 POST_QUESTIONS = ("posts", "more_posts", "doubtful_posts")
+NEW_POST_MONTHS = 6
 
 
 @dataclass(frozen=True)
@@ -95,9 +96,17 @@ class RowPosts:
         request = AssignmentRequest(member_id=member.id, unit=unit, role=post.role, started_on=day)
         if post.title:
             request = self._with_free_title(request, post.title)
+        since = row.post_started_on
         try:
             with self.session.begin_nested():
-                start_assignment(self.session, self.tree, request, imported=not is_invited)
+                start_assignment(
+                    self.session,
+                    self.tree,
+                    request,
+                    imported=not is_invited,
+                    is_start_known=day == since,
+                    veteran=not since or clock.add_months(since, NEW_POST_MONTHS) < clock.today(),
+                )
         except Problem as problem:
             if isinstance(problem, UndecidedMatch):
                 self.revealed.update(problem.member_ids)

@@ -185,6 +185,11 @@ def upgrade() -> None:
     )
     op.create_index("unsent_change_by_former", "unsent_change", ["former"])
     op.create_table(
+        "retired_number",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("content", sa.LargeBinary, nullable=False),
+    )
+    op.create_table(
         "address_request",
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), nullable=False),
@@ -216,6 +221,8 @@ def upgrade() -> None:
         sa.Column("revision", sa.Integer),
         sa.Column("voided", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("ended_by_leave", sa.Date),
+        sa.Column("is_start_known", sa.Boolean, nullable=False, server_default=sa.true()),
+        sa.Column("veteran", sa.Boolean),
     )
     op.create_index("assignment_by_member", "assignment", ["member_id"])
     op.create_index("assignment_by_day", "assignment", ["started_on", "id"])

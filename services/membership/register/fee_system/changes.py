@@ -11,7 +11,7 @@ from typing import Any, cast
 from uuid import UUID
 
 import orjson
-from sqlalchemy import ForeignKey, String, delete, select
+from sqlalchemy import ForeignKey, LargeBinary, String, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
@@ -28,6 +28,8 @@ PLAIN_FIELDS = ("unit", "joined_on", "left_on", "paid_until")
 """These are not encrypted in the member's row either."""
 
 FORMER_IDENTITY = "name_email_mark"
+RETIRED_NUMBERS = "retired_numbers"
+"""In this field, `former` is the id of a merged duplicate."""
 
 Replaced = Mapping[str, Collection[str]]
 """One member's replaced values by field, each as `mark_of` returns it."""
@@ -49,6 +51,15 @@ class UnsentChange(Base):
     former: Mapped[str] = mapped_column(String(64), primary_key=True)
     changed_on: Mapped[date]
     status: Mapped[str] = mapped_column(String(10))
+
+
+class RetiredNumber(Base):
+    """The encrypted member number of a merged duplicate, if the remaining member has another."""
+
+    __tablename__ = "retired_number"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    content: Mapped[bytes] = mapped_column(LargeBinary)
 
 
 def mark_of(vault: Vault, member_id: UUID, field: str, value: object) -> str:
@@ -107,6 +118,37 @@ def note_membership(session: Session, member: Member) -> Iterator[None]:
     _store(session, member.id, formers)
 
 
+def note_merge(
+    session: Session, vault: Vault, member_id: UUID, into_id: UUID, retired_number: str | None
+) -> None:
+    """Note the duplicate's number, and those of the duplicates that were merged into it."""
+    formers = _retired_ids(session, member_id)
+    if retired_number:
+        content = vault.encrypt({"member_number": retired_number})
+        session.add(RetiredNumber(id=member_id, content=content))
+        formers.append(str(member_id))
+    for former in formers:
+        _store(session, into_id, {RETIRED_NUMBERS: former})
+
+
+def void_noted_merge(session: Session, member_id: UUID, into_id: UUID) -> None:
+    formers = [str(member_id), *_retired_ids(session, member_id)]
+    of_target = delete(UnsentChange).filter_by(member_id=into_id, field=RETIRED_NUMBERS)
+    session.execute(of_target.where(UnsentChange.former.in_(formers)))
+    session.execute(delete(RetiredNumber).filter_by(id=member_id))
+
+
+def _retired_ids(session: Session, member_id: UUID) -> list[str]:
+    query = select(UnsentChange.former).filter_by(member_id=member_id, field=RETIRED_NUMBERS)
+    return list(session.scalars(query.where(UnsentChange.status != "assumed")))
+
+
+def read_retired_numbers(session: Session, vault: Vault, member_id: UUID) -> list[str]:
+    """Return the number that went out of use when this record was merged, if any."""
+    contents = session.scalars(select(RetiredNumber.content).filter_by(id=member_id))
+    return [vault.decrypt(each)["member_number"] for each in contents]
+
+
 def _store(session: Session, member_id: UUID, formers: Mapping[str, str]) -> None:
     for field, former in formers.items():
         key = {"member_id": member_id, "field": field, "former": former}
@@ -131,9 +173,12 @@ def delete_changes(session: Session, member_id: UUID, fields: Collection[str]) -
 
 def erase_changes(session: Session, member_id: UUID) -> None:
     session.execute(delete(UnsentChange).filter_by(member_id=member_id))
+    session.execute(delete(RetiredNumber).filter_by(id=member_id))
 
 
-def export_changes(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
+def export_changes(session: Session, vault: Vault, member_id: UUID) -> list[Mapping[str, object]]:
     query = select(UnsentChange.changed_on, UnsentChange.field).filter_by(member_id=member_id)
     query = query.where(UnsentChange.field != FORMER_IDENTITY)
-    return [row._asdict() for row in session.execute(query.order_by(*query.selected_columns))]
+    rows = [row._asdict() for row in session.execute(query.order_by(*query.selected_columns))]
+    numbers = read_retired_numbers(session, vault, member_id)
+    return [*rows, *({"member_number": number} for number in numbers)]

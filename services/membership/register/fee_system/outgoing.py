@@ -23,11 +23,15 @@ from services.membership.member_details.events import LEAVE_REASONS
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import EXPORT_SCOPE, PERSONAL_SCOPE
 from services.membership.member_details.vault import Vault
-from services.membership.register.fee_system.changes import UnsentChange
+from services.membership.register.fee_system.changes import (
+    RETIRED_NUMBERS,
+    UnsentChange,
+    read_retired_numbers,
+)
 from services.membership.register.lists.named_lists import MAX_EXPORTED_MEMBERS
 
-TREASURERS_FIELDS = ("name", "unit", "joined_on", "paid_until")
-"""What the fee lists show too."""
+TREASURERS_FIELDS = ("name", "unit", "joined_on", "paid_until", RETIRED_NUMBERS)
+"""What the fee lists show too, and numbers."""
 
 CONTACT_FIELDS = ("email", "phone", "street", "postal_code", "city")
 ALL_FIELDS = (*TREASURERS_FIELDS, *CONTACT_FIELDS, "birth_date", "personal_number", "left_on")
@@ -59,6 +63,8 @@ class FeeSystemChange:
     """The first day of the membership, or only its month or year. Null if that is unknown."""
     paid_until: date | None
     """The last day that the membership fee covers."""
+    retired_numbers: list[str]
+    """The numbers of duplicates that were merged into this member. They are no longer in use."""
     email: str | None = None
     """The e-mail address."""
     phone: str | None = None
@@ -128,8 +134,11 @@ def send_changes(
     joiners = set(session.scalars(select(Member.id).where(Member.id.in_(ids), is_joiner())))
     is_sent = UnsentChange.member_id.in_(ids) & _is_listed(fields, query.since)
     changed = defaultdict(set)
+    retired: dict[UUID, list[str]] = defaultdict(list)
     for change in session.scalars(select(UnsentChange).where(is_sent)):
         changed[change.member_id].add(change.field)
+        if change.field == RETIRED_NUMBERS:
+            retired[change.member_id] += read_retired_numbers(session, vault, UUID(change.former))
     session.execute(update(UnsentChange).where(is_sent).values(status="sent"))
     items = []
     for member in members.items:
@@ -141,7 +150,7 @@ def send_changes(
             is_new=member.id in joiners and member.status == "member",
             changed=[name for name in fields if name in changed[member.id]],
             reason=member.leave_reason if "left_on" in fields else None,
-            **values | {"joined_on": member.joined},
+            **values | {"joined_on": member.joined, RETIRED_NUMBERS: sorted(retired[member.id])},
         )
         items.append(change_of_member)
     return Page(items, members.next)
@@ -162,6 +171,7 @@ def row_of(tree: Tree, change: FeeSystemChange, columns: Sequence[str]) -> list[
         "change": HEADINGS["joiner"] if change.is_new else changed,
         "unit_name": tree.check_known(change.unit).name,
         "reason": change.reason and TEXTS["leave_reasons"][change.reason].partition(",")[0],
+        RETIRED_NUMBERS: ", ".join(change.retired_numbers),
         "id": str(change.id),
     }
     return [(vars(change) | words)[name] for name in columns]

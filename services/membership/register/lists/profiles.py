@@ -68,6 +68,7 @@ class ProfileAssignment:
     role: Role
     title: str | None
     started_on: date
+    is_start_known: bool
     ended_on: date | None
 
 

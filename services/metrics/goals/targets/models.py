@@ -15,6 +15,7 @@ from services.metrics.goals.pace import as_number
 from services.metrics.goals.programme import (
     FROM_BASELINE,
     GOALS,
+    MEMBERS,
     PANEL_UNITS,
     SHARES,
     Goal,
@@ -77,6 +78,7 @@ class EffectiveTargets:
 
     `year_before` holds last year's values, for goals that must grow each year. `first_shares` holds
     the results of the first survey wave, which are the default baselines of survey goals.
+    `started` holds the open units that have members. Only they add to a target that counts units.
     """
 
     def __init__(
@@ -87,7 +89,9 @@ class EffectiveTargets:
         baselines: Iterable[Any],
         year_before: Mapping[str, Mapping[str, int]],
         first_shares: Mapping[tuple[str, str], float | None],
+        started: Collection[str] = (),
     ) -> None:
+        self._started = started
         self._tree = tree
         self._year = year
         self._year_before = year_before
@@ -129,9 +133,9 @@ class EffectiveTargets:
                 return baseline, "baseline"
             return leaving_ceiling(baseline), "baseline"
         if goal.per_unit:
-            open_units = self._tree.open_kinds(unit)
-            counts = [open_units.get(kind, 0) * each for kind, each in goal.per_unit.items()]
-            return sum(counts) or None, "units"
+            started = (code for code in self._tree.subtree(unit) if code in self._started)
+            kinds = (self._tree.check_known(code).kind for code in started)
+            return sum(goal.per_unit.get(kind, 0) for kind in kinds) or None, "units"
         return self._year_before.get(goal.key, {}).get(unit) or None, "year_before"
 
     def baseline(self, goal: Goal, unit: str) -> float | None:
@@ -194,4 +198,12 @@ def effective_targets(
     shares = {}
     if panel_units:
         shares = first_shares(session, panel_units, date(year, 12, 31))
-    return EffectiveTargets(tree, year, targets, baselines, year_before, shares)
+    started = _started_units(session, tree, units, year) if any(g.per_unit for g in goals) else ()
+    return EffectiveTargets(tree, year, targets, baselines, year_before, shares, started)
+
+
+def _started_units(session: Session, tree: Tree, units: Sequence[str], year: int) -> set[str]:
+    below = {code for unit in units for code in tree.subtree(unit)}
+    codes = [code for code in below if (node := tree.get(code)) and node.open]
+    members = year_sums(session, codes, MEMBERS.measures, year)
+    return {code for code, count in members.items() if count > 0}

@@ -1,5 +1,6 @@
 """Tests the marks that mail's events leave on members and prospects."""
 
+from datetime import timedelta
 from uuid import UUID, uuid4
 
 import pytest
@@ -106,7 +107,8 @@ def test_highest_version_of_call_choice_wins(any_database: Database, vault: Vaul
 
 
 def test_do_not_call_leaves_the_lists_to_call(database: Database, vault: Vault) -> None:
-    member_id = seed_member(database, vault, joined_on=clock.today(), paid_until=clock.today())
+    yesterday = clock.today() - timedelta(days=1)
+    member_id = seed_member(database, vault, joined_on=yesterday, paid_until=yesterday)
     prospect_id = create_prospect(database, vault).id
     before = {"prospects": [prospect_id], "newcomers": [member_id], "fees": [member_id]}
     assert lists(database) == before

@@ -117,10 +117,13 @@ export function findingCards(upload, changes) {
     const options = { ...pathOf(upload), query: { language } };
     const { findings } = await get("/membership/imports/{import_id}/findings", options);
     const asked = findings.filter((each) => changes && each.kind === "question");
-    return { findings, questions: asked.map((finding) => ({ finding, about: aboutQuestion(upload, finding) })) };
+    const addsPosts = asked.some((each) => each.field === "posts" && each.answer !== "skip");
+    const opensPosts = addsPosts && (await get("/access/sign-in", {})).has_party_accounts;
+    const questions = asked.map((finding) => ({ finding, about: aboutQuestion(upload, finding) }));
+    return { findings, questions, opensPosts };
   });
   return () =>
-    part(loaded, ({ findings, questions }) => {
+    part(loaded, ({ findings, questions, opensPosts }) => {
       const lists = html`${listCard(upload, findings, "rejection")}${listCard(upload, findings, "warning")}`;
       if (!changes) return html`<div class="import-findings">${lists}</div>`;
       const entries = questions.map(({ finding, about }) => ({
@@ -135,6 +138,8 @@ export function findingCards(upload, changes) {
         ${upload.is_mine ? html`<div class="buttons">${button(t("import.choose_columns"), changes.back)}</div>` : nothing}</div>`;
       const title = t("import.questions", { count: entries.length });
       return html`<div class="import-findings">
-        ${wrong.length ? alert : nothing}${entries.length ? card({ title }, rows(entries)) : nothing}${lists}</div>`;
+        ${wrong.length ? alert : nothing}
+        ${opensPosts ? html`<p class="ds-alert" data-color="warning">${t("import.opens_posts")}</p>` : nothing}
+        ${entries.length ? card({ title }, rows(entries)) : nothing}${lists}</div>`;
     });
 }

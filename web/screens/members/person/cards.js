@@ -78,9 +78,10 @@ export const assignmentName = ({ title, role }) => title ?? roleName(role);
 export function assignmentsCard({ assignments, left_on: leftOn }, scopes) {
   if (leftOn && !assignments.length) return nothing;
   const entries = assignments.map((each) => {
-    const from = formatDay(each.started_on);
-    const period = each.ended_on ? `${from} – ${formatDay(each.ended_on)}` : t("person.since", { day: from });
-    return { title: assignmentName(each), about: `${unitName(each.unit)}, ${period}` };
+    const from = each.is_start_known ? formatDay(each.started_on) : "";
+    const since = from && t("person.since", { day: from });
+    const period = each.ended_on ? `${from || "?"} – ${formatDay(each.ended_on)}` : since;
+    return { title: assignmentName(each), about: [unitName(each.unit), period].filter(Boolean).join(", ") };
   });
   const canAppoint = !leftOn && scopes.includes("membership:appoint");
   const actions = canAppoint && html`<a href=${addressOf("/posts")}>${t("person.appoint")}</a>`;

@@ -1,6 +1,7 @@
 """What mail asks about occasions: campaign's activities, and training's course sessions."""
 
-from dataclasses import dataclass
+from collections.abc import Mapping
+from dataclasses import dataclass, field
 from datetime import date, datetime
 from typing import Annotated, Literal
 from uuid import UUID
@@ -43,11 +44,26 @@ class OccasionDetails:
 class Participants:
     """The ids of the members and prospects who have a seat, and of those who wait for one.
 
-    A cancelled occasion keeps its participants.
+    A cancelled occasion keeps its participants. `guest_paths` has, by a prospect's id, the path of
+    the page on which they withdraw.
     """
 
     seated: list[UUID]
     waiting: list[UUID]
+    guest_paths: Mapping[str, str] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnOccasionsRequest:
+    member_id: UUID
+    since: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnOccasions:
+    """The course sessions in which a member has a seat, for their calendar in campaign."""
+
+    items: list[OccasionDetails]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -83,13 +83,14 @@ class RecipientsRequest:
     """`person_ids` are members or prospects. Members see `purpose` in their access log.
 
     With `despite_bounce`, an address that has bounced is returned too. With `despite_leave`, so
-    is that of a member who has left.
+    is that of a member who has left. Replies go to `sending_unit`, or else to each person's unit.
     """
 
     person_ids: Ids
     purpose: str
     despite_bounce: bool = False
     despite_leave: bool = False
+    sending_unit: UnitCode | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -98,6 +99,7 @@ class Recipient:
 
     `address_id` changes with the address, and reveals nothing about it.
     `housemate_ids` are the other current members who have the address.
+    `reply_to` is the contact address of the unit that writes, if there is one.
     """
 
     person_id: UUID
@@ -107,6 +109,7 @@ class Recipient:
     address_id: UUID
     language: Language = DEFAULT_LANGUAGE
     housemate_ids: list[UUID] = field(default_factory=list)
+    reply_to: Annotated[str | None, Text(high=320)] = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from datetime import date, timedelta
+from functools import partial
 from itertools import product
 
 from infra.organisation.apportion import apportion
@@ -46,13 +47,22 @@ def units(plan: Plan) -> Iterator[Fact]:
     for code, (name, _) in ASSOCIATIONS.items():
         body = {"code": code, "name": name, "kind": "association", "parent": plan.demo.code}
         steps.append(Request("membership", "/units", {**body, "on": "1952-01-01"}))
-    yield Fact(plan.started_on, [*steps, _name_party, _set_fee])
+    yield Fact(
+        plan.started_on, [*steps, _name_party, _set_fee, partial(_set_contact_addresses, plan)]
+    )
 
 
 def _name_party(client: Client) -> None:
     settings = client.get("access", "/organisation")
     if settings["name"] is None:
         client.put("access", "/organisation", {**settings, "name": PARTY_NAME})
+
+
+def _set_contact_addresses(plan: Plan, client: Client) -> None:
+    for code, email in ((ROOT, "kansliet@example.org"), (plan.demo.code, "styrelsen@example.org")):
+        path = f"/units/{code}/contact-address"
+        if client.get("membership", path)["unit"] != code:
+            client.put("membership", path, {"email": email})
 
 
 def _set_fee(client: Client) -> None:

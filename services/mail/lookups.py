@@ -79,12 +79,14 @@ class Lookups:
         *,
         despite_bounce: bool = False,
         despite_leave: bool = False,
+        sending_unit: str | None = None,
     ) -> RecipientsResponse:
         request = RecipientsRequest(
             person_ids=[*person_ids],
             purpose=purpose,
             despite_bounce=despite_bounce,
             despite_leave=despite_leave,
+            sending_unit=sending_unit,
         )
         return self._call("membership", "get_recipients", request, RecipientsResponse)
 

@@ -20,7 +20,7 @@ OWN_PAGES = (
     "campaign GET /me/calendar",
     "mail GET /me/choices",
     "membership GET /me",
-    "training GET /me/calendar",
+    "training GET /me/introduction",
 )
 
 
@@ -58,7 +58,7 @@ def test_recovering_an_account_ends_its_keys(system: System, officer: Officers, 
         system.settle()
     ok(member.use_code())
     token = member.session()["token"]
-    calendars = [new_calendar(member, each, "/me/calendar") for each in ("campaign", "training")]
+    calendar = new_calendar(member, "campaign", "/me/calendar")
     answer_key = consultation_key(system.running["access"], str(uuid4()), member.member_id)
     links = {
         "/access/consultation-links/token": answer_key,
@@ -66,11 +66,11 @@ def test_recovering_an_account_ends_its_keys(system: System, officer: Officers, 
     }
 
     def statuses() -> list[int]:
-        responses = [member.post("/access/me/token"), *map(member.http.get, calendars)]
+        responses = [member.post("/access/me/token"), member.http.get(calendar)]
         responses += [member.post(path, {"key": key}) for path, key in links.items()]
         return [each.status_code for each in responses]
 
-    assert statuses() == [200] * 5
+    assert statuses() == [200] * 4
     if way == "address":
         member.change_address()
     else:
@@ -84,7 +84,7 @@ def test_recovering_an_account_ends_its_keys(system: System, officer: Officers, 
         }[way]
         ok(send(system, system.token(), *request))
     wait_until_refused(system, token)
-    assert statuses() == [401, 401, 401, 403, 404]
+    assert statuses() == [401, 401, 403, 404]
 
 
 def test_session_counts_from_the_request_for_its_code(system: System) -> None:

@@ -82,6 +82,7 @@ class FakeLookups:
     former: dict[UUID, Recipient] = field(default_factory=dict)
     waiting: set[UUID] = field(default_factory=set)
     details: OccasionDetails = field(default_factory=meeting)
+    contacts: dict[str | None, str] = field(default_factory=dict)
     is_down: bool = False
     read_ids: list[UUID] = field(default_factory=list)
 
@@ -94,15 +95,23 @@ class FakeLookups:
         return {each: each not in self.bounced for each in ids if each not in self.gone}
 
     def recipients(
-        self, ids: Iterable[UUID], purpose: str, despite_bounce: bool, despite_leave: bool
+        self,
+        ids: Iterable[UUID],
+        purpose: str,
+        despite_bounce: bool,
+        despite_leave: bool,
+        sending_unit: str | None,
     ) -> RecipientsResponse:
         if self.is_down:
             raise Unavailable
         self.read_ids += ids
         obstacles = {e: "bounced_before" for e in ids if e in self.bounced and not despite_bounce}
         obstacles |= {e: "not_member" for e in ids if e in self.gone or e not in self.people}
+        reached = [self.people[each] for each in ids if each not in obstacles]
         return RecipientsResponse(
-            recipients=[self.people[each] for each in ids if each not in obstacles],
+            recipients=[
+                replace(e, reply_to=self.contacts.get(sending_unit or e.unit)) for e in reached
+            ],
             unreachable=[Unreachable(person_id=e, obstacle=why) for e, why in obstacles.items()],
         )
 

@@ -38,8 +38,3 @@ class Client:
         person = Person(member_id, uuid4())
         token = self.process.token("me", NO_UNIT, subject=str(member_id), person=person)
         return self.process.call(method, "training", path, body, token)
-
-    def get_calendar(self, address: str) -> requests.Response:
-        """Fetch a calendar URL without a token, as a calendar app does."""
-        path = address.removeprefix("/training")  # As the gateway does.
-        return requests.get(self.process.url("training") + path, timeout=90)

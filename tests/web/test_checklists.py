@@ -9,7 +9,13 @@ from tests.access.client import Member
 from tests.conftest import System
 from tests.web.conftest import check, sign_in
 from tests.web.test_doors import click
-from tests.web.test_first_day import empty, expect_steps_done, follow, new_device
+from tests.web.test_first_day import (
+    empty,
+    expect_steps_done,
+    follow,
+    new_device,
+    set_contact_address,
+)
 from tests.web.test_meetings import call, create_meeting
 from tests.web.test_tasks import choose
 
@@ -55,6 +61,10 @@ def test_branch_checklist_leads_to_each_step(browser: Browser, empty: System) ->
         choose(page, "Ny mentor", member)
         expect(page.locator(".notice")).to_contain_text(member.name)
         expect_steps_done(page, empty, 5)
+        district = {"email": "distriktet@example.org"}
+        assert empty.call("PUT", "membership", "/units/varmland/contact-address", district).ok
+        set_contact_address(page, before="Ärvd från Värmland")
+        expect_steps_done(page, empty, 6)
         follow(page, "Till uppdragen")
         click(page, "Nytt uppdrag")
         page.get_by_label("Vad ska göras?").fill("Koka kaffe")

@@ -91,7 +91,7 @@ def take_picture(page: Page, name: str) -> None:
 def expect_steps_done(page: Page, system: System, count: int) -> None:
     system.settle()
     follow(page, "Översikt")
-    expect(page.locator(".first-day")).to_contain_text(f"{count} av 6 steg klara")
+    expect(page.locator(".first-day")).to_contain_text(f"{count} av 7 steg klara")
 
 
 def set_up_party(page: Page, system: System, home: Path) -> None:
@@ -156,6 +156,15 @@ def state_fee(page: Page) -> None:
     expect(page.locator(".notice")).to_contain_text("Inställningarna är sparade.")
 
 
+def set_contact_address(page: Page, before: str = "Kontaktadress saknas") -> None:
+    follow(page, "Ange kontaktadress")
+    expect(page.get_by_text(before)).to_be_visible()
+    click(page, "Ange adress")
+    page.get_by_label("E-postadress").fill("hej@example.org")
+    click(page, "Spara")
+    expect(page.get_by_text("Svar går till hej@example.org")).to_be_visible()
+
+
 def name_recipients(page: Page) -> None:
     follow(page, "Utse mottagare")
     click(page, "Utse: Hela partiet")
@@ -192,7 +201,7 @@ def set_targets(page: Page) -> None:
 
 
 def appoint_officers(chair: Page) -> None:
-    expect(chair.locator(".first-day")).to_contain_text("1 av 6 steg klara")
+    expect(chair.locator(".first-day")).to_contain_text("1 av 7 steg klara")
     follow(chair, "Utse funktionärer")
     fill_vacancy(chair, "Medlemsansvarig", "Maja Medlemsson", "se namn, telefon och e-post")
     fill_vacancy(chair, "Verksamhetsansvarig", "Viktor Verksson", "planera möten")
@@ -242,8 +251,10 @@ def test_checklist_leads_from_setup_to_branch_officers(
     expect_steps_done(party, empty, 2)
     state_fee(party)
     expect_steps_done(party, empty, 3)
-    name_recipients(party)
+    set_contact_address(party)
     expect_steps_done(party, empty, 4)
+    name_recipients(party)
+    expect_steps_done(party, empty, 5)
     follow(party, "Utse ordförande")
     expect(party.get_by_text("samtal mailbox")).to_be_visible()
     click(party, "Avsluta: Petra Partsson")
@@ -254,7 +265,7 @@ def test_checklist_leads_from_setup_to_branch_officers(
     expect(row_of(party, BELOW, "Dan Distriktsson")).to_contain_text("Inbjuden")
     row_of(party, BELOW, "Dan Distriktsson").scroll_into_view_if_needed()
     take_picture(party, "chairs")
-    expect_steps_done(party, empty, 5)
+    expect_steps_done(party, empty, 6)
     set_targets(party)
     expect_new_party(party)
 

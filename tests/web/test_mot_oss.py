@@ -2,6 +2,8 @@
 
 import re
 from datetime import timedelta
+from pathlib import Path
+from quopri import decodestring
 from typing import Any
 from uuid import uuid4
 
@@ -9,9 +11,10 @@ from playwright.sync_api import Page, Route, expect
 
 from infra.clock import today
 from tests.conftest import System
+from tests.support.process import eventually
 from tests.web.conftest import check
 
-BODEN, LULEA, KALIX, PAJALA = "2582", "2580", "2514", "2521"
+BODEN, LULEA, KALIX, PAJALA, HAPARANDA = "2582", "2580", "2514", "2521", "2583"
 """Branches of Norrbotten. No other test plans meetings there."""
 
 
@@ -132,3 +135,33 @@ def test_link_to_meeting_opens_its_invitation(page: Page, embedded: System) -> N
     send(page, "Ring upp mig")
     expect(page.get_by_role("link", name="Ta bort mina uppgifter")).to_have_count(2)
     assert [each["wish"] for each in prospects(embedded, LULEA)] == ["come"]
+
+
+def test_guest_withdraws_with_the_link_in_the_confirmation(page: Page, embedded: System) -> None:
+    meeting, email = plan_meeting(embedded, HAPARANDA, "Bussarna"), f"{uuid4().hex}@example.se"
+    body = {"key": uuid4().hex, "unit": HAPARANDA, "wish": "come", "consent": True}
+    body |= {"name": "Kim Öst", "email": email, "activity_id": meeting}
+    assert embedded.call("POST", "membership", "/interest", body).ok
+    folder = Path(embedded.running["mail"].env["SAMTAL_HOME"]) / "mailbox" / "new"
+
+    def links() -> list[str]:
+        texts = (decodestring(each.read_bytes()).decode() for each in folder.glob("*"))
+        return re.findall(
+            r"/mot-oss/\d+#s=[\w-]+", "".join(each for each in texts if email in each)
+        )
+
+    def statuses() -> list[str]:
+        signups = embedded.call("GET", "campaign", f"/activities/{meeting}/signups").json()
+        return [each["status"] for each in signups["items"]]
+
+    link = eventually(links, "the confirmation is in the mailbox")[0]
+    page.goto(link[:-9])
+    expect(page.locator("h1")).to_have_text("Länken fungerar inte")
+    page.goto("about:blank")
+    page.goto(f"{link}).")
+    expect(page.get_by_text("Bussarna")).to_be_visible()
+    check(page)
+    assert statuses() == ["signed_up"]
+    page.get_by_role("button", name="Avanmäl mig").click()
+    expect(page.locator("h1")).to_have_text("Du är avanmäld")
+    assert statuses() == ["cancelled"]

@@ -49,7 +49,7 @@ def test_member_waits_gets_a_seat_and_subscribes(page: Page, embedded: System) -
     expect(row.get_by_role("link")).to_have_count(0)
 
     ok(embedded.call("POST", "campaign", f"{signups}/{seat['id']}/cancel", {}))
-    page.get_by_role("button", name="Prenumerera: Mina möten").click()
+    page.get_by_role("button", name="Prenumerera").click()
     expect(row.get_by_role("link", name="Anslut till mötet")).to_have_attribute("href", LINK)
     address = page.get_by_role("textbox", name="Länk").input_value()
     assert LINK in page.request.get(address).text()
@@ -60,7 +60,13 @@ def test_member_waits_gets_a_seat_and_subscribes(page: Page, embedded: System) -
     page.get_by_role("dialog", name="Avanmäl dig?").get_by_role("button", name="Avanmäl").click()
     expect(row.get_by_role("button", name="Kommer")).to_be_visible()
     assert LINK not in page.request.get(address).text()
-    page.get_by_role("button", name="Avsluta: Mina möten").click()
+    page.get_by_role("button", name="Skapa ny adress").click()
+    page.get_by_role("dialog").get_by_role("button", name="Skapa ny adress").click()
+    expect(page.get_by_role("textbox", name="Länk")).not_to_have_value(address)
+    assert page.request.get(address).status == 401
+    address = page.get_by_role("textbox", name="Länk").input_value()
+    assert page.request.get(address).ok
+    page.get_by_role("button", name="Avsluta", exact=True).click()
     page.get_by_role("dialog").get_by_role("button", name="Avsluta").click()
     expect(page.get_by_text("Prenumerationen är avslutad.")).to_be_visible()
     assert page.request.get(address).status == 401

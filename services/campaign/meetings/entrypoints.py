@@ -1,10 +1,10 @@
+from dataclasses import replace
 from functools import partial
 from typing import Annotated
 from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.api.arguments import UNLOCKED
 from infra.correspondence.occasions import (
     DayRequest,
@@ -19,33 +19,25 @@ from infra.correspondence.weeks import Calendars, WeekRequest
 from infra.database import Database
 from infra.database.paging import Page
 from infra.database.queries import get_row
-from infra.errors import Forbidden, Unauthorized
+from infra.errors import Forbidden
 from infra.events.event import Event
-from infra.formats.ical import CONTENT_TYPE, render
 from infra.http import Created, Raw, exports, route
-from infra.organisation.own_calendars import (
-    WRONG_KEY,
-    OwnCalendar,
-    OwnCalendarQuery,
-    OwnCalendarRequest,
-)
 from infra.organisation.posts import boards_of_caller
 from infra.organisation.tree import ROOT, Tree
 from infra.programme.current import PROGRAMME
 from infra.programme.faults import ProgrammeError
 from infra.rpc.internal import internal
+from infra.security.encryption import Cipher
 from infra.service import Service, subscribe
-from infra.service.key_revocations import check_may_create_key
-from infra.texts import TEXTS
 from infra.validation.query_strings import Paging
 from infra.validation.schema import UNSET, from_attributes
 from services.campaign.known_members import (
-    has_left,
     lock_merges,
     signed_in_member,
     units_of_members,
 )
 from services.campaign.meetings import (
+    guest_links,
     mail_lookups,
     own_meetings,
     queries,
@@ -59,10 +51,10 @@ from services.campaign.meetings.attendance import (
     record_attendance,
     void_attendance,
 )
+from services.campaign.meetings.guest_links import GuestKeyRequest, GuestSignup
 from services.campaign.meetings.kinds import ActivityKindRequest, add_kind, find_faults, list_kinds
 from services.campaign.meetings.models import Activity, ActivityKind, Signup
 from services.campaign.meetings.own_meetings import (
-    MemberCalendar,
     OwnMeeting,
     OwnSignup,
     OwnSignupRequest,
@@ -431,38 +423,15 @@ class MeetingEntrypoints(Service):
         member = signed_in_member(session, self.caller)
         return own_meetings.cancel_signup(session, member, signup_id)
 
-    @route("GET", "/me/calendar", "me")
-    def get_own_calendar(self, session: Session) -> OwnCalendar:
-        """Show whether the caller has an address for their meetings."""
-        return MemberCalendar.describe(session, signed_in_member(session, self.caller).id)
+    @route("POST", "/guest-signups/lookup", None, writes=False)
+    def get_guest_signup(self, session: Session, body: GuestKeyRequest) -> GuestSignup:
+        """Show the sign-up of the guest who got a message with this key."""
+        return guest_links.get_guest_signup(session, self._guest_cipher(), body.key)
 
-    @route("POST", "/me/calendar", "me")
-    def create_own_calendar(self, session: Session, body: OwnCalendarRequest) -> OwnCalendar:
-        """Create an address for the caller's meetings. The former address stops working."""
-        lock_merges(session)
-        member = signed_in_member(session, self.caller)
-        check_may_create_key(session, self.caller)
-        return MemberCalendar.replace(session, member.id, self.name)
-
-    @route("DELETE", "/me/calendar", "me")
-    def delete_own_calendar(self, session: Session) -> OwnCalendar:
-        """Delete the address of the caller's meetings."""
-        MemberCalendar.delete_all(session, [signed_in_member(session, self.caller).id])
-        return OwnCalendar()
-
-    @route("GET", "/me/calendar.ics", "me", keyed=True)
-    def export_own_calendar(self, query: OwnCalendarQuery) -> Raw:
-        """Get the activities in which a member has a seat, as iCalendar."""
-        with self.database.read_only() as session:
-            if query.key is None:
-                member_id: UUID | None = signed_in_member(session, self.caller).id
-            else:
-                member_id = MemberCalendar.owner(session, query.key)
-            if member_id is None or has_left(session, member_id):
-                raise Unauthorized(WRONG_KEY)
-            entries = own_meetings.calendar_entries(session, member_id)
-        name = TEXTS["calendars"]["own_meetings"]
-        return Raw.tagged(render("meetings", name, clock.today(), entries), CONTENT_TYPE)
+    @route("POST", "/guest-signups/withdraw", None)
+    def withdraw_guest_signup(self, session: Session, body: GuestKeyRequest) -> GuestSignup:
+        """Cancel a guest's sign-up. The seat goes to the first person on the waiting list."""
+        return guest_links.withdraw_guest_signup(session, self._guest_cipher(), body.key)
 
     @internal("campaign:mail")
     def internal_get_occasion(self, body: OccasionRequest) -> OccasionDetails:
@@ -476,7 +445,9 @@ class MeetingEntrypoints(Service):
         """List who has a seat in an activity, and who waits for one."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
-            return mail_lookups.participants_of(session, get_row(session, Activity, body.id))
+            activity = get_row(session, Activity, body.id)
+            paths = guest_links.create_guest_paths(session, self._guest_cipher(), activity)
+            return replace(mail_lookups.participants_of(session, activity), guest_paths=paths)
 
     @internal("campaign:mail")
     def internal_list_occasions(self, body: DayRequest) -> OccasionIds:
@@ -520,6 +491,9 @@ class MeetingEntrypoints(Service):
             withdraw_public_signup(
                 session, activity_id=event.data.activity_id, signup_id=event.data.signup_id
             )
+
+    def _guest_cipher(self) -> Cipher:
+        return Cipher(self.settings.secrets.data_keys)
 
     def _authorise_signup(
         self, session: Session, tree: Tree, activity: Activity, member_id: UUID | None

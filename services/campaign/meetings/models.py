@@ -157,7 +157,8 @@ class Signup(Replayable):
     not count either.
 
     `cancelled_by_leave` marks a sign-up that was cancelled because the member left the party. The
-    sign-up is restored if that departure is voided.
+    sign-up is restored if that departure is voided. `cancelled_by_guest` marks one that a guest
+    withdrew from their mail. The public page can make it again, and then sends the same id.
     """
 
     __tablename__ = "signup"
@@ -171,6 +172,7 @@ class Signup(Replayable):
     status: Mapped[str] = mapped_column(String(20))
     public: Mapped[bool] = mapped_column(server_default=false())
     cancelled_by_leave: Mapped[bool] = mapped_column(server_default=false())
+    cancelled_by_guest: Mapped[bool] = mapped_column(server_default=false())
 
     def needs_place(self, mode: str) -> bool:
         """Return whether the sign-up takes a seat. Remote sign-ups to hybrid activities do not."""

@@ -1,7 +1,7 @@
-"""The meetings near a member who has signed in, their sign-ups, and their calendar."""
+"""The meetings near a member who has signed in, and their sign-ups."""
 
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
@@ -11,8 +11,6 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.paging import Page, page
 from infra.errors import Conflict, NotFound
-from infra.formats.ical import Occasion, period
-from infra.organisation.own_calendars import OwnCalendarKey
 from infra.organisation.tree import Tree
 from infra.validation.fields import Count, Text, Word
 from infra.validation.query_strings import Paging
@@ -27,11 +25,6 @@ from services.campaign.meetings.schemas import Organiser
 from services.campaign.meetings.signups import SIGNUP_STATUSES, SignupRequest, free_places
 
 NO_MEETING = "There is no such meeting for you. Choose one from your list."
-HISTORY_PERIOD = timedelta(days=365)
-
-
-class MemberCalendar(OwnCalendarKey):
-    __tablename__ = "member_calendar"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -170,30 +163,3 @@ def _position(session: Session, signup: Signup) -> int:
         Signup.number < signup.number,
     )
     return (session.scalar(ahead) or 0) + 1
-
-
-def calendar_entries(session: Session, member_id: UUID) -> tuple[Occasion, ...]:
-    """Return the activities in which the member has a seat, oldest first."""
-    query = (
-        select(Activity)
-        .join(Signup, Signup.activity_id == Activity.id)
-        .where(Signup.member_id == member_id, Signup.status == "signed_up")
-        .where(Activity.starts_at >= clock.now() - HISTORY_PERIOD)
-        .where(is_seen_from(boards_of_member(session, member_id)))
-        .order_by(Activity.starts_at, Activity.id)
-    )
-    return tuple(map(_calendar_entry, session.scalars(query)))
-
-
-def _calendar_entry(activity: Activity) -> Occasion:
-    starts, ends = period(activity.starts_at, activity.ends_at)
-    return Occasion(
-        uid=activity.calendar_uid,
-        title=activity.title,
-        starts=starts,
-        ends=ends,
-        sequence=activity.version,
-        cancelled=activity.status == "cancelled",
-        about="\n\n".join(filter(None, [activity.link, activity.description])) or None,
-        place=activity.place,
-    )

@@ -128,7 +128,7 @@ def sign_up_prospect(
     if is_erased(session, prospect_id) or session.get(Activity, activity_id) is None:
         return
     activity = get_activity(session, activity_id, lock=True)
-    if session.get(Signup, signup_id) is not None:
+    if (stored := session.get(Signup, signup_id)) and not stored.cancelled_by_guest:
         return
     # A new sign-up means that the prospect withdrew the earlier one. That withdrawal event may
     # still be on its way.
@@ -143,12 +143,13 @@ def sign_up_prospect(
         remote=activity.mode == "remote",
         status="signed_up",
         public=True,
+        cancelled_by_guest=False,
     )
     try:
         _check_signup(session, activity, signup)
     except (Conflict, Invalid):
         return
-    session.add(signup)
+    session.merge(signup)
     outbox.append(session, _recorded(signup))
 
 
@@ -167,6 +168,7 @@ def withdraw_public_signup(session: Session, activity_id: UUID, signup_id: UUID)
         session.add(Signup(id=signup_id, activity_id=activity_id, **values))
     elif activity.status != "held":
         signup.status = "cancelled"
+        signup.cancelled_by_guest = False
 
 
 def _next_number(session: Session, activity: Activity) -> int:

@@ -29,7 +29,6 @@ from services.campaign.known_members import (
 )
 from services.campaign.meetings.attendance import erase_attendance, reassign_attendance
 from services.campaign.meetings.boards import erase_seats
-from services.campaign.meetings.own_meetings import MemberCalendar
 from services.campaign.members.signups import (
     erase_signups,
     make_cancellations_final,
@@ -40,6 +39,7 @@ from services.campaign.members.signups import (
 )
 from services.campaign.proposals.policy_inputs import erase_proposers
 from services.campaign.yearly_plan.calendars import replace_creators
+from services.campaign.yearly_plan.own_calendars import MemberCalendar
 
 
 @dataclass(frozen=True, kw_only=True)

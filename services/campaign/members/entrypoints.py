@@ -13,7 +13,6 @@ from infra.service import subscribe
 from infra.service.key_revocations import KeyRevocations, RevokedKeys
 from services.campaign.known_members import store_confirmations, store_units, void_merge
 from services.campaign.meetings.boards import EndedSeatData, SeatData, StartedSeatData, store_seats
-from services.campaign.meetings.own_meetings import MemberCalendar
 from services.campaign.members.changes import (
     ConfirmedData,
     ErasedData,
@@ -29,6 +28,7 @@ from services.campaign.members.changes import (
 from services.campaign.members.privacy import SECTIONS, history_of
 from services.campaign.members.unit_merges import hand_over
 from services.campaign.yearly_plan.calendars import revoke_keys_of
+from services.campaign.yearly_plan.own_calendars import MemberCalendar
 
 
 class MemberEntrypoints(KeyRevocations):

@@ -17,9 +17,9 @@ from services.campaign.known_members import MemberConfirmation, MemberDeparture,
 from services.campaign.meetings.attendance import Attendance, ProspectAttendance
 from services.campaign.meetings.boards import BoardSeat
 from services.campaign.meetings.models import Activity, Signup
-from services.campaign.meetings.own_meetings import MemberCalendar
 from services.campaign.proposals.policy_inputs import PolicyInput
 from services.campaign.yearly_plan.calendars import CalendarKey
+from services.campaign.yearly_plan.own_calendars import MemberCalendar
 
 # Officers outside the board can export a member.
 _TITLE = case((Activity.board_only, null()), else_=Activity.title).label("title")

@@ -6,18 +6,21 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.api.arguments import UNLOCKED
 from infra.database.paging import Page
-from infra.errors import invalid
+from infra.errors import Unauthorized, invalid
 from infra.formats.ical import CONTENT_TYPE, render
 from infra.http import Created, Raw, route
 from infra.organisation.tree import ROOT, Tree
+from infra.rpc.client import RpcClient
 from infra.security.caller import Caller
 from infra.service import Service
 from infra.service.key_revocations import check_may_create_key
 from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery
 from infra.validation.schema import from_attributes
+from services.campaign.known_members import has_left, lock_merges, signed_in_member
 from services.campaign.yearly_plan import (
     calendars,
     conferences,
+    own_calendars,
     queries,
     schemas,
     templates,
@@ -41,6 +44,13 @@ from services.campaign.yearly_plan.conferences import (
     ConferenceResponse,
 )
 from services.campaign.yearly_plan.models import Wheel, WheelAdaptation, WheelEntry
+from services.campaign.yearly_plan.own_calendars import (
+    WRONG_KEY,
+    MemberCalendar,
+    OwnCalendar,
+    OwnCalendarQuery,
+    OwnCalendarRequest,
+)
 from services.campaign.yearly_plan.queries import wheel_progress
 from services.campaign.yearly_plan.templates import (
     ReviewRequest,
@@ -77,6 +87,8 @@ def check_template_visible(caller: Caller, tree: Tree, template: Template) -> No
 
 
 class YearlyPlanEntrypoints(Service):
+    call_training = RpcClient("training")
+
     @route("POST", "/wheels", "campaign:write", response=schemas.WheelResponse)
     def plan_wheel(
         self, session: Session, tree: Tree, body: schemas.WheelRequest
@@ -314,6 +326,40 @@ class YearlyPlanEntrypoints(Service):
             )
         text = render(code, name, clock.today(), occasions)
         return Raw.tagged(text, CONTENT_TYPE)
+
+    @route("GET", "/me/calendar", "me")
+    def get_own_calendar(self, session: Session) -> OwnCalendar:
+        """Show whether the caller has an address for their meetings and courses."""
+        return MemberCalendar.describe(session, signed_in_member(session, self.caller).id)
+
+    @route("POST", "/me/calendar", "me")
+    def create_own_calendar(self, session: Session, body: OwnCalendarRequest) -> OwnCalendar:
+        """Create an address for the caller's calendar. The former address stops working."""
+        lock_merges(session)
+        member = signed_in_member(session, self.caller)
+        check_may_create_key(session, self.caller)
+        return MemberCalendar.replace(session, member.id)
+
+    @route("DELETE", "/me/calendar", "me")
+    def delete_own_calendar(self, session: Session) -> OwnCalendar:
+        """Delete the address of the caller's calendar."""
+        MemberCalendar.delete_all(session, [signed_in_member(session, self.caller).id])
+        return OwnCalendar()
+
+    @route("GET", "/me/calendar.ics", "me", keyed=True)
+    def export_own_calendar(self, query: OwnCalendarQuery) -> Raw:
+        """Get the activities and course sessions in which a member has a seat, as iCalendar."""
+        with self.database.read_only() as session:
+            if query.key is None:
+                member_id: UUID | None = signed_in_member(session, self.caller).id
+            else:
+                member_id = MemberCalendar.owner(session, query.key)
+            if member_id is None or has_left(session, member_id):
+                raise Unauthorized(WRONG_KEY)
+            activities = own_calendars.list_own_activities(session, member_id)
+        token = self.tokens.for_service(self.name)
+        courses = own_calendars.fetch_own_courses(self.call_training, token, member_id)
+        return Raw.tagged(own_calendars.render_own_calendar(activities + courses), CONTENT_TYPE)
 
     @route("POST", "/units/<code>/calendar", "campaign:write")
     def create_calendar_key(

@@ -47,7 +47,11 @@ class MailingEntrypoints(MailBase):
         with self.database.read_only() as session:
             templates = {each: template_for(session, "mailing", each) for each in LANGUAGES}
         ids = [self.caller.require_person().member_id]
-        own = self.lookups().recipients(ids, "Sending mail: test", despite_bounce=True).recipients
+        own = (
+            self.lookups()
+            .recipients(ids, "Sending mail: test", despite_bounce=True, sending_unit=body.unit)
+            .recipients
+        )
         if not own:
             raise Conflict(use_cases.UNREACHABLE)
         language, party = own[0].language, self.lookups().party_name(self.settings.mail.party)

@@ -96,6 +96,7 @@ def send_test_mail(
 ) -> None:
     """Send a mailing to its author at once, with "Test:" before its subject."""
     values = {"subject": draft.subject, "text": draft.text, "unit": unit_name}
+    values["contact_address"] = recipient.reply_to or ""
     content = Content(values | {"first_name": recipient.first_name or ""})
     template = template._replace(subject=f"Test: {template.subject}")
     files = encode_files(read_files(draft.files))

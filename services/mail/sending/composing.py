@@ -83,6 +83,9 @@ class Composer:
         email = EmailMessage(POLICY.clone(utf8=not address.isascii()))
         email["From"] = sender
         email.set_raw("To", address)
+        contact = _with_ascii_domain(content.values.get("contact_address", ""))
+        if contact:
+            email.set_raw("Reply-To", contact)
         email.set_raw("Subject", _encode_subject(subject))
         email.set_raw("Date", format_datetime(clock.now()))
         email.set_raw("Message-ID", f"<{uuid4().hex}@{sender.domain}>")
@@ -97,7 +100,8 @@ class Composer:
             choices = f"{site}{ADDRESSES['unsubscribe']}#k={key}"
             _set_body(email, self.language, text, words, content.values.get("unit"), choices)
         if content.calendar:
-            method, entry = ical.render_for_mail(content.calendar, sender.addr_spec, address)
+            organiser = contact or sender.addr_spec
+            method, entry = ical.render_for_mail(content.calendar, organiser, address)
             parameters = {"method": method, "charset": "utf-8"}
             name = CATALOGUES[self.language]["calendars"]["file"]
             email.add_attachment(entry, "text", "calendar", filename=name, params=parameters)

@@ -19,6 +19,7 @@ from infra.security.encryption import Cipher
 from services.mail.lookups import Lookups
 from services.mail.messages.kinds import KINDS, TO_APPLICANTS, TO_FORMER_ADDRESSES
 from services.mail.messages.models import Message
+from services.mail.sending.replies import find_sending_unit, read_reply_values
 from services.mail.sending.smtp import Outcome
 from services.mail.texts.contents import Content, ContentReader
 
@@ -83,9 +84,11 @@ def _screen_people(
             else:
                 screening.suppress(recipient.person_id, "left_unit")
     contents = reader.read(message, recipients) if recipients else {}
+    replies = read_reply_values(reader, message, recipients)
     for recipient in recipients:
         if content := contents.get(recipient.person_id):
             values = {**content.values, "first_name": recipient.first_name or ""}
+            values |= replies[recipient.person_id]
             screening.letters[recipient.person_id] = recipient, replace(content, values=values)
         else:
             screening.suppress(recipient.person_id, "outdated")
@@ -152,6 +155,7 @@ def _find_recipients(lookups: Lookups, message: Message, ids: list[UUID]) -> Rec
             despite_bounce=KINDS[message.kind].is_security,
             # Otherwise a chair could end the membership for the time of the reset.
             despite_leave=message.kind == "recipient_reset",
+            sending_unit=find_sending_unit(lookups, message),
         )
     try:
         former = [lookups.former_address(each).recipient for each in ids]

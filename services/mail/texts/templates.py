@@ -29,23 +29,26 @@ from infra.validation.fields import Text, Word
 _LINKS = {
     "introduction_link": "https://party.example/me/introduction" if PROGRAMME.introduction else "",
     "signup_link": "https://party.example/me/calendar",
+    "withdraw_link": "https://party.example/me/calendar",
+    "contact_address": "hello@party.example",
     "answer_link": f"https://party.example{ADDRESSES['answer']}",
     "overview_link": "https://party.example/",
 }
 EXAMPLES = {language: texts["mail_examples"] | _LINKS for language, texts in CATALOGUES.items()}
 
-_COMMON = ("first_name", "unit")
+_COMMON = ("first_name", "unit", "contact_address")
 _OCCASION = (*_COMMON, "title", "when", "details")
-_QUESTION = (*_COMMON, "title", "text", "closes", "answer_link")
+_SEAT = (*_OCCASION, "withdraw_link")
+_QUESTION = ("first_name", "unit", "title", "text", "closes", "answer_link")
 
 VARIABLES = {
     "welcome": (*_OCCASION, "introduction_link"),
-    "confirmation": _OCCASION,
-    "waiting_list": _OCCASION,
-    "seat": _OCCASION,
-    "moved": _OCCASION,
+    "confirmation": _SEAT,
+    "waiting_list": _SEAT,
+    "seat": _SEAT,
+    "moved": _SEAT,
     "cancelled": _OCCASION,
-    "reminder": _OCCASION,
+    "reminder": _SEAT,
     "week": (*_COMMON, "things", "overview_link"),
     "meeting": (*_OCCASION, "text", "signup_link"),
     "course": (*_OCCASION, "text", "signup_link"),

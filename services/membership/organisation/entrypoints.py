@@ -29,6 +29,12 @@ from services.membership.organisation.commitments import (
     has_changes,
     publish_commitments,
 )
+from services.membership.organisation.contact_addresses import (
+    ContactAddressRequest,
+    ContactAddressResponse,
+    find_contact_address,
+    set_contact_address,
+)
 from services.membership.organisation.merges import UnitMergeRequest, merge_on_request
 from services.membership.organisation.programme_changes import apply_programme
 from services.membership.organisation.support import FollowUp, get_support_need, list_support_needs
@@ -101,6 +107,21 @@ class OrganisationEntrypoints(EntrypointsBase):
         self.caller.must_reach(tree, units.get_unit(session, code).code)
         self.caller.must_reach(tree, tree.check_known(body.into, "into").code)
         return merge_on_request(session, tree, code, body.into)
+
+    @route("GET", "/units/<code>/contact-address", None, checks_itself=("unit",))
+    def get_contact_address(
+        self, session: Session, tree: Tree, vault: Vault, code: str
+    ) -> ContactAddressResponse:
+        """Read the address at which a unit is reached: its own, or the nearest one above."""
+        return find_contact_address(session, tree, vault, get_unit(session, code).code)
+
+    @route("PUT", "/units/<code>/contact-address", "membership:appoint")
+    def set_contact_address(
+        self, session: Session, tree: Tree, vault: Vault, code: str, body: ContactAddressRequest
+    ) -> ContactAddressResponse:
+        """Set or remove a unit's own address. Replies to its mail go there, and anybody sees it."""
+        set_contact_address(session, tree, vault, get_unit(session, code).code, body.email)
+        return find_contact_address(session, tree, vault, code)
 
     @route("GET", "/commitments", "membership:read")
     def list_commitments(

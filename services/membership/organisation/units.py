@@ -28,6 +28,7 @@ from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipFact
 from services.membership.member_details.member import Member
+from services.membership.organisation.contact_addresses import delete_contact_address
 from services.membership.posts.assignments import end_assignments_of_unit
 
 MAX_POPULATION = 1_000_000_000
@@ -271,6 +272,8 @@ def update_unit(session: Session, unit: Unit, day: date, **values: object) -> No
         setattr(unit, name, value)
     unit.version += 1
     unit.valid_from = day
+    if not unit.open:
+        delete_contact_address(session, unit.code)
     store_versions(session, [unit])
     outbox.append(session, from_attributes(UnitChanged, unit))
     changed(session)

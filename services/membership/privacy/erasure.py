@@ -28,6 +28,7 @@ from services.membership.member_details.identities import (
 )
 from services.membership.member_details.member import Member, erase_columns
 from services.membership.member_details.permissions import Reaches
+from services.membership.organisation.contact_addresses import erase_contact_addresses
 from services.membership.panel.use_cases import erase_panel
 from services.membership.posts.assignments import erase_assignments
 from services.membership.posts.holders import check_may_change
@@ -109,6 +110,7 @@ def erase_records(session: Session, member: Member, reaches: Reaches) -> bool:
         # These find copies by the member's blind indexes, which `_erase` removes.
         delete_same_person(session, each.id, reaches)
         erase_applications(session, each)
+        erase_contact_addresses(session, each, reaches)
         erase_from_imports(session, each.id)
         _erase(session, each)
     outbox.append(session, *(MemberErased(member_id=each.id) for each in not_erased))

@@ -18,6 +18,7 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import OfficerName
 from services.membership.member_details.vault import BlindKey, Vaults, WrongDataKey
+from services.membership.organisation.contact_addresses import ContactAddress
 from services.membership.organisation.support import FollowUp
 from services.membership.posts.nominees import Nomination
 from services.membership.posts.report_recipients import HarassmentReport
@@ -30,6 +31,7 @@ ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (
     Prospect.personal,
     Application.personal,
     FollowUp.text,
+    ContactAddress.content,
     HarassmentReport.content,
     Nomination.content,
     MergeDetails.details,

@@ -10,6 +10,7 @@ from services.membership.importing.models import Import
 from services.membership.joining.prospects.asks import RecruitmentContact
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member
+from services.membership.organisation.contact_addresses import ContactAddress
 from services.membership.posts.report_recipients import HarassmentContacts, HarassmentReport
 from services.membership.register.addresses import AddressChange
 from services.membership.register.duplicates import DifferentMembers
@@ -47,6 +48,12 @@ SECTIONS = {
         select(_COUNT).select_from(DifferentMembers).having(_COUNT > 0),
         DifferentMembers.first,
         DifferentMembers.second,
+    ),
+    "contact_addresses": Section(
+        select(ContactAddress.id.label("unit")).join_from(
+            ContactAddress, Member, Member.email_mark == ContactAddress.email_mark
+        ),
+        Member.id,
     ),
     "harassment_contacts": Section(
         select(HarassmentContacts.unit), HarassmentContacts.first, HarassmentContacts.second

@@ -1,29 +1,18 @@
-"""Personal calendars of the course sessions that a member is enrolled in."""
+"""The course sessions that a member is enrolled in, and who may read them."""
 
-from collections.abc import Collection
-from datetime import timedelta
 from uuid import UUID
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.errors import Forbidden, NotFound, Unauthorized
-from infra.formats.ical import Occasion
-from infra.organisation.own_calendars import WRONG_KEY, OwnCalendarKey
+from infra.correspondence.occasions import OwnOccasions, OwnOccasionsRequest
+from infra.errors import Forbidden, NotFound
 from infra.organisation.tree import ROOT, Tree
-from services.training.courses.models import Course, CourseSession
-from services.training.courses.sessions import calendar_entry
+from services.training.courses.models import CourseSession
+from services.training.enrolments.invitations import details_of
 from services.training.enrolments.models import Enrolment
-from services.training.known_members import former_members, merged_ids, resolve_merged_ids
+from services.training.known_members import resolve_merged_ids
 from services.training.obligations.queries import units_of_members
-
-
-class ParticipantCalendar(OwnCalendarKey):
-    __tablename__ = "participant_calendar"
-
-
-HISTORY_PERIOD = timedelta(days=365)
 
 
 def check_member_within(session: Session, tree: Tree, member_id: UUID, unit: str) -> None:
@@ -38,42 +27,21 @@ def check_member_within(session: Session, tree: Tree, member_id: UUID, unit: str
         raise Forbidden("The token does not reach the member's unit. Use one that does.")
 
 
-def owner_of_key(session: Session, key: str) -> UUID:
-    """Return the member whose calendar the key opens. Raises Unauthorized if it opens none."""
-    member_id = ParticipantCalendar.owner(session, key)
-    if member_id is None or not is_current(session, member_id):
-        raise Unauthorized(WRONG_KEY)
-    return member_id
-
-
-def is_current(session: Session, member_id: UUID) -> bool:
-    """Return whether the member has neither left nor been merged into another."""
-    return not former_members(session, [member_id]) and not merged_ids(session, [member_id])
-
-
 def _unit_of_member(session: Session, member_id: UUID) -> str | None:
     current_id = resolve_merged_ids(session, [member_id])[member_id]
     return units_of_members(session, [current_id]).get(current_id)
 
 
-def delete_calendars(session: Session, members: Collection[UUID]) -> None:
-    ParticipantCalendar.delete_all(session, members)
-
-
-def calendar_entries(session: Session, tree: Tree, member_id: UUID) -> tuple[Occasion, ...]:
-    """Return the member's course sessions as calendar entries, oldest first."""
-    current_id = resolve_merged_ids(session, [member_id])[member_id]
+def list_own_occasions(session: Session, tree: Tree, request: OwnOccasionsRequest) -> OwnOccasions:
+    """Return the course sessions in which the member has a seat, oldest first."""
+    current_id = resolve_merged_ids(session, [request.member_id])[request.member_id]
     query = (
-        select(CourseSession, Course)
-        .join(Course, Course.id == CourseSession.course_id)
+        select(CourseSession)
         .join(Enrolment, Enrolment.session_id == CourseSession.id)
         .where(Enrolment.member_id == current_id, Enrolment.state == "enrolled")
         # Skip always-open courses, which have no date.
-        .where(CourseSession.id != Course.id)
-        .where(CourseSession.starts_on >= clock.today() - HISTORY_PERIOD)
-        .order_by(CourseSession.starts_on.desc(), CourseSession.id.desc())
+        .where(CourseSession.id != CourseSession.course_id)
+        .where(CourseSession.starts_on >= request.since)
+        .order_by(CourseSession.starts_on, CourseSession.id)
     )
-    rows = session.execute(query).all()
-    return tuple(
-        calendar_entry(tree, course_session, course) for course_session, course in reversed(rows)
-    )
+    return OwnOccasions(items=[details_of(session, tree, each) for each in session.scalars(query)])

@@ -5,12 +5,13 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.correspondence.occasions import (
     DayRequest,
     OccasionDetails,
     OccasionIds,
     OccasionRequest,
+    OwnOccasions,
+    OwnOccasionsRequest,
     Participants,
     WelcomeOccasion,
     WelcomeRequest,
@@ -20,16 +21,12 @@ from infra.database.idempotent_create import Outcome
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.errors import Forbidden
-from infra.formats.ical import CONTENT_TYPE, render
-from infra.http import Created, Raw, batch, route
+from infra.http import Created, batch, route
 from infra.http.batch import Batch, BatchItems, LoadedItems
-from infra.organisation.own_calendars import OwnCalendar, OwnCalendarQuery, OwnCalendarRequest
 from infra.organisation.tree import ROOT, Tree
 from infra.rpc.internal import internal
 from infra.service import Service
 from infra.service.job import job
-from infra.service.key_revocations import check_may_create_key
-from infra.texts import TEXTS
 from infra.validation.batch_results import BatchResponse
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
@@ -44,7 +41,7 @@ from services.training.enrolments import (
     schemas,
     use_cases,
 )
-from services.training.enrolments.calendars import ParticipantCalendar, check_member_within
+from services.training.enrolments.calendars import check_member_within
 from services.training.enrolments.introduction import (
     IntroductionRequest,
     IntroductionResponse,
@@ -271,40 +268,18 @@ class EnrolmentEntrypoints(Service):
         member_id = self.caller.require_person().member_id
         return set_completed(session, member_id, body.is_completed)
 
-    @route("GET", "/me/calendar", "me")
-    def get_own_calendar(self, session: Session) -> OwnCalendar:
-        """Show whether the caller has an address for their courses."""
-        return ParticipantCalendar.describe(session, self._calendar_owner(session))
-
-    @route("POST", "/me/calendar", "me")
-    def create_own_calendar(self, session: Session, body: OwnCalendarRequest) -> OwnCalendar:
-        """Create an address for the caller's courses. The former address stops working."""
-        check_may_create_key(session, self.caller)
-        return ParticipantCalendar.replace(session, self._calendar_owner(session), self.name)
-
-    @route("DELETE", "/me/calendar", "me")
-    def delete_own_calendar(self, session: Session) -> OwnCalendar:
-        """Delete the address of the caller's courses."""
-        calendars.delete_calendars(session, [self._calendar_owner(session)])
-        return OwnCalendar()
-
-    @route("GET", "/me/calendar.ics", "me", keyed=True)
-    def export_own_calendar(self, session: Session, tree: Tree, query: OwnCalendarQuery) -> Raw:
-        """Get the course sessions in which a member has a seat, as iCalendar."""
-        if query.key is None:
-            member_id = self._calendar_owner(session)
-        else:
-            member_id = calendars.owner_of_key(session, query.key)
-        entries = calendars.calendar_entries(session, tree, member_id)
-        name = TEXTS["calendars"]["own_courses"]
-        return Raw.tagged(render("courses", name, clock.today(), entries), CONTENT_TYPE)
-
     @route("GET", "/upcoming-sessions", "training:offer")
     def list_upcoming_sessions(
         self, session: Session, tree: Tree, query: UnitPageQuery
     ) -> Page[UpcomingSession]:
         """List the course sessions that a unit's members can be invited to, earliest first."""
         return invitations.list_upcoming(session, tree, query, self.caller.unit)
+
+    @internal("training:calendar")
+    def internal_list_own_occasions(self, body: OwnOccasionsRequest) -> OwnOccasions:
+        """List the course sessions in a member's calendar, which campaign serves."""
+        with self.database.read_only() as session:
+            return calendars.list_own_occasions(session, self.authorise_unit(session, ROOT), body)
 
     @internal("training:mail")
     def internal_get_occasion(self, body: OccasionRequest) -> OccasionDetails:
@@ -380,9 +355,3 @@ class EnrolmentEntrypoints(Service):
         with self.database.transaction() as session:
             reaches = partial(self.caller.reaches, self.units.tree(session))
             return completions.complete_courses(session, reaches, part.good)
-
-    def _calendar_owner(self, session: Session) -> UUID:
-        member_id: UUID = self.caller.require_person().member_id
-        if not calendars.is_current(session, member_id):
-            raise Forbidden("You have left the party. Join again to use these pages.")
-        return member_id

@@ -13,7 +13,6 @@ from infra.events.event import Event
 from infra.organisation.departures import JoinedData, LeftData, MemberData, store_departures
 from infra.organisation.merges import MergeData, store_merges
 from infra.validation.fields import UnitCode
-from services.training.enrolments.calendars import delete_calendars
 from services.training.known_members import (
     Leave,
     MemberDeparture,
@@ -48,10 +47,10 @@ class TransferredData(MemberData):
 
 
 def follow_memberships(session: Session, events: Sequence[Event[JoinedData | LeftData]]) -> None:
-    """Update enrolments and calendars after members join or leave.
+    """Update enrolments after members join or leave.
 
-    A member who leaves loses their course seats and access to their calendars. Both are restored if
-    the departure was recorded by mistake, but not if the member rejoins later.
+    A member who leaves loses their course seats. They are restored if the departure was recorded
+    by mistake, but not if the member rejoins later.
 
     The caller must hold the row locks on the members.
     """
@@ -62,7 +61,6 @@ def follow_memberships(session: Session, events: Sequence[Event[JoinedData | Lef
         restore_places(session, changes.reinstated)
     if changes.rejoined:
         delete_released_places(session, changes.rejoined)
-        delete_calendars(session, changes.rejoined)
 
 
 def apply_leaves(session: Session, leaves: Sequence[Event[LeftData]]) -> None:

@@ -1,5 +1,3 @@
-from collections.abc import Sequence
-
 from sqlalchemy.orm import Session
 
 from infra.events.event import Event
@@ -10,8 +8,7 @@ from infra.privacy.schemas import History, PersonExport, PersonRequest, Seats, S
 from infra.privacy.sections import read_sections
 from infra.rpc.internal import internal
 from infra.service import subscribe
-from infra.service.key_revocations import KeyRevocations, RevokedKeys
-from services.training.enrolments.calendars import ParticipantCalendar, delete_calendars
+from infra.service.key_revocations import KeyRevocations
 from services.training.known_members import mark_erased
 from services.training.members import changes
 from services.training.members.changes import (
@@ -31,11 +28,6 @@ from services.training.obligations.use_cases import open_obligations, recompute_
 
 
 class MemberEntrypoints(KeyRevocations):
-    def end_keys(self, session: Session, revocations: Sequence[RevokedKeys]) -> None:
-        for each in revocations:
-            if each.includes_own:
-                ParticipantCalendar.revoke(session, each.member_id, each.made_before)
-
     @internal("person:export")
     def internal_export_person(self, body: PersonRequest) -> PersonExport:
         """Get everything that this service stores about a person."""
@@ -90,5 +82,4 @@ class MemberEntrypoints(KeyRevocations):
         mark_erased(session, members)
         erase_participants(session, members)
         erase_offer_details(session, members)
-        delete_calendars(session, members)
         erase_restorations(session, members)

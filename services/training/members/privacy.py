@@ -11,7 +11,6 @@ from infra import clock
 from infra.privacy.schemas import HistoryEntry, Seats, SeatsRequest
 from infra.privacy.sections import Section
 from services.training.courses.models import Course, CourseSession
-from services.training.enrolments.calendars import ParticipantCalendar
 from services.training.enrolments.models import Enrolment
 from services.training.known_members import Join, Leave, MemberDeparture, Transfer
 from services.training.obligations.elected_posts import ElectedPost
@@ -55,7 +54,6 @@ SECTIONS = {
         ).join_from(Completion, Course, Course.id == Completion.course_id),
         Completion.member_id,
     ),
-    "own_calendar": Section(select(ParticipantCalendar.made_at), ParticipantCalendar.member_id),
     "posts": Section(
         select(ElectedPost.started_on, ElectedPost.ended_on, ElectedPost.unit),
         ElectedPost.member_id,

@@ -13,7 +13,7 @@ from infra.errors import Invalid, NotFound
 from infra.events.event import Event
 from infra.organisation.units import load_tree
 from infra.programme.current import PROGRAMME
-from services.campaign.meetings import mail_lookups, own_meetings, signups
+from services.campaign.meetings import mail_lookups, signups
 from services.campaign.meetings.boards import (
     EndedSeatData,
     SeatData,
@@ -26,6 +26,7 @@ from services.campaign.meetings.schemas import ActivityChange
 from services.campaign.meetings.use_cases import change_activity
 from services.campaign.members.changes import erase_members, merge_members
 from services.campaign.members.privacy import history_of
+from services.campaign.yearly_plan.own_calendars import list_own_activities
 from tests.access.client import ok, signed_in
 from tests.campaign.factories.activities import NOW, make_activity
 from tests.campaign.factories.organisation import ANNA, BO
@@ -85,7 +86,7 @@ def test_ended_post_hides_meeting_despite_signup(session: Session) -> None:
     sign_up(session, ANNA, meeting)
 
     def traces() -> list[int]:
-        entries = own_meetings.calendar_entries(session, ANNA)
+        entries = list_own_activities(session, ANNA)
         seated = mail_lookups.participants_of(session, meeting).seated
         return [len(meetings(session, ANNA)), len(entries), len(seated)]
 

@@ -16,8 +16,9 @@ from infra.validation.query_strings import Paging
 from services.campaign.known_members import SignedInMember, signed_in_member
 from services.campaign.meetings import own_meetings
 from services.campaign.meetings.models import Activity, Signup
-from services.campaign.meetings.own_meetings import MemberCalendar, OwnMeeting, OwnSignupRequest
+from services.campaign.meetings.own_meetings import OwnMeeting, OwnSignupRequest
 from services.campaign.members.changes import erase_members, merge_members
+from services.campaign.yearly_plan.own_calendars import MemberCalendar, list_own_activities
 from tests.campaign.factories.activities import NOW, make_activity, past_times
 from tests.campaign.factories.organisation import ANNA, BO, CILLA
 
@@ -76,11 +77,11 @@ def test_link_and_calendar_entry_need_a_seat(session: Session) -> None:
         (None, 1),
         (None, 2),
     ]
-    assert own_meetings.calendar_entries(session, BO) == ()
+    assert list_own_activities(session, BO) == []
 
     own_meetings.cancel_signup(session, member(session, ANNA), first.id)
     assert [meetings(session, each)[0].link for each in (ANNA, BO)] == [None, LINK]
-    assert [each.about for each in own_meetings.calendar_entries(session, BO)] == [LINK]
+    assert [each.link for each in list_own_activities(session, BO)] == [LINK]
 
 
 def test_cancelled_meeting_stays_only_for_those_signed_up(session: Session) -> None:
@@ -89,7 +90,7 @@ def test_cancelled_meeting_stays_only_for_those_signed_up(session: Session) -> N
     activity.status = "cancelled"
 
     assert [each.is_cancelled for each in meetings(session, ANNA)] == [True]
-    assert [each.cancelled for each in own_meetings.calendar_entries(session, ANNA)] == [True]
+    assert [each.is_cancelled for each in list_own_activities(session, ANNA)] == [True]
     assert meetings(session, BO) == []
 
 
@@ -123,7 +124,7 @@ def test_erased_member_is_refused(session: Session) -> None:
 
 def test_merge_ends_calendar_address_of_duplicate(session: Session) -> None:
     for each in (ANNA, BO):
-        MemberCalendar.replace(session, each, "campaign")
+        MemberCalendar.replace(session, each)
     merge_members(session, BO, ANNA)
 
     assert MemberCalendar.describe(session, BO).made_at is None

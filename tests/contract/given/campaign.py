@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from uuid import uuid4
 
 from infra import clock
+from infra.security.encryption import Cipher
 from tests.contract.given.base import Example, Factory, PathValues, empty
 from tests.contract.given.values import (
     EARLIER,
@@ -20,6 +21,7 @@ from tests.contract.given.values import (
     Body,
     letters_only,
 )
+from tests.support.process import DATA_KEY
 
 if TYPE_CHECKING:
     from tests.contract.given import Given
@@ -200,6 +202,12 @@ def _times(_: Given) -> Body:
 
 def _signup(given: Given) -> Body:
     return {"id": str(uuid4()), "member_id": given.membership.known_member(), "remote": False}
+
+
+def _guest_key(given: Given) -> Body:
+    path = f"/activities/{given.campaign.activity_id}/signups"
+    signup = given.campaign.write("POST", path, {"prospect_id": str(uuid4())})
+    return {"key": Cipher([DATA_KEY]).encrypt({"signup": signup["id"]}).decode()}
 
 
 def _attendance(given: Given) -> Body:
@@ -515,6 +523,8 @@ EXAMPLES = {
         },
         replay="harmless",
     ),
+    "campaign POST /guest-signups/lookup": Example(_guest_key, replay="harmless"),
+    "campaign POST /guest-signups/withdraw": Example(_guest_key, replay="harmless"),
     "campaign DELETE /me/calendar": Example(replay="harmless"),
     "campaign POST /me/calendar": Example(empty, replay="differs"),
     "campaign POST /me/consultation-answers": Example(

@@ -573,6 +573,9 @@ EXAMPLES = {
     "membership POST /joining/confirm": Example(
         lambda given: given.membership.joining_code(), replay="harmless"
     ),
+    "membership PUT /units/{code}/contact-address": Example(
+        lambda _: {"email": "styrelsen@example.se"}, replay="harmless"
+    ),
     "membership PUT /joining/rule": Example(
         lambda _: {
             "needs_approval": False,

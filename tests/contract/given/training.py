@@ -142,8 +142,6 @@ EXAMPLES = {
     "training PUT /introduction": Example(
         lambda _: {"texts": {"sv": "# Hej\nVälkommen.", "en": "# Hi\nWelcome."}}, replay="harmless"
     ),
-    "training DELETE /me/calendar": Example(replay="harmless"),
-    "training POST /me/calendar": Example(empty, replay="differs"),
     "training POST /me/enrolments/{session_id}": Example(
         empty,
         path={"session_id": lambda given: given.training.upcoming_session(open=True)},

@@ -139,3 +139,19 @@ def test_welcome_counts_as_offer_of_the_introduction(mail: MailSystem) -> None:
     assert f"passar dig:\n{LINK}" in mail.wait_for_mail(person, "Välkommen").text
     mail.settle()
     eventually(lambda: obligation_status(mail, person, course["kind"]) == "met", "it is an offer")
+
+
+def test_replies_reach_the_organiser_and_the_welcoming_unit(mail: MailSystem) -> None:
+    """The branch 2482 has no address, and inherits its district's."""
+    addresses = {"2481": "styrelsen@example.se", "vasterbotten": "distriktet@example.se"}
+    for unit, email in addresses.items():
+        assert mail.call("PUT", "membership", f"/units/{unit}/contact-address", {"email": email}).ok
+    person = mail.join("2482", joined_on=str(clock.today()))
+    mail.settle()
+    signups = f"/activities/{mail.plan_meeting('2481', limit=1)}/signups"
+    mail.post("campaign", signups, {"member_id": person.id})
+
+    confirmation = mail.wait_for_mail(person, "Du är anmäld")
+    assert confirmation.email["Reply-To"] == "styrelsen@example.se"
+    assert entry(confirmation, "ORGANIZER") == "mailto:styrelsen@example.se"
+    assert mail.wait_for_mail(person, "Välkommen").email["Reply-To"] == "distriktet@example.se"

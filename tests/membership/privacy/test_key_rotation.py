@@ -48,6 +48,7 @@ KEYS = Cipher([NEW, OLD])
 NOT_ENCRYPTED = {
     *(f"application.{name}" for name in ("key_digest", "mailbox_mark", "client_mark")),
     "bounced_address.email_mark",
+    "contact_address.email_mark",
     "interest_key.digest",
     "interest_key.person_mark",
     "application.email_mark",
@@ -129,6 +130,7 @@ def test_second_rotation_reports_no_rows_reencrypted(database: Database) -> None
             "member.personal": 4,
             "prospect.personal": 0,
             "follow_up.text": 0,
+            "contact_address.content": 0,
             "harassment_report.content": 0,
             "nomination.content": 0,
             "merge_details.details": 0,

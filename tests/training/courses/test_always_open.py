@@ -8,6 +8,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.correspondence.occasions import OwnOccasionsRequest
 from infra.database.queries import get_row
 from infra.errors import Conflict, Forbidden, Invalid
 from infra.organisation.tree import Tree
@@ -15,7 +16,7 @@ from services.training.courses.catalogue import CourseChange, change_course
 from services.training.courses.coverage import CoverageQuery, find_coverage
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import SessionChange, change_session
-from services.training.enrolments.calendars import calendar_entries
+from services.training.enrolments.calendars import list_own_occasions
 from services.training.enrolments.completions import CompletionRequest, complete_course
 from tests.support.typed_requests import request_of
 from tests.training.factories import (
@@ -100,7 +101,8 @@ def test_always_open_session_cannot_be_edited_or_cancelled(
     session: Session, tree: Tree, introduction: CourseSession
 ) -> None:
     enrol(session, introduction, MEMBER)
-    assert calendar_entries(session, tree, MEMBER) == ()
+    request = OwnOccasionsRequest(member_id=MEMBER, since=introduction.starts_on)
+    assert list_own_occasions(session, tree, request).items == []
     with pytest.raises(Conflict):
         change_session(session, tree, introduction, request_of(SessionChange, {"capacity": 3}))
     with pytest.raises(Conflict):

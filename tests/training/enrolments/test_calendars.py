@@ -1,18 +1,18 @@
-"""Tests which units reach a member, and when the key of their calendar stops working."""
+"""Tests which units reach a member, and which sessions are in their calendar."""
 
 from datetime import date
 
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.errors import Forbidden, NotFound, Unauthorized
+from infra.correspondence.occasions import OwnOccasionsRequest
+from infra.errors import Forbidden, NotFound
 from infra.organisation.tree import Tree
 from services.training.enrolments.calendars import (
-    ParticipantCalendar,
     check_member_within,
-    owner_of_key,
+    list_own_occasions,
 )
-from tests.training.factories import MEMBER, OTHER, deliver, joined, left, merged
+from tests.training.factories import MEMBER, OTHER, course, deliver, enrol, joined, left, plan
 
 pytestmark = pytest.mark.usefixtures("fixed_now")
 
@@ -38,11 +38,11 @@ def test_branch_can_still_access_its_former_member(session: Session, tree: Tree)
         check_member_within(session, tree, OTHER, "1280")
 
 
-def test_key_of_merged_duplicate_stops_working(session: Session) -> None:
-    deliver(session, [joined(JOINED), joined(JOINED, OTHER, unit="0180")])
-    key = str(ParticipantCalendar.replace(session, MEMBER, "training").address).partition("=")[2]
-    assert owner_of_key(session, key) == MEMBER
+def test_own_occasions_need_a_seat(session: Session, tree: Tree) -> None:
+    deliver(session, [joined(JOINED), joined(JOINED, OTHER)])
+    planned = plan(session, tree, course(session, tree), capacity=1)
+    enrol(session, planned, MEMBER, OTHER)
 
-    deliver(session, [merged()])
-    with pytest.raises(Unauthorized):
-        owner_of_key(session, key)
+    requests = [OwnOccasionsRequest(member_id=each, since=JOINED) for each in (MEMBER, OTHER)]
+    seated, waiting = (list_own_occasions(session, tree, each).items for each in requests)
+    assert ([each.id for each in seated], waiting) == ([planned.id], [])

@@ -1,4 +1,4 @@
-"""Tests that a member who leaves loses their enrolments and calendars."""
+"""Tests that a member who leaves loses their enrolments."""
 
 from datetime import date, timedelta
 
@@ -6,10 +6,9 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.errors import Invalid, Unauthorized
+from infra.errors import Invalid
 from infra.organisation.tree import Tree
 from services.training.courses.models import CourseSession
-from services.training.enrolments.calendars import ParticipantCalendar, owner_of_key
 from tests.training.factories import (
     LONG_AGO,
     NOW,
@@ -82,20 +81,3 @@ def test_rejoining_does_not_restore_enrolment(session: Session, tree: Tree) -> N
     for event in (left(TODAY, ANNA), rejoin, revised(rejoin)):
         deliver(session, [event])
     assert enrolment_states(session, planned) == {ANNA: "withdrawn"}
-
-
-def test_voiding_departure_restores_calendar_access(session: Session) -> None:
-    key = str(ParticipantCalendar.replace(session, ANNA, "training").address).partition("=")[2]
-    deliver(session, [left(TODAY, ANNA)])
-    with pytest.raises(Unauthorized):
-        owner_of_key(session, key)
-
-    deliver(session, [revised(joined(LONG_AGO, ANNA))])
-    assert owner_of_key(session, key) == ANNA
-
-
-def test_rejoining_does_not_restore_old_calendar(session: Session) -> None:
-    ParticipantCalendar.replace(session, ANNA, "training")
-    for event in (left(TODAY, ANNA), joined(TODAY, ANNA, previous_left_on=TODAY)):
-        deliver(session, [event])
-    assert session.query(ParticipantCalendar).count() == 0

@@ -26,6 +26,7 @@ import { formatDay, formatInstant } from "../../texts/formats.js";
 import { areasOf, FIRST_LEADER, postTitle } from "../../texts/posts.js";
 import { endButton } from "./assignments.js";
 import { endPost, inviteAgain } from "./changes.js";
+import { contactCard } from "./contact.js";
 import { sectionTabs } from "./sections.js";
 import tasks from "./tasks.js";
 
@@ -48,11 +49,13 @@ export default (context) => (context.session.scopes.includes("membership:appoint
 const givesRights = ({ role }) => areasOf(role).length > 0;
 
 /** @type {Screen} */
-function officers({ session, unit }) {
+function officers({ session, unit, query }) {
   const own = load(() => readOwnSeats(unit));
   const chairs = load(() => readChairSeats(unit.code));
   const states = load(() => readStates(unit.code));
   const transport = load(() => get("/mail/transport", {}));
+  const contact = contactCard(unit.code);
+  const isContactFirst = query.get("first") === "contact";
   const columns = holderColumns(session, states);
   const ownColumns = [{ label: t("posts.post"), cell: seatTitle }, ...columns];
   const [boardTable, otherTable] = [seatTable(t("posts.own"), ownColumns), seatTable(t("posts.others"), ownColumns)];
@@ -71,6 +74,7 @@ function officers({ session, unit }) {
     page(
       { title: t("posts.title"), subtitle: unit.name, actions },
       html`${sectionTabs(session, "officers")}
+        ${isContactFirst ? contact() : nothing}
         ${transport.value?.is_local_mailbox ? mailboxNotice() : nothing}
         ${states.error ? part(states, () => nothing) : nothing}
         ${card(
@@ -81,6 +85,7 @@ function officers({ session, unit }) {
           own.value?.filter((seat) => !isOnBoard(seat)),
           otherTable,
         )}
+        ${isContactFirst ? nothing : contact()}
         ${chairs.error || chairs.value?.length ? chairCard(chairs, chairTable) : nothing}`,
     );
 }

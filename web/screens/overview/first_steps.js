@@ -4,13 +4,14 @@ import { get, getAll } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
 import { addressOf } from "../../parts/address.js";
 import { organisation } from "../../parts/organisation.js";
+import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { addDays, thisYear, today } from "../../texts/formats.js";
 import { postName } from "../../texts/posts.js";
 import { programme } from "../../texts/programme.js";
 
 /**
  * @typedef {object} Step
- * @property {"name" | "register" | "fee" | "recipients" | "chairs" | "targets" | "members" | "officers" | "meeting" | "course" | "mentor" | "task"} key
+ * @property {"name" | "register" | "fee" | "contact" | "recipients" | "chairs" | "targets" | "members" | "officers" | "meeting" | "course" | "mentor" | "task"} key
  * @property {boolean} isDone
  * @property {string} address Where the step is done.
  * @property {Record<string, string>} [words] For its description.
@@ -33,6 +34,12 @@ async function hasRegister(chair) {
   return items.length === MIN_MEMBERS || items.some(isImported);
 }
 
+/** An inherited address does not count, since its replies reach another unit. @type {(unit: string) => Promise<Step>} */
+async function readContactStep(unit) {
+  const isDone = (await readContactAddress(unit)).unit === unit;
+  return { key: "contact", isDone, address: addressOf("/posts", { first: "contact" }) };
+}
+
 async function hasTargets() {
   // Without last year, the list would return on New Year's Day.
   const years = [thisYear() - 1, thisYear(), thisYear() + 1];
@@ -42,18 +49,20 @@ async function hasTargets() {
 
 /** @type {(chair: string | null | undefined) => Promise<Step[]>} */
 export async function readPartySteps(chair) {
-  const [register, joining, recipients, chairs, targets] = await Promise.all([
+  const [register, joining, recipients, chairs, targets, contact] = await Promise.all([
     hasRegister(chair),
     get("/membership/joining/rule", {}),
     getAll("/membership/harassment-contacts", {}),
     hasAny(get("/membership/assignments", { query: { unit: PARTY, children: true, leaders: true, limit: 1 } })),
     hasTargets(),
+    readContactStep(PARTY),
   ]);
   const hasRecipients = recipients.some(({ unit, members }) => unit === PARTY && members.length > 0);
   return [
     { key: "name", isDone: organisation.name !== null, address: "/settings" },
     { key: "register", isDone: register, address: "/members/import" },
     { key: "fee", isDone: Boolean(joining.fee_text), address: "/settings?tab=joining" },
+    contact,
     { key: "recipients", isDone: hasRecipients, address: "/settings?tab=recipients" },
     { key: "chairs", isDone: chairs, address: "/posts" },
     { key: "targets", isDone: targets, address: "/goals/targets" },
@@ -80,11 +89,12 @@ function isInProgramme({ key }) {
 export async function readBranchSteps(unit) {
   const to = addDays(today(), -NEW_BRANCH_DAYS);
   if (await hasAny(get("/campaign/activities", { query: { unit, status: "held", to, limit: 1 } }))) return [];
-  const [need, meetings, course, counts] = await Promise.all([
+  const [need, meetings, course, counts, contact] = await Promise.all([
     get("/membership/units/{code}/support-need", { path: { code: unit } }),
     getAll("/campaign/activities", { query: { unit } }),
     hasCourse(unit),
     get("/membership/tasks/counts", { query: { unit } }),
+    readContactStep(unit),
   ]);
   const posts = need.vacancies.map(postName).join(", ");
   // Mentors are among the held tasks.
@@ -94,6 +104,7 @@ export async function readBranchSteps(unit) {
     // The chair is the first member.
     { key: "members", isDone: need.members > 1, address: addressOf("/members/import") },
     { key: "officers", isDone: !posts, address: addressOf("/posts"), words: { posts } },
+    contact,
     { key: "meeting", isDone: meetings.some((each) => each.status !== "cancelled"), address: addressOf("/meetings") },
     { key: "course", isDone: course, address: addressOf("/courses/sessions") },
     { key: "mentor", isDone: counts.mentors > 0, address: addressOf("/posts/mentors") },

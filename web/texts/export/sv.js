@@ -35,6 +35,7 @@ export default {
   "title.confirmations": "Bekräftat medlemskap",
   "title.answered_consultations": "Pågående rådslag som du har svarat i",
   "title.consultation_links": "Svarslänkar till rådslag",
+  "title.contact_addresses": "Där din e-postadress är kontaktadress",
   "title.contact_marks": "Noteringar om kontakt",
   "title.conversations": "Samtal du har rapporterat",
   "title.counted_asks": "Räknade förfrågningar",

@@ -95,6 +95,8 @@ export default {
   "meet.about.join": "Leave your details, and we will be in touch to arrange your membership.",
   "meet.about.know_more": "We will be in touch and answer your questions. You commit to nothing.",
   "meet.all_meetings": "Show all {count} meetings",
+  "meet.bad_link": "The link does not work",
+  "meet.bad_link_about": "It is incomplete or too old. Open the whole link in your latest message.",
   "meet.come": "I'm coming",
   "meet.consent": "{organisation} may store my details to contact me.",
   "meet.consent_hint": "They are deleted a year after we were last in touch, or when you want.",
@@ -141,6 +143,9 @@ export default {
   "meet.where": "Where",
   "meet.which_unit": "Where do you live?",
   "meet.why_unit": "We then show meetings near you, and the right person gets in touch.",
+  "meet.withdraw": "Withdraw",
+  "meet.withdraw_title": "Can't you come?",
+  "meet.withdrawn": "You are no longer signed up",
   "meet.wish.come": "Come to a meeting",
   "meet.wish.know_more": "Call me",
 };

@@ -95,6 +95,8 @@ export default {
   "meet.about.join": "Lämna dina uppgifter, så hör vi av oss och ordnar medlemskapet.",
   "meet.about.know_more": "Vi hör av oss och svarar på dina frågor. Du binder dig inte till något.",
   "meet.all_meetings": "Visa alla {count} möten",
+  "meet.bad_link": "Länken fungerar inte",
+  "meet.bad_link_about": "Den är ofullständig eller för gammal. Öppna hela länken i ditt senaste mejl.",
   "meet.come": "Jag kommer",
   "meet.consent": "{organisation} får spara mina uppgifter för att höra av sig.",
   "meet.consent_hint": "De tas bort ett år efter att vi senast hördes, eller när du vill.",
@@ -141,6 +143,9 @@ export default {
   "meet.where": "Var",
   "meet.which_unit": "Var bor du?",
   "meet.why_unit": "Då visar vi möten nära dig, och rätt person hör av sig.",
+  "meet.withdraw": "Avanmäl mig",
+  "meet.withdraw_title": "Kan du inte komma?",
+  "meet.withdrawn": "Du är avanmäld",
   "meet.wish.come": "Kom på ett möte",
   "meet.wish.know_more": "Ring upp mig",
 };

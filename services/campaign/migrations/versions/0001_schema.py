@@ -397,6 +397,7 @@ def upgrade() -> None:
         sa.Column("sender", sa.LargeBinary),
         sa.Column("public", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("cancelled_by_leave", sa.Boolean, nullable=False, server_default=sa.false()),
+        sa.Column("cancelled_by_guest", sa.Boolean, nullable=False, server_default=sa.false()),
     )
     op.create_index("signup_by_number", "signup", ["activity_id", "number", "id"])
     op.create_index("signup_by_member", "signup", ["member_id"])

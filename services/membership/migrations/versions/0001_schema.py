@@ -676,6 +676,12 @@ def upgrade() -> None:
         sa.Column("commitments", sa.JSON, nullable=False),
     )
     op.create_table(
+        "contact_address",
+        sa.Column("id", sa.String(64), sa.ForeignKey("unit.code"), primary_key=True),
+        sa.Column("content", sa.LargeBinary, nullable=False),
+        sa.Column("email_mark", sa.LargeBinary, nullable=False),
+    )
+    op.create_table(
         "unit_version",
         sa.Column("unit", sa.String(64), sa.ForeignKey("unit.code"), primary_key=True),
         sa.Column("version", sa.Integer, primary_key=True),

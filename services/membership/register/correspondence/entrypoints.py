@@ -24,6 +24,7 @@ from infra.organisation.tree import ROOT
 from infra.rpc.internal import internal
 from infra.service import subscribe
 from services.membership.dependencies import EntrypointsBase
+from services.membership.organisation.contact_addresses import add_reply_addresses
 from services.membership.register.correspondence.audience import count_audience, list_audience
 from services.membership.register.correspondence.recipients import (
     BounceData,
@@ -63,8 +64,9 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         """Read the addresses of members and prospects, and record it in the access log."""
         vault = self.open_vault()
         with self.database.transaction() as session:
-            self.authorise_unit(session, ROOT)
-            return get_recipients(session, vault, body, self.caller.subject)
+            tree = self.authorise_unit(session, ROOT)
+            response = get_recipients(session, vault, body, self.caller.subject)
+            return add_reply_addresses(session, tree, vault, response, body.sending_unit)
 
     @internal("membership:mail")
     def internal_get_former_address(self, body: FormerAddressRequest) -> FormerAddress:

@@ -183,13 +183,6 @@ def upgrade() -> None:
     )
     op.create_index("offer_by_member", "offer", ["member_id"])
     op.create_table(
-        "participant_calendar",
-        sa.Column("member_id", sa.Uuid, primary_key=True),
-        sa.Column("digest", sa.LargeBinary, nullable=False),
-        sa.Column("made_at", INSTANT, nullable=False),
-    )
-    op.create_index("participant_calendar_by_key", "participant_calendar", ["digest"], unique=True)
-    op.create_table(
         "planned_course",
         sa.Column("year", sa.Integer, primary_key=True),
         sa.Column("unit", sa.String(64), primary_key=True),

@@ -29,7 +29,7 @@ function placeOf({ place, organiser, mode }) {
   return [isRemote ? t("meet.remote") : place, host].filter(Boolean).join(", ");
 }
 
-/** `tisdag 22 september 18:00` @param {Meeting} meeting */
+/** `tisdag 22 september 18:00` @param {Pick<Meeting, "starts_at" | "all_day">} meeting */
 export const startOf = (meeting) => `${formatLongDay(meeting.starts_at)} ${startTimeOf(meeting).toLowerCase()}`;
 
 /** @param {Meeting} meeting */

@@ -18,6 +18,7 @@ import { branchCodeIn, readBranches } from "./branches.js";
 import { askForContact, idInLink, receipts } from "./interest.js";
 import { invitation, meetingFacts, meetingList, readMeetings, startOf } from "./meetings.js";
 import { removal } from "./removal.js";
+import { withdrawal } from "./withdrawal.js";
 
 await loadStyles(new URL("meet.css", import.meta.url));
 
@@ -123,6 +124,8 @@ const unitForm = (branches) =>
 export default function meet({ path }) {
   addEventListener("hashchange", () => location.reload());
   if (linkValue("w") !== null) return removal();
+  const guestKey = linkValue("s");
+  if (guestKey !== null) return withdrawal(guestKey);
   const code = path.unit && branchCodeIn(path.unit);
   const branches = load(async () => {
     const all = await readBranches(code);

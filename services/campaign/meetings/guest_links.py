@@ -1,0 +1,89 @@
+"""The link in a guest's mail, with which they withdraw a sign-up without an account.
+
+Its key is the sign-up's id, encrypted. So nothing is stored, and every message's link works.
+"""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Annotated
+from uuid import UUID
+
+from cryptography.fernet import InvalidToken
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.errors import Conflict, NotFound
+from infra.security.encryption import Cipher
+from infra.texts import ADDRESSES
+from infra.validation.fields import Text
+from infra.validation.schema import from_attributes
+from services.campaign.meetings.models import Activity, Signup
+from services.campaign.meetings.queries import get_activity
+from services.campaign.meetings.signups import cancel_signup
+
+WRONG_KEY = "`key` is wrong or too old. Use the whole link of your latest message."
+
+
+@dataclass(frozen=True, kw_only=True)
+class GuestKeyRequest:
+    key: Annotated[str, Text(1, 300)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class GuestSignup:
+    """`is_over` is also true for a cancelled activity."""
+
+    title: str
+    starts_at: datetime
+    all_day: bool
+    is_over: bool
+    is_withdrawn: bool
+
+
+def create_guest_paths(session: Session, cipher: Cipher, activity: Activity) -> dict[str, str]:
+    """Return the path of each guest's link, by their prospect id."""
+    query = select(Signup.prospect_id, Signup.id).where(
+        Signup.activity_id == activity.id,
+        Signup.prospect_id.is_not(None),
+        Signup.status != "cancelled",
+    )
+    page = f"{ADDRESSES['meet']}/{activity.unit}"
+    return {
+        str(prospect_id): f"{page}#s={cipher.encrypt({'signup': signup_id.hex}).decode()}"
+        for prospect_id, signup_id in session.execute(query)
+    }
+
+
+def get_guest_signup(session: Session, cipher: Cipher, key: str) -> GuestSignup:
+    signup = _find_signup(session, cipher, key)
+    return _describe(get_activity(session, signup.activity_id), signup)
+
+
+def withdraw_guest_signup(session: Session, cipher: Cipher, key: str) -> GuestSignup:
+    """Cancel the key's sign-up. A repeat changes nothing."""
+    signup = _find_signup(session, cipher, key)
+    activity = get_activity(session, signup.activity_id, lock=True)
+    session.refresh(signup)
+    if signup.status != "cancelled":
+        if activity.ends_at <= clock.now():
+            raise Conflict("The meeting is over. There is nothing to withdraw from.")
+        cancel_signup(session, activity, signup.id)
+        signup.cancelled_by_guest = True
+    return _describe(activity, signup)
+
+
+def _find_signup(session: Session, cipher: Cipher, key: str) -> Signup:
+    try:
+        signup = session.get(Signup, UUID(cipher.decrypt(key.encode())["signup"]))
+    except (InvalidToken, KeyError):
+        signup = None
+    if signup is None or not (signup.prospect_id or signup.member_id):
+        raise NotFound(WRONG_KEY)
+    return signup
+
+
+def _describe(activity: Activity, signup: Signup) -> GuestSignup:
+    is_over = activity.status != "planned" or activity.ends_at <= clock.now()
+    is_withdrawn = signup.status == "cancelled"
+    return from_attributes(GuestSignup, activity, is_over=is_over, is_withdrawn=is_withdrawn)

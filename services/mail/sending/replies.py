@@ -1,0 +1,50 @@
+"""How a recipient answers a message: by a reply to its unit, or by withdrawing a sign-up."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+from uuid import UUID
+
+from infra.correspondence.recipients import Recipient
+from infra.errors import NotFound
+from services.mail.lookups import Lookups
+from services.mail.messages.kinds import KINDS, QUESTIONS
+from services.mail.messages.models import Message
+from services.mail.texts.contents import ContentReader
+from services.mail.texts.templates import VARIABLES
+
+
+def find_sending_unit(lookups: Lookups, message: Message) -> str | None:
+    """Return the unit that wrote or organises. None means each recipient's own, as in a welcome."""
+    if message.unit is None and message.source and message.about_id:
+        with suppress(NotFound):
+            return lookups.occasion(message.source, message.about_id).unit
+    return message.unit
+
+
+def read_reply_values(
+    reader: ContentReader, message: Message, recipients: Sequence[Recipient]
+) -> dict[UUID, dict[str, str]]:
+    """Return each recipient's `contact_address` and `withdraw_link`, which may be empty."""
+    # A reply would quote a secret link to the unit, or reveal a notice about security.
+    takes_replies = not KINDS[message.kind].is_security and message.kind not in QUESTIONS
+    paths = _withdrawal_paths(reader.lookups, message, recipients)
+    return {
+        each.person_id: {
+            "contact_address": (each.reply_to or "") if takes_replies else "",
+            "withdraw_link": reader.site + path if (path := paths.get(str(each.person_id))) else "",
+        }
+        for each in recipients
+    }
+
+
+def _withdrawal_paths(
+    lookups: Lookups, message: Message, recipients: Sequence[Recipient]
+) -> dict[str, str]:
+    if "withdraw_link" not in VARIABLES.get(message.kind, ()):
+        return {}
+    # Only members have a first name, and only they can sign in.
+    paths = {str(each.person_id): "/me/calendar" for each in recipients if each.first_name}
+    if len(paths) < len(recipients) and message.source and message.about_id:
+        with suppress(NotFound):
+            paths |= lookups.participants(message.source, message.about_id).guest_paths
+    return paths

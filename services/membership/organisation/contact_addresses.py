@@ -1,0 +1,100 @@
+"""The e-mail address at which a unit is reached. A unit without one inherits it from above.
+
+It is shown to anybody. But it may be a person's, so it is encrypted, and is in no event or log.
+"""
+
+from dataclasses import dataclass, replace
+
+from marshmallow import ValidationError
+from sqlalchemy import ForeignKey, LargeBinary, delete, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra.correspondence.recipients import RecipientsResponse
+from infra.database import Base, upsert_all
+from infra.organisation.tree import KINDS, Tree, check_open_unit
+from infra.validation.fields import UnitCode
+from services.membership.member_details.formats import Email
+from services.membership.member_details.member import Member
+from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.vault import Vault
+
+
+class ContactAddress(Base):
+    """`id` is the unit's code. `email_mark` is the blind index by which an erasure finds it."""
+
+    __tablename__ = "contact_address"
+
+    id: Mapped[str] = mapped_column(ForeignKey("unit.code"), primary_key=True)
+    content: Mapped[bytes] = mapped_column(LargeBinary)
+    email_mark: Mapped[bytes] = mapped_column(LargeBinary)
+
+
+@dataclass(frozen=True, kw_only=True)
+class ContactAddressRequest:
+    """Null removes the unit's own address."""
+
+    email: Email | None
+
+    def __post_init__(self) -> None:
+        # Such an address in a header would make all the unit's mail depend on SMTPUTF8.
+        if self.email and ("=?" in self.email or not self.email.rpartition("@")[0].isascii()):
+            message = "Not all mail servers accept this address. Use plain letters before the @."
+            raise ValidationError(message, "email")
+
+
+@dataclass(frozen=True, kw_only=True)
+class ContactAddressResponse:
+    """`unit` is the unit that set the address. All fields are null if there is none."""
+
+    email: Email | None = None
+    unit: UnitCode | None = None
+    unit_name: str | None = None
+
+
+def find_contact_address(
+    session: Session, tree: Tree, vault: Vault, unit: str
+) -> ContactAddressResponse:
+    """Return the unit's own address, or else that of the nearest unit above."""
+    path = tree.path(unit)
+    rows = session.scalars(select(ContactAddress).where(ContactAddress.id.in_(path)))
+    nearest = min(rows, key=lambda row: path.index(row.id), default=None)
+    if nearest is None:
+        return ContactAddressResponse()
+    email, name = vault.decrypt(nearest.content)["email"], tree.check_known(nearest.id).name
+    return ContactAddressResponse(email=email, unit=nearest.id, unit_name=name)
+
+
+def add_reply_addresses(
+    session: Session, tree: Tree, vault: Vault, response: RecipientsResponse, unit: str | None
+) -> RecipientsResponse:
+    """Give each recipient the contact address of `unit`, or else of their own unit."""
+    units = {unit or each.unit for each in response.recipients}
+    emails = {each: find_contact_address(session, tree, vault, each).email for each in units}
+    recipients = [replace(each, reply_to=emails[unit or each.unit]) for each in response.recipients]
+    return replace(response, recipients=recipients)
+
+
+def set_contact_address(
+    session: Session, tree: Tree, vault: Vault, unit: str, email: str | None
+) -> None:
+    check_open_unit(tree, unit, KINDS, "code")
+    if email is None:
+        delete_contact_address(session, unit)
+        return
+    content, mark = vault.encrypt({"email": email}), vault.index("email", email.casefold())
+    row = {"id": unit, "content": content, "email_mark": mark}
+    upsert_all(session, ContactAddress, [row], "content", "email_mark")
+
+
+def delete_contact_address(session: Session, unit: str) -> None:
+    session.execute(delete(ContactAddress).filter_by(id=unit))
+
+
+def erase_contact_addresses(session: Session, member: Member, reaches: Reaches) -> None:
+    """Remove the member's address from the units that the caller reaches.
+
+    Otherwise an officer could remove any unit's address, by erasing an invented member.
+    """
+    units = session.scalars(select(ContactAddress.id).filter_by(email_mark=member.email_mark))
+    for unit in filter(reaches, units.all()):
+        delete_contact_address(session, unit)

@@ -1,0 +1,77 @@
+"""A unit's contact address: its inheritance, and its protection as personal data."""
+
+import pytest
+from marshmallow import ValidationError
+from sqlalchemy import select
+
+from infra import clock
+from infra.database import Database
+from infra.errors import Invalid
+from infra.organisation.units import load_tree
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+from services.membership.organisation.contact_addresses import (
+    ContactAddress,
+    ContactAddressRequest,
+    find_contact_address,
+    set_contact_address,
+)
+from services.membership.organisation.units import close_unit, get_unit
+from services.membership.privacy.erasure import erase_member
+from services.membership.privacy.export import export_member
+from tests.membership.concurrency import locked
+from tests.membership.factories.members import join_request
+from tests.membership.privacy.test_erasure import create_former_member
+
+
+def store(database: Database, vault: Vault, unit: str, email: str | None) -> None:
+    with database.transaction() as session:
+        set_contact_address(session, load_tree(session), vault, unit, email)
+
+
+def find(database: Database, vault: Vault, unit: str) -> tuple[str | None, str | None]:
+    with database.read_only() as session:
+        contact = find_contact_address(session, load_tree(session), vault, unit)
+    return contact.email, contact.unit
+
+
+def test_unit_inherits_the_nearest_address(database: Database, vault: Vault) -> None:
+    assert find(database, vault, "1280") == (None, None)
+    for unit in ("SE", "skane", "1280"):
+        store(database, vault, unit, f"{unit}@example.se")
+        assert find(database, vault, "1280") == (f"{unit}@example.se", unit)
+    assert find(database, vault, "0180") == ("SE@example.se", "SE")
+
+    store(database, vault, "1280", None)
+    assert find(database, vault, "1280") == ("skane@example.se", "skane")
+    with database.read_only() as session:
+        assert not any(
+            b"example" in each for each in session.scalars(select(ContactAddress.content))
+        )
+
+
+def test_closed_unit_loses_its_address(database: Database, vault: Vault) -> None:
+    store(database, vault, "2584", "kiruna@example.se")
+    with database.transaction() as session:
+        close_unit(session, get_unit(session, "2584"), clock.today())
+    assert find(database, vault, "2584")[1] != "2584"
+    with pytest.raises(Invalid):
+        store(database, vault, "2584", "kiruna@example.se")
+
+
+def test_erasure_removes_address_only_within_reach(database: Database, vault: Vault) -> None:
+    member_id = create_former_member(database, vault, join_request(email="asa.k@example.se"))
+    for unit in ("1281", "0180"):
+        store(database, vault, unit, "Asa.K@example.se")
+    with database.transaction() as session:
+        rows = export_member(session, vault, member_id)["mentions"]["contact_addresses"]
+        assert {each["unit"] for each in rows} == {"1281", "0180"}
+        erase_member(session, locked(session, Member, member_id), lambda unit: unit != "0180")
+    assert find(database, vault, "1281")[1] != "1281"
+    assert find(database, vault, "0180")[1] == "0180"
+
+
+@pytest.mark.parametrize("email", ["åsa@example.se", "=?utf-8?q?a?=@example.se"])
+def test_address_that_would_stop_mail_is_refused(email: str) -> None:
+    with pytest.raises(ValidationError):
+        ContactAddressRequest(email=email)

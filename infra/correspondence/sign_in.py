@@ -117,3 +117,15 @@ class SecretMessage:
 @dataclass(frozen=True, kw_only=True)
 class Accepted:
     """Mail has stored the message."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class MailStatusRequest:
+    """An empty object."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class MailStatus:
+    """Whether an outage stops mailed codes now. It depends on no address."""
+
+    is_stopped: bool

@@ -1,10 +1,19 @@
-"""The codes that are mailed for signing in, joining and changing an address."""
+"""The rules of all mailed codes. docs/rules.md states them under "Mailed codes"."""
 
 import hmac
-from typing import Annotated
+import unicodedata
+from collections.abc import Callable
+from datetime import datetime, timedelta
+from typing import Annotated, TypeVar
+from uuid import UUID
 
 from prometheus_client import Counter
+from sqlalchemy import ColumnElement, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
 
+from infra import clock
+from infra.database import Base, Instant
+from infra.errors import Invalid, invalid
 from infra.validation.text_fields import PatternText
 
 POSSIBLE_CODES = 10**12
@@ -12,23 +21,83 @@ POSSIBLE_CODES = 10**12
 
 MAX_ATTEMPTS = 5
 
-TypedCode = Annotated[
-    str, PatternText(r"[0-9]{4} ?[0-9]{4} ?[0-9]{4}\Z", "Write the twelve digits of the mail.", 14)
-]
+LIFETIME = timedelta(minutes=30)
 
 WRONG_GUESSES = Counter("samtal_wrong_codes_total", "Wrong guesses at mailed codes")
 """It raises an alert. A total limit would let one attacker lock everybody out."""
 
-
-def format_code(secret: bytes) -> str:
-    """Return the code for at least 16 secret bytes, in groups: `0123 4567 8901`."""
-    digits = f"{int.from_bytes(secret) % POSSIBLE_CODES:012}"
-    return f"{digits[:4]} {digits[4:8]} {digits[8:]}"
+KeyedHash = Callable[[str, str], bytes]
+"""Hashes a kind and a value with a secret key of the service."""
 
 
-def digits_of(code: str) -> str:
-    return code.replace(" ", "")
+class MailedCode(Base):
+    """The base of a table whose rows each wait for a code. Each table is one purpose."""
+
+    __abstract__ = True
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    sent_at: Mapped[datetime] = mapped_column(Instant)
+    attempts: Mapped[int] = mapped_column(default=0)
+
+    @classmethod
+    def is_open(cls) -> ColumnElement[bool]:
+        return (cls.attempts < MAX_ATTEMPTS) & (cls.sent_at > clock.now() - LIFETIME)
+
+    def code(self, keyed_hash: KeyedHash) -> str:
+        """Derive the code, such as `0123 4567 8901`, so that it is stored nowhere."""
+        secret = keyed_hash(f"{self.__tablename__}.code", str(self.id))
+        digits = f"{int.from_bytes(secret) % POSSIBLE_CODES:012}"
+        return f"{digits[:4]} {digits[4:8]} {digits[8:]}"
 
 
-def is_same_code(typed: str, code: str) -> bool:
-    return hmac.compare_digest(digits_of(typed), digits_of(code))
+Row = TypeVar("Row", bound=MailedCode)
+
+
+def try_code(
+    session: Session,
+    table: type[Row],
+    typed: str,
+    keyed_hash: KeyedHash,
+    *,
+    where: ColumnElement[bool],
+    is_own: ColumnElement[bool],
+) -> Row | None:
+    """Return the locked row with this code, among the open ones of an address (`where`).
+
+    A wrong guess costs each of them an attempt, so commit before raising `wrong_code`. Only the
+    client that asked (`is_own`) gets the last attempt, so that a stranger cannot spoil a code.
+    """
+    may_try = is_own | (table.attempts < MAX_ATTEMPTS - 1)
+    query = select(table).where(where, table.is_open(), may_try).order_by(table.id)
+    rows = session.scalars(query.with_for_update().execution_options(populate_existing=True)).all()
+    for row in rows:
+        if hmac.compare_digest(clean_code(typed), clean_code(row.code(keyed_hash))):
+            return row
+    for row in rows:
+        row.attempts += 1
+    WRONG_GUESSES.inc(len(rows))
+    return None
+
+
+def wrong_code() -> Invalid:
+    """One error for every cause. Another would tell a stranger that the address has a code."""
+    problem = "The code is wrong, used, too old or tried too often."
+    return invalid("code", f"{problem} Check it and the address, or ask for a new one.")
+
+
+def clean_address(pasted: str) -> str:
+    """Remove spaces and invisible characters, and turn a word processor's dashes into hyphens."""
+    kept = (each for each in pasted if not each.isspace() and unicodedata.category(each) != "Cf")
+    return "".join("-" if unicodedata.category(each) == "Pd" else each for each in kept)
+
+
+def clean_code(pasted: str) -> str:
+    return clean_address(pasted).replace("-", "")
+
+
+TypedCode = Annotated[
+    str,
+    PatternText(
+        r"[0-9]{4} ?[0-9]{4} ?[0-9]{4}\Z", "Write the twelve digits of the mail.", 50, clean_code
+    ),
+]

@@ -1,5 +1,6 @@
 """Marshmallow fields for texts that have to match a pattern."""
 
+from collections.abc import Callable
 from typing import Any
 
 from marshmallow import validate
@@ -10,11 +11,18 @@ LABEL = r"(?:[^\d@]*\d){0,4}[^\d@]*\Z"
 
 
 class PatternText(Text):
-    """A string that must match `pattern`. `error` is the message for a mismatch."""
+    """A string that must match `pattern` after `clean`. `error` is the message for a mismatch."""
 
-    def __init__(self, pattern: str, error: str, high: int, **kwargs: Any) -> None:
+    def __init__(
+        self, pattern: str, error: str, high: int, clean: Callable[[str], str] = str, **kwargs: Any
+    ) -> None:
         super().__init__(high=high, **kwargs)
         self.validators.append(validate.Regexp(pattern, error=error))
+        self._clean = clean
+
+    def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> str:
+        cleaned = self._clean(value) if isinstance(value, str) else value
+        return super()._deserialize(cleaned, attr, data, **kwargs)
 
 
 class Label(PatternText):

@@ -128,4 +128,6 @@ def _apply(form: dict[str, str], client: Client) -> None:
     list(mailbox.read_new(client))  # An interrupted run can have left a code.
     client.post("membership", "/joining", {**form, "key": key, "consent": True})
     code = mailbox.wait_for_new(client)[-1]
-    client.post("membership", "/joining/confirm", {"key": key, "code": code})
+    client.post(
+        "membership", "/joining/confirm", {"key": key, "email": form["email"], "code": code}
+    )

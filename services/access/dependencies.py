@@ -15,6 +15,8 @@ from infra.correspondence.sign_in import (
     Identity,
     Joiner,
     JoinerRequest,
+    MailStatus,
+    MailStatusRequest,
     SecretMessage,
 )
 from infra.errors import Forbidden, Unauthorized, Unavailable
@@ -33,7 +35,7 @@ class AccessBase(Service):
     """
 
     call_membership = RpcClient("membership")
-    call_mail = RpcClient("mail")
+    call_mail = RpcClient("mail", 5.0)
 
     def find_address_owners(self, email: str) -> AddressOwners:
         request = AddressRequest(email=email)
@@ -59,6 +61,9 @@ class AccessBase(Service):
 
     def send_secret(self, message: SecretMessage) -> None:
         self._call("mail", "send_secret", message, Accepted)
+
+    def get_mail_status(self) -> MailStatus:
+        return self._call("mail", "get_code_status", MailStatusRequest(), MailStatus)
 
     def _call(self, service: str, method: str, request: object, result: type[Result]) -> Result:
         client: Callable[..., Any] = self.call_mail if service == "mail" else self.call_membership

@@ -31,6 +31,7 @@ class Device:
         self.http = process.session()
         self.http.headers["X-Forwarded-For"] = str(IPv4Address(os.urandom(4)))
         self.id = str(uuid4())
+        self.asked_for = ""
 
     def post(self, path: str, body: object = None, **headers: str) -> requests.Response:
         if not self.is_embedded:
@@ -54,10 +55,13 @@ class Device:
         return answer
 
     def request_code(self, email: str) -> requests.Response:
+        self.asked_for = email
         return self.post("/access/sign-in/code", {"email": email})
 
     def verify_code(self, code: str, **more: str) -> requests.Response:
-        return self.post("/access/sign-in/code/verify", {"code": code, **more})
+        return self.post(
+            "/access/sign-in/code/verify", {"email": self.asked_for, "code": code, **more}
+        )
 
     def preview_invitation(self, key: str) -> requests.Response:
         return self.post("/access/invitations/preview", {"key": key})

@@ -257,10 +257,10 @@ def sign_in(site: Site, person: Person, moved: Person) -> list[str]:
     member = Member(site.system, site.unit, **person.personal())
     member.http.hooks["response"].append(lambda answer, **_: record_refusal(site, answer))
     for address in (person.name, moved.email, person.email):
-        member.post("/access/sign-in/code", {"email": address})
+        member.request_code(address)
     code = code_sent_to(site.system, person.email)
     for tried, status in ((person.email, 422), (other_than(code), 422), (code, 200)):
-        assert member.post("/access/sign-in/code/verify", {"code": tried}).status_code == status
+        assert member.verify_code(tried).status_code == status
     cookies = [str(each.value) for each in member.http.cookies]
     member.appoint("registrar", site.unit)
     key = invitation_sent_to(site.system, person.email)

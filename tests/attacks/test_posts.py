@@ -168,6 +168,8 @@ def test_own_code_signs_nobody_else_in(system: System) -> None:
     for each in (victim, attacker):
         ok(attacker.post("/access/sign-in/code", {"email": each.email}))
     body = {"code": code_sent_to(system, attacker.email), "member_id": victim.member_id}
+    assert attacker.verify_code(**body, email=victim.email).status_code == 422
+    body["email"] = attacker.email
     assert list(attacker.post("/access/sign-in/code/verify", body).json()["errors"]) == [
         "member_id"
     ]
@@ -177,21 +179,14 @@ def test_own_code_signs_nobody_else_in(system: System) -> None:
 def test_guesses_end_after_five_and_reveal_no_member(system: System) -> None:
     member, stranger = Member(system, BRANCH), Device(system)
     sent = [
-        browser.post("/access/sign-in/code", {"email": address})
+        browser.request_code(address)
         for browser, address in ((member, member.email), (stranger, f"{uuid4().hex}@example.se"))
     ]
     assert len({(each.status_code, each.text, *sorted(each.headers)) for each in sent}) == 1
     code = code_sent_to(system, member.email)
     for guess in [other_than(code)] * 5 + [code]:
-        first, second = (
-            browser.post("/access/sign-in/code/verify", {"code": guess}).json()
-            for browser in (member, stranger)
-        )
-        assert first["status"] == 422
-        assert (first["errors"], first["attempts_left"]) == (
-            second["errors"],
-            second["attempts_left"],
-        )
+        first, second = (browser.verify_code(guess) for browser in (member, stranger))
+        assert (first.status_code, first.text) == (422, second.text)
 
 
 def test_former_chair_cannot_create_links_or_keys_or_change_posts(

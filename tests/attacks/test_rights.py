@@ -28,6 +28,7 @@ OPEN = {
     "/joining/fee",
     "/units/{code}/contact-address",
     "/demo-roles",
+    "/mail-status",
     "/sign-in",
     "/sign-in/callback",
 }

@@ -42,6 +42,7 @@ def test_mail_and_access_cannot_make_each_others_calls(api: RpcApi) -> None:
         "membership.internal_find_address_owners",
         "membership.internal_get_identities",
         "membership.internal_identify_joiner",
+        "mail.internal_get_code_status",
         "mail.internal_send_secret",
     }
     for name in (name for name in names if ".internal_" in name):

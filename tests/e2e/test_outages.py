@@ -89,6 +89,26 @@ def test_every_service_logs_start_and_end_of_outages(platform: Platform, before:
     platform.counts(before)
 
 
+def test_broker_outage_shows_and_uses_up_no_codes(platform: Platform) -> None:
+    access = platform.running["access"]
+
+    def is_stopped() -> bool:
+        return bool(platform.get("access", "/mail-status")["is_stopped"])
+
+    def ask() -> int:
+        return access.call("POST", "access", "/sign-in/code", {"email": "a@example.se"}).status_code
+
+    eventually(lambda: not is_stopped(), "mail works")
+    platform.to_broker.cut()
+    try:
+        assert is_stopped()
+        assert [ask() for _ in range(5)] == [503] * 5
+    finally:
+        platform.to_broker.heal()
+    eventually(lambda: ask() == 200, "a code is sent")
+    assert not is_stopped()
+
+
 def test_shutdown_does_not_wait_for_unresponsive_database(
     platform: Platform, before: int, tmp_path: Path
 ) -> None:

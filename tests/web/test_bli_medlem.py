@@ -124,7 +124,7 @@ def test_curious_person_comes_to_a_meeting_and_joins(
     assert goal(embedded, EDA)["value"] == 0
     page.reload()
     enter_code(page, other_than(code))
-    expect(page.get_by_role("alert")).to_contain_text("Fel kod")
+    expect(page.get_by_role("alert")).to_contain_text("Koden stämmer inte")
     check(page)
     enter_code(page, code)
     expect(page.locator("h1")).to_have_text("Välkommen som medlem!")

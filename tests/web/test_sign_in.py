@@ -62,7 +62,7 @@ def test_spent_code_is_replaced_and_opens_no_post(page: Page, embedded: System) 
     wrong = other_than(code_sent_to(embedded, officer.email))
     for _ in range(5):
         enter(page, wrong)
-    expect(page.get_by_role("alert")).to_contain_text("har provats för många gånger")
+    expect(page.get_by_role("alert")).to_contain_text("provad för många gånger")
     page.get_by_role("button", name="Skicka en ny kod").click()
     expect(page.get_by_role("alert")).to_have_text("En ny kod är på väg.")
     enter(page, code_sent_to(embedded, officer.email))

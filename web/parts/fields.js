@@ -81,7 +81,7 @@ export class Fields {
   /**
    * @param {string} name
    * @param {string} label
-   * @param {FieldOptions & Valued & {type?: string, min?: string | number, max?: string | number, maxLength?: number, autocomplete?: string, accept?: string}} options
+   * @param {FieldOptions & Valued & {type?: string, min?: string | number, max?: string | number, maxLength?: number, autocomplete?: string, inputMode?: string, accept?: string}} options
    */
   input(name, label, options = {}) {
     const { type = "text", value, min, max, maxLength, autocomplete = "off", accept } = options;
@@ -90,6 +90,7 @@ export class Fields {
       <label class="ds-label" for=${field.id}>${field.label}</label>${field.hint}
       <input class="ds-input" id=${field.id} name=${name} type=${type} value=${value ?? nothing} min=${min ?? nothing}
         max=${max ?? nothing} maxlength=${maxLength ?? nothing} autocomplete=${autocomplete} accept=${accept ?? nothing}
+        inputmode=${options.inputMode ?? nothing}
         ?required=${!options.isOptional} aria-invalid=${field.isInvalid} aria-describedby=${field.describedBy}
         @input=${listener(options.onChange)}>
       ${field.error}</div>`;

@@ -107,8 +107,9 @@ class SessionEntrypoints(Service):
     @job(600)
     def delete_expired(self) -> bool:
         with self.database.transaction() as session:
-            for model in (Attempt, Challenge, Invitation, SignIn, SignInCode):
+            for model in (Attempt, Challenge, Invitation, SignIn):
                 session.execute(delete(model).where(model.expires_at <= clock.now()))
+            session.execute(delete(SignInCode).where(~SignInCode.is_open()))
             remove_unused_passkeys(session)
             end_sessions(session, ~is_open())
         return False

@@ -35,11 +35,7 @@ class Limit:
 
     def count(self, session: Session, settings: Config, client_key: str) -> None:
         """Count an attempt. Raises TooManyRequests, with `Retry-After`, if none is left."""
-        key = settings.secrets.token_key or settings.secrets.signing_key or ""
-        digest, now = (
-            hmac.digest(key.encode(), f"{self.name} {client_key}".encode(), "sha256"),
-            clock.now(),
-        )
+        digest, now = keyed_hash(settings, self.name, client_key), clock.now()
         advisory_lock(session, int.from_bytes(digest[:7]))
         query = select(func.count(), func.min(Attempt.expires_at))
         used, free_at = session.execute(
@@ -56,6 +52,11 @@ class Limit:
         """Count an attempt by the request's network address, whether or not it then succeeds."""
         with database.transaction() as session:
             self.count(session, settings, client_address())
+
+
+def keyed_hash(settings: Config, kind: str, value: str) -> bytes:
+    key = settings.secrets.token_key or settings.secrets.signing_key or ""
+    return hmac.digest(key.encode(), f"{kind} {value}".encode(), "sha256")
 
 
 def client_address() -> str:

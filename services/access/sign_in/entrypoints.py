@@ -7,13 +7,15 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.config import OpenIdClient
-from infra.correspondence.sign_in import JoinerRequest
+from infra.correspondence.sign_in import JoinerRequest, MailStatus
 from infra.database.paging import Page
-from infra.errors import Conflict, Forbidden, Invalid, NotFound, Unavailable, invalid
+from infra.errors import Conflict, Forbidden, NotFound, Unavailable, invalid
 from infra.http import Raw, route
 from infra.organisation.tree import ROOT, Tree
 from infra.security.caller import Person
 from infra.security.loopback import is_local_demo
+from infra.security.mailed_codes import wrong_code
+from infra.security.url_keys import new_key
 from infra.validation.schema import from_attributes
 from services.access.dependencies import AccessBase
 from services.access.links import phones
@@ -43,55 +45,62 @@ log = structlog.get_logger("access")
 
 
 class SignInEntrypoints(AccessBase):
-    @route("POST", "/sign-in/code", None, response=EmptyRequest)
+    @route("GET", "/mail-status", None, polled=True)
+    def show_mail_status(self) -> MailStatus:
+        """Say whether an outage of the broker, the mail service or the relay stops mailed codes."""
+        try:
+            return self.get_mail_status()
+        except Unavailable:
+            return MailStatus(is_stopped=True)
+
+    @route("POST", "/sign-in/code", None, response=MailStatus)
     def send_sign_in_code(self, headers: BrowserHeaders, body: codes.CodeRequest) -> Raw:
-        """Mail a code of twelve digits, which works in this browser for 15 minutes.
+        """Mail a code of twelve digits, which works for 30 minutes.
 
         The response is the same if no member has the address. A client may ask 60 times in ten
-        minutes, and for one address five times an hour and ten a day. More get status 429. An
-        address is mailed at most ten codes an hour, which no response shows.
+        minutes, and for one address five times an hour and ten a day. An address gets ten codes an
+        hour. More get status 429. With `is_stopped`, the code waits for the relay.
         """
         headers.check_site()
         codes.CLIENT_LIMIT.count_client(self.database, self.settings)
+        # First, so that requests during an outage do not use up the address's codes.
+        status = self.get_mail_status()
         address = self.find_address_owners(body.email)
+        cookie = codes.COOKIE.read(self.settings, headers) or new_key()
         with self.database.transaction() as session:
-            address = codes.count_request(session, self.settings, address)
-            cookie = codes.COOKIE.read(self.settings, headers)
-            cookie, message = codes.create_code(session, cookie, address, body.language)
+            codes.count_request(session, self.settings, address)
+            message = codes.create_code(session, self.settings, cookie, address, body.language)
         self.send_secret(message)
-        return with_cookie(
-            EmptyRequest(), codes.COOKIE.header(self.settings, cookie, message.expires_at)
-        )
+        return with_cookie(status, codes.COOKIE.header(self.settings, cookie, message.expires_at))
 
     @route("POST", "/sign-in/code/verify", None, response=codes.VerifyResponse)
     def verify_sign_in_code(self, headers: BrowserHeaders, body: codes.VerifyRequest) -> Raw:
         """Sign in with a mailed code. The session opens the member's own pages, and no post.
 
-        The problem of a wrong code has `attempts_left`. At 0, ask for a new code.
+        A client may try 300 times in ten minutes. More get status 429.
         """
         headers.check_site()
+        codes.GUESS_LIMIT.count_client(self.database, self.settings)
+        address = self.find_address_owners(body.email)
+        cookie = codes.COOKIE.read(self.settings, headers)
         with self.database.transaction() as session:
-            cookie = codes.COOKIE.read(self.settings, headers)
-            code, attempts_left = codes.try_code(session, cookie, body.code)
-        if code is None:
-            raise _wrong_code(attempts_left)
-        ids = [UUID(each) for each in code.owners if body.member_id in (None, UUID(each))]
+            code = codes.try_sign_in_code(session, self.settings, cookie, address, body.code)
+        if code is None or not address.owners:
+            raise wrong_code()
+        ids = [one.member_id for one in address.owners if body.member_id in (None, one.member_id)]
         if not ids:
             raise invalid("member_id", "Choose one of the people that the first response listed.")
-        members = [
-            member
-            for member in self.get_identities(ids, named=len(ids) > 1)
-            if str(member.address_id) == code.owners[str(member.member_id)]
-        ]
-        if len(members) > 1:
+        if len(ids) > 1:
+            members = self.get_identities(ids, named=True)
             people = [from_attributes(codes.NamedMember, member) for member in members]
             return with_cookie(codes.VerifyResponse(is_signed_in=False, people=people), {})
         with self.database.transaction() as session:
-            used = delete(SignInCode).where(SignInCode.browser == code.browser)
-            if not members or code.id not in session.scalars(used.returning(SignInCode.id)).all():
-                raise _wrong_code(0)
+            if not session.scalar(
+                delete(SignInCode).filter_by(id=code.id).returning(SignInCode.id)
+            ):
+                raise wrong_code()
             # From the request for the code, so that a concurrent change of address ends it.
-            proof = Proof(members[0].member_id, "code", opened_at=code.expires_at - codes.LIFETIME)
+            proof = Proof(ids[0], "code", opened_at=code.sent_at)
             header = open_session(session, self.settings, headers, proof)
         return with_cookie(codes.VerifyResponse(is_signed_in=True, people=[]), header)
 
@@ -321,13 +330,6 @@ class SignInEntrypoints(AccessBase):
         with self.database.read_only() as session:
             tree, ids = self.units.tree(session), [UUID(each["id"]) for each in members]
             return next((each for each in ids[::-1] if not held_posts(session, tree, each)), None)
-
-
-def _wrong_code(attempts_left: int) -> Invalid:
-    remedy = "Check it, and try again." if attempts_left else "Ask for a new one."
-    problem = invalid("code", f"The code is wrong, used or too old. {remedy}")
-    problem.more["attempts_left"] = attempts_left
-    return problem
 
 
 def _redirect_to_start(fragment: str, headers: dict[str, str]) -> Raw:

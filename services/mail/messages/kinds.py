@@ -24,9 +24,9 @@ KINDS = {
     "sign_in_code": Kind(CODE, is_security=True, marks_address=False),
     # A bot can request these, so they must not delay sign-in codes.
     "joining": Kind(INVITATION, is_security=True, marks_address=False),
+    "address_code": Kind(INVITATION, is_security=True, marks_address=False),
     "joining_declined": Kind(URGENT, is_security=True, marks_address=False),
     "post_invitation": Kind(INVITATION, is_security=True),
-    "address_code": Kind(URGENT, is_security=True, marks_address=False),
     "address_changed": Kind(URGENT, is_security=True, marks_address=False),
     "number_changed": Kind(URGENT, is_security=True, marks_address=False),
     "member_merged": Kind(URGENT, is_security=True, marks_address=False),

@@ -4,9 +4,12 @@ from typing import Any
 
 from sqlalchemy.orm import Session
 
+from infra.correspondence.sign_in import MailStatus, MailStatusRequest
 from infra.errors import NotFound
 from infra.http import route
 from infra.observability import outages
+from infra.organisation.tree import ROOT
+from infra.rpc.internal import internal
 from infra.security.loopback import HostHeader, is_local_demo
 from infra.service import Provider
 from infra.service.job import job
@@ -20,15 +23,14 @@ from services.mail.sending.bounces import record_notifications
 from services.mail.sending.imap import Mailbox
 from services.mail.sending.local_mailbox import MailboxPage, MailboxQuery
 from services.mail.sending.preparation import prepare_messages
+from services.mail.sending.probe import PROBE_TIMEOUT_SECONDS, RelayProbe
 from services.mail.sending.relay import find_pause, next_priority
 from services.mail.sending.schemas import StatusResponse, TransportResponse
 from services.mail.sending.sender import RateLimiter, Sender
 from services.mail.sending.smtp import ServerDown, mailbox_path, open_transport
 from services.mail.texts.contents import ContentReader
 
-PROBE_TIMEOUT_SECONDS = 5.0
-
-
+_probe = RelayProbe()
 _backoff_until: dict[str, float] = {}
 
 
@@ -78,6 +80,15 @@ class SendingEntrypoints(MailBase):
             is_local_mailbox=mailbox_path(self.settings) is not None,
             pause=find_pause(session, self.settings.mail.quota, BULK),
         )
+
+    @internal("mail:secrets")
+    def internal_get_code_status(self, body: MailStatusRequest) -> MailStatus:
+        """Say whether codes have to wait."""
+        mail = self.settings.mail
+        with self.database.read_only() as session:
+            self.authorise_unit(session, ROOT)
+            is_paused = not mail.rate or find_pause(session, mail.quota, INVITATION) is not None
+        return MailStatus(is_stopped=is_paused or _probe.is_refused(self.settings))
 
     @route("GET", "/mailbox", None)
     def list_mailbox(self, headers: HostHeader, query: MailboxQuery) -> MailboxPage:

@@ -16,6 +16,7 @@ from infra.correspondence.recipients import Recipient, RecipientsResponse, Unrea
 from infra.errors import NotFound
 from infra.organisation.tree import ROOT
 from infra.security.encryption import Cipher
+from infra.texts import ADDRESSES
 from services.mail.lookups import Lookups
 from services.mail.messages.kinds import KINDS, TO_APPLICANTS, TO_FORMER_ADDRESSES
 from services.mail.messages.models import Message
@@ -141,6 +142,7 @@ def _screen_applicants(reader: ContentReader, application_ids: Sequence[UUID]) -
             screening.suppress(each, "outdated")
         else:
             values = {"site": reader.site, "party": reader.party, "secret": letter.code or ""}
+            values["join_link"] = reader.site + ADDRESSES["join"]
             values["is_shared"] = "yes" if letter.is_shared else ""
             screening.letters[each] = letter.recipient, Content(values)
     return screening

@@ -9,10 +9,10 @@ from infra import clock, context
 from infra.correspondence.recipients import ApplicantLetter, ApplicantRequest
 from infra.correspondence.sign_in import Joiner, JoinerRequest
 from infra.database.paging import Page
-from infra.errors import invalid
 from infra.http import Created, route
 from infra.organisation.tree import ROOT, Tree
 from infra.rpc.internal import internal
+from infra.security.mailed_codes import wrong_code
 from infra.service.job import job
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, provided_fields
@@ -209,30 +209,32 @@ class JoiningEntrypoints(EntrypointsBase):
     ) -> JoiningResponse:
         """Ask to join, and get a code of twelve digits by mail. It works for 30 minutes.
 
-        The response is the same for a member, whose mail has no code. A mailbox gets three mails a
-        day. A client may leave 100 forms unconfirmed in a day, or 3 if the unit has 500; more get
-        status 429.
+        The response is the same for a member, whose mail has no code. A mailbox gets six mails a
+        day, three for one client. A client may leave 100 forms unconfirmed in a day, or 3 if the
+        unit has 500; more get status 429.
         """
         client = context.current().client
         tree = self.unit_tree(session)
-        forms.submit_form(session, tree, vault, body, client.address if client else "")
-        return JoiningResponse()
+        is_mailed = forms.submit_form(session, tree, vault, body, client.address if client else "")
+        return JoiningResponse(is_over_limit=not is_mailed)
 
     @route("POST", "/joining/confirm", None, max_body=MAX_BODY)
     def confirm_joining_form(self, vault: Vault, body: ConfirmationRequest) -> ApplicationStatus:
         """Confirm a form with a code. The person joins, or waits for a registrar.
 
         Every code that went to the address in the last 30 minutes works.
-        The problem of a wrong code has `attempts_left`. At 0, send the form again.
         """
+        # A transaction of its own: anybody can send guesses, and they must not lock the register.
         with self.database.transaction() as session:
-            tree = self.unit_tree(session, lock=True)
-            application, attempts_left = admissions.confirm_form(session, tree, vault, body)
+            application = forms.try_joining_code(session, vault, body)
         if application is None:
-            remedy = "Check it, and try again." if attempts_left else "Send the form again."
-            problem = invalid("code", f"The code is wrong or too old. {remedy}")
-            problem.more["attempts_left"] = attempts_left
-            raise problem
+            raise wrong_code()
+        if application.status == "unconfirmed":
+            with self.database.transaction() as session:
+                tree = self.unit_tree(session, lock=True)
+                application = admissions.confirm_form(
+                    session, tree, vault, application.id, body.key
+                )
         return from_attributes(ApplicationStatus, application)
 
     @route("GET", "/joining/fee", None)

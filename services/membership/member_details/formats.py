@@ -5,7 +5,7 @@ import unicodedata
 from collections.abc import Callable, Collection
 from datetime import UTC, date, datetime
 from functools import lru_cache
-from typing import Annotated
+from typing import Annotated, Any
 
 from email_validator import EmailNotValidError, validate_email
 from marshmallow import ValidationError, validate
@@ -14,6 +14,7 @@ from infra.country.personal_numbers import PERSONAL_NUMBERS
 from infra.country.phones import normalise_phone
 from infra.country.postal_codes import normalise_postal_code
 from infra.programme.current import PROGRAMME
+from infra.security.mailed_codes import clean_address
 from infra.texts.sorting import PLAIN_LETTERS
 from infra.validation.fields import Text, Word, check_distinct
 from infra.validation.partial_dates import (
@@ -138,7 +139,7 @@ class NormalisedText(PatternText):
     """
 
     def __init__(
-        self, pattern: str, normalise: Callable[[str], str], error: str, high: int
+        self, pattern: str, normalise: Callable[[str], str], error: str, high: int, **kwargs: Any
     ) -> None:
         def normalise_or_refuse(text: str) -> str:
             try:
@@ -146,18 +147,15 @@ class NormalisedText(PatternText):
             except ValueError:
                 raise ValidationError(error) from None
 
-        super().__init__(pattern, error, high, post_load=normalise_or_refuse)
+        super().__init__(pattern, error, high, post_load=normalise_or_refuse, **kwargs)
 
 
-Email = Annotated[
-    str,
-    NormalisedText(
-        r"[^@\s]+@[^@\s.]+(?:\.[^@\s.]+)+\Z",
-        normalise_email,
-        "Not an e-mail address.",
-        MAX_EMAIL_LENGTH,
-    ),
-]
+_EMAIL = (r"[^@\s]+@[^@\s.]+(?:\.[^@\s.]+)+\Z", normalise_email, "Not an e-mail address.")
+
+Email = Annotated[str, NormalisedText(*_EMAIL, MAX_EMAIL_LENGTH)]
+
+PastedEmail = Annotated[str, NormalisedText(*_EMAIL, MAX_EMAIL_LENGTH, clean=clean_address)]
+"""An address that a code will confirm, so cleaning it cannot store a wrong one."""
 
 Phone = Annotated[
     str,

@@ -18,6 +18,7 @@ from infra.events import outbox
 from infra.ids import new_id
 from infra.organisation.tree import ROOT
 from infra.organisation.units import load_tree
+from infra.security.mailed_codes import MailedCode
 from infra.texts import TEXTS
 from infra.validation.fields import HEX_ID, Word
 from services.membership.events import MembershipFact
@@ -74,18 +75,15 @@ class AddressChange(Base):
     former: Mapped[bytes | None] = mapped_column(LargeBinary)
 
 
-class AddressRequest(Base):
+class AddressRequest(MailedCode):
     """A member's request for a new address. It waits for the code that is mailed there.
 
-    `wanted` holds the address, encrypted, until it is confirmed or replaced by a newer request.
+    `wanted` holds the address, encrypted, until the member's address changes.
     """
 
     __tablename__ = "address_request"
 
-    id: Mapped[UUID] = mapped_column(primary_key=True)
     member_id: Mapped[UUID] = mapped_column(ForeignKey("member.id"))
-    at: Mapped[datetime] = mapped_column(Instant)
-    attempts_left: Mapped[int]
     wanted: Mapped[bytes | None] = mapped_column(LargeBinary)
 
 
@@ -214,7 +212,7 @@ def delete_old_addresses(session: Session) -> None:
     is_sent = AddressChange.former.is_not(None) & (AddressChange.at < clock.now() - RETENTION)
     session.execute(delete(AddressChange).where(is_sent).filter_by(member_id=None))
     session.execute(update(AddressChange).where(is_sent).values(former=None))
-    is_old = AddressRequest.at < clock.now() - REQUEST_RETENTION
+    is_old = AddressRequest.sent_at < clock.now() - REQUEST_RETENTION
     session.execute(delete(AddressRequest).where(is_old))
 
 
@@ -238,8 +236,8 @@ def export_address_requests(
 ) -> list[Mapping[str, object]]:
     query = select(AddressRequest).where(AddressRequest.member_id == member_id)
     return [
-        {"at": each.at, "email": vault.decrypt(each.wanted or b"").get("email")}
-        for each in session.scalars(query.order_by(AddressRequest.at, AddressRequest.id))
+        {"at": each.sent_at, "email": vault.decrypt(each.wanted or b"").get("email")}
+        for each in session.scalars(query.order_by(AddressRequest.sent_at, AddressRequest.id))
     ]
 
 

@@ -8,28 +8,22 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.organisation.tree import Tree
-from infra.security.mailed_codes import WRONG_GUESSES
+from infra.security.mailed_codes import wrong_code
 from infra.security.url_keys import digest
 from infra.validation.partial_dates import includes
-from services.membership.joining.applications.forms import (
-    has_too_many_joins,
-    is_mailed_code,
-    lock_by_key,
-)
+from services.membership.joining.applications.forms import has_too_many_joins, use_up_codes
 from services.membership.joining.applications.matching import (
     find_likely_members,
     find_member,
     lock_own_prospects,
 )
 from services.membership.joining.applications.models import Application, details_of
-from services.membership.joining.applications.schemas import ConfirmationRequest
 from services.membership.joining.applications.settings import get_rule
 from services.membership.joining.prospects.use_cases import link_prospects
 from services.membership.member_details.confirmation import LikelyMatch, confirm_member
@@ -45,29 +39,21 @@ from services.membership.register.updates import update_member
 
 
 def confirm_form(
-    session: Session, tree: Tree, vault: Vault, request: ConfirmationRequest
-) -> tuple[Application | None, int]:
-    """Return the confirmed application, or None and how many attempts are left. Always commit.
+    session: Session, tree: Tree, vault: Vault, application_id: UUID, key: str
+) -> Application:
+    """Confirm the form that `try_joining_code` returned. Only this key can then sign in.
 
     It waits for a registrar if the party says so, if the address is or was another record's, or if
     many have joined from the same network address.
     """
-    unlocked = session.scalar(select(Application).filter_by(key_digest=digest(request.key)))
-    if unlocked is None:
-        return None, 0
-    is_right = is_mailed_code(session, vault, unlocked, request.code)
-    if is_right:
-        # Anybody can send guesses, and they must not hold up the register.
-        lock_identities(session)
-    application = lock_by_key(session, request.key)
-    if application is None or application.status != "unconfirmed":
-        return application, 0
-    if not application.attempts_left:
-        return None, 0
-    if not is_right:
-        application.attempts += 1
-        WRONG_GUESSES.inc()
-        return None, application.attempts_left
+    lock_identities(session)
+    application = get_row(session, Application, application_id, lock=True)
+    if application.status != "unconfirmed":
+        return application
+    if application.personal is None:
+        raise wrong_code()
+    use_up_codes(session, application)
+    application.key_digest = digest(key)
     application.set_status("waiting")
     known = find_member(session, tree, vault, application)
     must_wait = get_rule(session).needs_approval or has_too_many_joins(
@@ -77,7 +63,7 @@ def confirm_form(
         # Somebody who was erased today can join from tomorrow on.
         with suppress(Erased):
             approve(session, tree, vault, application, by_officer=False)
-    return application, 0
+    return application
 
 
 def approve(

@@ -1,16 +1,11 @@
 """Signing in with a mailed code."""
 
-from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from uuid import uuid4
 
 import jwt
-from prometheus_client import REGISTRY
-from sqlalchemy.orm import Session
 
 from infra.clock import today
-from infra.correspondence.sign_in import AddressOwner, AddressOwners
-from services.access.sign_in.codes import create_code, try_code
 from tests.access.client import Device, Member, ok, signed_in
 from tests.conftest import System
 from tests.support.process import eventually
@@ -27,30 +22,32 @@ def test_code_opens_own_pages_but_no_post(embedded: System) -> None:
     assert [post["is_open"] for post in session["posts"]] == [False]
 
 
-def test_code_works_once_and_in_one_browser(embedded: System, device: Device) -> None:
+def test_code_works_once_in_any_browser_for_its_address(embedded: System, device: Device) -> None:
+    member, other = Member(embedded), Member(embedded)
+    code, _ = member.new_code(), other.new_code()
+    tries = ((device, other.email), (device, member.email), (member, member.email))
+    statuses = [browser.verify_code(code, email=email).status_code for browser, email in tries]
+    assert statuses == [422, 200, 422]
+
+
+def test_pasted_address_and_code_sign_in(embedded: System) -> None:
     member = Member(embedded)
-    code = member.new_code()
-    ok(device.request_code(f"{uuid4().hex}@example.se"))
-    assert [each.verify_code(code).status_code for each in (device, member, member)] == [
-        422,
-        200,
-        422,
-    ]
+    ok(member.request_code(f"\u202a {member.email}\u200b\n"))
+    assert member.verify_code(code_sent_to(embedded, member.email).replace(" ", " \u2013\xa0")).ok
 
 
 def test_earlier_code_works_after_asking_again(embedded: System) -> None:
     member = Member(embedded)
-    first, _ = member.new_code(), member.new_code()
-    assert member.verify_code(first).ok
+    codes = [member.new_code() for _ in range(3)]
+    assert [member.verify_code(codes[each]).status_code for each in (1, 0, 2)] == [200] * 3
 
 
 def test_parallel_guesses_get_five_attempts_in_all(system: System) -> None:
     member = Member(system)
     code = member.new_code()
-    with ThreadPoolExecutor(8) as pool:
-        responses = list(pool.map(lambda _: member.verify_code(other_than(code)), range(8)))
-    left = sorted(response.json()["attempts_left"] for response in responses)
-    assert left == [0, 0, 0, 0, 1, 2, 3, 4]
+    with ThreadPoolExecutor(5) as pool:
+        responses = list(pool.map(lambda _: member.verify_code(other_than(code)), range(5)))
+    assert [each.status_code for each in responses] == [422] * 5
     assert member.verify_code(code).status_code == 422
 
 
@@ -80,10 +77,19 @@ def test_stranger_neither_counts_nor_uses_up_codes(embedded: System, device: Dev
     ok(member.use_code())
 
 
-def test_many_clients_silently_fill_the_limit_of_an_address(embedded: System) -> None:
+def test_strangers_guesses_reveal_and_spoil_no_code(embedded: System, device: Device) -> None:
     member = Member(embedded)
-    for _ in range(11):
-        ok(Device(embedded).request_code(member.email))
+    code = member.new_code()
+    tries = [member.email] * 8 + [f"{uuid4().hex}@example.se"]
+    assert len({device.verify_code(other_than(code), email=each).text for each in tries}) == 1
+    assert member.verify_code(code).ok
+
+
+def test_limit_of_an_address_shows_also_for_an_unknown_one(embedded: System) -> None:
+    member = Member(embedded)
+    for email in (member.email, f"{uuid4().hex}@example.se"):
+        statuses = [Device(embedded).request_code(email).status_code for _ in range(11)]
+        assert statuses == [200] * 10 + [429]
     eventually(lambda: len(texts_sent_to(embedded, member.email)) >= 10, "ten codes arrive")
     embedded.settle_mail()
     assert len(texts_sent_to(embedded, member.email)) == 10
@@ -124,34 +130,3 @@ def test_member_who_leaves_is_signed_out(embedded: System) -> None:
     ok(embedded.call("POST", "membership", f"/members/{member.member_id}/leave", leaving))
     assert member.verify_code(code).status_code == 422
     eventually(lambda: member.post("/access/me/token").status_code == 401, "the session ends")
-
-
-OWNER = AddressOwner(member_id=uuid4(), address_id=uuid4())
-KNOWN = AddressOwners(email="anna@example.se", mark="a", owners=[OWNER])
-UNKNOWN = AddressOwners(email=None, mark="b", owners=[])
-
-
-def test_code_expires_after_fifteen_minutes(session: Session, travel: Callable[..., None]) -> None:
-    cookie, message = create_code(session, "", KNOWN)
-    travel(minutes=14)
-    assert try_code(session, cookie, message.secret)[0] is not None
-    travel(minutes=1)
-    assert try_code(session, cookie, message.secret) == (None, 0)
-
-
-def test_wrong_guess_counts_once_for_each_open_code(session: Session) -> None:
-    cookie, message = create_code(session, "", KNOWN)
-    create_code(session, cookie, KNOWN)
-    before = REGISTRY.get_sample_value("samtal_wrong_codes_total") or 0
-    assert try_code(session, cookie, other_than(message.secret))[0] is None
-    assert try_code(session, cookie, message.secret.replace(" ", ""))[0] is not None
-    assert REGISTRY.get_sample_value("samtal_wrong_codes_total") == before + 2
-
-
-def test_correct_code_for_unknown_address_is_refused(session: Session) -> None:
-    cookie, message = create_code(session, "", UNKNOWN)
-    assert try_code(session, cookie, message.secret) == (None, 4)
-
-
-def test_planted_cookie_is_replaced(session: Session) -> None:
-    assert create_code(session, "planted", KNOWN)[0] != "planted"

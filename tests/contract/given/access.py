@@ -108,7 +108,8 @@ def _mailed_code(given: Given) -> Body:
     member = Member(given.api.system, given.home)
     ok(member.post("/access/sign-in/code", {"email": member.email}))
     _send_cookies("/sign-in/code/verify", member)
-    return {"code": code_sent_to(member.system, member.email), "member_id": member.member_id}
+    code = code_sent_to(member.system, member.email)
+    return {"email": member.email, "code": code, "member_id": member.member_id}
 
 
 def _joined(given: Given) -> Body:

@@ -116,7 +116,8 @@ class MembershipFactory(Factory):
         """Send the form for joining, and return the request that confirms it."""
         form = _joining(self.given) | changes
         assert self.api.system.call("POST", "membership", "/joining", form).ok
-        return {"key": form["key"], "code": joining_code_sent_to(self.api.system, form["email"])}
+        code = joining_code_sent_to(self.api.system, form["email"])
+        return {"key": form["key"], "email": form["email"], "code": code}
 
     def unconfirmed_member(self, **changes: Any) -> str:
         """Join with the public form, and return the member's id."""

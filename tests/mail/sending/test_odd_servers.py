@@ -8,6 +8,7 @@ import pytest
 from eventlet.green import socket as green_socket
 
 from services.mail.sending import smtp
+from services.mail.sending.probe import RelayProbe
 from tests.mail.office import Office
 from tests.mail.sending.odd_server import Conversation
 
@@ -64,3 +65,28 @@ def test_endless_reply_times_out(office: Office, serve, monkeypatch: pytest.Monk
     monkeypatch.setattr(smtplib, "socket", green_socket)
     with pytest.raises(smtp.ServerDown), smtp.open_transport(office.settings, 0.2):
         pass
+
+
+@pytest.mark.parametrize(
+    ("refused", "reply", "is_refused"),
+    [
+        (b"RCPT", None, False),
+        (b"RCPT", b"550 5.1.1 User unknown", False),
+        (b"RCPT", b"550 5.4.5 Daily user sending quota exceeded", True),
+        (b"RCPT", b"450 4.7.1 Slow down", True),
+        (b"MAIL", b"554 5.7.1 Account suspended", True),
+        (b"MAIL", b"", True),
+    ],
+)
+def test_probe_finds_a_refusing_relay_and_sends_nothing(
+    office: Office, serve, refused: bytes, reply: bytes | None, is_refused: bool
+) -> None:
+    commands, probe = [], RelayProbe()
+
+    def interfere(_: Conversation, command: bytes) -> bytes | None:
+        commands.append(command)
+        return reply if command == refused else None
+
+    serve(interfere)
+    assert [probe.is_refused(office.settings) for _ in range(2)] == [is_refused] * 2
+    assert (commands.count(b"MAIL"), commands.count(b"DATA")) == (1, 0)

@@ -11,7 +11,6 @@ from infra import clock
 from infra.correspondence.recipients import ApplicantLetter
 from infra.events.outbox import OutboxRow
 from services.membership.joining.applications import forms
-from services.membership.joining.applications.forms import code_of
 from services.membership.joining.applications.models import Application
 from services.membership.joining.applications.queries import letter_to
 from services.membership.joining.applications.schemas import ConfirmationRequest, JoiningRequest
@@ -42,15 +41,18 @@ class Form:
             "birth_date": BORN,
         }
         self.request = JoiningRequest(**values | ASA | changes)
-        forms.submit_form(session, self.tree, vault, self.request, client)
+        self.is_mailed = forms.submit_form(session, self.tree, vault, self.request, client)
         self.row = session.scalars(select(Application).order_by(Application.id.desc())).all()[0]
-        self.code = code_of(vault, self.row.id)
+        self.code = self.row.code(vault.index)
 
-    def confirm(self, code: str | None = None) -> str | int:
-        """Return the status, or the attempts that are left."""
-        request = ConfirmationRequest(key=self.request.key, code=code or self.code)
-        row, attempts_left = admissions.confirm_form(self.session, self.tree, self.vault, request)
-        return row.status if row else attempts_left
+    def confirm(self, code: str | None = None, key: str | None = None) -> str | None:
+        """Return the status, or None if the code is refused. Another browser has its own `key`."""
+        key, email = key or self.request.key, self.request.email
+        request = ConfirmationRequest(key=key, email=email, code=code or self.code)
+        row = forms.try_joining_code(self.session, self.vault, request)
+        if row is None:
+            return None
+        return admissions.confirm_form(self.session, self.tree, self.vault, row.id, key).status
 
     def letter(self) -> ApplicantLetter:
         return letter_to(self.session, self.tree, self.vault, self.row.id)

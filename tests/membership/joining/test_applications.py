@@ -6,6 +6,7 @@ from uuid import uuid4
 
 import pytest
 from marshmallow import ValidationError
+from prometheus_client import REGISTRY
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
@@ -13,11 +14,13 @@ from infra import clock, context
 from infra.errors import Conflict, Invalid, NotFound, TooManyRequests
 from infra.security.caller import Person
 from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import schema_of
 from services.membership.importing.rows.matching import find_members
 from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.joining.applications import forms
 from services.membership.joining.applications.models import Application
 from services.membership.joining.applications.queries import list_waiting
+from services.membership.joining.applications.schemas import ConfirmationRequest
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.member import Member
@@ -42,6 +45,8 @@ from tests.membership.joining.applicants import (
 )
 from tests.support.secret_mail import other_than
 
+OTHER_KEY = "k" * 32
+
 
 def test_code_makes_a_member_once(session: Session, vault: Vault) -> None:
     form = Form(session, vault, language="en")
@@ -60,11 +65,56 @@ def test_key_of_another_form_is_refused(session: Session, vault: Vault) -> None:
         Form(session, vault, key=Form(session, vault).request.key, email="bo@example.se")
 
 
-def test_five_wrong_codes_end_the_form(session: Session, vault: Vault) -> None:
+@pytest.mark.parametrize(
+    ("guesses", "key", "status"),
+    [(4, None, "joined"), (5, None, None), (3, OTHER_KEY, "joined"), (4, OTHER_KEY, None)],
+)
+def test_only_the_sender_has_a_fifth_attempt(
+    session: Session, vault: Vault, guesses: int, key: str | None, status: str | None
+) -> None:
     form = Form(session, vault)
-    wrong = other_than(form.code)
-    assert [form.confirm(wrong) for _ in range(5)] == [4, 3, 2, 1, 0]
-    assert (form.confirm(), members(session)) == (0, [])
+    assert not any(form.confirm(other_than(form.code), key) for _ in range(guesses))
+    assert form.confirm(key=key) == status
+
+
+def test_wrong_guess_counts_once_for_each_open_code(session: Session, vault: Vault) -> None:
+    first, second = Form(session, vault), Form(session, vault)
+    before = REGISTRY.get_sample_value("samtal_wrong_codes_total") or 0
+    assert second.confirm(other_than(second.code)) is None
+    assert (first.row.attempts, second.row.attempts) == (1, 1)
+    assert REGISTRY.get_sample_value("samtal_wrong_codes_total") == before + 2
+
+
+def test_code_in_another_browser_confirms_its_own_form(session: Session, vault: Vault) -> None:
+    form, strangers = Form(session, vault, city="Lund"), Form(session, vault, city="Falsk")
+    assert form.confirm(key=OTHER_KEY) == "joined"
+    assert [vault.decrypt(each.personal)["city"] for each in members(session)] == ["Lund"]
+    for each in (form, strangers):
+        with pytest.raises(Invalid):
+            forms.use_sign_in(session, each.request.key)
+    assert forms.use_sign_in(session, OTHER_KEY) == form.row.id
+
+
+def test_code_confirms_no_form_with_another_address(session: Session, vault: Vault) -> None:
+    victims, own = Form(session, vault), Form(session, vault, email="spy@example.se")
+    assert own.confirm(key=victims.request.key) is None
+
+
+def test_confirmation_ends_own_codes_but_not_a_relatives(session: Session, vault: Vault) -> None:
+    require_approval(session)
+    first, second, relative = (Form(session, vault, name=n) for n in ("Åsa Ö", "Åsa Ö", "Bo Ö"))
+    assert second.confirm(first.code) == "waiting"
+    assert [first.confirm(), relative.confirm()] == [None, "waiting"]
+
+
+def test_form_cleans_a_pasted_address() -> None:
+    body = {
+        "key": OTHER_KEY,
+        "email": " a\u2011b@example.se\ufeff",
+        "code": "1234-5678\t9012\u200b",
+    }
+    request = schema_of(ConfirmationRequest).load(body)
+    assert (request.email, request.code) == ("a-b@example.se", "123456789012")
 
 
 def test_unconfirmed_form_expires_and_is_deleted(
@@ -75,7 +125,7 @@ def test_unconfirmed_form_expires_and_is_deleted(
     assert waiting.confirm() == "waiting"
     now = clock.now()
     monkeypatch.setattr(clock, "now", lambda: now + timedelta(minutes=31))
-    assert form.confirm() == 0
+    assert form.confirm() is None
     with pytest.raises(NotFound):
         form.letter()
     monkeypatch.setattr(clock, "now", lambda: now + timedelta(days=1, minutes=1))
@@ -84,11 +134,14 @@ def test_unconfirmed_form_expires_and_is_deleted(
     assert [tuple(each) for each in kept] == [(waiting.row.id, None)]
 
 
-def test_mailbox_gets_three_mails_however_it_is_spelled(session: Session, vault: Vault) -> None:
-    names = ("asa", "ASA", "a.sa", "asa+1", "asa+2")
-    sent = [Form(session, vault, client=name, email=f"{name}@example.se") for name in names]
-    assert published(session, "application_submitted") == 3
-    assert sent[-1].confirm() == 4
+def test_mailbox_has_limits_however_it_is_spelled(session: Session, vault: Vault) -> None:
+    names = ("asa", "ASA", "a.sa", "asa+1")
+    sent = [
+        Form(session, vault, one, email=f"{name}@example.se") for one in "abc" for name in names
+    ]
+    assert [each.is_mailed for each in sent] == [True, True, True, False] * 2 + [False] * 4
+    assert published(session, "application_submitted") == 6
+    assert sent[-1].confirm() is None
 
 
 @pytest.mark.parametrize(
@@ -221,7 +274,7 @@ def test_old_code_or_another_spellings_code_confirms_nothing(
     old, other = Form(session, vault), Form(session, vault, email="a.sa@example.se")
     old.row.sent_at -= timedelta(minutes=31)
     form = Form(session, vault)
-    assert [form.confirm(old.code), form.confirm(other.code)] == [4, 3]
+    assert [form.confirm(old.code), form.confirm(other.code)] == [None, None]
 
 
 def test_key_signs_in_once_after_the_code(session: Session, vault: Vault) -> None:
@@ -292,7 +345,7 @@ def test_erasure_empties_own_applications_within_reach(
             show_interest(session, vault, unit="1280")
             erase_prospect(session, session.scalars(select(Prospect)).one())
     assert {each.id for each in session.scalars(select(Application)) if each.personal} == kept
-    assert erased.confirm() == 0
+    assert erased.confirm() is None
     # The erased form still counts towards the mailbox's limit.
     Form(session, vault)
     assert published(session, "application_submitted") == 3

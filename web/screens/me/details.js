@@ -2,6 +2,7 @@
 
 /** @import { Session } from "../../types.js" */
 import { get, patch } from "../../api/client.js";
+import { readQuery } from "../../parts/address.js";
 import { difference, openForm } from "../../parts/form.js";
 import { html } from "../../parts/html.js";
 import { button, card, facts } from "../../parts/layout.js";
@@ -12,7 +13,7 @@ import { Vocabulary, wordsAfter } from "../../subjects/members/vocabulary.js";
 import { t } from "../../texts/app/index.js";
 import { formatDay, formatPhone } from "../../texts/formats.js";
 import { isInUse } from "../../texts/programme.js";
-import { changeAddress } from "./address.js";
+import { askForCode, changeAddress } from "./address.js";
 
 const backgroundTitle = () => t(isInUse("union") ? "background.change" : "background.change_without_union");
 
@@ -103,7 +104,15 @@ function view(me, vocabulary, session) {
 
 /** @param {Session} session */
 export function detailsCard(session) {
-  const own = load(() => get("/membership/me", {}));
+  const own = load(async () => {
+    const me = await get("/membership/me", {});
+    // The mail with a code for a new address links here.
+    if (readQuery().has("code")) {
+      history.replaceState(null, "", location.pathname);
+      askForCode(session);
+    }
+    return me;
+  });
   const vocabulary = new Vocabulary("/membership/me/vocabulary");
   return () =>
     card(

@@ -165,6 +165,11 @@ export default {
   "inputs.topic": "Topic",
 
   "join.title": "Join",
+  "mailed_code.about": "Every code from the last 30 minutes works.",
+  "mailed_code.have": "I already have a code",
+  "mailed_code.stopped":
+    "We cannot send mail right now. The code is sent when we can. If that takes over 30 minutes, ask for a new one.",
+  "mailed_code.wrong": "The code is wrong, used, too old or tried too often. Check it, or ask for a new one.",
 
   "locked.by_code":
     "A mailed code opens only your own page. If you have no passkey yet, open the invitation in your mail, or ask your {post.leadership} for a new one. If you share your e-mail address with another member, give them an address of your own.",

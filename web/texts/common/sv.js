@@ -165,6 +165,12 @@ export default {
   "inputs.topic": "Ämne",
 
   "join.title": "Bli medlem",
+  "mailed_code.about": "Alla koder från de senaste 30 minuterna gäller.",
+  "mailed_code.have": "Jag har redan en kod",
+  "mailed_code.stopped":
+    "Vi kan inte skicka mejl just nu. Koden skickas så snart det går. Be om en ny om det dröjer mer än 30 minuter.",
+  "mailed_code.wrong":
+    "Koden stämmer inte, eller så är den använd, för gammal eller provad för många gånger. Kontrollera den, eller be om en ny.",
 
   "locked.by_code":
     "En kod från e-posten öppnar bara din egen sida. Har du ingen nyckel än? Öppna inbjudan i din e-post, eller be din {post.leadership} om en ny. Delar du e-postadress med en annan medlem behöver du också uppge en egen adress.",

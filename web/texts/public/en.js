@@ -37,7 +37,7 @@ export default {
   "join.city": "Town",
   "join.code": "Twelve-digit code",
   "join.code_not_sent":
-    "{email} has had today's three mails, so we sent no new one. Enter the code from any of the last 30 minutes.",
+    "{email} has had today's mails, so we sent no new one. Enter a code from the last 30 minutes, or try again tomorrow.",
   "join.code_sent": "We have sent a mail to {email}. Enter the code that it contains.",
   "join.code_title": "Check your e-mail",
   "join.consent": "I want to join, and {party.the} may store my details.",
@@ -56,10 +56,8 @@ export default {
   "join.name": "First and last name",
   "join.no_consent": "Tick the box to join.",
   "join.no_email": "No e-mail? We will call you",
-  "join.no_mail":
-    "No mail? Look in your spam folder, and check the address. We send at most three mails a day to the same address.",
+  "join.no_mail": "No mail? Look in your spam folder, and check the address.",
   "join.no_union_consent": "Tick the box, or leave the union empty.",
-  "join.old_code": "The code no longer works. Ask for a new one below.",
   "join.pay": "Pay the fee",
   "join.postal_code": "Postcode",
   "join.protected":
@@ -76,8 +74,6 @@ export default {
   "join.waiting_about": "It has gone to {organisation}.",
   "join.waiting_next":
     "The {post.register} will look at it, and you get the answer by mail. You are welcome at our open meetings already.",
-  "join.wrong_code": "Wrong code. Every code from the last 30 minutes works.",
-  "join.your_address": "your address",
 
   "mailbox.about": "The demo sends nothing out. All messages end up here instead, each in its recipient’s language.",
   "mailbox.calendar": "Has a calendar file",

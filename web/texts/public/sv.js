@@ -37,7 +37,7 @@ export default {
   "join.city": "Ort",
   "join.code": "Kod med tolv siffror",
   "join.code_not_sent":
-    "{email} har fått dygnets tre mejl, så vi skickade inget nytt. Skriv koden från något av de senaste 30 minuternas.",
+    "{email} har fått dygnets mejl, så vi skickade inget nytt. Skriv en kod från de senaste 30 minuterna, eller försök igen i morgon.",
   "join.code_sent": "Vi har skickat ett mejl till {email}. Skriv koden som står i det.",
   "join.code_title": "Titta i din e-post",
   "join.consent": "Jag vill bli medlem, och {party.the} får spara mina uppgifter.",
@@ -56,10 +56,8 @@ export default {
   "join.name": "För- och efternamn",
   "join.no_consent": "Kryssa i rutan för att bli medlem.",
   "join.no_email": "Ingen e-post? Vi ringer upp dig",
-  "join.no_mail":
-    "Inget mejl? Titta i skräpposten och kontrollera adressen. Vi skickar högst tre mejl per dygn till samma adress.",
+  "join.no_mail": "Inget mejl? Titta i skräpposten och kontrollera adressen.",
   "join.no_union_consent": "Kryssa i rutan, eller lämna fackförbundet tomt.",
-  "join.old_code": "Koden gäller inte längre. Be om en ny här nedanför.",
   "join.pay": "Betala avgiften",
   "join.postal_code": "Postnummer",
   "join.protected":
@@ -76,8 +74,6 @@ export default {
   "join.waiting_about": "Den har gått till {organisation}.",
   "join.waiting_next":
     "En {post.register} går igenom den, och du får besked med e-post. Du är välkommen på våra öppna möten redan nu.",
-  "join.wrong_code": "Fel kod. Alla koder från de senaste 30 minuterna gäller.",
-  "join.your_address": "din adress",
 
   "mailbox.about": "Demon skickar ingenting. Alla mejl hamnar här i stället.",
   "mailbox.calendar": "Har en kalenderfil",

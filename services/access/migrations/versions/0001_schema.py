@@ -151,10 +151,9 @@ def upgrade() -> None:
     op.create_table(
         "sign_in_code",
         sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("address", sa.String(64), nullable=False),
         sa.Column("browser", sa.LargeBinary, nullable=False),
-        sa.Column("digest", sa.LargeBinary, nullable=False),
-        sa.Column("owners", sa.JSON, nullable=False),
         sa.Column("attempts", sa.Integer, nullable=False),
-        sa.Column("expires_at", INSTANT, nullable=False),
+        sa.Column("sent_at", INSTANT, nullable=False),
     )
-    op.create_index("sign_in_code_by_browser", "sign_in_code", ["browser"])
+    op.create_index("sign_in_code_by_address", "sign_in_code", ["address"])

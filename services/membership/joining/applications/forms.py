@@ -15,10 +15,9 @@ from infra.ids import new_id
 from infra.organisation.tree import Tree, check_open_unit
 from infra.organisation.units import load_tree
 from infra.security.caller import Caller
-from infra.security.mailed_codes import MAX_ATTEMPTS, format_code, is_same_code
+from infra.security.mailed_codes import LIFETIME, MAX_ATTEMPTS, try_code
 from infra.security.url_keys import digest
 from services.membership.joining.applications.models import (
-    CODE_LIFETIME,
     RETENTION,
     Application,
     ApplicationDeclined,
@@ -27,7 +26,7 @@ from services.membership.joining.applications.models import (
     details_of,
     mark_of_email,
 )
-from services.membership.joining.applications.schemas import JoiningRequest
+from services.membership.joining.applications.schemas import ConfirmationRequest, JoiningRequest
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.attempts import mailbox_of
 from services.membership.member_details.identities import (
@@ -41,7 +40,9 @@ from services.membership.member_details.vault import Vault
 
 FORMS_LOCK = 20261249
 
-MAX_DAILY_MAILS = 3
+MAX_DAILY_MAILS = 6
+MAX_DAILY_MAILS_PER_CLIENT = 3
+"""One client can neither use up a mailbox's mails, nor count those that others asked for."""
 
 MAX_UNCONFIRMED_PER_CLIENT = 100
 """Confirmed forms don't count, so a whole meeting can join from one network address."""
@@ -63,11 +64,10 @@ SIGN_IN_GRACE = timedelta(minutes=5)
 
 def submit_form(
     session: Session, tree: Tree, vault: Vault, request: JoiningRequest, client: str
-) -> None:
-    """Store a form, and ask for its mail. The call is idempotent, and never looks at the register.
+) -> bool:
+    """Store a form, and return whether it gets a mail, which it does within its mailbox's limits.
 
-    A form beyond its mailbox's limit is stored like any other, but gets no mail. An error would
-    tell a stranger that the address has been used here.
+    The call is idempotent, and never looks at the register.
     """
     details = Details(
         name=request.name,
@@ -88,7 +88,7 @@ def submit_form(
         if stored.unit != request.unit or details_of(vault, stored) not in (details, {}):
             message = "The key belongs to another form. Send a new key."
             raise Conflict(message, {"key": [message]})
-        return
+        return stored.mailbox_mark is not None
     check_open_unit(tree, request.unit, HOME_KINDS)
     client_mark = vault.index("client", client)
     check_unconfirmed_limits(session, request.unit, client_mark)
@@ -99,15 +99,15 @@ def submit_form(
         personal=vault.encrypt(details),
         email_mark=mark_of_email(vault, details),
         first_name_mark=mark_of_first_name(vault, request.name),
-        mailbox_mark=free_mailbox_mark(session, vault, request.email),
+        mailbox_mark=free_mailbox_mark(session, vault, request.email, client_mark),
         client_mark=client_mark,
-        attempts=0,
         sent_at=clock.now(),
     )
     application.set_status("unconfirmed")
     session.add(application)
     if application.mailbox_mark:
         outbox.append(session, ApplicationSubmitted(application_id=application.id))
+    return application.mailbox_mark is not None
 
 
 def check_application(caller: Caller, tree: Tree, application: Application) -> None:
@@ -187,14 +187,13 @@ def has_too_many_joins(session: Session, client_mark: bytes | None) -> bool:
     return _count_recent_forms(session, has_joined) >= MAX_DAILY_JOINS_PER_CLIENT
 
 
-def free_mailbox_mark(session: Session, vault: Vault, email: str) -> bytes | None:
+def free_mailbox_mark(session: Session, vault: Vault, email: str, client: bytes) -> bytes | None:
     """Return the mailbox's blind index, or None if it has had its mails for the day."""
     mark = vault.index("mailbox", mailbox_of(email))
-    return (
-        mark
-        if _count_recent_forms(session, Application.mailbox_mark == mark) < MAX_DAILY_MAILS
-        else None
-    )
+    is_mailed = Application.mailbox_mark == mark
+    total = _count_recent_forms(session, is_mailed)
+    own = _count_recent_forms(session, is_mailed & (Application.client_mark == client))
+    return mark if total < MAX_DAILY_MAILS and own < MAX_DAILY_MAILS_PER_CLIENT else None
 
 
 def _count_recent_forms(session: Session, where: ColumnElement[bool]) -> int:
@@ -202,23 +201,30 @@ def _count_recent_forms(session: Session, where: ColumnElement[bool]) -> int:
     return session.scalars(select(func.count()).where(where, is_recent)).one()
 
 
-def code_of(vault: Vault, application_id: UUID) -> str:
-    """Derive the code from the id with a secret key, so that it is stored nowhere."""
-    return format_code(vault.index("joining.code", str(application_id)))
+def try_joining_code(
+    session: Session, vault: Vault, request: ConfirmationRequest
+) -> Application | None:
+    """Return the browser's own form, or else the one that the code was mailed for. Always commit.
 
-
-def is_mailed_code(session: Session, vault: Vault, application: Application, code: str) -> bool:
-    """Whether the code went to the form's address in the last 30 minutes, for any open form.
-
-    A mail can be late, and a form beyond the mailbox's limit gets none.
+    Never the address's latest form, which a stranger could have sent.
     """
-    mailed = select(Application.id).where(
-        Application.email_mark == application.email_mark,
-        Application.mailbox_mark.is_not(None),
-        Application.status == "unconfirmed",
-        Application.sent_at > clock.now() - CODE_LIFETIME,
-    )
-    return any(is_same_code(code, code_of(vault, each)) for each in session.scalars(mailed).all())
+    is_own = Application.key_digest == digest(request.key)
+    own = session.scalar(select(Application).where(is_own))
+    if own and own.status != "unconfirmed":
+        return own
+    mark = vault.index("email", request.email.casefold())
+    if own and own.email_mark != mark:
+        return None
+    where = (Application.email_mark == mark) & (Application.status == "unconfirmed")
+    where &= Application.mailbox_mark.is_not(None)
+    mailed = try_code(session, Application, request.code, vault.index, where=where, is_own=is_own)
+    return mailed and (own or mailed)
+
+
+def use_up_codes(session: Session, application: Application) -> None:
+    """End the codes of all the applicant's forms. A relative with the same address keeps theirs."""
+    same = {"email_mark": application.email_mark, "first_name_mark": application.first_name_mark}
+    session.execute(update(Application).filter_by(**same).values(attempts=MAX_ATTEMPTS))
 
 
 def use_sign_in(session: Session, key: str) -> UUID:
@@ -227,7 +233,7 @@ def use_sign_in(session: Session, key: str) -> UUID:
     if application and application.sign_in_mark:
         mark, application.sign_in_mark = application.sign_in_mark, None
         member = session.get_one(Member, application.id)
-        is_in_time = clock.now() < application.sent_at + CODE_LIFETIME + SIGN_IN_GRACE
+        is_in_time = clock.now() < application.sent_at + LIFETIME + SIGN_IN_GRACE
         is_as_joined = member.email_mark == mark and member.confirmed_at is None
         if is_in_time and is_as_joined and member.status == "member":
             return member.id

@@ -8,15 +8,13 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.correspondence.languages import Language
-from infra.database import Base, Instant
-from infra.security.mailed_codes import MAX_ATTEMPTS
+from infra.database import Instant
+from infra.security.mailed_codes import MailedCode
 from services.membership.events import MembershipFact
 from services.membership.member_details.identities import (
     lock_identities,
 )
 from services.membership.member_details.vault import Vault
-
-CODE_LIFETIME = timedelta(minutes=30)
 
 RETENTION = {
     "unconfirmed": timedelta(days=1),
@@ -44,20 +42,19 @@ class Details(TypedDict):
     interest_key: str | None
 
 
-class Application(Base):
+class Application(MailedCode):
     """A form from somebody who wants to join. A new member gets its id, and so its access log.
 
-    `key_digest` is the hash of the key with which the browser confirms it. `personal` holds the
-    Details until the applicant has joined. `mailbox_mark` is a blind index of the mailbox that got
-    the code, and None if no mail was sent. `client_mark` is one of the sender's network address,
-    and is kept for a day. An erasure finds the form by `email_mark` and `first_name_mark`.
+    `key_digest` is the hash of the key of the browser that sent or confirmed it. `personal`
+    holds the Details until the applicant has joined. `mailbox_mark` is a blind index of the mailbox
+    that got the code, and None if no mail was sent. `client_mark` is one of the sender's network
+    address, and is kept for a day. An erasure finds the form by `email_mark` and `first_name_mark`.
 
     `sign_in_mark` is the blind index of the confirmed address, while the key can still sign in.
     """
 
     __tablename__ = "application"
 
-    id: Mapped[UUID] = mapped_column(primary_key=True)
     key_digest: Mapped[bytes] = mapped_column(LargeBinary, unique=True, index=True)
     unit: Mapped[str] = mapped_column(String(64), index=True)
     status: Mapped[str] = mapped_column(String(12))
@@ -67,17 +64,11 @@ class Application(Base):
     mailbox_mark: Mapped[bytes | None] = mapped_column(LargeBinary, index=True)
     client_mark: Mapped[bytes | None] = mapped_column(LargeBinary, index=True)
     sign_in_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
-    attempts: Mapped[int]
-    sent_at: Mapped[datetime] = mapped_column(Instant)
     expires_at: Mapped[datetime] = mapped_column(Instant)
 
     @classmethod
     def before_lock(cls, session: Session) -> None:
         lock_identities(session)
-
-    @property
-    def attempts_left(self) -> int:
-        return MAX_ATTEMPTS - self.attempts if clock.now() < self.sent_at + CODE_LIFETIME else 0
 
     def set_status(self, status: str) -> None:
         self.status, self.expires_at = status, clock.now() + RETENTION[status]

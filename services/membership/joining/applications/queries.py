@@ -14,7 +14,7 @@ from infra.errors import NotFound
 from infra.organisation.tree import ROOT, Tree
 from infra.organisation.units import load_tree
 from infra.validation.query_strings import UnitPageQuery
-from services.membership.joining.applications.forms import code_of, has_sender
+from services.membership.joining.applications.forms import has_sender
 from services.membership.joining.applications.matching import find_likely_members, find_member
 from services.membership.joining.applications.models import Application, details_of
 from services.membership.joining.applications.schemas import (
@@ -35,7 +35,8 @@ from services.membership.member_details.vault import Vault
 def letter_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) -> ApplicantLetter:
     """Return the address, and the code unless the applicant is a member or was declined."""
     application = get_row(session, Application, application_id)
-    is_open = application.status == "unconfirmed" and application.attempts_left > 0
+    has_code = session.scalar(select(Application.is_open()).where(Application.id == application_id))
+    is_open = application.status == "unconfirmed" and has_code
     if not (is_open or application.status == "declined"):
         raise NotFound("The application needs no mail any more.")
     details = details_of(vault, application)
@@ -50,7 +51,7 @@ def letter_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) 
         address_id=application.id,
         language=details["language"],
     )
-    code = code_of(vault, application.id) if is_open and relation != "member" else None
+    code = application.code(vault.index) if is_open and relation != "member" else None
     return ApplicantLetter(recipient=recipient, code=code, is_shared=relation == "same_address")
 
 

@@ -12,7 +12,7 @@ from infra.security.mailed_codes import TypedCode
 from infra.validation.fields import Text, UnitCode
 from services.membership.joining.interest_form import Key
 from services.membership.member_details.confirmation import Reason
-from services.membership.member_details.formats import Email, Gender, Phone, PostalCode
+from services.membership.member_details.formats import Gender, PastedEmail, Phone, PostalCode
 
 EARLIEST_BIRTH = date(1900, 1, 1)
 
@@ -28,7 +28,7 @@ class JoiningRequest:
     key: Key
     unit: UnitCode
     name: Annotated[str, Text(high=100)]
-    email: Email
+    email: PastedEmail
     phone: Phone | None = None
     birth_date: date
     street: Annotated[str | None, Text(high=100)] = None
@@ -58,12 +58,17 @@ class JoiningRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class JoiningResponse:
-    """An empty object, so that the response does not reveal whether the person is a member."""
+    """With `is_over_limit`, the form is stored but gets no mail. An earlier code confirms it."""
+
+    is_over_limit: bool
 
 
 @dataclass(frozen=True, kw_only=True)
 class ConfirmationRequest:
+    """`key` is the form's. A browser that did not send the form generates a new one."""
+
     key: Key
+    email: PastedEmail
     code: TypedCode
 
 
@@ -77,6 +82,7 @@ class ApplicationStatus:
     """A `waiting` application needs a registrar's decision."""
 
     status: Literal["waiting", "joined", "declined"]
+    unit: UnitCode
 
 
 @dataclass(frozen=True, kw_only=True)

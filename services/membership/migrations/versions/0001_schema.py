@@ -193,8 +193,8 @@ def upgrade() -> None:
         "address_request",
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), nullable=False),
-        sa.Column("at", INSTANT, nullable=False),
-        sa.Column("attempts_left", sa.Integer, nullable=False),
+        sa.Column("sent_at", INSTANT, nullable=False),
+        sa.Column("attempts", sa.Integer, nullable=False),
         sa.Column("wanted", sa.LargeBinary),
     )
     op.create_index("address_request_by_member", "address_request", ["member_id"])

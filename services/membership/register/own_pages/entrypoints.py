@@ -9,6 +9,7 @@ from infra.errors import Conflict
 from infra.http import route
 from infra.organisation.tree import ROOT, Tree
 from infra.rpc.internal import internal
+from infra.security.mailed_codes import wrong_code
 from infra.texts import TEXTS
 from infra.validation.schema import provided_fields
 from services.membership.dependencies import EntrypointsBase
@@ -55,7 +56,8 @@ class OwnPageEntrypoints(EntrypointsBase):
     ) -> details.EmptyRequest:
         """Mail a code to the address that the member who has signed in wants to change to.
 
-        A member can ask five times a day. The holder of a post must have just used their passkey.
+        A member can ask five times a day, and a mailbox gets ten codes. More get status 429.
+        The holder of a post must have just used their passkey.
         """
         with acting_for_self(session) as member:
             new_address.request_address(session, vault, member, body.email)
@@ -65,17 +67,14 @@ class OwnPageEntrypoints(EntrypointsBase):
     def confirm_new_address(
         self, vault: Vault, body: new_address.AddressConfirmation
     ) -> details.MeResponse:
-        """Change the address with its code. Sessions that a mailed code opened then end.
-
-        The problem of a wrong code has `attempts_left`. At 0, ask for a new code.
-        """
+        """Change the address with its code. Sessions that a mailed code opened then end."""
         with self.log_refusal(OWN_CHANGE), self.database.transaction() as session:
             lock_identities(session)
             with acting_for_self(session) as member:
-                refusal = new_address.confirm_address(session, vault, member, body.code)
+                is_right = new_address.confirm_address(session, vault, member, body.code)
                 me = describe_self(vault, self.unit_tree(session), member)
-        if refusal is not None:
-            raise refusal
+        if not is_right:
+            raise wrong_code()
         return me
 
     @route("GET", "/me/vocabulary", "me", response=WordResponse)

@@ -31,18 +31,17 @@ def new_address() -> str:
     return f"{uuid4().hex}@example.se"
 
 
-def test_only_the_latest_code_changes_the_address(embedded: System) -> None:
+def test_earlier_code_changes_to_its_own_address(embedded: System) -> None:
     mover, other, email = Mover(embedded), Mover(embedded), new_address()
-    earlier, code = mover.ask(new_address()), mover.ask(email)
+    code, later = mover.ask(email), mover.ask(new_address())
 
     assert other.post("/confirm", code=code).status_code == 422
-    assert mover.post("/confirm", code=earlier).json()["attempts_left"] == 4
     assert ok(mover.post("/confirm", code=code))["email"] == email
     eventually(lambda: mover.member.post("/access/me/token").status_code == 401, "the session ends")
     mover.member.email = email
     ok(mover.member.use_code())
     mover.token = mover.member.session()["token"]
-    assert mover.post("/confirm", code=code).status_code == 422
+    assert [mover.post("/confirm", code=each).status_code for each in (code, later)] == [422, 422]
 
 
 def test_change_by_officer_ends_a_waiting_request(embedded: System) -> None:
@@ -56,11 +55,16 @@ def test_guesses_and_requests_are_limited(embedded: System) -> None:
     mover = Mover(embedded)
     code = mover.ask(new_address())
     wrong = other_than(code)
-    left = [mover.post("/confirm", code=wrong).json()["attempts_left"] for _ in range(5)]
+    assert not any(mover.post("/confirm", code=wrong).ok for _ in range(5))
 
-    assert left == [4, 3, 2, 1, 0]
     assert mover.post("/confirm", code=code).status_code == 422
     assert [mover.post("", email=new_address()).status_code for _ in range(5)] == [200] * 4 + [429]
+
+
+def test_limit_of_a_mailbox_is_reported(embedded: System) -> None:
+    movers, email = [Mover(embedded) for _ in range(3)], new_address()
+    statuses = [each.post("", email=email).status_code for each in movers for _ in range(4)]
+    assert statuses == [200] * 10 + [429] * 2
 
 
 def test_holder_needs_a_passkey_to_change_address(embedded: System) -> None:

@@ -8,22 +8,17 @@ import { Invalid } from "../../../parts/errors.js";
 import { Form } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, card } from "../../../parts/layout.js";
+import { PASTED_ADDRESS } from "../../../parts/mailed_code.js";
 import { t } from "../../../texts/public/index.js";
 
 /** @param {Fields} fields */
 function codeField(fields) {
-  const field = fields.declare("code", t("join.code"), {});
+  const field = fields.declare("code", t("join.code"), { invalid: t("mailed_code.wrong") });
   return html`<div class="ds-field">
     <label class="ds-label" for=${field.id}>${field.label}</label>
     <input class="ds-input digits" id=${field.id} name="code" required inputmode="numeric" autocomplete="one-time-code"
       aria-invalid=${field.isInvalid} aria-describedby=${field.describedBy}>
     ${field.error}</div>`;
-}
-
-/** @param {unknown} error @returns {never} */
-function explainCode(error) {
-  if (!(error instanceof ApiError && error.errors.code)) throw error;
-  throw new Invalid({ code: t(error.more.attempts_left ? "join.wrong_code" : "join.old_code") });
 }
 
 /** Returns whether the new member is signed in. If not, they are a member all the same. @param {string} key */
@@ -39,20 +34,23 @@ async function signIn(key) {
 
 /**
  * Returns the function that draws the step.
- * @param {() => string} key
- * @param {(status: Membership["ApplicationStatus"]["status"], isSignedIn: boolean) => void} onConfirmed
+ * @param {() => {key: string, email?: string}} readForm Without `email`, the form was sent elsewhere.
+ * @param {(result: Membership["ApplicationStatus"], isSignedIn: boolean) => void} onConfirmed
  * @param {() => void} goBack
  */
-export function codeForm(key, onConfirmed, goBack) {
+export function codeForm(readForm, onConfirmed, goBack) {
+  const addressField = (/** @type {Fields} */ fields) =>
+    fields.input("email", t("meet.email"), { ...PASTED_ADDRESS, invalid: t("form.email") });
   const create = () =>
     new Form({
       submit: t("join.title"),
-      fields: codeField,
+      fields: (fields) => html`${readForm().email ? nothing : addressField(fields)}${codeField(fields)}`,
       save: async (values) => {
-        const body = { key: key(), code: values.text("code").replace(/\D/g, "") };
+        const { key, email = values.text("email") } = readForm();
+        const body = { key, email, code: values.text("code").replace(/\D/g, "") };
         if (body.code.length !== 12) throw new Invalid({ code: t("join.all_digits") });
-        const { status } = await post("/membership/joining/confirm", { body, token: null }).catch(explainCode);
-        onConfirmed(status, status === "joined" && (await signIn(body.key)));
+        const result = await post("/membership/joining/confirm", { body, token: null });
+        onConfirmed(result, result.status === "joined" && (await signIn(key)));
       },
     });
   let form = create();

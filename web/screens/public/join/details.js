@@ -8,6 +8,7 @@ import { Invalid } from "../../../parts/errors.js";
 import { Form } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, card } from "../../../parts/layout.js";
+import { PASTED_ADDRESS } from "../../../parts/mailed_code.js";
 import { today } from "../../../texts/formats.js";
 import { language } from "../../../texts/language.js";
 import { addresses, programme } from "../../../texts/programme.js";
@@ -15,21 +16,18 @@ import { t } from "../../../texts/public/index.js";
 import { askForContact, explainLimit, idInLink, receipts, visitor } from "../meet/interest.js";
 
 const GENDERS = /** @type {const} */ (["woman", "man", "other"]);
-const MAX_DAILY_MAILS = 3;
 
 export class Details {
   /** What was sent, for somebody who comes back to correct it. @type {Membership["JoiningRequest"] | undefined} */
   sent;
   /** A form that got no response is sent with the same key again. @type {{key: string, content: string} | null} */
   #unanswered = null;
-  /** The address of each form that this page has sent. @type {string[]} */
-  #addresses = [];
 
   /**
    * @param {Resource<Access["Branch"][]>} branches
    * @param {Resource<Membership["JoiningFee"]>} fee
    * @param {string | undefined} unit
-   * @param {(key: string, unit: string) => void} onSent
+   * @param {(form: Membership["JoiningRequest"], isOverLimit: boolean) => void} onSent
    */
   constructor(branches, fee, unit, onSent) {
     this.branches = branches;
@@ -41,11 +39,6 @@ export class Details {
       fields: (fields) => this.#fields(fields),
       save: (values) => this.#send(values),
     });
-  }
-
-  /** Whether the latest form was beyond the address's mails for the day. The API must not tell. */
-  get isUnmailed() {
-    return this.#addresses.filter((each) => each === this.#addresses.at(-1)).length > MAX_DAILY_MAILS;
   }
 
   view() {
@@ -64,7 +57,7 @@ export class Details {
     };
     return html`
       ${fields.input("name", t("join.name"), { value: known.name, maxLength: 100, autocomplete: "name", invalid: t("meet.name_invalid") })}
-      ${fields.input("email", t("meet.email"), { value: known.email, type: "email", autocomplete: "email", invalid: t("form.email") })}
+      ${fields.input("email", t("meet.email"), { value: known.email, ...PASTED_ADDRESS, invalid: t("form.email") })}
       ${fields.input("phone", t("meet.phone"), { value: known.phone, type: "tel", autocomplete: "tel", isOptional: true, invalid: t("meet.phone_invalid", { example: programme.phones.example }) })}
       ${fields.input("birth_date", t("join.birth_date"), { value: sent?.birth_date, type: "date", min: "1900-01-01", max: today(), autocomplete: "bday" })}
       ${fields.select("unit", t("join.municipality"), [{ value: "", label: "" }, ...choices], { value: this.unit, onChange })}
@@ -121,11 +114,10 @@ export class Details {
     const content = JSON.stringify(request);
     if (this.#unanswered?.content !== content) this.#unanswered = { key: newId(), content };
     const body = { ...request, key: this.#unanswered.key };
-    await post("/membership/joining", { body, token: null }).catch(explainLimit);
+    const { is_over_limit } = await post("/membership/joining", { body, token: null }).catch(explainLimit);
     this.#unanswered = null;
     this.sent = body;
-    this.#addresses.push(body.email.toLowerCase());
-    this.onSent(body.key, body.unit);
+    this.onSent(body, is_over_limit);
   }
 
   async #askForCall() {

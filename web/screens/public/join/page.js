@@ -2,11 +2,15 @@
 
 /** @import { Content, PublicContext, Screen } from "../../../types.js" */
 import { get } from "../../../api/client.js";
+import { mail, watchMail } from "../../../api/mail_status.js";
+import { newId } from "../../../api/requests.js";
 import { forgetSession } from "../../../api/session.js";
+import { readQuery } from "../../../parts/address.js";
 import { loadStyles, redraw } from "../../../parts/drawing.js";
 import { html, keyed, nothing } from "../../../parts/html.js";
 import { button, card, page } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
+import { mailNotice } from "../../../parts/mailed_code.js";
 import { nameIn } from "../../../parts/organisation.js";
 import { addresses } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
@@ -17,9 +21,17 @@ import { Details } from "./details.js";
 
 await loadStyles(new URL("join.css", import.meta.url));
 
-/** @typedef {{key: string, unit: string, status: "sent" | Membership["ApplicationStatus"]["status"], isSignedIn?: boolean}} Progress */
+/**
+ * @typedef {object} Progress
+ * @property {string} key
+ * @property {"sent" | Membership["ApplicationStatus"]["status"]} status
+ * @property {string} [email] Only while the code is awaited, in the tab that sent the form.
+ * @property {boolean} [isOverLimit]
+ * @property {string} [unit]
+ * @property {boolean} [isSignedIn]
+ */
 
-/** A phone may drop the page while its owner reads mail. This survives that, and holds no name or address. */
+/** A phone may drop the page while its owner reads mail. This survives that. */
 const PROGRESS = "joining";
 
 /** @returns {Progress | null} */
@@ -48,7 +60,7 @@ const step = (title, subtitle, content) =>
 /** The next person at a shared screen must not get this one's pages. @param {Progress} progress */
 async function startAfresh({ isSignedIn }) {
   if (isSignedIn) await forgetSession();
-  location.reload();
+  location.assign(location.pathname);
 }
 
 /**
@@ -82,24 +94,35 @@ function lastStep(progress, place, { fee_text, payment_url }) {
 export default function join({ path }) {
   // The next person at a shared screen starts afresh.
   if (readProgress()?.status !== "sent") sessionStorage.removeItem(PROGRESS);
+  /** @returns {Progress} */
+  const sentElsewhere = () => ({ key: newId(), status: "sent" });
+  if (readQuery().has("code") && !readProgress()) sessionStorage.setItem(PROGRESS, JSON.stringify(sentElsewhere()));
+  if (readProgress()?.email) watchMail(redraw);
   const code = path.unit && branchCodeIn(path.unit);
   const branches = load(() => readBranches(code));
   const fee = load(() => get("/membership/joining/fee", { token: null }));
-  const details = new Details(branches, fee, code, (key, unit) => goTo({ key, unit, status: "sent" }));
+  const details = new Details(branches, fee, code, ({ key, email }, isOverLimit) => {
+    goTo({ key, email, isOverLimit, status: "sent" });
+    watchMail(redraw);
+  });
+  const readForm = () => /** @type {Progress} */ (readProgress());
   const confirmation = codeForm(
-    () => readProgress()?.key ?? "",
-    (status, isSignedIn) => goTo({ .../** @type {Progress} */ (readProgress()), status, isSignedIn }),
+    readForm,
+    (result, isSignedIn) => goTo({ key: readForm().key, ...result, isSignedIn }),
     () => goTo(null),
   );
   /** @type {(all: Access["Branch"][], stated: Membership["JoiningFee"]) => Content} */
   function view(all, stated) {
     const progress = readProgress();
-    if (!progress) return step(t("join.title"), t("join.about"), details.view());
+    const haveCode = button(t("mailed_code.have"), () => goTo(sentElsewhere()), { variant: "tertiary" });
+    if (!progress) return step(t("join.title"), t("join.about"), html`${details.view()}${haveCode}`);
     if (progress.status !== "sent")
       return lastStep(progress, all.find((each) => each.code === progress.unit)?.name ?? "", stated);
-    const email = details.sent?.email ?? t("join.your_address");
-    const about = t(details.isUnmailed ? "join.code_not_sent" : "join.code_sent", { email });
-    return step(t("join.code_title"), about, confirmation());
+    const { email, isOverLimit } = progress;
+    if (!email) return step(t("join.code_title"), t("mailed_code.about"), confirmation());
+    if (isOverLimit) return step(t("join.code_title"), t("join.code_not_sent", { email }), confirmation());
+    const about = mail.isStopped ? "" : t("join.code_sent", { email });
+    return step(t("join.code_title"), about, html`${mailNotice(null)}${confirmation()}`);
   }
   return () => part(branches, (all) => part(fee, (stated) => view(all, stated)));
 }

@@ -1,51 +1,80 @@
 /** Signing in with a mailed code. */
 
 import { IS_DEMO } from "../../../api/demo.js";
-import { send } from "../../../api/requests.js";
+import { mail, watchMail } from "../../../api/mail_status.js";
+import { send, Unreachable } from "../../../api/requests.js";
 import { html, nothing } from "../../../lib/lit-html/lit-html.js";
 import { language } from "../../../texts/language.js";
 import { t } from "../../../texts/sign_in/index.js";
-import { notice } from "../shell.js";
-import { choices, goOn, onSubmit, run, showStep } from "./steps.js";
+import { notice, show } from "../shell.js";
+import { choices, goOn, run, showStep } from "./steps.js";
 
 /** @typedef {() => unknown} View */
+
+/** The type `email` would refuse a pasted address, which the service cleans. */
+export const addressField = () => html`<label for="email">${t("code.email")}</label>
+  <input id="email" name="email" required maxlength="254" inputmode="email" autocomplete="email" autocapitalize="none"
+    spellcheck="false">`;
+
+/** Returns the notice if a limit or an outage stops the request. @param {string} email */
+async function ask(email) {
+  try {
+    mail.isStopped = (await send("/access/sign-in/code", { email, language })).is_stopped;
+    return null;
+  } catch (error) {
+    if (!(error instanceof Unreachable)) throw error;
+    const wait = new Intl.RelativeTimeFormat(language);
+    const minutes = Math.max(1, Math.ceil(error.seconds / 60));
+    const when = minutes > 60 ? wait.format(Math.ceil(minutes / 60), "hour") : wait.format(minutes, "minute");
+    return { text: error.isOften ? t("code.limit", { when }) : t("code.not_sent") };
+  }
+}
 
 /** @type {(email: string, back: View) => Promise<void>} */
 export const requestCode = (email, back) =>
   run(
-    async () => {
-      await send("/access/sign-in/code", { email, language });
-      showCodeStep(email, back);
-    },
+    async () => (await ask(email)) ?? showCodeStep(email, back),
     () => t("code.bad_email"),
   );
 
 /**
- * The step survives a reload, since a phone may drop the page while its owner reads mail. The address does not.
- * @param {string | null} email
+ * The step survives a reload, since a phone may drop the page while its owner reads mail.
+ * @param {string | null} email Null if the code was asked for elsewhere.
  * @param {View} back
  */
 export function showCodeStep(email, back) {
-  history.replaceState("code", "");
+  history.replaceState({ email }, "");
   const goBack = () => {
     history.replaceState(null, "");
     showStep(back);
   };
   const sendAgain = () =>
     run(async () => {
-      await send("/access/sign-in/code", { email, language });
+      const refusal = await ask(email ?? "");
       document.querySelector("form")?.reset();
-      return { text: t("code.sent_again"), isGood: true };
+      return refusal ?? (mail.isStopped ? undefined : { text: t("code.sent_again"), isGood: true });
     });
+  const submit = (/** @type {SubmitEvent & {target: HTMLFormElement}} */ event) => {
+    event.preventDefault();
+    const typed = new FormData(event.target);
+    verify({ email: email ?? String(typed.get("email")), code: String(typed.get("code")).replace(/\D/g, "") }, goBack);
+  };
+  const about = () => {
+    if (!email) return html`<p>${t("code.about_earlier")}</p>`;
+    if (mail.isStopped) return html`<p class="notice" role="alert">${t("code.stopped")}</p>`;
+    return html`<p>${t("code.sent", { email })}</p>`;
+  };
   showStep(
     () => html`<section class="card">
-      <h1>${t("code.title")}</h1>
-      <p>${t("code.sent", { email: email ?? t("code.the_address") })}</p>
+      <h1 tabindex="-1">${t("code.title")}</h1>
+      ${about()}
       ${IS_DEMO ? html`<a href="/mailbox" target="_blank">${t("code.mailbox")}</a>` : nothing}
       ${notice()}
-      <form @submit=${onSubmit((code) => verify(code.replace(/\D/g, ""), undefined, goBack))}>
+      <form @submit=${submit}>
+        ${email ? nothing : addressField()}
         <label for="code">${t("code.label")}</label>
-        <input id="code" class="code" required inputmode="numeric" autocomplete="one-time-code" autofocus>
+        <input id="code" name="code" class="code" required inputmode="numeric" autocomplete="one-time-code"
+          ?autofocus=${Boolean(email)}>
         <button class="primary">${t("start.sign_in")}</button>
       </form>
       <div class="others">
@@ -54,18 +83,19 @@ export function showCodeStep(email, back) {
       </div>
     </section>`,
   );
+  if (email) watchMail(() => show({}));
 }
 
-/** @type {(code: string, memberId: string | undefined, goBack: () => void) => Promise<void>} */
-const verify = (code, memberId, goBack) =>
+/** @type {(body: Access["VerifyRequest"], goBack: () => void) => Promise<void>} */
+const verify = (body, goBack) =>
   run(
     async () => {
       /** @type {Access["VerifyResponse"]} */
-      const { is_signed_in, people } = await send("/access/sign-in/code/verify", { code, member_id: memberId });
+      const { is_signed_in, people } = await send("/access/sign-in/code/verify", body);
       if (is_signed_in) return goOn();
       const entries = people.map(({ member_id: id, name }) => ({
         title: name,
-        choose: () => verify(code, id, goBack),
+        choose: () => verify({ ...body, member_id: id }, goBack),
       }));
       showStep(
         () => html`<section class="card">
@@ -75,5 +105,5 @@ const verify = (code, memberId, goBack) =>
         </section>`,
       );
     },
-    (error) => t(error.more.attempts_left === 0 ? "code.spent" : "code.wrong"),
+    (error) => t(error.errors.email ? "code.bad_email" : "code.wrong"),
   );

@@ -43,7 +43,8 @@ async function chooseStep() {
   if (hasSession && (outcome === "account" || !wantsSignIn)) return goOn();
   const demoView = IS_DEMO && (await (await import("./demo.js")).demoWelcome({ site, evening }));
   const view = demoView || (() => welcome({ site, evening }));
-  if (history.state === "code") return showCodeStep(null, view);
+  if (history.state?.email !== undefined) return showCodeStep(history.state.email, view);
+  if (query.has("code")) return showCodeStep(null, view);
   show({ view, notice: outcome && outcome !== "account" ? { text: t(`account.${outcome}`) } : null });
   if (query.has("confirm") && !outcome) run(() => leaveForProvider(isOwnDevice()));
 }

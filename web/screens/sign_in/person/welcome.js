@@ -8,7 +8,7 @@ import { addresses } from "../../../texts/programme.js";
 import { t } from "../../../texts/sign_in/index.js";
 import { openEvening } from "../evening.js";
 import { notice, placeOf } from "../shell.js";
-import { requestCode } from "./code.js";
+import { addressField, requestCode, showCodeStep } from "./code.js";
 import { leaveForProvider } from "./party_account.js";
 import { goOn, isOwnDevice, onSubmit, ownDeviceBox, passkeyButton, run, showStep, wayToSite } from "./steps.js";
 
@@ -59,10 +59,10 @@ function signInCard({ address, has_party_accounts: hasAccounts }, back) {
     ${notice()}${wayToSite(address) ?? forPosts}
     <form class="inline" @submit=${onSubmit((email) => requestCode(email, back))}>
       <div><h2>${t("code.for_members")}</h2><p class="soft">${t("code.about")}</p></div>
-      <label for="email">${t("code.email")}</label>
-      <input id="email" type="email" required maxlength="254" autocomplete="email">
+      ${addressField()}
       <button>${t("code.send")}</button>
     </form>
+    <div class="others"><button class="quiet" @click=${() => showCodeStep(null, back)}>${t("code.have")}</button></div>
   </section>`;
 }
 

@@ -1,0 +1,87 @@
+"""Every mailed code has a place to be typed, and the pages say what stops the mail."""
+
+import re
+from uuid import uuid4
+
+from playwright.sync_api import Browser, Page, expect
+
+from tests.access.client import Member, ok
+from tests.conftest import System
+from tests.support.secret_mail import (
+    address_code_sent_to,
+    code_sent_to,
+    joining_code_sent_to,
+    texts_sent_to,
+)
+from tests.web.conftest import check, new_page
+from tests.web.test_bli_medlem import enter_code, send_details
+from tests.web.test_sign_in import ask_for_code, enter
+
+BRANCH = "2083"
+"""Hedemora."""
+
+
+def link_sent_to(system: System, address: str) -> str:
+    """Return the path of the last link to a page for a code."""
+    return str(re.findall(r"://[^/]+(/\S+\?code)\n", "\n".join(texts_sent_to(system, address)))[-1])
+
+
+def test_links_in_the_mails_take_the_codes(page: Page, embedded: System) -> None:
+    member, email = Member(embedded, BRANCH), f"{uuid4().hex}@example.se"
+    ok(member.use_code())
+    token = member.session()["token"]
+    ok(embedded.call("POST", "membership", "/me/address", {"email": email}, token))
+    address_code, code = address_code_sent_to(embedded, email), member.new_code()
+
+    page.goto(link_sent_to(embedded, member.email))
+    page.get_by_label("E-postadress").fill(f" {member.email}\u200b")
+    check(page)
+    page.get_by_label("Kod").fill(code)
+    page.get_by_role("button", name="Logga in").click()
+    expect(page.locator("h1")).to_contain_text("Hej")
+
+    page.goto(link_sent_to(embedded, email))
+    page.get_by_label("Kod", exact=True).fill(address_code)
+    check(page)
+    page.get_by_role("dialog").get_by_role("button", name="Byt e-postadress").click()
+    page.wait_for_url("/start?next=*")
+    ask_for_code(page, email)
+    enter(page, code_sent_to(embedded, email))
+    expect(page.locator(".facts")).to_contain_text(email)
+
+
+def test_fourth_form_says_the_limit_and_first_code_works_elsewhere(
+    page: Page, browser: Browser, embedded: System
+) -> None:
+    address = f"{uuid4().hex}@example.se"
+    page.goto(f"/bli-medlem/{BRANCH}")
+    for _ in range(3):
+        send_details(page, "Siv Sen", f"{address}\u200b")
+        expect(page.get_by_text("Vi har skickat ett mejl")).to_be_visible()
+        page.get_by_role("button", name="få en ny kod").click()
+    page.reload()
+    send_details(page, "Siv Sen", address)
+    expect(page.get_by_text("så vi skickade inget nytt")).to_be_visible()
+    code = joining_code_sent_to(embedded, address)
+
+    with new_page(browser, embedded) as phone:
+        phone.goto(link_sent_to(embedded, address))
+        phone.get_by_label("E-post").fill(address)
+        check(phone)
+        enter_code(phone, code)
+        expect(phone.get_by_text("Hedemora")).to_be_visible()
+        phone.get_by_role("link", name="Till Min sida").click()
+        expect(phone.locator("h1")).to_have_text("Hej Siv")
+
+
+def test_pages_say_that_mail_is_stopped(page: Page, embedded: System) -> None:
+    page.route("**/mail-status", lambda route: route.fulfill(json={"is_stopped": True}))
+    page.goto("/start")
+    ask_for_code(page, f"{uuid4().hex}@example.se")
+    expect(page.get_by_role("alert")).to_contain_text("Vi kan inte skicka mejl just nu")
+    check(page)
+    page.goto(f"/bli-medlem/{BRANCH}")
+    send_details(page, "Siv Sen", f"{uuid4().hex}@example.se")
+    expect(page.get_by_role("alert")).to_contain_text("Vi kan inte skicka mejl just nu")
+    expect(page.get_by_text("Vi har skickat")).to_have_count(0)
+    check(page)

@@ -1,0 +1,34 @@
+/** Whether an outage stops mailed codes. Every page that waits for a code says so. */
+
+import { send, Unreachable } from "./requests.js";
+
+const INTERVAL_MS = 10_000;
+const CODE_LIFETIME_MS = 30 * 60_000;
+
+export const mail = { isStopped: false };
+let timer = 0;
+
+/**
+ * Keeps `mail` up to date while the page has a field for a code, and calls `redraw` when it changes.
+ * @param {() => void} redraw
+ */
+export function watchMail(redraw) {
+  const until = Date.now() + CODE_LIFETIME_MS;
+  const check = async () => {
+    try {
+      /** @type {Access["MailStatus"]} */
+      const { is_stopped: isStopped } = await send("/access/mail-status");
+      if (isStopped === mail.isStopped) return;
+      mail.isStopped = isStopped;
+      redraw();
+    } catch (error) {
+      if (!(error instanceof Unreachable)) throw error;
+    }
+  };
+  clearInterval(timer);
+  timer = setInterval(
+    () => Date.now() < until && document.querySelector("[autocomplete=one-time-code]") && check(),
+    INTERVAL_MS,
+  );
+  check();
+}

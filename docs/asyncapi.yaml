@@ -378,6 +378,23 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  campaign.seat_released.v1:
+    address: seat_released
+    title: campaign.seat_released.v1
+    description: Exchange `campaign.events`, routing key `seat_released`.
+    messages:
+      event:
+        $ref: '#/components/messages/campaign.seat_released.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: campaign.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   campaign.signup_recorded.v1:
     address: signup_recorded
     title: campaign.signup_recorded.v1
@@ -1432,6 +1449,23 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  training.seat_released.v1:
+    address: seat_released
+    title: training.seat_released.v1
+    description: Exchange `training.events`, routing key `seat_released`.
+    messages:
+      event:
+        $ref: '#/components/messages/training.seat_released.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: training.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   training.session_cancelled.v1:
     address: session_cancelled
     title: training.session_cancelled.v1
@@ -1733,6 +1767,19 @@ operations:
       $ref: '#/channels/campaign.seat_assigned.v1'
     messages:
     - $ref: '#/channels/campaign.seat_assigned.v1/messages/event'
+    tags:
+    - name: campaign
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  campaign.publishes.campaign.seat_released.v1:
+    action: send
+    channel:
+      $ref: '#/channels/campaign.seat_released.v1'
+    messages:
+    - $ref: '#/channels/campaign.seat_released.v1/messages/event'
     tags:
     - name: campaign
     bindings:
@@ -2546,6 +2593,19 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  training.publishes.training.seat_released.v1:
+    action: send
+    channel:
+      $ref: '#/channels/training.seat_released.v1'
+    messages:
+    - $ref: '#/channels/training.seat_released.v1/messages/event'
+    tags:
+    - name: training
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   training.publishes.training.session_cancelled.v1:
     action: send
     channel:
@@ -2652,7 +2712,7 @@ operations:
     - $ref: '#/channels/campaign.activity_cancelled.v1/messages/event'
     tags:
     - name: mail
-    description: Reads `activity_id`.
+    description: Reads `activity_id`, `activity_ids`.
   metrics.count_activities.campaign.activity_cancelled.v1:
     action: receive
     channel:
@@ -2688,7 +2748,7 @@ operations:
     - $ref: '#/channels/campaign.activity_moved.v1/messages/event'
     tags:
     - name: mail
-    description: Reads `activity_id`.
+    description: Reads `activity_id`, `activity_ids`.
   membership.take_back_activities.campaign.activity_reopened.v1:
     action: receive
     channel:
@@ -2796,7 +2856,16 @@ operations:
     - $ref: '#/channels/campaign.seat_assigned.v1/messages/event'
     tags:
     - name: mail
-    description: Reads `activity_id`, `member_id`, `prospect_id`.
+    description: Reads `activity_id`, `activity_ids`, `member_id`, `prospect_id`.
+  mail.confirm_signups.campaign.seat_released.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/campaign.seat_released.v1'
+    messages:
+    - $ref: '#/channels/campaign.seat_released.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `activity_id`, `activity_ids`, `member_id`, `prospect_id`, `seat_changes`.
   mail.confirm_signups.campaign.signup_recorded.v1:
     action: receive
     channel:
@@ -2805,7 +2874,7 @@ operations:
     - $ref: '#/channels/campaign.signup_recorded.v1/messages/event'
     tags:
     - name: mail
-    description: Reads `activity_id`, `member_id`, `prospect_id`, `waiting`.
+    description: Reads `activity_id`, `activity_ids`, `member_id`, `prospect_id`, `waiting`.
   membership.add_topics.campaign.topic_added.v1:
     action: receive
     channel:
@@ -3408,7 +3477,7 @@ operations:
     - $ref: '#/channels/membership.prospect_signed_up.v1/messages/event'
     tags:
     - name: campaign
-    description: Reads `activity_id`, `signup_id`, `prospect_id`.
+    description: Reads `activity_id`, `signup_id`, `prospect_id`, `series`.
   campaign.withdraw_public_signups.membership.prospect_signup_withdrawn.v1:
     action: receive
     channel:
@@ -3766,6 +3835,15 @@ operations:
     tags:
     - name: mail
     description: Reads `session_id`, `member_id`.
+  mail.confirm_enrolments.training.seat_released.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/training.seat_released.v1'
+    messages:
+    - $ref: '#/channels/training.seat_released.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `session_id`, `member_id`, `seat_changes`.
   mail.announce_cancelled_sessions.training.session_cancelled.v1:
     action: receive
     channel:
@@ -3973,6 +4051,9 @@ components:
           traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             activity_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            activity_ids:
+            - 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            - ffffffff-ffff-ffff-ffff-ffffffffffff
             unit: '1280'
             kind: theme_meeting
             mode: physical
@@ -4060,6 +4141,9 @@ components:
           traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             activity_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            activity_ids:
+            - 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            - ffffffff-ffff-ffff-ffff-ffffffffffff
             version: 1
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
@@ -4609,9 +4693,54 @@ components:
           traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             activity_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            activity_ids:
+            - 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            - ffffffff-ffff-ffff-ffff-ffffffffffff
             signup_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    campaign.seat_released.v1:
+      name: campaign.seat_released.v1
+      title: seat_released
+      summary: A member or a prospect lost their seat in an upcoming activity, and was not erased.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /campaign
+            type:
+              const: campaign.seat_released.v1
+            dataschema:
+              const: urn:samtal:campaign.seat_released.v1
+            data:
+              $ref: '#/components/schemas/campaign.seat_released.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /campaign
+          type: campaign.seat_released.v1
+          subject: activity/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:campaign.seat_released.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            activity_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            activity_ids:
+            - 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            - ffffffff-ffff-ffff-ffff-ffffffffffff
+            signup_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            seat_changes: 0
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     campaign.signup_recorded.v1:
@@ -4647,6 +4776,9 @@ components:
           traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             activity_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            activity_ids:
+            - 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            - ffffffff-ffff-ffff-ffff-ffffffffffff
             signup_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
@@ -6121,6 +6253,7 @@ components:
             prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             activity_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             signup_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            series: false
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.prospect_signup_withdrawn.v1:
@@ -7047,6 +7180,44 @@ components:
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    training.seat_released.v1:
+      name: training.seat_released.v1
+      title: seat_released
+      summary: A member lost their seat in an upcoming course session, and was not erased.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /training
+            type:
+              const: training.seat_released.v1
+            dataschema:
+              const: urn:samtal:training.seat_released.v1
+            data:
+              $ref: '#/components/schemas/training.seat_released.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /training
+          type: training.seat_released.v1
+          subject: session/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:training.seat_released.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            session_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            enrolment_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            seat_changes: 0
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     training.session_cancelled.v1:
       name: training.session_cancelled.v1
       title: session_cancelled
@@ -7329,6 +7500,11 @@ components:
         activity_id:
           type: string
           format: uuid
+        activity_ids:
+          type: array
+          items:
+            type: string
+            format: uuid
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
@@ -7460,6 +7636,11 @@ components:
         activity_id:
           type: string
           format: uuid
+        activity_ids:
+          type: array
+          items:
+            type: string
+            format: uuid
         version:
           type: integer
           minimum: 1
@@ -8046,6 +8227,11 @@ components:
         activity_id:
           type: string
           format: uuid
+        activity_ids:
+          type: array
+          items:
+            type: string
+            format: uuid
         signup_id:
           type: string
           format: uuid
@@ -8058,6 +8244,38 @@ components:
       required:
       - activity_id
       - signup_id
+    campaign.seat_released.v1:
+      title: campaign.seat_released.v1
+      description: A member or a prospect lost their seat in an upcoming activity, and was not erased.
+        `seat_changes` counts the events about the activity's sign-ups, including this one.
+      x-subject: activity/{activity_id}
+      type: object
+      properties:
+        activity_id:
+          type: string
+          format: uuid
+        activity_ids:
+          type: array
+          items:
+            type: string
+            format: uuid
+        signup_id:
+          type: string
+          format: uuid
+        member_id:
+          type: string
+          format: uuid
+        prospect_id:
+          type: string
+          format: uuid
+        seat_changes:
+          type: integer
+          minimum: 0
+          maximum: 9007199254740991
+      required:
+      - activity_id
+      - signup_id
+      - seat_changes
     campaign.signup_recorded.v1:
       title: campaign.signup_recorded.v1
       description: A member or a prospect signed up, or got a sign-up back because a leave was voided.
@@ -8068,6 +8286,11 @@ components:
         activity_id:
           type: string
           format: uuid
+        activity_ids:
+          type: array
+          items:
+            type: string
+            format: uuid
         signup_id:
           type: string
           format: uuid
@@ -9407,6 +9630,7 @@ components:
       title: membership.prospect_signed_up.v1
       description: A person signed up for an activity on the public page. The sign-up is unverified. If
         a prospect signs up for the same activity twice, the later sign-up has the greater `signup_id`.
+        `series` is true if the sign-up includes the later dates, and left out otherwise.
       x-subject: prospect/{prospect_id}
       type: object
       properties:
@@ -9419,6 +9643,8 @@ components:
         signup_id:
           type: string
           format: uuid
+        series:
+          type: boolean
       required:
       - prospect_id
       - activity_id
@@ -10429,6 +10655,31 @@ components:
       - session_id
       - enrolment_id
       - member_id
+    training.seat_released.v1:
+      title: training.seat_released.v1
+      description: A member lost their seat in an upcoming course session, and was not erased. `seat_changes`
+        is higher in each such event of the session.
+      x-subject: session/{session_id}
+      type: object
+      properties:
+        session_id:
+          type: string
+          format: uuid
+        enrolment_id:
+          type: string
+          format: uuid
+        member_id:
+          type: string
+          format: uuid
+        seat_changes:
+          type: integer
+          minimum: 0
+          maximum: 9007199254740991
+      required:
+      - session_id
+      - enrolment_id
+      - member_id
+      - seat_changes
     training.session_cancelled.v1:
       title: training.session_cancelled.v1
       description: A course session was cancelled.

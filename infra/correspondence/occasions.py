@@ -15,11 +15,19 @@ class OccasionRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
+class SeriesDate:
+    starts_at: datetime
+    ends_at: datetime
+    mode: Literal["physical", "remote", "hybrid"]
+    place: Annotated[str | None, Text(high=500)]
+
+
+@dataclass(frozen=True, kw_only=True)
 class OccasionDetails:
     """An activity or a course session as it is now. `uid` and `version` are for calendars.
 
     A session without times has only `starts_on`. A course that is always open has no day either.
-    `is_over` is also true for an activity that was held.
+    `is_over` is also true for an activity that was held. `later_dates` is the rest of a series.
     """
 
     id: UUID
@@ -38,6 +46,7 @@ class OccasionDetails:
     is_cancelled: bool
     is_over: bool
     board_only: bool = False
+    later_dates: list[SeriesDate] = field(default_factory=list)
 
 
 @dataclass(frozen=True, kw_only=True)

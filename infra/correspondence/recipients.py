@@ -83,13 +83,15 @@ class RecipientsRequest:
     """`person_ids` are members or prospects. Members see `purpose` in their access log.
 
     With `despite_bounce`, an address that has bounced is returned too. With `despite_leave`, so
-    is that of a member who has left. Replies go to `sending_unit`, or else to each person's unit.
+    is that of a member who has left, but that of one who has died only with `despite_death`.
+    Replies go to `sending_unit`, or else to each person's unit.
     """
 
     person_ids: Ids
     purpose: str
     despite_bounce: bool = False
     despite_leave: bool = False
+    despite_death: bool = False
     sending_unit: UnitCode | None = None
 
 

@@ -129,17 +129,19 @@ def is_merge_void(session: Session, member_id: UUID, revision: int) -> bool:
     return member is not None and member.revision > revision
 
 
-def void_merge(session: Session, member_id: UUID, revision: int) -> None:
+def void_merge(session: Session, member_id: UUID, revision: int) -> bool:
     """Undo a merge, so that the member's id no longer resolves to the surviving member.
 
     Records that were moved to the surviving member are not moved back. Answers to consultations
-    and proposals are secret, so they never moved.
+    and proposals are secret, so they never moved. Returns False if the event is outdated.
     """
     advisory_lock(session, MERGES_LOCK_ID)
     member = session.get(FormerMember, member_id, populate_existing=True)
-    if member is None or (member.into_id is not None and member.revision < revision):
-        row = {"member_id": member_id, "into_id": member_id, "revision": revision}
-        upsert_all(session, FormerMember, [row], "into_id", "revision")
+    if member is not None and (member.into_id is None or member.revision >= revision):
+        return False
+    row = {"member_id": member_id, "into_id": member_id, "revision": revision}
+    upsert_all(session, FormerMember, [row], "into_id", "revision")
+    return True
 
 
 def lock_merges(session: Session) -> None:

@@ -79,6 +79,7 @@ class Lookups:
         *,
         despite_bounce: bool = False,
         despite_leave: bool = False,
+        despite_death: bool = False,
         sending_unit: str | None = None,
     ) -> RecipientsResponse:
         request = RecipientsRequest(
@@ -86,6 +87,7 @@ class Lookups:
             purpose=purpose,
             despite_bounce=despite_bounce,
             despite_leave=despite_leave,
+            despite_death=despite_death,
             sending_unit=sending_unit,
         )
         return self._call("membership", "get_recipients", request, RecipientsResponse)

@@ -85,7 +85,8 @@ CONVERSATION: Body = {
     "campaign_id?": "id",
 }
 ATTENDANCE: Body = {"activity_id": "id", "member_id": "id", "unit": "unit", "held_on": "day"}
-SIGNUP: Body = {"activity_id": "id", "signup_id": "id", "member_id?": "id", "prospect_id?": "id"}
+ANNOUNCED: Body = {"activity_id": "id", "activity_ids?": list}
+SIGNUP: Body = {**ANNOUNCED, "signup_id": "id", "member_id?": "id", "prospect_id?": "id"}
 ENROLMENT: Body = {"session_id": "id", "enrolment_id": "id", "member_id": "id"}
 MAILED_OFFER: Body = {"offer_id": "id", "member_id": "id", "session_id": "id", "offered_on": "day"}
 ACTIVITY: Body = {
@@ -227,6 +228,7 @@ EVENTS: dict[str, Body] = {
     "membership.prospect_erased.v1": {"prospect_id": "id"},
     "membership.prospect_linked.v1": {"prospect_id": "id", "member_id": "id"},
     "membership.prospect_signed_up.v1": {
+        "series?": bool,
         "prospect_id": "id",
         "activity_id": "id",
         "signup_id": "id",
@@ -301,10 +303,11 @@ EVENTS: dict[str, Body] = {
     "campaign.activity_planned.v1": ACTIVITY,
     "campaign.activity_held.v1": {**ACTIVITY, "corrected?": bool},
     "campaign.activity_reopened.v1": ACTIVITY,
-    "campaign.activity_cancelled.v1": ACTIVITY,
-    "campaign.activity_moved.v1": {"activity_id": "id", "version": int},
+    "campaign.activity_cancelled.v1": {**ACTIVITY, **ANNOUNCED},
+    "campaign.activity_moved.v1": {**ANNOUNCED, "version": int},
     "campaign.signup_recorded.v1": {**SIGNUP, "waiting": bool},
     "campaign.seat_assigned.v1": SIGNUP,
+    "campaign.seat_released.v1": {**SIGNUP, "seat_changes": int},
     "campaign.activity_attended.v1": ATTENDANCE,
     "campaign.attendance_voided.v1": ATTENDANCE,
     "campaign.area_assigned.v1": {**AREA, "until": "instant"},
@@ -326,6 +329,7 @@ EVENTS: dict[str, Body] = {
     "training.obligation_moved.v1": OBLIGATION,
     "training.enrolment_recorded.v1": {**ENROLMENT, "waiting": bool},
     "training.seat_assigned.v1": ENROLMENT,
+    "training.seat_released.v1": {**ENROLMENT, "seat_changes": int},
     "training.session_moved.v1": {"session_id": "id", "version": int},
     "training.session_cancelled.v1": {"session_id": "id", "version": int},
     "training.course_completed.v1": COMPLETION,

@@ -100,6 +100,7 @@ class FakeLookups:
         purpose: str,
         despite_bounce: bool,
         despite_leave: bool,
+        despite_death: bool,
         sending_unit: str | None,
     ) -> RecipientsResponse:
         if self.is_down:

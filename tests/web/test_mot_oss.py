@@ -14,15 +14,18 @@ from tests.conftest import System
 from tests.support.process import eventually
 from tests.web.conftest import check
 
-BODEN, LULEA, KALIX, PAJALA, HAPARANDA = "2582", "2580", "2514", "2521", "2583"
+BODEN, LULEA, KALIX, PAJALA, HAPARANDA, KIRUNA = "2582", "2580", "2514", "2521", "2583", "2584"
 """Branches of Norrbotten. No other test plans meetings there."""
 
 
-def plan_meeting(system: System, unit: str, title: str, place: str = "Biblioteket") -> str:
+def plan_meeting(
+    system: System, unit: str, title: str, place: str = "Biblioteket", **series: Any
+) -> str:
     tomorrow = today() + timedelta(days=1)
     times = {"starts_at": f"{tomorrow}T17:00:00Z", "ends_at": f"{tomorrow}T19:00:00Z"}
     meeting = {"unit": unit, "kind": "theme_meeting", "title": title, "mode": "physical"}
-    response = system.call("POST", "campaign", "/activities", {**meeting, **times, "place": place})
+    path = "/activities/series" if series else "/activities"
+    response = system.call("POST", "campaign", path, {**meeting, **times, "place": place, **series})
     assert response.ok, response.text
     return str(response.json()["id"])
 
@@ -165,3 +168,15 @@ def test_guest_withdraws_with_the_link_in_the_confirmation(page: Page, embedded:
     page.get_by_role("button", name="Avanmäl mig").click()
     expect(page.locator("h1")).to_have_text("Du är avanmäld")
     assert statuses() == ["cancelled"]
+
+
+def test_visitor_signs_up_for_a_series(page: Page, embedded: System) -> None:
+    first = plan_meeting(embedded, KIRUNA, "Studiecirkel", every="week", count=3)
+    page.goto(f"/mot-oss/{KIRUNA}")
+    send(page, "Alla 3 gånger: Studiecirkel")
+    rows = page.get_by_role("listitem").filter(has_text="Studiecirkel")
+    expect(rows.filter(has_text="Anmäld")).to_have_count(3)
+    check(page)
+    embedded.settle()
+    dates = embedded.call("GET", "campaign", f"/activities?series_id={first}").json()["items"]
+    assert [each["signed_up_prospects"] for each in dates] == [1, 1, 1]

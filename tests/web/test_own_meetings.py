@@ -96,3 +96,25 @@ def test_member_reports_conversations_and_joins_an_evening(
     expect(page.locator("h1")).to_have_text("1 samtal i dag")
     expect(page.get_by_text("Allt är skickat", exact=True)).to_be_visible()
     assert conversations(embedded) == before + 1
+
+
+def test_member_signs_up_for_a_series_and_withdraws(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, "member", BRANCH)
+    embedded.settle()
+    start = now() + timedelta(hours=1)
+    times = {"starts_at": rfc3339(start), "ends_at": rfc3339(start + timedelta(hours=2))}
+    body = {"unit": BRANCH, "kind": "theme_meeting", "title": "Läsecirkel", "mode": "physical"}
+    body |= {"place": "Ugglan", "every": "week", "count": 3, **times}
+    ok(embedded.call("POST", "campaign", "/activities/series", body))
+    page.goto("/me/calendar")
+    wait_until_loaded(page)
+    for button in page.get_by_role("button", name=re.compile(r"Visa alla \d+$")).all()[:1]:
+        button.click()
+    rows = page.get_by_role("listitem").filter(has_text="Läsecirkel")
+    check(page)
+    rows.get_by_role("button", name="Alla 3 gånger").click()
+    expect(rows.filter(has_text="Anmäld")).to_have_count(3)
+    rows.nth(1).get_by_role("button", name="Avanmäl").click()
+    page.get_by_role("button", name="Det här och de följande").click()
+    expect(rows.filter(has_text="Anmäld")).to_have_count(1)
+    expect(rows.nth(1).get_by_role("button", name="Alla 2 gånger")).to_be_visible()

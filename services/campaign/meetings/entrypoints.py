@@ -51,10 +51,15 @@ from services.campaign.meetings.attendance import (
     record_attendance,
     void_attendance,
 )
-from services.campaign.meetings.guest_links import GuestKeyRequest, GuestSignup
+from services.campaign.meetings.guest_links import (
+    GuestKeyRequest,
+    GuestSignup,
+    GuestWithdrawalRequest,
+)
 from services.campaign.meetings.kinds import ActivityKindRequest, add_kind, find_faults, list_kinds
 from services.campaign.meetings.models import Activity, ActivityKind, Signup
 from services.campaign.meetings.own_meetings import (
+    OwnCancelRequest,
     OwnMeeting,
     OwnSignup,
     OwnSignupRequest,
@@ -417,11 +422,11 @@ class MeetingEntrypoints(Service):
         checks_itself=("signup_id",),
     )
     def cancel_own_signup(
-        self, session: Session, signup_id: UUID, body: SignupCancelRequest
+        self, session: Session, signup_id: UUID, body: OwnCancelRequest
     ) -> Signup:
         """Cancel the caller's sign-up. The seat goes to the first person on the waiting list."""
         member = signed_in_member(session, self.caller)
-        return own_meetings.cancel_signup(session, member, signup_id)
+        return own_meetings.cancel_signup(session, member, signup_id, series=body.series)
 
     @route("POST", "/guest-signups/lookup", None, writes=False)
     def get_guest_signup(self, session: Session, body: GuestKeyRequest) -> GuestSignup:
@@ -429,16 +434,19 @@ class MeetingEntrypoints(Service):
         return guest_links.get_guest_signup(session, self._guest_cipher(), body.key)
 
     @route("POST", "/guest-signups/withdraw", None)
-    def withdraw_guest_signup(self, session: Session, body: GuestKeyRequest) -> GuestSignup:
+    def withdraw_guest_signup(self, session: Session, body: GuestWithdrawalRequest) -> GuestSignup:
         """Cancel a guest's sign-up. The seat goes to the first person on the waiting list."""
-        return guest_links.withdraw_guest_signup(session, self._guest_cipher(), body.key)
+        return guest_links.withdraw_guest_signup(
+            session, self._guest_cipher(), body.key, series=body.series
+        )
 
     @internal("campaign:mail")
     def internal_get_occasion(self, body: OccasionRequest) -> OccasionDetails:
         """Get an activity as it is now."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
-            return mail_lookups.details_of(get_row(session, Activity, body.id))
+            activity = get_row(session, Activity, body.id)
+            return mail_lookups.details_of(activity, mail_lookups.later_dates(session, activity))
 
     @internal("campaign:mail")
     def internal_list_participants(self, body: OccasionRequest) -> Participants:
@@ -481,6 +489,7 @@ class MeetingEntrypoints(Service):
                 activity_id=data.activity_id,
                 signup_id=data.signup_id,
                 prospect_id=data.prospect_id,
+                series=data.series,
             )
 
     @subscribe("membership.prospect_signup_withdrawn.v1")

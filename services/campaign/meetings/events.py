@@ -29,6 +29,13 @@ Guests = Annotated[int, Count(0, MAX_GUESTS)]
 
 
 @dataclass(frozen=True, kw_only=True)
+class AnnouncedFact(CampaignFact):
+    activity_id: UUID
+    activity_ids: list[UUID] | None = None
+    """The dates of a series that got this event from one change. Dates with a seat come first."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class ActivityFact(CampaignFact):
     activity_id: UUID
     unit: UnitCode
@@ -69,21 +76,19 @@ class ActivityReopened(ActivityFact, subject="activity/{activity_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ActivityCancelled(ActivityFact, subject="activity/{activity_id}"):
+class ActivityCancelled(ActivityFact, AnnouncedFact, subject="activity/{activity_id}"):
     """An activity was cancelled."""
 
 
 @dataclass(frozen=True, kw_only=True)
-class ActivityMoved(CampaignFact, subject="activity/{activity_id}"):
+class ActivityMoved(AnnouncedFact, subject="activity/{activity_id}"):
     """An activity got another time, place, link or mode, or was restored after a cancellation."""
 
-    activity_id: UUID
     version: Version
 
 
 @dataclass(frozen=True, kw_only=True)
-class SignupFact(CampaignFact):
-    activity_id: UUID
+class SignupFact(AnnouncedFact):
     signup_id: UUID
     member_id: UUID | None = None
     prospect_id: UUID | None = None
@@ -102,6 +107,16 @@ class SignupRecorded(SignupFact, subject="activity/{activity_id}"):
 @dataclass(frozen=True, kw_only=True)
 class SeatAssigned(SignupFact, subject="activity/{activity_id}"):
     """A member or a prospect on the waiting list got a seat."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class SeatReleased(SignupFact, subject="activity/{activity_id}"):
+    """A member or a prospect lost their seat in an upcoming activity, and was not erased.
+
+    `seat_changes` counts the events about the activity's sign-ups, including this one.
+    """
+
+    seat_changes: int
 
 
 @dataclass(frozen=True, kw_only=True)

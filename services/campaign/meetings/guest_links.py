@@ -18,8 +18,9 @@ from infra.security.encryption import Cipher
 from infra.texts import ADDRESSES
 from infra.validation.fields import Text
 from infra.validation.schema import from_attributes
+from services.campaign.meetings.announcements import one_change
 from services.campaign.meetings.models import Activity, Signup
-from services.campaign.meetings.queries import get_activity
+from services.campaign.meetings.queries import get_activity, lock_later_dates
 from services.campaign.meetings.signups import cancel_signup
 
 WRONG_KEY = "`key` is wrong or too old. Use the whole link of your latest message."
@@ -31,14 +32,22 @@ class GuestKeyRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
+class GuestWithdrawalRequest(GuestKeyRequest):
+    """`series` includes the sign-ups for the later dates."""
+
+    series: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
 class GuestSignup:
-    """`is_over` is also true for a cancelled activity."""
+    """`is_over` is also true for a cancelled activity. `later_dates` counts the later sign-ups."""
 
     title: str
     starts_at: datetime
     all_day: bool
     is_over: bool
     is_withdrawn: bool
+    later_dates: int
 
 
 def create_guest_paths(session: Session, cipher: Cipher, activity: Activity) -> dict[str, str]:
@@ -57,20 +66,44 @@ def create_guest_paths(session: Session, cipher: Cipher, activity: Activity) -> 
 
 def get_guest_signup(session: Session, cipher: Cipher, key: str) -> GuestSignup:
     signup = _find_signup(session, cipher, key)
-    return _describe(get_activity(session, signup.activity_id), signup)
+    return _describe(session, get_activity(session, signup.activity_id), signup)
 
 
-def withdraw_guest_signup(session: Session, cipher: Cipher, key: str) -> GuestSignup:
+def withdraw_guest_signup(
+    session: Session, cipher: Cipher, key: str, *, series: bool = False
+) -> GuestSignup:
     """Cancel the key's sign-up. A repeat changes nothing."""
     signup = _find_signup(session, cipher, key)
-    activity = get_activity(session, signup.activity_id, lock=True)
+    activity = get_activity(session, signup.activity_id)
+    lock_later_dates(session, activity)
     session.refresh(signup)
+    dates = _later_signups(session, activity, signup) if series else []
     if signup.status != "cancelled":
         if activity.ends_at <= clock.now():
             raise Conflict("The meeting is over. There is nothing to withdraw from.")
-        cancel_signup(session, activity, signup.id)
-        signup.cancelled_by_guest = True
-    return _describe(activity, signup)
+        dates.insert(0, (activity, signup))
+    with one_change(session):
+        for each, own in dates:
+            cancel_signup(session, each, own.id)
+            own.cancelled_by_guest = True
+    return _describe(session, activity, signup)
+
+
+def _later_signups(
+    session: Session, activity: Activity, signup: Signup
+) -> list[tuple[Activity, Signup]]:
+    """Return the guest's sign-ups for the later dates of the series that are still to come."""
+    if activity.series_id is None or signup.prospect_id is None:
+        return []
+    query = select(Activity, Signup).join(Signup).order_by(Activity.starts_at)
+    query = query.where(
+        Activity.series_id == activity.series_id,
+        Activity.starts_at > max(activity.starts_at, clock.now()),
+        Activity.status == "planned",
+        Signup.prospect_id == signup.prospect_id,
+        Signup.status != "cancelled",
+    )
+    return [(each, own) for each, own in session.execute(query)]
 
 
 def _find_signup(session: Session, cipher: Cipher, key: str) -> Signup:
@@ -83,7 +116,13 @@ def _find_signup(session: Session, cipher: Cipher, key: str) -> Signup:
     return signup
 
 
-def _describe(activity: Activity, signup: Signup) -> GuestSignup:
+def _describe(session: Session, activity: Activity, signup: Signup) -> GuestSignup:
     is_over = activity.status != "planned" or activity.ends_at <= clock.now()
     is_withdrawn = signup.status == "cancelled"
-    return from_attributes(GuestSignup, activity, is_over=is_over, is_withdrawn=is_withdrawn)
+    return from_attributes(
+        GuestSignup,
+        activity,
+        is_over=is_over,
+        is_withdrawn=is_withdrawn,
+        later_dates=len(_later_signups(session, activity, signup)),
+    )

@@ -1,5 +1,6 @@
 """Answers the mail service's questions about activities."""
 
+from collections.abc import Sequence
 from datetime import date
 from uuid import UUID
 
@@ -7,33 +8,51 @@ from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.correspondence.occasions import OccasionDetails, Participants
+from infra.correspondence.occasions import OccasionDetails, Participants, SeriesDate
 from infra.correspondence.weeks import Calendar, Calendars
 from infra.database.queries import is_within
 from infra.organisation.tree import Tree
 from infra.validation.schema import from_attributes
-from services.campaign.meetings.boards import is_hidden_from_member
 from services.campaign.meetings.models import Activity, Signup
+from services.campaign.meetings.signups import is_participant
 
 
-def details_of(activity: Activity) -> OccasionDetails:
+def details_of(activity: Activity, later: Sequence[Activity] = ()) -> OccasionDetails:
     return from_attributes(
         OccasionDetails,
         activity,
         uid=activity.calendar_uid,
+        version=activity.version + activity.seat_changes,
+        later_dates=[from_attributes(SeriesDate, each) for each in later],
         starts_on=clock.day_of(activity.starts_at),
         is_cancelled=activity.status == "cancelled",
         is_over=activity.status == "held" or activity.ends_at <= clock.now(),
     )
 
 
+def later_dates(session: Session, activity: Activity) -> Sequence[Activity]:
+    """Return the later dates of the series that an invitation to this one can name."""
+    if activity.series_id is None:
+        return []
+    query = select(Activity).where(
+        Activity.series_id == activity.series_id,
+        Activity.starts_at > activity.starts_at,
+        Activity.status == "planned",
+        Activity.unit == activity.unit,
+        Activity.open.in_({True, activity.open}),
+    )
+    return session.scalars(query.order_by(Activity.starts_at)).all()
+
+
 def participants_of(session: Session, activity: Activity) -> Participants:
     ids: dict[str, list[UUID]] = {"signed_up": [], "waiting": []}
-    query = select(Signup).where(Signup.activity_id == activity.id, Signup.status.in_(ids))
-    for signup in session.scalars(query.order_by(Signup.number)):
+    is_cancelled = activity.status == "cancelled"
+    status = Signup.status_at_cancellation if is_cancelled else Signup.status
+    query = select(Signup, status).where(Signup.activity_id == activity.id, status.in_(ids))
+    for signup, last_status in session.execute(query.order_by(Signup.number)).all():
         person_id = signup.member_id or signup.prospect_id
-        if person_id and not is_hidden_from_member(session, activity, person_id):
-            ids[signup.status].append(person_id)
+        if person_id and (is_cancelled or is_participant(session, activity, signup)):
+            ids[str(last_status)].append(person_id)
     return Participants(seated=ids["signed_up"], waiting=ids["waiting"])
 
 

@@ -42,6 +42,9 @@ class Activity(Replayable):
 
     The fields `grade`, `worked` and `improve` hold the unit's evaluation. `version` increases with
     each change. `digest` is a hash of the create request, used to detect replays.
+
+    `seat_changes` counts the events about sign-ups. Mail adds it to `version`, so that a calendar
+    accepts the cancellation of a seat, and then a new sign-up.
     """
 
     __tablename__ = "activity"
@@ -79,6 +82,7 @@ class Activity(Replayable):
     worked: Mapped[str | None] = mapped_column(String(1000))
     improve: Mapped[str | None] = mapped_column(String(1000))
     version: Mapped[int]
+    seat_changes: Mapped[int] = mapped_column(server_default="0")
     digest: Mapped[bytes] = mapped_column(LargeBinary)
 
     @classmethod
@@ -159,6 +163,11 @@ class Signup(Replayable):
     `cancelled_by_leave` marks a sign-up that was cancelled because the member left the party. The
     sign-up is restored if that departure is voided. `cancelled_by_guest` marks one that a guest
     withdrew from their mail. The public page can make it again, and then sends the same id.
+
+    `status_at_cancellation` says who must be told that the activity is cancelled. `merged_from` is
+    the member who had the seat before a merge, and must be told if the merge is voided.
+
+    A public sign-up for a series has one row per date. `first_signup_id` names the first row.
     """
 
     __tablename__ = "signup"
@@ -173,6 +182,9 @@ class Signup(Replayable):
     public: Mapped[bool] = mapped_column(server_default=false())
     cancelled_by_leave: Mapped[bool] = mapped_column(server_default=false())
     cancelled_by_guest: Mapped[bool] = mapped_column(server_default=false())
+    status_at_cancellation: Mapped[str | None] = mapped_column(String(20))
+    merged_from: Mapped[UUID | None]
+    first_signup_id: Mapped[UUID | None]
 
     def needs_place(self, mode: str) -> bool:
         """Return whether the sign-up takes a seat. Remote sign-ups to hybrid activities do not."""

@@ -17,10 +17,11 @@ from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.known_members import SignedInMember
 from services.campaign.meetings import signups
+from services.campaign.meetings.announcements import one_change
 from services.campaign.meetings.boards import boards_of_member, is_seen_from
 from services.campaign.meetings.events import MODES
 from services.campaign.meetings.models import Activity, Signup
-from services.campaign.meetings.queries import get_activity
+from services.campaign.meetings.queries import get_activity, lock_later_dates
 from services.campaign.meetings.schemas import Organiser
 from services.campaign.meetings.signups import SIGNUP_STATUSES, SignupRequest, free_places
 
@@ -29,10 +30,18 @@ NO_MEETING = "There is no such meeting for you. Choose one from your list."
 
 @dataclass(frozen=True, kw_only=True)
 class OwnSignupRequest:
-    """`remote` is for hybrid activities only."""
+    """`remote` is for hybrid activities only. `series` includes the later dates."""
 
     activity_id: UUID
     remote: bool | None = None
+    series: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnCancelRequest:
+    """`series` includes the sign-ups for the later dates."""
+
+    series: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -51,6 +60,7 @@ class OwnMeeting:
     """
 
     id: UUID
+    series_id: UUID | None
     title: str
     description: Annotated[str | None, Text(high=5000)]
     mode: Annotated[str, Word(*MODES)]
@@ -73,28 +83,57 @@ def sign_up(
     units = tree.path(member.require_unit())
     if session.get(Activity, request.activity_id) is None:
         raise NotFound(NO_MEETING)
-    activity = get_activity(session, request.activity_id, lock=True)
-    is_invited = member.confirmed_at is not None and activity.unit in units
-    if activity.board_only:
-        is_invited = activity.unit in boards_of_member(session, member.id)
-    if not activity.open and not is_invited:
+    first, *later = _lock_dates(session, request.activity_id, series=request.series)
+    is_invited = member.confirmed_at is not None and first.unit in units
+    if first.board_only:
+        is_invited = first.unit in boards_of_member(session, member.id)
+    if not first.open and not is_invited:
         raise NotFound(NO_MEETING)
-    earlier = select(Signup).where(Signup.activity_id == activity.id, is_own(member.id))
-    if signup := session.scalars(earlier).first():
+    with one_change(session):
+        signup = _sign_up_once(session, first, member.id, request.remote)
+        for activity in later:
+            if activity.open or is_invited:
+                remote = signup.remote if first.mode == activity.mode == "hybrid" else None
+                _sign_up_once(session, activity, member.id, remote)
+    return signup
+
+
+def _lock_dates(session: Session, activity_id: UUID, *, series: bool) -> list[Activity]:
+    """Lock and return the activity, and with `series` its later dates that are not over."""
+    later = lock_later_dates(session, get_activity(session, activity_id)) if series else []
+    first = get_activity(session, activity_id, lock=True)
+    return [first, *(each for each in later if each.ends_at > clock.now())]
+
+
+def _sign_up_once(
+    session: Session, activity: Activity, member_id: UUID, remote: bool | None
+) -> Signup:
+    if signup := _find_signup(session, activity, member_id):
         return signup
-    own_request = SignupRequest(member_id=member.id, remote=request.remote)
-    return signups.sign_up(session, activity, own_request)[0]
+    return signups.sign_up(session, activity, SignupRequest(member_id=member_id, remote=remote))[0]
 
 
-def cancel_signup(session: Session, member: SignedInMember, signup_id: UUID) -> Signup:
+def _find_signup(session: Session, activity: Activity, member_id: UUID) -> Signup | None:
+    query = select(Signup).where(Signup.activity_id == activity.id, is_own(member_id))
+    return session.scalars(query).first()
+
+
+def cancel_signup(
+    session: Session, member: SignedInMember, signup_id: UUID, *, series: bool = False
+) -> Signup:
     own = select(Signup.activity_id).filter_by(id=signup_id, member_id=member.id)
     activity_id = session.scalar(own)
     if activity_id is None:
         raise NotFound("You have no such sign-up. Choose one from your list.")
-    activity = get_activity(session, activity_id, lock=True)
-    if activity.ends_at <= clock.now():
+    first, *later = _lock_dates(session, activity_id, series=series)
+    if first.ends_at <= clock.now():
         raise Conflict("The meeting is over. Ask its organiser to correct the participants.")
-    return signups.cancel_signup(session, activity, signup_id)
+    with one_change(session):
+        cancelled = signups.cancel_signup(session, first, signup_id)
+        for activity in later:
+            if signup := _find_signup(session, activity, member.id):
+                signups.cancel_signup(session, activity, signup.id)
+    return cancelled
 
 
 def is_own(member_id: UUID) -> ColumnElement[bool]:

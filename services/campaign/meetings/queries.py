@@ -13,6 +13,7 @@ from infra import clock
 from infra.database.paging import Page, page
 from infra.database.queries import get_row, is_within, matches
 from infra.organisation.tree import Tree
+from services.campaign.known_members import lock_merges
 from services.campaign.meetings.boards import is_seen_from
 from services.campaign.meetings.models import Activity
 from services.campaign.meetings.schemas import ActivitiesQuery, OpenActivitiesQuery, OrganiserQuery
@@ -56,6 +57,21 @@ def get_activity(session: Session, activity_id: UUID, *, lock: bool = False) -> 
     if lock:
         Activity.before_lock(session)
     return get_row(session, Activity, activity_id, lock=lock)
+
+
+def lock_later_dates(session: Session, activity: Activity) -> list[Activity]:
+    """Lock the activity and its whole series. Return the planned dates after it, earliest first."""
+    lock_merges(session)
+    query = select(Activity).where(
+        Activity.series_id == activity.series_id
+        if activity.series_id
+        else Activity.id == activity.id
+    )
+    query = query.order_by(Activity.id).with_for_update().execution_options(populate_existing=True)
+    dates = sorted(session.scalars(query), key=lambda each: each.starts_at)
+    later = [each for each in dates if each.starts_at >= activity.starts_at and each != activity]
+    # After a merge of units, the coming dates belong to the successor.
+    return [each for each in later if each.status == "planned" and each.unit == activity.unit]
 
 
 def list_activities(

@@ -193,6 +193,7 @@ class OpenActivity:
     description: Annotated[str | None, Text(high=5000)]
     mode: Annotated[str, Word(*MODES)]
     place: str | None
+    series_id: UUID | None
     starts_at: datetime
     ends_at: datetime
     all_day: bool

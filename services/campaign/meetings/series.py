@@ -17,8 +17,9 @@ from infra.errors import Conflict, invalid
 from infra.organisation.tree import Tree
 from infra.validation.fields import Count
 from infra.validation.schema import from_attributes, provided_fields
-from services.campaign.known_members import lock_merges
+from services.campaign.meetings.announcements import one_change
 from services.campaign.meetings.models import Activity
+from services.campaign.meetings.queries import lock_later_dates
 from services.campaign.meetings.schemas import (
     LAST_INSTANT,
     ActivityChange,
@@ -95,21 +96,6 @@ def plan_series(session: Session, tree: Tree, request: SeriesRequest) -> tuple[A
     return stored, is_new
 
 
-def lock_later_dates(session: Session, activity: Activity) -> list[Activity]:
-    """Lock the activity and its whole series. Return the planned dates after it, earliest first."""
-    lock_merges(session)
-    query = select(Activity).where(
-        Activity.series_id == activity.series_id
-        if activity.series_id
-        else Activity.id == activity.id
-    )
-    query = query.order_by(Activity.id).with_for_update().execution_options(populate_existing=True)
-    dates = sorted(session.scalars(query), key=lambda each: each.starts_at)
-    later = [each for each in dates if each.starts_at >= activity.starts_at and each != activity]
-    # After a merge of units, the coming dates belong to the successor.
-    return [each for each in later if each.status == "planned" and each.unit == activity.unit]
-
-
 def change_series(session: Session, tree: Tree, first: Activity, request: ActivityChange) -> None:
     """Change an activity and the later dates of its series.
 
@@ -119,17 +105,18 @@ def change_series(session: Session, tree: Tree, first: Activity, request: Activi
     groups = {_group_of(name) for name in dict(provided_fields(request))}
     followers = {group: _followers(first, later, partial(_values, group)) for group in groups}
     before, old_day = {group: _values(group, first) for group in groups}, first.held_on
-    change_activity(session, tree, first, request)
-    changed = [each for each in groups if _values(each, first) != before[each]]
-    if first.held_on != old_day and TIMES not in changed:
-        changed.append(TIMES)
-    days = _new_days(first, old_day, followers.get(TIMES, []))
-    for activity in later:
-        values: dict[str, Any] = {}
-        for group in changed:
-            if activity in followers[group]:
-                values |= _new_values(group, first, days.get(activity.id, activity.held_on))
-        change_activity(session, tree, activity, replace(ActivityChange(), **values))
+    with one_change(session):
+        change_activity(session, tree, first, request)
+        changed = [each for each in groups if _values(each, first) != before[each]]
+        if first.held_on != old_day and TIMES not in changed:
+            changed.append(TIMES)
+        days = _new_days(first, old_day, followers.get(TIMES, []))
+        for activity in later:
+            values: dict[str, Any] = {}
+            for group in changed:
+                if activity in followers[group]:
+                    values |= _new_values(group, first, days.get(activity.id, activity.held_on))
+            change_activity(session, tree, activity, replace(ActivityChange(), **values))
 
 
 def _new_days(first: Activity, old_day: date, later: Sequence[Activity]) -> dict[UUID, date]:
@@ -188,5 +175,6 @@ def _new_values(group: tuple[str, ...], first: Activity, day: date) -> dict[str,
 
 def cancel_series(session: Session, first: Activity, reason: str) -> None:
     """Cancel an activity and the later dates of its series that are still planned."""
-    for activity in (first, *lock_later_dates(session, first)):
-        cancel_activity(session, activity, reason)
+    with one_change(session):
+        for activity in (first, *lock_later_dates(session, first)):
+            cancel_activity(session, activity, reason)

@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from dataclasses import dataclass, field
 from operator import attrgetter
-from typing import Annotated, NamedTuple
+from typing import Annotated, Any, NamedTuple
 from uuid import UUID
 
 from marshmallow import ValidationError
@@ -15,19 +15,20 @@ from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
 from infra.database.queries import matches
 from infra.errors import Conflict, Invalid, NotFound, invalid
-from infra.events import outbox
 from infra.ids import new_id
 from infra.validation.fields import Count, NewId, Word
 from infra.validation.query_strings import Paging
-from infra.validation.schema import from_attributes
 from services.campaign.known_members import has_left, is_erased, resolve_known_members
+from services.campaign.meetings.announcements import announce, one_change
 from services.campaign.meetings.boards import is_hidden_from_member
-from services.campaign.meetings.events import SeatAssigned, SignupRecorded
+from services.campaign.meetings.events import SeatAssigned, SeatReleased, SignupRecorded
 from services.campaign.meetings.models import Activity, Signup
-from services.campaign.meetings.queries import get_activity
+from services.campaign.meetings.queries import get_activity, lock_later_dates
 
 SIGNUP_STATUSES = ("signed_up", "waiting", "cancelled")
 request_values = attrgetter("activity_id", "member_id", "prospect_id", "remote")
+public_id = func.coalesce(Signup.first_signup_id, Signup.id)
+"""The id under which membership knows a public sign-up."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -39,6 +40,7 @@ class WithdrawnSignupData:
 @dataclass(frozen=True, kw_only=True)
 class SignedUpData(WithdrawnSignupData):
     prospect_id: UUID
+    series: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -108,67 +110,119 @@ def sign_up(session: Session, activity: Activity, request: SignupRequest) -> tup
         is_replay=lambda stored: request_values(stored) == request_values(signup),
     )
     if is_new:
-        outbox.append(session, _recorded(stored))
+        announce_signup(session, activity, stored)
     return stored, is_new
 
 
-def _recorded(signup: Signup) -> SignupRecorded:
-    is_waiting = signup.status == "waiting"
-    return from_attributes(SignupRecorded, signup, signup_id=signup.id, waiting=is_waiting)
+def announce_signup(session: Session, activity: Activity, signup: Signup) -> None:
+    fact = SignupRecorded(**_count_change(activity, signup), waiting=signup.status == "waiting")
+    announce(session, activity, fact)
+
+
+def announce_release(
+    session: Session, activity: Activity, signup: Signup, member_id: UUID | None = None
+) -> None:
+    """Publish a lost seat, if the activity is still to come. `member_id` is a former holder."""
+    if activity.status == "planned" and activity.ends_at > clock.now():
+        ids = _count_change(activity, signup) | {"member_id": member_id or signup.member_id}
+        announce(session, activity, SeatReleased(**ids, seat_changes=activity.seat_changes))
+
+
+def _count_change(activity: Activity, signup: Signup) -> dict[str, Any]:
+    """Increment the locked activity's `seat_changes`, and return the ids for the event."""
+    activity.seat_changes += 1
+    person = {"member_id": signup.member_id, "prospect_id": signup.prospect_id}
+    return {"activity_id": activity.id, "signup_id": signup.id, **person}
+
+
+def release_seat(session: Session, activity: Activity, signup: Signup) -> None:
+    """Cancel a sign-up, and publish the loss if it had a seat."""
+    if signup.status == "signed_up" and is_participant(session, activity, signup):
+        announce_release(session, activity, signup)
+    signup.status = "cancelled"
+
+
+def is_participant(session: Session, activity: Activity, signup: Signup) -> bool:
+    """A member who has left a board keeps the sign-up, which counts again after a re-election."""
+    person_id = signup.member_id or signup.prospect_id
+    return person_id is not None and not is_hidden_from_member(session, activity, person_id)
+
+
+def store_participants(session: Session, activity: Activity) -> None:
+    """Store who must be told of a cancellation, even if they leave before the mail is sent."""
+    for signup in session.scalars(select(Signup).where(Signup.activity_id == activity.id)).all():
+        is_told = is_participant(session, activity, signup)
+        signup.status_at_cancellation = signup.status if is_told else None
 
 
 def sign_up_prospect(
-    session: Session, activity_id: UUID, prospect_id: UUID, signup_id: UUID
+    session: Session, activity_id: UUID, prospect_id: UUID, signup_id: UUID, *, series: bool = False
 ) -> None:
-    """Sign up a prospect who registered for an activity on the public page.
+    """Sign up a prospect from the public page, with `series` also for the later dates.
 
     Invalid sign-ups are silently ignored. They are expected, because anyone can submit any ids on
     that page.
     """
-    if is_erased(session, prospect_id) or session.get(Activity, activity_id) is None:
+    if is_erased(session, prospect_id) or (first := session.get(Activity, activity_id)) is None:
         return
-    activity = get_activity(session, activity_id, lock=True)
-    if (stored := session.get(Signup, signup_id)) and not stored.cancelled_by_guest:
-        return
-    # A new sign-up means that the prospect withdrew the earlier one. That withdrawal event may
-    # still be on its way.
-    replaced = (Signup.prospect_id == prospect_id) & Signup.public & (Signup.id < signup_id)
-    for earlier in session.scalars(_active_signups(activity).where(replaced)).all():
-        earlier.status = "cancelled"
-    signup = Signup(
-        id=signup_id,
-        activity_id=activity.id,
-        number=_next_number(session, activity),
-        prospect_id=prospect_id,
-        remote=activity.mode == "remote",
-        status="signed_up",
-        public=True,
-        cancelled_by_guest=False,
+    later = lock_later_dates(session, first) if series else []
+    first = get_activity(session, activity_id, lock=True)
+    is_theirs = Signup.activity_id.in_([each.id for each in (first, *later)]) & (
+        public_id == signup_id
     )
+    stored = {each.activity_id: each for each in session.scalars(select(Signup).where(is_theirs))}
+    if session.get(Signup, signup_id) and not any(s.cancelled_by_guest for s in stored.values()):
+        return
+    with one_change(session):
+        for activity in (first, *later):
+            row_id = signup_id if activity is first else new_id()
+            if earlier := stored.get(activity.id):
+                row_id = earlier.id
+            if earlier is None or earlier.cancelled_by_guest:
+                signup = Signup(id=row_id, prospect_id=prospect_id, first_signup_id=signup_id)
+                _add_public(session, activity, signup)
+
+
+def _add_public(session: Session, activity: Activity, signup: Signup) -> None:
+    # A new sign-up replaces an earlier one, whose withdrawal event may still be on its way.
+    is_earlier = Signup.public & (public_id < (signup.first_signup_id or signup.id))
+    theirs = _active_signups(activity).where(Signup.prospect_id == signup.prospect_id)
+    replaced = session.scalars(theirs.where(is_earlier)).all()
+    for earlier in replaced:
+        earlier.status = "cancelled"
+    signup.activity_id, signup.number = activity.id, _next_number(session, activity)
+    signup.remote, signup.status, signup.public = activity.mode == "remote", "signed_up", True
     try:
         _check_signup(session, activity, signup)
     except (Conflict, Invalid):
+        for earlier in replaced:
+            announce_release(session, activity, earlier)
         return
+    signup.cancelled_by_guest = False
     session.merge(signup)
-    outbox.append(session, _recorded(signup))
+    announce_signup(session, activity, signup)
 
 
 def withdraw_public_signup(session: Session, activity_id: UUID, signup_id: UUID) -> None:
-    """Cancel a sign-up made on the public page.
+    """Cancel a sign-up made on the public page, on all its dates.
 
     This also works if the withdrawal event arrives before the sign-up event.
     """
-    if session.get(Activity, activity_id) is None:
+    if (first := session.get(Activity, activity_id)) is None:
         return
-    activity = get_activity(session, activity_id, lock=True)
-    signup = session.get(Signup, signup_id)
-    if signup is None:
-        number = _next_number(session, activity)
+    lock_later_dates(session, first)
+    if session.get(Signup, signup_id) is None:
+        number = _next_number(session, first)
         values = {"number": number, "remote": False, "public": True, "status": "cancelled"}
         session.add(Signup(id=signup_id, activity_id=activity_id, **values))
-    elif activity.status != "held":
-        signup.status = "cancelled"
-        signup.cancelled_by_guest = False
+    is_of_series = Activity.id == first.id
+    if first.series_id:
+        is_of_series = Activity.series_id == first.series_id
+    query = select(Activity, Signup).join(Signup).where(is_of_series, public_id == signup_id)
+    with one_change(session):
+        for activity, signup in session.execute(query.where(Activity.status != "held")).all():
+            release_seat(session, activity, signup)
+            signup.cancelled_by_guest = False
 
 
 def _next_number(session: Session, activity: Activity) -> int:
@@ -224,7 +278,7 @@ def cancel_signup(session: Session, activity: Activity, signup_id: UUID) -> Sign
     signup = get_signup(session, activity, signup_id)
     if signup.status != "cancelled":
         activity.check_planned()
-        signup.status = "cancelled"
+        release_seat(session, activity, signup)
         fill_free_places(session, activity)
     return signup
 
@@ -242,12 +296,10 @@ def fill_free_places(
     seated = session.scalars(waiting.limit(free_places(session, activity))).all()
     for signup in seated:
         signup.status = "signed_up"
-    assigned = [
-        from_attributes(SeatAssigned, each, signup_id=each.id)
-        for each in seated
-        if each not in restored
-    ]
-    outbox.append(session, *assigned, *map(_recorded, restored))
+        if signup not in restored:
+            announce(session, activity, SeatAssigned(**_count_change(activity, signup)))
+    for signup in restored:
+        announce_signup(session, activity, signup)
 
 
 def update_signups(session: Session, activity: Activity) -> None:

@@ -17,11 +17,12 @@ from infra.organisation.tree import ROOT, Tree
 from infra.validation.schema import from_attributes, provided_fields
 from services.campaign.areas.models import Area
 from services.campaign.campaigns.campaigns import check_campaign
-from services.campaign.meetings.events import ActivityMoved
+from services.campaign.meetings.announcements import announce
+from services.campaign.meetings.events import ActivityCancelled, ActivityMoved
 from services.campaign.meetings.kinds import check_kind
 from services.campaign.meetings.models import EVENT_OF_STATUS, Activity, ConferenceYear
 from services.campaign.meetings.schemas import ActivityChange, ActivityRequest
-from services.campaign.meetings.signups import update_signups
+from services.campaign.meetings.signups import store_participants, update_signups
 
 MAX_DAYS = timedelta(days=14)
 REQUEST_FIELDS = (
@@ -103,7 +104,9 @@ def change_activity(
     else:
         activity.version += 1
     if changes.keys() & MOVING_FIELDS:
-        outbox.append(session, ActivityMoved(activity_id=activity.id, version=activity.version))
+        announce(
+            session, activity, ActivityMoved(activity_id=activity.id, version=activity.version)
+        )
 
 
 def _columns(request: ActivityChange | ActivityRequest) -> dict[str, Any]:
@@ -209,6 +212,7 @@ def cancel_activity(session: Session, activity: Activity, reason: str) -> None:
         return
     activity.check_planned()
     activity.status, activity.cancel_reason = "cancelled", reason
+    store_participants(session, activity)
     publish_activity(session, activity)
 
 
@@ -217,7 +221,9 @@ def restore_activity(session: Session, activity: Activity) -> None:
     if activity.status == "cancelled":
         activity.status, activity.cancel_reason = "planned", None
         publish_activity(session, activity)
-        outbox.append(session, ActivityMoved(activity_id=activity.id, version=activity.version))
+        announce(
+            session, activity, ActivityMoved(activity_id=activity.id, version=activity.version)
+        )
 
 
 def publish_activity(session: Session, activity: Activity, *, corrected: bool = False) -> None:
@@ -234,6 +240,10 @@ def append_event(session: Session, activity: Activity, *, corrected: bool = Fals
     if activity.rules.conference:
         held_on = None if activity.status == "cancelled" else activity.held_on
         reserve_conference_year(session, activity.id, held_on)
+    if activity.status == "cancelled":
+        ids = {"activity_id": activity.id, "activity_ids": None}
+        announce(session, activity, from_attributes(ActivityCancelled, activity, **ids))
+        return
     event_cls = EVENT_OF_STATUS[activity.status]
     values = {"corrected": corrected or None} if activity.status == "held" else {}
     outbox.append(session, from_attributes(event_cls, activity, activity_id=activity.id, **values))

@@ -12,7 +12,7 @@ from infra.rpc.internal import internal
 from infra.service import subscribe
 from infra.service.key_revocations import KeyRevocations, RevokedKeys
 from services.campaign.known_members import store_confirmations, store_units, void_merge
-from services.campaign.meetings.boards import EndedSeatData, SeatData, StartedSeatData, store_seats
+from services.campaign.meetings.boards import EndedSeatData, SeatData, StartedSeatData
 from services.campaign.members.changes import (
     ConfirmedData,
     ErasedData,
@@ -26,6 +26,7 @@ from services.campaign.members.changes import (
     merge_members,
 )
 from services.campaign.members.privacy import SECTIONS, history_of
+from services.campaign.members.signups import announce_unmerged, follow_boards
 from services.campaign.members.unit_merges import hand_over
 from services.campaign.yearly_plan.calendars import revoke_keys_of
 from services.campaign.yearly_plan.own_calendars import MemberCalendar
@@ -87,7 +88,7 @@ class MemberEntrypoints(KeyRevocations):
     @subscribe("membership.assignment_ended.v1", EndedSeatData)
     @subscribe("membership.assignment_voided.v1")
     def follow_boards(self, session: Session, events: list[Event[SeatData]]) -> None:
-        store_seats(session, events)
+        follow_boards(session, events)
 
     @subscribe("membership.member_erased.v1")
     def forget_members(self, session: Session, events: list[Event[ErasedData]]) -> None:
@@ -106,4 +107,5 @@ class MemberEntrypoints(KeyRevocations):
     @subscribe("membership.merge_voided.v1")
     def void_merges(self, session: Session, events: list[Event[MemberData]]) -> None:
         for event in events:
-            void_merge(session, event.data.member_id, event.data.revision)
+            if void_merge(session, event.data.member_id, event.data.revision):
+                announce_unmerged(session, event.data.member_id)

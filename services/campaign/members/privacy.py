@@ -32,6 +32,7 @@ SECTIONS = {
         ),
         Signup.member_id,
         Signup.prospect_id,
+        Signup.merged_from,
     ),
     "attendance": Section(
         _ACTIVITIES.join(Attendance, Attendance.activity_id == Activity.id), Attendance.member_id

@@ -1,26 +1,43 @@
-"""Updates sign-ups when members leave, return, are merged or are erased."""
+"""Updates sign-ups when members leave, return, are merged, are erased or change boards."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, func, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database import advisory_lock
+from infra.events.event import Event
+from services.campaign.known_members import MERGES_LOCK_ID, resolve_member_ids
+from services.campaign.meetings.announcements import one_change
+from services.campaign.meetings.boards import SeatData, store_seats
 from services.campaign.meetings.models import Activity, Signup
 from services.campaign.meetings.queries import get_activity
-from services.campaign.meetings.signups import fill_free_places
+from services.campaign.meetings.signups import (
+    announce_release,
+    announce_signup,
+    fill_free_places,
+    is_participant,
+    release_seat,
+)
 
 IS_ACTIVE = Signup.status != "cancelled"
+HAS_SEAT = Signup.status == "signed_up"
 
 
-def release_signups(session: Session, member_ids: Collection[UUID]) -> None:
+def release_signups(
+    session: Session, member_ids: Collection[UUID], *, is_erased: bool = False
+) -> None:
     """Cancel these members' or prospects' sign-ups for activities that have not ended."""
     is_theirs = Signup.member_id.in_(member_ids) | Signup.prospect_id.in_(member_ids)
-    for activity, signups in _lock_upcoming(session, is_theirs & IS_ACTIVE):
-        for signup in signups:
-            signup.status, signup.cancelled_by_leave = "cancelled", True
-        fill_free_places(session, activity)
+    with one_change(session):
+        for activity, signups in _lock_upcoming(session, is_theirs & IS_ACTIVE):
+            for signup in signups:
+                if not is_erased:
+                    release_seat(session, activity, signup)
+                signup.status, signup.cancelled_by_leave = "cancelled", True
+            fill_free_places(session, activity)
 
 
 def restore_signups(session: Session, member_ids: Collection[UUID]) -> None:
@@ -30,10 +47,11 @@ def restore_signups(session: Session, member_ids: Collection[UUID]) -> None:
     goes on the waiting list.
     """
     is_released = Signup.member_id.in_(member_ids) & Signup.cancelled_by_leave
-    for activity, signups in _lock_upcoming(session, is_released):
-        for signup in signups:
-            signup.status = "waiting" if signup.needs_place(activity.mode) else "signed_up"
-        fill_free_places(session, activity, restored=signups)
+    with one_change(session):
+        for activity, signups in _lock_upcoming(session, is_released):
+            for signup in signups:
+                signup.status = "waiting" if signup.needs_place(activity.mode) else "signed_up"
+            fill_free_places(session, activity, restored=signups)
     make_cancellations_final(session, member_ids)
 
 
@@ -47,16 +65,19 @@ def erase_signups(session: Session, member_ids: Collection[UUID]) -> None:
 
     Sign-ups for activities that have not ended are cancelled first.
     """
-    release_signups(session, member_ids)
-    for column in (Signup.member_id, Signup.prospect_id):
-        session.execute(update(Signup).where(column.in_(member_ids)).values({column: None}))
+    release_signups(session, member_ids, is_erased=True)
+    for column in (Signup.member_id, Signup.prospect_id, Signup.merged_from):
+        theirs = update(Signup).where(column.in_(member_ids))
+        session.execute(theirs.values({column: None, Signup.merged_from: None}))
 
 
 def reassign_signups(session: Session, member_id: UUID, into_id: UUID) -> None:
     """Move a merged member's sign-ups to the surviving member, `into_id`.
 
-    If both signed up for the same activity, the later sign-up is cancelled.
+    If both signed up for the same activity, a seat is kept, or else the earlier sign-up.
     """
+    seats = update(Signup).where(Signup.member_id == member_id, HAS_SEAT)
+    session.execute(seats.where(Signup.merged_from.is_(None)).values(merged_from=member_id))
     of_both = Signup.member_id.in_((member_id, into_id)) & IS_ACTIVE
     shared_activities = (
         select(Signup.activity_id)
@@ -65,15 +86,45 @@ def reassign_signups(session: Session, member_id: UUID, into_id: UUID) -> None:
         .having(func.count() > 1)
         .order_by(Signup.activity_id)
     )
-    for activity_id in session.scalars(shared_activities).all():
-        activity = get_activity(session, activity_id, lock=True)
-        query = select(Signup).where(of_both, Signup.activity_id == activity_id)
-        for later in session.scalars(query.order_by(Signup.number).offset(1)).all():
-            later.status = "cancelled"
-        if activity.status != "held":
-            fill_free_places(session, activity)
+    with one_change(session):
+        for activity_id in session.scalars(shared_activities).all():
+            activity = get_activity(session, activity_id, lock=True)
+            query = select(Signup).where(of_both, Signup.activity_id == activity_id)
+            for duplicate in session.scalars(query.order_by(~HAS_SEAT, Signup.number)).all()[1:]:
+                duplicate.status = "cancelled"
+            if activity.status != "held":
+                fill_free_places(session, activity)
     of_member = update(Signup).where(Signup.member_id == member_id)
     session.execute(of_member.values(member_id=into_id, cancelled_by_leave=False))
+
+
+def announce_unmerged(session: Session, member_id: UUID) -> None:
+    """Publish the seats that a member lost in a voided merge. They stay with the survivor."""
+    with one_change(session):
+        for activity, signups in _lock_upcoming(session, Signup.merged_from == member_id):
+            for signup in signups:
+                announce_release(session, activity, signup, member_id)
+                signup.merged_from = None
+
+
+def follow_boards(session: Session, events: Sequence[Event[SeatData]]) -> None:
+    """Store the boards' changes, and publish who lost or got back a seat in a board meeting."""
+    advisory_lock(session, MERGES_LOCK_ID)
+    member_ids = resolve_member_ids(session, {event.data.member_id for event in events}).values()
+    is_for_board = Signup.activity_id.in_(select(Activity.id).where(Activity.board_only))
+    is_theirs = Signup.member_id.in_(member_ids) & HAS_SEAT & is_for_board
+    seats = [
+        (activity, signup, is_participant(session, activity, signup))
+        for activity, signups in _lock_upcoming(session, is_theirs)
+        for signup in signups
+    ]
+    store_seats(session, events)
+    with one_change(session):
+        for activity, signup, was_participant in seats:
+            if is_participant(session, activity, signup) != was_participant:
+                (announce_release if was_participant else announce_signup)(
+                    session, activity, signup
+                )
 
 
 def transfer_prospect_signups(session: Session, prospect_id: UUID, member_id: UUID) -> None:
@@ -82,15 +133,19 @@ def transfer_prospect_signups(session: Session, prospect_id: UUID, member_id: UU
     If the member then has several sign-ups for one activity, only one is kept. Sign-ups made on the
     public page have the lowest priority. Among equals, the earliest is kept.
     """
-    for activity, _ in _lock_upcoming(session, (Signup.prospect_id == prospect_id) & IS_ACTIVE):
-        is_theirs = (Signup.prospect_id == prospect_id) | (Signup.member_id == member_id)
-        query = select(Signup).where(Signup.activity_id == activity.id, is_theirs, IS_ACTIVE)
-        signups = session.scalars(query.order_by(Signup.public, Signup.number)).all()
-        for signup in signups:
-            signup.member_id, signup.prospect_id = member_id, None
-        for duplicate in signups[1:]:
-            duplicate.status = "cancelled"
-        fill_free_places(session, activity)
+    is_theirs = (Signup.prospect_id == prospect_id) | (Signup.member_id == member_id)
+    with one_change(session):
+        for activity, _ in _lock_upcoming(session, (Signup.prospect_id == prospect_id) & IS_ACTIVE):
+            query = select(Signup).where(Signup.activity_id == activity.id, is_theirs, IS_ACTIVE)
+            kept, *duplicates = session.scalars(query.order_by(Signup.public, Signup.number))
+            had_seat = any(each.status == "signed_up" for each in duplicates)
+            for signup in (kept, *duplicates):
+                signup.member_id, signup.prospect_id = member_id, None
+            for duplicate in duplicates:
+                duplicate.status = "cancelled"
+            fill_free_places(session, activity)
+            if had_seat and kept.status == "waiting":
+                announce_release(session, activity, kept)
 
 
 def _lock_upcoming(

@@ -8,6 +8,7 @@ from sqlalchemy.orm import Session
 
 from infra.organisation.units import UnitMergeData
 from services.campaign.conversations.workplaces import Workplace
+from services.campaign.meetings.announcements import one_change
 from services.campaign.meetings.models import Activity
 from services.campaign.meetings.use_cases import cancel_activity, publish_activity
 
@@ -20,10 +21,11 @@ def hand_over(session: Session, merge: UnitMergeData) -> None:
         Activity.status == "planned",
         Activity.held_on >= merge.merged_on,
     )
-    for activity in session.scalars(coming.order_by(Activity.id).with_for_update()).all():
-        if activity.board_only:
-            # That board has ended, and the successor's must not read its agenda.
-            cancel_activity(session, activity, "other")
-        else:
-            activity.unit, activity.areas, activity.campaign_id = merge.into, [], None
-            publish_activity(session, activity)
+    with one_change(session):
+        for activity in session.scalars(coming.order_by(Activity.id).with_for_update()).all():
+            if activity.board_only:
+                # That board has ended, and the successor's must not read its agenda.
+                cancel_activity(session, activity, "other")
+            else:
+                activity.unit, activity.areas, activity.campaign_id = merge.into, [], None
+                publish_activity(session, activity)

@@ -66,51 +66,52 @@ class AutomaticMailEntrypoints(MailBase):
             invite_panel(session, event)
 
     @subscribe("campaign.signup_recorded.v1", schemas.SignupData)
+    @subscribe("campaign.seat_released.v1", schemas.ActivityReleaseData)
     @subscribe("campaign.seat_assigned.v1")
     def confirm_signups(
         self, session: Session, events: list[Event[schemas.ActivitySeatData]]
     ) -> None:
         for event in new_events(session, events):
             seat = event.data
-            person_id = seat.member_id or seat.prospect_id
-            notify_participant(session, event, _kind_of(seat), seat.activity_id, person_id)
+            notify_participant(session, event, _kind_of(seat), seat.member_id or seat.prospect_id)
 
     @subscribe("training.enrolment_recorded.v1", schemas.EnrolmentData)
+    @subscribe("training.seat_released.v1", schemas.SessionReleaseData)
     @subscribe("training.seat_assigned.v1")
     def confirm_enrolments(
         self, session: Session, events: list[Event[schemas.SessionSeatData]]
     ) -> None:
         for event in new_events(session, events):
             seat = event.data
-            notify_participant(session, event, _kind_of(seat), seat.session_id, seat.member_id)
+            notify_participant(session, event, _kind_of(seat), seat.member_id)
 
     @subscribe("campaign.activity_moved.v1")
     def announce_moved_activities(
         self, session: Session, events: list[Event[schemas.ActivityData]]
     ) -> None:
         for event in new_events(session, events):
-            notify_participants(session, event, "moved", event.data.activity_id)
+            notify_participants(session, event, "moved")
 
     @subscribe("campaign.activity_cancelled.v1")
     def announce_cancelled_activities(
         self, session: Session, events: list[Event[schemas.ActivityData]]
     ) -> None:
         for event in new_events(session, events):
-            notify_participants(session, event, "cancelled", event.data.activity_id)
+            notify_participants(session, event, "cancelled")
 
     @subscribe("training.session_moved.v1")
     def announce_moved_sessions(
         self, session: Session, events: list[Event[schemas.SessionData]]
     ) -> None:
         for event in new_events(session, events):
-            notify_participants(session, event, "moved", event.data.session_id)
+            notify_participants(session, event, "moved")
 
     @subscribe("training.session_cancelled.v1")
     def announce_cancelled_sessions(
         self, session: Session, events: list[Event[schemas.SessionData]]
     ) -> None:
         for event in new_events(session, events):
-            notify_participants(session, event, "cancelled", event.data.session_id)
+            notify_participants(session, event, "cancelled")
 
     @subscribe("membership.address_requested.v1")
     def send_address_codes(
@@ -192,4 +193,6 @@ class AutomaticMailEntrypoints(MailBase):
 def _kind_of(seat: schemas.ActivitySeatData | schemas.SessionSeatData) -> str:
     if isinstance(seat, schemas.SignupData | schemas.EnrolmentData):
         return "waiting_list" if seat.waiting else "confirmation"
+    if isinstance(seat, schemas.ActivityReleaseData | schemas.SessionReleaseData):
+        return "released"
     return "seat"

@@ -19,6 +19,7 @@ class JoinedData:
 @dataclass(frozen=True, kw_only=True)
 class ActivityData:
     activity_id: UUID
+    activity_ids: list[UUID] | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -30,6 +31,11 @@ class ActivitySeatData(ActivityData):
 @dataclass(frozen=True, kw_only=True)
 class SignupData(ActivitySeatData):
     waiting: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActivityReleaseData(ActivitySeatData):
+    seat_changes: int
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -45,6 +51,11 @@ class SessionSeatData(SessionData):
 @dataclass(frozen=True, kw_only=True)
 class EnrolmentData(SessionSeatData):
     waiting: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class SessionReleaseData(SessionSeatData):
+    seat_changes: int
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -12,7 +12,14 @@ from infra.correspondence.weeks import Officer
 from infra.database import insert_ignore
 from infra.events.event import Event
 from infra.organisation.tree import ROOT
-from services.mail.automatic.schemas import DrawData, JoinedData
+from services.mail.automatic.schemas import (
+    ActivityData,
+    ActivityReleaseData,
+    DrawData,
+    JoinedData,
+    SessionData,
+    SessionReleaseData,
+)
 from services.mail.messages.deliveries import add_deliveries
 from services.mail.messages.models import (
     Message,
@@ -24,6 +31,7 @@ from services.mail.messages.models import (
 )
 
 Data = TypeVar("Data")
+OccasionData = ActivityData | SessionData
 
 WELCOME_PERIOD = timedelta(days=30)
 WEEKS = UUID("7c0e5f1a-3b52-4d86-9a47-e1d20c6b8f35")
@@ -53,18 +61,36 @@ def queue_welcomes(session: Session, events: Sequence[Event[JoinedData]]) -> Non
 
 
 def notify_participant(
-    session: Session, event: Event[object], kind: str, about_id: UUID, person_id: UUID | None
+    session: Session, event: Event[OccasionData], kind: str, person_id: UUID | None
 ) -> None:
     """Queue a message to one participant of a meeting or course session."""
-    if person_id is not None:
-        message = new_message(id=event.id, kind=kind, source=event.source, about_id=about_id)
-        _queue(session, message, person_id)
+    message, data = _occasion_message(event, kind), event.data
+    if person_id is None or message is None:
+        return
+    if isinstance(data, ActivityReleaseData | SessionReleaseData):
+        # A restored service handles a leave again, and publishes the release with a new id.
+        message.id = automatic_id(person_id, f"released {message.about_id} {data.seat_changes}")
+    _queue(session, message, person_id)
 
 
-def notify_participants(session: Session, event: Event[object], kind: str, about_id: UUID) -> None:
+def notify_participants(session: Session, event: Event[OccasionData], kind: str) -> None:
     """Queue a message to all participants of a meeting or course session."""
-    message = new_message(id=event.id, kind=kind, source=event.source, about_id=about_id)
-    insert_ignore(session, Message, [message])
+    if message := _occasion_message(event, kind):
+        insert_ignore(session, Message, [message])
+
+
+def _occasion_message(event: Event[OccasionData], kind: str) -> Message | None:
+    """One change of a series has an event for each date. The first gives the message for all."""
+    data = event.data
+    if isinstance(data, SessionData):
+        about_id, about_ids = data.session_id, []
+    else:
+        about_id, about_ids = data.activity_id, [str(each) for each in data.activity_ids or ()]
+    if about_ids and about_ids[0] != str(about_id):
+        return None
+    return new_message(
+        id=event.id, kind=kind, source=event.source, about_id=about_id, about_ids=about_ids or None
+    )
 
 
 def queue_notice(

@@ -42,6 +42,7 @@ KINDS = {
     "seat": Kind(URGENT),
     "moved": Kind(URGENT),
     "cancelled": Kind(URGENT),
+    "released": Kind(URGENT),
     "welcome": Kind(TIMELY),
     "reminder": Kind(TIMELY, "reminders"),
     "week": Kind(BULK, "week"),
@@ -60,6 +61,9 @@ TO_FORMER_ADDRESSES = {
     "number_changed": "number_changed",
 }
 """The notice for each way of changing an address."""
+
+CANCELLATIONS = ("cancelled", "released")
+"""These remove a calendar entry, so a member who has left gets them too."""
 
 TO_APPLICANTS = ("joining", "joining_declined")
 QUESTIONS = ("consultation", "panel")

@@ -17,7 +17,8 @@ class Message(Replayable):
     """A message to an audience. It stores no address.
 
     The id of an automatic message follows from its cause, so one cause gives one message. `source`
-    is the service that knows the occasion or question `about_id`.
+    is the service that knows the occasion or question `about_id`. A message about several dates of
+    a series has all their ids in `about_ids`.
 
     `audience` is the request for the next page of recipients. Without one, a message goes to the
     participants of its occasion. `is_prepared` is true once every recipient has a delivery.
@@ -36,6 +37,7 @@ class Message(Replayable):
     kind: Mapped[str] = mapped_column(String(20))
     source: Mapped[str | None] = mapped_column(String(20))
     about_id: Mapped[UUID | None]
+    about_ids: Mapped[list[str] | None] = mapped_column(JSON(none_as_null=True))
     unit: Mapped[str | None] = mapped_column(String(64))
     subject: Mapped[str | None] = mapped_column(String(200))
     text: Mapped[str | None] = mapped_column(Text)
@@ -50,6 +52,12 @@ class Message(Replayable):
     send_at: Mapped[datetime | None] = mapped_column(Instant)
     files: Mapped[list[dict[str, Any]] | None] = mapped_column(JSON(none_as_null=True))
     encoded_files: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
+
+    @property
+    def occasion_ids(self) -> list[UUID]:
+        if self.about_ids:
+            return [UUID(each) for each in self.about_ids]
+        return [self.about_id] if self.about_id else []
 
 
 MORNING = time(9, tzinfo=clock.TIME_ZONE)

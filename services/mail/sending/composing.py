@@ -99,11 +99,14 @@ class Composer:
         else:
             choices = f"{site}{ADDRESSES['unsubscribe']}#k={key}"
             _set_body(email, self.language, text, words, content.values.get("unit"), choices)
-        if content.calendar:
+        # A calendar message can have only one UID (RFC 5546), so each date gets its own file.
+        for calendar in content.calendars:
             organiser = contact or sender.addr_spec
-            method, entry = ical.render_for_mail(content.calendar, organiser, address)
+            method, entry = ical.render_for_mail(calendar, organiser, address)
             parameters = {"method": method, "charset": "utf-8"}
             name = CATALOGUES[self.language]["calendars"]["file"]
+            if len(content.calendars) > 1:
+                name = f"{calendar.starts:%Y-%m-%d}-{name}"
             email.add_attachment(entry, "text", "calendar", filename=name, params=parameters)
         return Envelope(self._return_address(delivery_id), address, self._with_files(email))
 

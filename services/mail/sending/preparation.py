@@ -55,9 +55,9 @@ def _next_page(lookups: Lookups, message: Message) -> AudiencePage:
     with suppress(NotFound):
         if message.audience is not None:
             return lookups.audience_page(load(AudienceRequest, message.audience))
-        if message.source and message.about_id:
-            participants = lookups.participants(message.source, message.about_id)
-            people = participants.seated
+        for occasion_id in message.occasion_ids:
+            participants = lookups.participants(message.source or "", occasion_id)
+            people += participants.seated
             if message.kind != "reminder":
                 people += participants.waiting
     return AudiencePage(reachable=people, no_address=[], bounced_before=[], next=None)
@@ -82,7 +82,9 @@ def _add_page(database: Database, message_id: UUID, page: AudiencePage) -> None:
 
 
 def _supersede(session: Session, message: Message) -> None:
-    """Suppress waiting messages of the same kind and occasion, which would be duplicates."""
-    is_same = (Message.about_id == message.about_id) & (Message.kind == message.kind)
-    if ids := session.scalars(select(Message.id).where(is_same, Message.id != message.id)).all():
+    """Suppress waiting messages of the same kind whose occasions this one covers."""
+    covered = set(message.occasion_ids)
+    is_same = Message.about_id.in_(covered) & (Message.kind == message.kind)
+    others = session.scalars(select(Message).where(is_same, Message.id != message.id))
+    if ids := [each.id for each in others if covered.issuperset(each.occasion_ids)]:
         settle_waiting(session, Delivery.message_id.in_(ids), "suppressed", "outdated")

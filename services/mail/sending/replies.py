@@ -44,7 +44,8 @@ def _withdrawal_paths(
         return {}
     # Only members have a first name, and only they can sign in.
     paths = {str(each.person_id): "/me/calendar" for each in recipients if each.first_name}
-    if len(paths) < len(recipients) and message.source and message.about_id:
-        with suppress(NotFound):
-            paths |= lookups.participants(message.source, message.about_id).guest_paths
+    for occasion_id in message.occasion_ids:
+        if message.source and any(str(each.person_id) not in paths for each in recipients):
+            with suppress(NotFound):
+                paths = {**lookups.participants(message.source, occasion_id).guest_paths, **paths}
     return paths

@@ -18,7 +18,7 @@ from infra.organisation.tree import ROOT
 from infra.security.encryption import Cipher
 from infra.texts import ADDRESSES
 from services.mail.lookups import Lookups
-from services.mail.messages.kinds import KINDS, TO_APPLICANTS, TO_FORMER_ADDRESSES
+from services.mail.messages.kinds import CANCELLATIONS, KINDS, TO_APPLICANTS, TO_FORMER_ADDRESSES
 from services.mail.messages.models import Message
 from services.mail.sending.replies import find_sending_unit, read_reply_values
 from services.mail.sending.smtp import Outcome
@@ -155,8 +155,9 @@ def _find_recipients(lookups: Lookups, message: Message, ids: list[UUID]) -> Rec
             ids,
             purpose,
             despite_bounce=KINDS[message.kind].is_security,
+            despite_leave=message.kind in (*CANCELLATIONS, "recipient_reset"),
             # Otherwise a chair could end the membership for the time of the reset.
-            despite_leave=message.kind == "recipient_reset",
+            despite_death=message.kind == "recipient_reset",
             sending_unit=find_sending_unit(lookups, message),
         )
     try:

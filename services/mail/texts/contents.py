@@ -17,7 +17,7 @@ from infra.formats.ical import Occasion
 from infra.organisation.tree import Tree
 from infra.texts import ADDRESSES
 from services.mail.lookups import Lookups
-from services.mail.messages.kinds import KINDS, QUESTIONS
+from services.mail.messages.kinds import CANCELLATIONS, KINDS, QUESTIONS
 from services.mail.messages.models import Message
 from services.mail.texts.monday_mail import format_things
 from services.mail.texts.phrases import PHRASES, Phrases
@@ -27,13 +27,13 @@ from services.mail.this_week.rules import Thing, sort_for_posts
 
 @dataclass(frozen=True)
 class Content:
-    """The template's values and the calendar entry for one recipient.
+    """The template's values and the calendar entries for one recipient.
 
     `offered_id` is the course session that the message offers.
     """
 
     values: Mapping[str, str] = field(default_factory=dict)
-    calendar: Occasion | None = None
+    calendars: Sequence[Occasion] = ()
     offered_id: UUID | None = None
 
 
@@ -41,7 +41,7 @@ Contents = dict[UUID, Content]
 
 WEEK_MAX_WAIT = timedelta(days=2)
 FOR_SEATED = ("confirmation", "seat", "reminder", "moved", "cancelled")
-FOR_WAITING = ("waiting_list", "moved", "cancelled")
+FOR_WAITING = ("waiting_list", "confirmation", "moved", "cancelled")
 
 
 @dataclass(frozen=True)
@@ -66,10 +66,9 @@ class ContentReader:
         try:
             if message.kind in QUESTIONS:
                 return self.lookups.question(message.source, message.about_id).is_over
-            occasion = self.lookups.occasion(message.source, message.about_id)
+            return not self._current_occasions(message, message.source)
         except NotFound:
             return True
-        return is_outdated(message.kind, occasion)
 
     def read(self, message: Message, recipients: Sequence[Recipient]) -> Contents:
         """Return each recipient's content in their language, unless it is outdated for them."""
@@ -94,7 +93,7 @@ class ContentReader:
         try:
             if message.kind in QUESTIONS:
                 return self._question_contents(message, message.source, message.about_id, ids)
-            return self._occasion_contents(message, message.source, message.about_id, ids)
+            return self._occasion_contents(message, message.source, ids)
         except NotFound:
             return {}
 
@@ -160,36 +159,84 @@ class ContentReader:
             for member_id, path in self.lookups.answer_paths(source, about_id, ids).items()
         }
 
-    def _occasion_contents(
-        self, message: Message, source: str, about_id: UUID, ids: list[UUID]
-    ) -> Contents:
-        occasion, kind = self.lookups.occasion(source, about_id), message.kind
-        if is_outdated(kind, occasion):
+    def _current_occasions(self, message: Message, source: str) -> list[OccasionDetails]:
+        """Return the message's occasions for which it is not outdated, earliest first."""
+        occasions = [self.lookups.occasion(source, each) for each in message.occasion_ids]
+        current = [each for each in occasions if not is_outdated(message.kind, each)]
+        return sorted(current, key=lambda each: each.starts_at or clock.now())
+
+    def _occasion_contents(self, message: Message, source: str, ids: list[UUID]) -> Contents:
+        occasions, kind = self._current_occasions(message, source), message.kind
+        if not occasions:
             return {}
+        occasion = occasions[0]
         if kind == "meeting":
-            return dict.fromkeys(
-                ids, Content(self._invitation_values(occasion) | self.sender_values(message))
-            )
-        values = self._occasion_values(source, occasion)
+            later = [replace(occasion, **vars(each)) for each in occasion.later_dates]
+            values = self._invitation_values(occasion)
+            values = self._with_dates(values, occasion, [occasion, *later])
+            return dict.fromkeys(ids, Content(values | self.sender_values(message)))
         if kind == "course":
+            values = self._occasion_values(source, occasion)
             # A course that is always open needs no seat, so its invitation keeps the link.
             if occasion.starts_on or occasion.link is None:
                 values = self._invitation_values(occasion, source)
             return dict.fromkeys(
-                ids, Content(values | self.sender_values(message), None, occasion.id)
+                ids, Content(values | self.sender_values(message), offered_id=occasion.id)
             )
-        participants = self.lookups.participants(source, about_id)
+        lists = [(each, self.lookups.participants(source, each.id)) for each in occasions]
         contents: Contents = {}
-        if kind in FOR_WAITING:
+        for person_id in ids:
+            seats = [each for each, people in lists if person_id in people.seated]
+            waits = [each for each, people in lists if person_id in people.waiting]
+            if kind == "released":
+                seats = [each for each in occasions if each not in seats]
+            elif kind not in FOR_SEATED:
+                seats = []
+            if kind not in FOR_WAITING or (kind == "confirmation" and not seats):
+                waits = []
+            if seats or waits:
+                dates = [each for each in occasions if each in seats or each in waits]
+                contents[person_id] = self._participant_content(kind, source, dates, seats)
+        return contents
+
+    def _participant_content(
+        self, kind: str, source: str, dates: list[OccasionDetails], seats: list[OccasionDetails]
+    ) -> Content:
+        """`seats` are the dates that get a calendar file. The person waits for the others."""
+        if not seats:
             # The link to an online meeting is only for participants with a seat.
-            without_link = self._occasion_values(source, replace(occasion, link=None))
-            without_link["details"] += f"\n\n{self.phrases.is_waiting}"
-            contents |= dict.fromkeys(participants.waiting, Content(without_link))
-        if kind in FOR_SEATED:
-            entry = calendar_entry(occasion, values["details"], self.phrases)
-            seated = Content(values, None if kind == "reminder" else entry)
-            contents |= dict.fromkeys(participants.seated, seated)
-        return {each: contents[each] for each in ids if each in contents}
+            values = self._occasion_values(source, replace(dates[0], link=None))
+            values["details"] += f"\n\n{self.phrases.is_waiting}"
+            return Content(self._with_dates(values, dates[0], dates))
+        waits = [each for each in dates if each not in seats]
+        if kind in CANCELLATIONS:
+            # The person may have lost the right to the link and the agenda.
+            seats = [
+                replace(each, is_cancelled=True, link=None, description=None) for each in seats
+            ]
+        entries = [
+            calendar_entry(each, self._occasion_values(source, each)["details"], self.phrases)
+            for each in seats
+            if kind != "reminder"
+        ]
+        values = self._with_dates(self._occasion_values(source, seats[0]), seats[0], dates, waits)
+        return Content(values, [each for each in entries if each])
+
+    def _with_dates(
+        self,
+        values: dict[str, str],
+        described: OccasionDetails,
+        dates: Sequence[OccasionDetails],
+        waits: Sequence[OccasionDetails] = (),
+    ) -> dict[str, str]:
+        """Turn the values of one occasion into those of a series, if there are several dates."""
+        if len(dates) == 1:
+            return values
+        when = f"{len(dates)} {self.phrases.dates}"
+        listed = self.phrases.format_dates(dates, described, waits)
+        facts, _, rest = values["details"].replace(values["when"], when, 1).partition("\n\n")
+        details = f"{facts}\n\n{listed}\n\n{rest}".strip()
+        return values | {"when": when, "dates": listed, "details": details}
 
     def _invitation_values(
         self, occasion: OccasionDetails, source: str = "campaign"
@@ -219,7 +266,9 @@ class ContentReader:
 
 def is_outdated(kind: str, occasion: OccasionDetails) -> bool:
     """Whether the occasion has changed so that a message of this kind would mislead."""
-    if occasion.is_over or occasion.is_cancelled != (kind == "cancelled"):
+    if occasion.is_over or kind == "released":
+        return occasion.is_over
+    if occasion.is_cancelled != (kind == "cancelled"):
         return True
     if kind != "reminder" or occasion.starts_on is None:
         return False

@@ -1,6 +1,6 @@
 """Formats units, days, times and the details of meetings and courses in each language."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
@@ -32,6 +32,8 @@ class Phrases:
     link_follows: str
     is_open: str
     is_waiting: str
+    waiting_list: str
+    dates: str
     sent_by: str
     choose_mail: str
 
@@ -68,6 +70,22 @@ class Phrases:
         if clock.day_of(occasion.starts_at) == end.date():
             return f"{start}–{end:{self.time}}"
         return f"{start} {self.until} {self.format_instant(end)}"
+
+    def format_dates(
+        self,
+        dates: Sequence[OccasionDetails],
+        described: OccasionDetails,
+        waits: Sequence[OccasionDetails],
+    ) -> str:
+        """List the dates of a series, with the place where it differs from the described one."""
+        lines = []
+        for each in dates:
+            line = f"- {self.format_when(each)}"
+            if (each.mode, each.place) != (described.mode, described.place):
+                place = self.online if each.mode == "remote" else each.place
+                line += f", {place}" if place else ""
+            lines.append(f"{line} ({self.waiting_list})" if each in waits else line)
+        return "\n".join(lines)
 
     def format_details(self, occasion: OccasionDetails, page: str | None) -> str:
         """Format the time, place or link, agenda and URL of the public page."""

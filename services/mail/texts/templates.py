@@ -44,10 +44,11 @@ _QUESTION = ("first_name", "unit", "title", "text", "closes", "answer_link")
 VARIABLES = {
     "welcome": (*_OCCASION, "introduction_link"),
     "confirmation": _SEAT,
-    "waiting_list": _SEAT,
+    "waiting_list": (*_SEAT, "dates"),
     "seat": _SEAT,
     "moved": _SEAT,
-    "cancelled": _OCCASION,
+    "cancelled": (*_OCCASION, "dates"),
+    "released": (*_OCCASION, "dates"),
     "reminder": _SEAT,
     "week": (*_COMMON, "things", "overview_link"),
     "meeting": (*_OCCASION, "text", "signup_link"),

@@ -66,7 +66,8 @@ class InterestRequest:
     """A person's request to be contacted, with their consent to store the details.
 
     `key` lets the person withdraw the request later. `activity_id` is an activity that they plan to
-    attend. `conversation_id` is the conversation with a volunteer that led to the request.
+    attend, and `series` includes its later dates. `conversation_id` is the conversation with a
+    volunteer that led to the request.
     """
 
     id: NewId = field(default_factory=new_id)
@@ -78,6 +79,7 @@ class InterestRequest:
     email: Email | None = None
     consent: bool
     activity_id: UUID | None = None
+    series: bool = False
     conversation_id: UUID | None = None
 
     def __post_init__(self) -> None:
@@ -107,12 +109,13 @@ class ProspectSignedUp(MembershipFact, subject="prospect/{prospect_id}"):
     """A person signed up for an activity on the public page. The sign-up is unverified.
 
     If a prospect signs up for the same activity twice, the later sign-up has the greater
-    `signup_id`.
+    `signup_id`. `series` is true if the sign-up includes the later dates, and left out otherwise.
     """
 
     prospect_id: UUID
     activity_id: UUID
     signup_id: UUID
+    series: bool | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -169,6 +172,7 @@ def register_interest(
         wish=request.wish,
         conversation_id=request.conversation_id,
         activity_id=request.activity_id,
+        series=request.series,
     )
     # An error would tell a stranger that the address has been used here.
     if request.activity_id and _use_signup_attempt(session, vault, request.email):
@@ -181,8 +185,8 @@ def _is_replay(session: Session, request: InterestRequest, person_mark: bytes) -
     stored = session.get(InterestKey, digest(request.key))
     if stored is None:
         return session.get(Prospect, _prospect_id(request)) is not None
-    sent = (person_mark, request.wish, request.activity_id)
-    if (stored.person_mark, stored.wish, stored.activity_id) != sent:
+    sent = (person_mark, request.wish, request.activity_id, request.series)
+    if (stored.person_mark, stored.wish, stored.activity_id, stored.series) != sent:
         message = "The key belongs to another request. Send a new key."
         raise Conflict(message, {"key": [message]})
     return True
@@ -195,9 +199,13 @@ def _same_person(session: Session, person_mark: bytes) -> Prospect | None:
 
 
 def _sign_up(session: Session, request: InterestKey, earlier: list[InterestKey]) -> None:
-    signups = {each.activity_id: each.signup_id for each in earlier if each.signup_id}
-    request.signup_id = signups.get(request.activity_id) or new_id()
-    outbox.append(session, from_attributes(ProspectSignedUp, request))
+    signups = {
+        (each.activity_id, each.series): each.signup_id for each in earlier if each.signup_id
+    }
+    request.signup_id = signups.get((request.activity_id, request.series)) or new_id()
+    outbox.append(
+        session, from_attributes(ProspectSignedUp, request, series=request.series or None)
+    )
 
 
 def _summarise(prospect: Prospect, requests: list[InterestKey]) -> None:

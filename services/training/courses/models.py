@@ -74,6 +74,9 @@ class CourseSession(Replayable):
     `place` is the municipality code, and `address` is the venue. If `open` is true, members of
     other units can attend. `version` increases with every change to the session.
 
+    `seat_changes` increases with the events about enrolments. Mail adds it to `version`, so that a
+    calendar accepts the cancellation of a seat, and then a new enrolment.
+
     `grades` is the number of ratings received. `shown_grades` is the number of ratings included in
     the published average. That average is updated only after MIN_PEOPLE new ratings have arrived.
     """
@@ -95,6 +98,7 @@ class CourseSession(Replayable):
     status: Mapped[str] = mapped_column(String(20), server_default="planned")
     cancel_reason: Mapped[str | None] = mapped_column(String(20))
     version: Mapped[int] = mapped_column(server_default="1")
+    seat_changes: Mapped[int] = mapped_column(server_default="0")
     grades: Mapped[int] = mapped_column(server_default="0")
     grade_sum: Mapped[int] = mapped_column(server_default="0")
     shown_grades: Mapped[int] = mapped_column(server_default="0")

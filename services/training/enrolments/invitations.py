@@ -65,6 +65,7 @@ def details_of(session: Session, tree: Tree, course_session: CourseSession) -> O
         OccasionDetails,
         course_session,
         uid=course_session.calendar_uid,
+        version=course_session.version + course_session.seat_changes,
         title=course.title,
         description=course.description,
         place=venue_of(tree, course_session),
@@ -72,6 +73,7 @@ def details_of(session: Session, tree: Tree, course_session: CourseSession) -> O
         link=course_session.link or (INTRODUCTION_PAGE if course.id == INTRODUCTION_ID else None),
         is_cancelled=course_session.status == "cancelled",
         board_only=False,
+        later_dates=[],
     )
 
 

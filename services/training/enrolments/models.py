@@ -19,6 +19,7 @@ class Enrolment(Base):
     None after the member is erased.
 
     Cancelling a session withdraws its enrolments. `state_at_cancellation` says who must be told.
+    It is also set on a duplicate that a merge withdraws, in case the merge is voided.
     """
 
     __tablename__ = "enrolment"

@@ -49,6 +49,16 @@ class SeatAssigned(EnrolmentFact, subject="session/{session_id}"):
     """A member on the waiting list of a course session got a seat."""
 
 
+@dataclass(frozen=True, kw_only=True)
+class SeatReleased(EnrolmentFact, subject="session/{session_id}"):
+    """A member lost their seat in an upcoming course session, and was not erased.
+
+    `seat_changes` is higher in each such event of the session.
+    """
+
+    seat_changes: int
+
+
 COMPLETED = "A member has completed the course in this session."
 
 ENROLMENTS_PER_PART = 200
@@ -97,6 +107,7 @@ def _publish_recorded(
 ) -> None:
     if course_session.is_over or course_session.always_open:
         return
+    course_session.seat_changes += len(enrolments)
     events = (
         from_attributes(
             EnrolmentRecorded, each, enrolment_id=each.id, waiting=each.state == "waiting"
@@ -104,6 +115,22 @@ def _publish_recorded(
         for each in enrolments
     )
     outbox.append(session, *events)
+
+
+def publish_release(
+    session: Session, course_session: CourseSession, enrolment: Enrolment, member_id: UUID
+) -> None:
+    """Publish a lost seat, if the locked session is still to come."""
+    if course_session.is_over or course_session.always_open or course_session.status != "planned":
+        return
+    course_session.seat_changes += 1
+    fact = SeatReleased(
+        session_id=course_session.id,
+        enrolment_id=enrolment.id,
+        member_id=member_id,
+        seat_changes=course_session.seat_changes,
+    )
+    outbox.append(session, fact)
 
 
 def find_obstacles(
@@ -139,6 +166,8 @@ def withdraw_enrolment(
     if enrolment.state != "withdrawn":
         if has_completions(session, course_session.id, member_id):
             raise Conflict("The member has completed the course in this session.")
+        if enrolment.state == "enrolled":
+            publish_release(session, course_session, enrolment, member_id)
         enrolment.state = "withdrawn"
         fill_free_places(session, course_session)
     return enrolment
@@ -164,6 +193,7 @@ def fill_free_places(
         enrolment.state = "enrolled"
     _offer_places(session, course_session, enrolments)
     seated = [each for each in enrolments if each not in restored and each.member_id is not None]
+    course_session.seat_changes += len(seated)
     outbox.append(
         session, *(from_attributes(SeatAssigned, each, enrolment_id=each.id) for each in seated)
     )

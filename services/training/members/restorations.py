@@ -9,7 +9,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base, insert_ignore
 from services.training.courses.models import CourseSession
 from services.training.enrolments.models import Enrolment
-from services.training.enrolments.use_cases import fill_free_places
+from services.training.enrolments.use_cases import fill_free_places, publish_release
 from services.training.members.seats import release_places
 from services.training.obligations.records import Completion, MovedRecord, Offer
 
@@ -82,7 +82,20 @@ def return_records(session: Session, member_id: UUID, into_id: UUID) -> None:
     """
     of_member = MovedRecord.member_id == member_id
     records = select(MovedRecord.record_id).where(of_member)
+    _publish_lost_seats(session, member_id, into_id)
     for model in RECORDS:
         moved = update(model).where(model.id.in_(records), model.member_id == into_id)
         session.execute(moved.values(member_id=member_id))
     session.execute(delete(MovedRecord).where(of_member))
+
+
+def _publish_lost_seats(session: Session, member_id: UUID, into_id: UUID) -> None:
+    """The survivor loses the seats that go back. The member lost those withdrawn as duplicates."""
+    records = select(MovedRecord.record_id).where(MovedRecord.member_id == member_id)
+    query = select(CourseSession, Enrolment).join(Enrolment).where(Enrolment.id.in_(records))
+    query = query.order_by(CourseSession.id).execution_options(populate_existing=True)
+    for course_session, enrolment in session.execute(query.with_for_update()).all():
+        if (enrolment.member_id, enrolment.state) == (into_id, "enrolled"):
+            publish_release(session, course_session, enrolment, into_id)
+        elif (enrolment.member_id, enrolment.state_at_cancellation) == (None, "enrolled"):
+            publish_release(session, course_session, enrolment, member_id)

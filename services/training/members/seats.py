@@ -28,7 +28,7 @@ def erase_participants(session: Session, members: Collection[UUID]) -> None:
 
     The members are first withdrawn from course sessions that have not ended.
     """
-    release_places(session, members)
+    _withdraw(session, _lock_sessions(session, members), members, is_erased=True)
     enrolments = update(Enrolment).where(Enrolment.member_id.in_(members))
     session.execute(enrolments.values(member_id=None))
 
@@ -51,6 +51,7 @@ def reassign_enrolments(session: Session, current_ids: Mapping[UUID, UUID]) -> N
     for (session_id, _), enrolments in by_person.items():
         enrolments.sort(key=lambda each: (STATES.index(each.state), each.number))
         for duplicate in enrolments[1:]:
+            duplicate.state_at_cancellation = duplicate.state
             duplicate.member_id, duplicate.state = None, "withdrawn"
             freed.add(session_id)
     # Flush the cleared duplicates first, because a member can have only one enrolment per session.
@@ -65,7 +66,11 @@ def reassign_enrolments(session: Session, current_ids: Mapping[UUID, UUID]) -> N
 
 
 def _withdraw(
-    session: Session, course_sessions: Iterable[CourseSession], members: Collection[UUID]
+    session: Session,
+    course_sessions: Iterable[CourseSession],
+    members: Collection[UUID],
+    *,
+    is_erased: bool = False,
 ) -> None:
     """Withdraw members from course sessions that have not ended.
 
@@ -78,6 +83,9 @@ def _withdraw(
     for enrolment in queries.enrolments_of_members(session, open_sessions.values(), members):
         has_completed = has_completions(session, enrolment.session_id, enrolment.member_id)
         if enrolment.state != "withdrawn" and not has_completed:
+            if enrolment.state == "enrolled" and enrolment.member_id and not is_erased:
+                course_session = open_sessions[enrolment.session_id]
+                use_cases.publish_release(session, course_session, enrolment, enrolment.member_id)
             enrolment.state = "withdrawn"
             freed.add(enrolment.session_id)
     for session_id in sorted(freed):

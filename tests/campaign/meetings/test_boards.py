@@ -19,17 +19,18 @@ from services.campaign.meetings.boards import (
     SeatData,
     StartedSeatData,
     boards_of_member,
-    store_seats,
 )
 from services.campaign.meetings.kinds import find_faults
 from services.campaign.meetings.schemas import ActivityChange
 from services.campaign.meetings.use_cases import change_activity
 from services.campaign.members.changes import erase_members, merge_members
 from services.campaign.members.privacy import history_of
+from services.campaign.members.signups import follow_boards, release_signups
 from services.campaign.yearly_plan.own_calendars import list_own_activities
 from tests.access.client import ok, signed_in
 from tests.campaign.factories.activities import NOW, make_activity
 from tests.campaign.factories.organisation import ANNA, BO
+from tests.campaign.factories.outbox import published_names
 from tests.campaign.meetings.test_own_meetings import meetings, sign_up
 from tests.conftest import System
 
@@ -39,7 +40,7 @@ frozen = pytest.mark.frozen(now=NOW)
 
 def deliver(session: Session, name: str, data: SeatData) -> None:
     event_type = f"membership.assignment_{name}.v1"
-    store_seats(session, [Event(uuid4(), "membership", event_type, "", data, 1, "one")])
+    follow_boards(session, [Event(uuid4(), "membership", event_type, "", data, 1, "one")])
 
 
 def appoint(session: Session, member_id: UUID, role: str, **more: Any) -> EndedSeatData:
@@ -171,3 +172,14 @@ def test_kind_with_only_closed_meetings_cannot_be_removed(session: Session) -> N
     keys = {fault.key for fault in faults}
     assert keys == {"meeting_kinds.board_meeting", "meeting_kinds.decision_meeting"}
     assert find_faults(session, PROGRAMME) == []
+
+
+@frozen
+def test_board_seat_is_released_once_and_confirmed_after_reelection(session: Session) -> None:
+    ending = appoint(session, ANNA, "treasurer")
+    sign_up(session, ANNA, make_activity(session, kind="board_meeting"))
+    for _ in range(2):
+        deliver(session, "ended", ending)
+    deliver(session, "ended", appoint(session, ANNA, "treasurer"))
+    release_signups(session, [ANNA])
+    assert published_names(session)[1:] == ["signup_recorded", "seat_released"] * 2

@@ -3,15 +3,22 @@
 from collections.abc import Callable
 from datetime import timedelta
 from typing import Any
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import pytest
 from sqlalchemy.orm import Session
 
+from infra.correspondence.occasions import Participants
 from services.campaign.meetings import signups, use_cases
+from services.campaign.meetings.mail_lookups import participants_of
 from services.campaign.meetings.models import Activity, Signup
 from services.campaign.members.changes import erase_members, merge_members
-from services.campaign.members.signups import release_signups, restore_signups
+from services.campaign.members.signups import (
+    announce_unmerged,
+    release_signups,
+    restore_signups,
+    transfer_prospect_signups,
+)
 from tests.campaign.factories.activities import NOW, apply_change, make_activity, sign_up
 from tests.campaign.factories.organisation import ANNA, BO, CILLA
 from tests.campaign.factories.outbox import published_data
@@ -56,6 +63,56 @@ def test_every_seat_from_the_waiting_list_is_published(session: Session, way: st
     assert published_data(session, "seat_assigned") == [
         {"activity_id": str(activity.id), "signup_id": str(waiting.id), "member_id": str(BO)}
     ]
+
+
+def released(session: Session) -> list[UUID]:
+    return [UUID(each["member_id"]) for each in published_data(session, "seat_released")]
+
+
+@pytest.mark.parametrize("way", WAYS_TO_FREE_A_SEAT)
+def test_only_a_lost_seat_is_published_as_released(session: Session, way: str) -> None:
+    activity = make_activity(session, limit=2)
+    seat, _, waiting = (sign_up(session, activity, member_id=each) for each in (ANNA, CILLA, BO))
+    signups.cancel_signup(session, activity, waiting.id)
+    for _ in range(2):
+        WAYS_TO_FREE_A_SEAT[way](session, activity, seat)
+    assert released(session) == [ANNA] * (way in ("cancel", "leave"))
+
+
+def test_merge_keeps_a_seat_before_an_earlier_wait(session: Session) -> None:
+    activity = make_activity(session, limit=1, mode="hybrid", link=LINK)
+    sign_up(session, activity, member_id=BO)
+    sign_up(session, activity, member_id=ANNA)
+    sign_up(session, activity, member_id=CILLA, remote=True)
+    merge_members(session, CILLA, ANNA)
+    assert participants_of(session, activity) == Participants(seated=[BO, ANNA], waiting=[])
+
+
+def test_voided_merge_releases_the_merged_members_seat_once(session: Session) -> None:
+    sign_up(session, make_activity(session), member_id=CILLA)
+    merge_members(session, CILLA, ANNA)
+    for _ in range(2):
+        announce_unmerged(session, CILLA)
+    assert released(session) == [CILLA]
+
+
+def test_public_seat_that_yields_to_a_wait_is_released(session: Session) -> None:
+    activity, prospect_id = make_activity(session, limit=1), uuid4()
+    for each in (BO, ANNA):
+        sign_up(session, activity, member_id=each)
+    signups.sign_up_prospect(session, activity.id, prospect_id, uuid4())
+    transfer_prospect_signups(session, prospect_id, ANNA)
+    assert released(session) == [ANNA]
+
+
+def test_leaver_stays_a_participant_of_a_cancelled_activity(session: Session) -> None:
+    activity = make_activity(session)
+    for each in (ANNA, BO):
+        sign_up(session, activity, member_id=each)
+    release_signups(session, [BO])
+    use_cases.cancel_activity(session, activity, "weather")
+    release_signups(session, [ANNA])
+    assert (released(session), participants_of(session, activity).seated) == ([BO], [ANNA])
 
 
 def test_restored_signup_is_recorded_again(session: Session) -> None:

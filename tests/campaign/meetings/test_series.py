@@ -3,6 +3,7 @@
 from dataclasses import replace
 from datetime import date, datetime
 from typing import Any
+from uuid import UUID, uuid4
 
 import pytest
 from sqlalchemy import select
@@ -10,8 +11,13 @@ from sqlalchemy.orm import Session
 
 from infra.clock import TIME_ZONE
 from infra.errors import Conflict, Invalid
+from infra.ids import new_id
 from infra.organisation.units import UnitMergeData, load_tree
-from services.campaign.meetings.models import Activity
+from services.campaign.meetings import own_meetings, signups
+from services.campaign.meetings.guest_links import withdraw_guest_signup
+from services.campaign.meetings.mail_lookups import later_dates, participants_of
+from services.campaign.meetings.models import Activity, Signup
+from services.campaign.meetings.own_meetings import OwnSignupRequest
 from services.campaign.meetings.schemas import ActivityChange, ActivityLeader
 from services.campaign.meetings.series import (
     SeriesRequest,
@@ -21,8 +27,13 @@ from services.campaign.meetings.series import (
     plan_series,
 )
 from services.campaign.meetings.use_cases import cancel_activity, change_activity
+from services.campaign.members.signups import release_signups
 from services.campaign.members.unit_merges import hand_over
 from tests.campaign.factories.activities import NOW, activity_request
+from tests.campaign.factories.organisation import ANNA, BO
+from tests.campaign.factories.outbox import published_data
+from tests.campaign.meetings.test_guest_links import CIPHER, GUEST, key_of
+from tests.campaign.meetings.test_own_meetings import CLOSED, member
 
 pytestmark = pytest.mark.frozen(now=NOW)
 
@@ -157,3 +168,69 @@ def test_merged_units_date_cannot_cancel_its_successors(session: Session) -> Non
     cancel_series(session, first, "other")
 
     assert {each.status for each in later} == {"planned"}
+
+
+def sign_up(session: Session, member_id: UUID, first: Activity, *, series: bool = True) -> Signup:
+    request = OwnSignupRequest(activity_id=first.id, series=series)
+    return own_meetings.sign_up(session, load_tree(session), member(session, member_id), request)
+
+
+def announced(session: Session, name: str, dates: list[Activity]) -> list[list[int]]:
+    """Return the numbers of the dates in each message that the events of this name give."""
+    ids, events = [str(each.id) for each in dates], published_data(session, name)
+    groups = [
+        (each["activity_id"], each.get("activity_ids", [each["activity_id"]])) for each in events
+    ]
+    return [[ids.index(each) for each in group] for own, group in groups if own == group[0]]
+
+
+def test_series_signup_is_one_announcement_with_seats_first(session: Session) -> None:
+    dates = plan(session, tuesdays(limit=1))
+    sign_up(session, BO, dates[0], series=False)
+    cancel_activity(session, dates[2], "weather")
+    assert sign_up(session, ANNA, dates[0]).id == sign_up(session, ANNA, dates[0]).id
+    assert announced(session, "signup_recorded", dates) == [[0], [1, 3, 0]]
+
+
+def test_series_withdrawal_and_leave_are_one_announcement_each(session: Session) -> None:
+    dates = plan(session, tuesdays(limit=1))
+    sign_up(session, ANNA, dates[0])
+    sign_up(session, BO, dates[0])
+    third = sign_up(session, ANNA, dates[2])
+    own_meetings.cancel_signup(session, member(session, ANNA), third.id, series=True)
+    release_signups(session, [ANNA])
+    for name in ("seat_released", "seat_assigned"):
+        assert [sorted(each) for each in announced(session, name, dates)] == [[2, 3], [0, 1]]
+
+
+def test_outsiders_get_only_the_open_dates_of_a_series(session: Session) -> None:
+    dates = plan(session, tuesdays(unit="1281"))
+    change_activity(session, load_tree(session), dates[2], ActivityChange(**CLOSED))
+    sign_up(session, ANNA, dates[0])
+    signups.sign_up_prospect(session, dates[0].id, uuid4(), new_id(), series=True)
+    assert announced(session, "signup_recorded", dates) == [[0, 1, 3]] * 2
+    assert later_dates(session, dates[0]) == [dates[1], dates[3]]
+
+
+@pytest.mark.parametrize("is_late", [False, True])
+def test_public_withdrawal_covers_the_series_in_any_order(session: Session, is_late: bool) -> None:
+    dates, signup_id = plan(session, tuesdays()), new_id()
+    steps = [
+        lambda: signups.sign_up_prospect(session, dates[0].id, uuid4(), signup_id, series=True),
+        lambda: signups.withdraw_public_signup(session, dates[0].id, signup_id),
+    ]
+    for step in reversed(steps) if is_late else steps:
+        step()
+    assert [participants_of(session, each).seated for each in dates] == [[]] * 4
+    assert [len(each) for each in announced(session, "seat_released", dates)] == [4] * (not is_late)
+
+
+def test_guest_withdraws_from_later_dates_and_signs_up_again(session: Session) -> None:
+    dates, signup_id = plan(session, tuesdays()), new_id()
+    signups.sign_up_prospect(session, dates[0].id, GUEST, signup_id, series=True)
+    key = key_of(session, dates[1])
+    assert withdraw_guest_signup(session, CIPHER, key, series=True).later_dates == 0
+    for _ in range(2):
+        signups.sign_up_prospect(session, dates[0].id, GUEST, signup_id, series=True)
+    assert announced(session, "seat_released", dates) == [[1, 2, 3]]
+    assert announced(session, "signup_recorded", dates) == [[0, 1, 2, 3], [1, 2, 3]]

@@ -1,6 +1,7 @@
 """Messages about meetings and courses, from a sign-up to a real mail server."""
 
 import re
+from collections.abc import Sequence
 from datetime import timedelta
 from typing import Any, NamedTuple
 from uuid import uuid4
@@ -66,6 +67,27 @@ def entry(message: Received, name: str) -> str:
     return value
 
 
+def leave(mail: MailSystem, person: Person, reason: str) -> None:
+    body = {"left_on": str(clock.today()), "reason": reason}
+    mail.post("membership", f"/members/{person.id}/leave", body)
+
+
+def is_rising(messages: Sequence[Received]) -> bool:
+    numbers = [int(entry(each, "SEQUENCE")) for each in messages]
+    return numbers == sorted(set(numbers))
+
+
+def wait_for_messages(mail: MailSystem, person: Person, count: int) -> list[Received]:
+    eventually(lambda: len(mail.smtp.received(person.email)) >= count, f"{count} messages")
+    return mail.smtp.received(person.email)
+
+
+def files_of(message: Received, name: str) -> list[str]:
+    """Return a property of each attached calendar."""
+    text = "".join(each.get_content() for each in message.email.iter_attachments())
+    return re.findall(rf"^{name}:(.*?)\r?$", text, re.MULTILINE)
+
+
 def obligation_status(mail: MailSystem, person: Person, kind: str = "member_education") -> str:
     path = f"/obligations?unit={UNIT}&kind={kind}&limit=500"
     obligations = mail.call("GET", "training", path).json()["items"]
@@ -98,9 +120,78 @@ def test_participants_are_notified_of_seat_move_and_cancellation(
     cancelled, _ = (mail.wait_for_mail(each, "Inställt") for each in (second, third))
     story = (seat, moved, cancelled)
     assert {entry(each, "UID") for each in story} == {entry(confirmation, "UID")}
-    assert [entry(each, "SEQUENCE") for each in story] == ["1", "2", "3"]
+    assert is_rising(story)
     assert [entry(each, "METHOD") for each in story] == ["REQUEST", "REQUEST", "CANCEL"]
-    assert [len(mail.smtp.received(each.email)) for each in (first, second)] == [1, 4]
+    assert [len(mail.smtp.received(each.email)) for each in (first, second)] == [2, 4]
+
+
+@pytest.mark.parametrize("plan", [plan_meeting, plan_course])
+def test_lost_seat_cancels_the_calendar_entry(mail: MailSystem, plan: Any) -> None:
+    occasion, (person, waiter) = plan(mail), (mail.join(UNIT) for _ in range(2))
+    mail.settle()
+    give_up, stop_waiting = (sign_up(mail, occasion, each) for each in (person, waiter))
+    mail.wait_for_mail(waiter, "väntelistan")
+    mail.post(occasion.service, stop_waiting)
+    for _ in range(2):
+        mail.post(occasion.service, give_up)
+    released = mail.wait_for_mail(person, "Du är avanmäld")
+    sign_up(mail, occasion, person)
+    wait_for_messages(mail, person, 3)
+    leave(mail, person, "own_request")
+
+    story = wait_for_messages(mail, person, 4)
+    assert [entry(each, "METHOD") for each in story] == ["REQUEST", "CANCEL"] * 2
+    assert is_rising(story)
+    assert len({entry(each, "UID") for each in story}) == 1
+    assert not any(each in released.text + released.calendar for each in (LINK, AGENDA))
+    assert len(mail.smtp.received(waiter.email)) == 1
+
+
+def test_member_who_has_died_gets_no_cancellation(mail: MailSystem) -> None:
+    meeting, people = plan_meeting(mail), [mail.join(UNIT) for _ in range(2)]
+    assert mail.call("PATCH", "campaign", meeting.path, {"limit": 2}).ok
+    mail.settle()
+    for person, reason in zip(people, ("death", "unpaid"), strict=True):
+        sign_up(mail, meeting, person)
+        mail.wait_for_mail(person, "Du är anmäld")
+        leave(mail, person, reason)
+        mail.settle()
+    mail.wait_for_mail(people[1], "Du är avanmäld")
+    assert len(mail.smtp.received(people[0].email)) == 1
+
+
+def test_each_change_of_a_series_gives_one_message(mail: MailSystem) -> None:
+    body = {"kind": "theme_meeting", "title": "Cirkel", "place": "Aulan", "count": 8}
+    first = mail.post("campaign", "/activities/series", hybrid_evening() | body | {"every": "week"})
+    dates = mail.call("GET", "campaign", f"/activities?series_id={first['id']}").json()["items"]
+    paths, member = [f"/activities/{each['id']}" for each in dates], mail.join(UNIT)
+    assert mail.call("PATCH", "campaign", paths[7], {"place": "Parken"}).ok
+    body = {"kind": "meeting", "about_id": first["id"], "unit": UNIT, "member_ids": [member.id]}
+    mail.post("mail", "/invitations", body)
+    invitation = mail.wait_for_mail(member, "Inbjudan").text
+    assert "När: 8 tillfällen\nVar: Aulan" in invitation.replace("\r", "")
+    assert (invitation.count(" kl. "), invitation.count("Parken"), LINK in invitation) == (
+        8,
+        1,
+        False,
+    )
+
+    person = Person(str(uuid4()), f"{uuid4().hex}@example.se")
+    body = {"key": uuid4().hex, "unit": UNIT, "wish": "come", "consent": True, "series": True}
+    body |= {"name": "Kim Öst", "email": person.email, "activity_id": first["id"]}
+    assert mail.call("POST", "membership", "/interest", body).ok
+    mail.wait_for_mail(person, "Du är anmäld")
+    assert mail.call("PATCH", "campaign", f"{paths[1]}/series", {"place": "Ladan"}).ok
+    mail.wait_for_mail(person, "Ändrat")
+    mail.post("campaign", f"{paths[2]}/series/cancel", {"reason": "weather"})
+    assert mail.wait_for_mail(person, "Inställt").text.count(" kl. ") == 6
+
+    mail.settle()
+    confirmation, moved, cancelled = mail.smtp.received(person.email)
+    uids = [f"{each['id']}@activity.samtal" for each in dates]
+    assert [files_of(each, "UID") for each in (confirmation, moved)] == [uids, uids[1:7]]
+    assert files_of(moved, "LOCATION") == ["Ladan"] * 6
+    assert (files_of(cancelled, "UID"), files_of(cancelled, "METHOD")) == (uids[2:], ["CANCEL"] * 6)
 
 
 def test_prospect_from_public_page_gets_a_confirmation(mail: MailSystem) -> None:

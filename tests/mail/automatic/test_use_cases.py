@@ -8,7 +8,7 @@ from infra import clock
 from infra.events.event import Event
 from samtal.begin_epoch import begin_epoch
 from services.mail.automatic import use_cases
-from services.mail.automatic.schemas import JoinedData
+from services.mail.automatic.schemas import JoinedData, SessionReleaseData, SessionSeatData
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.models import Message
 from tests.mail.factories import membership_event
@@ -39,10 +39,18 @@ def test_rejoin_is_welcomed_once_despite_corrections(session: Session) -> None:
 
 
 def test_redelivered_event_creates_one_delivery(session: Session) -> None:
-    event = joined()
+    event, seat = joined(), SessionSeatData(session_id=uuid4(), member_id=uuid4())
     for _ in range(2):
         use_cases.queue_welcomes(session, [event, event._replace(id=uuid4())])
-        use_cases.notify_participant(session, event, "seat", event.id, event.data.member_id)
+        use_cases.notify_participant(session, event._replace(data=seat), "seat", seat.member_id)
+    assert len(welcomed(session)) == 2
+
+
+def test_release_published_again_creates_one_delivery(session: Session) -> None:
+    ids = {"session_id": uuid4(), "member_id": uuid4()}
+    for changes in (2, 2, 4):
+        event = membership_event("seat_released", SessionReleaseData(**ids, seat_changes=changes))
+        use_cases.notify_participant(session, event, "released", ids["member_id"])
     assert len(welcomed(session)) == 2
 
 

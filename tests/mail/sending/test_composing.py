@@ -76,7 +76,7 @@ def test_calendar_file_updates_entry_by_uid(
     office: Office, is_cancelled: bool, method: str
 ) -> None:
     occasion = meeting(version=3, is_cancelled=is_cancelled)
-    content = Content({}, calendar_entry(occasion, "Ta med; fika", PHRASES["sv"]))
+    content = Content({}, [calendar_entry(occasion, "Ta med; fika", PHRASES["sv"])])
     message = compose(office, "moved", content)
     calendar = Calendar.from_ical(message.calendar)
     (event,) = calendar.events

@@ -1,8 +1,10 @@
 """Tests the events that tell participants of their seats, and of a changed session."""
 
 from collections.abc import Callable
+from dataclasses import replace
 from datetime import timedelta
 from typing import Any
+from uuid import UUID
 
 import pytest
 from sqlalchemy.orm import Session
@@ -70,6 +72,29 @@ def test_every_seat_from_the_waiting_list_is_published(
     enrol(session, two_seats, ANNA, CILLA, BO)
     WAYS_TO_FREE_A_SEAT[way](session, two_seats)
     assert published(session, "seat_assigned", "member_id") == [str(BO)]
+
+
+@pytest.mark.parametrize("way", WAYS_TO_FREE_A_SEAT)
+def test_only_a_lost_seat_is_published_as_released(
+    session: Session, two_seats: CourseSession, way: str
+) -> None:
+    enrol(session, two_seats, ANNA, CILLA, BO)
+    withdraw_enrolment(session, two_seats, BO)
+    for _ in range(2):
+        WAYS_TO_FREE_A_SEAT[way](session, two_seats)
+    has_lost = way in ("withdrawal", "leave")
+    assert published(session, "seat_released", "member_id") == [str(ANNA)] * has_lost
+
+
+@pytest.mark.parametrize(("enrolled", "loser"), [([CILLA], ANNA), ([ANNA, CILLA], CILLA)])
+def test_voided_merge_releases_the_seat_that_one_member_loses(
+    session: Session, two_seats: CourseSession, enrolled: list[UUID], loser: UUID
+) -> None:
+    enrol(session, two_seats, *enrolled)
+    merge = make.merged(CILLA, ANNA)
+    deliver(session, [merge])
+    deliver(session, [make.membership_event("merge_voided", replace(merge.data, revision=9))])
+    assert published(session, "seat_released", "member_id") == [str(loser)]
 
 
 def test_restored_enrolment_is_recorded_again(session: Session, two_seats: CourseSession) -> None:

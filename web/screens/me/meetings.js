@@ -12,7 +12,10 @@ import { t } from "../../texts/app/index.js";
 import { capitalise, dayOf, formatDate, formatLongDay, formatTime } from "../../texts/formats.js";
 import { shortList } from "./short_list.js";
 
-/** @typedef {Campaign["OwnMeeting"]} Meeting */
+/**
+ * `dates` are this date and the later ones of its series. `isNext` marks the first of them without a sign-up.
+ * @typedef {Campaign["OwnMeeting"] & {dates: Campaign["OwnMeeting"][], isNext: boolean}} Meeting
+ */
 
 const NEAREST = 3;
 
@@ -38,8 +41,9 @@ const organiserOf = ({ organiser }) => (organiser?.kind === "party" && organisat
 /** Tells the dates of a series apart for a screen reader. @param {Meeting} meeting */
 const nameOf = (meeting) => `${meeting.title}, ${formatLongDay(meeting.starts_at)}`;
 
-/** @param {string} id */
-const postCancel = (id) => post("/campaign/me/signups/{signup_id}/cancel", { path: { signup_id: id }, body: {} });
+/** @type {(id: string, series: boolean) => Promise<unknown>} */
+const postCancel = (id, series) =>
+  post("/campaign/me/signups/{signup_id}/cancel", { path: { signup_id: id }, body: { series } });
 
 /** @type {(error: {status: number}) => string | undefined} */
 const explain = ({ status }) => ([404, 409].includes(status) ? t("own_meetings.closed") : undefined);
@@ -55,30 +59,44 @@ const askIfRemote = (meeting) =>
       </div>`,
   );
 
-/** @param {Meeting} meeting */
-async function signUp(meeting) {
+/** @type {(meeting: Meeting, series?: boolean) => Promise<void>} */
+async function signUp(meeting, series = false) {
   const remote = meeting.mode === "hybrid" ? await askIfRemote(meeting) : null;
   if (remote === undefined) return;
   await act(async () => {
-    const { id, status } = await post("/campaign/me/signups", { body: { activity_id: meeting.id, remote } });
-    const done = t(status === "waiting" ? "own_meetings.now_waiting" : "own_meetings.now_signed_up");
-    return { done, undo: () => postCancel(id) };
+    const { id, status } = await post("/campaign/me/signups", { body: { activity_id: meeting.id, remote, series } });
+    const undo = () => postCancel(id, series);
+    if (!series)
+      return { done: t(status === "waiting" ? "own_meetings.now_waiting" : "own_meetings.now_signed_up"), undo };
+    const isFull = !remote && meeting.dates.some((each) => !each.signup && each.free_seats === 0);
+    const done = t(isFull ? "own_meetings.now_in_full_series" : "own_meetings.now_in_series");
+    // Undoing would also withdraw the sign-ups that the member had before.
+    return meeting.dates.some((each) => each.signup) ? { done } : { done, undo };
   }, explain);
 }
 
 /** Somebody else may get the seat, so there is no undo. @type {(meeting: Meeting, signupId: string) => Promise<void>} */
-function cancel(meeting, signupId) {
+async function cancel(meeting, signupId) {
   const loss = meeting.free_seats === null ? "" : t("own_meetings.cancel_about");
   const question = {
     title: t("own_meetings.cancel_title"),
     consequence: `${nameOf(meeting)}. ${loss}`,
     action: t("own_meetings.cancel"),
   };
-  const change = async () => {
-    await postCancel(signupId);
+  const change = async (series = false) => {
+    await postCancel(signupId, series);
     return { done: t("own_meetings.now_cancelled") };
   };
-  return askAndAct(question, change, explain);
+  if (meeting.dates.filter((each) => each.signup).length < 2) return askAndAct(question, () => change(), explain);
+  /** @type {boolean | undefined} */
+  const series = await openDialog(
+    question.title,
+    (close) => html`<p>${question.consequence}</p>
+      <div class="buttons">
+        ${button(t("meetings.only_this"), () => close(false))}${button(t("meetings.this_and_later"), () => close(true))}
+      </div>`,
+  );
+  if (series !== undefined) await act(() => change(series), explain);
 }
 
 /** @param {Meeting} meeting */
@@ -95,7 +113,10 @@ function actionOf(meeting, first = async () => {}) {
   if (is_cancelled) return nothing;
   if (signup) return button(t("own_meetings.cancel"), () => first().then(() => cancel(meeting, signup.id)), look);
   const label = t(free_seats === 0 && mode !== "hybrid" ? "own_meetings.wait" : "own_meetings.come");
-  return button(label, () => first().then(() => signUp(meeting)), look);
+  const one = button(label, () => first().then(() => signUp(meeting)), look);
+  if (!meeting.isNext || meeting.dates.filter((each) => !each.signup).length < 2) return one;
+  const all = t("own_meetings.come_to_series", { count: meeting.dates.length });
+  return [one, button(all, () => first().then(() => signUp(meeting, true)), look)];
 }
 
 /** @param {Meeting} meeting */
@@ -137,7 +158,17 @@ function row(meeting, canCancel) {
   };
 }
 
-const loadMeetings = () => load(() => getAll("/campaign/me/meetings", {}));
+/** @param {Campaign["OwnMeeting"][]} meetings @returns {Meeting[]} */
+const withSeries = (meetings) =>
+  meetings.map((meeting) => {
+    const series = meetings.filter(
+      (each) => each.series_id && each.series_id === meeting.series_id && !each.is_cancelled,
+    );
+    const dates = series.slice(series.indexOf(meeting));
+    return { ...meeting, dates, isNext: series.find((each) => !each.signup) === meeting };
+  });
+
+const loadMeetings = () => load(async () => withSeries(await getAll("/campaign/me/meetings", {})));
 
 /** The next few meetings, for the first page. @returns {Card} */
 export function nearCard() {

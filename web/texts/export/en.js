@@ -328,6 +328,7 @@ export default {
   "word.seat": "Seat from the waiting list",
   "word.moved": "New time or place",
   "word.welcome": "Welcome letter",
+  "word.released": "Seat withdrawn or lost",
   "word.reminder": "Reminder",
   "word.meeting": "Invitation to a meeting",
   "word.course": "Invitation to a course",

@@ -328,6 +328,7 @@ export default {
   "word.seat": "Plats från väntelistan",
   "word.moved": "Ny tid eller plats",
   "word.welcome": "Välkomstbrev",
+  "word.released": "Avanmälan eller förlorad plats",
   "word.reminder": "Påminnelse",
   "word.meeting": "Inbjudan till möte",
   "word.course": "Inbjudan till kurs",

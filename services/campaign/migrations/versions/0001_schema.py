@@ -31,6 +31,7 @@ def upgrade() -> None:
         sa.Column("template_id", sa.Uuid),
         sa.Column("series_id", sa.Uuid),
         sa.Column("series_every", sa.String(20)),
+        sa.Column("seat_changes", sa.Integer, nullable=False, server_default="0"),
         sa.Column("leader_group", sa.String(40)),
         sa.Column("board_only", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("partners", sa.JSON, nullable=False),
@@ -396,6 +397,9 @@ def upgrade() -> None:
         sa.Column("status", sa.String(20), nullable=False),
         sa.Column("sender", sa.LargeBinary),
         sa.Column("public", sa.Boolean, nullable=False, server_default=sa.false()),
+        sa.Column("status_at_cancellation", sa.String(20)),
+        sa.Column("merged_from", sa.Uuid),
+        sa.Column("first_signup_id", sa.Uuid),
         sa.Column("cancelled_by_leave", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("cancelled_by_guest", sa.Boolean, nullable=False, server_default=sa.false()),
     )

@@ -55,6 +55,7 @@ def upgrade() -> None:
         sa.Column("kind", sa.String(20), nullable=False),
         sa.Column("source", sa.String(20)),
         sa.Column("about_id", sa.Uuid),
+        sa.Column("about_ids", sa.JSON),
         sa.Column("unit", sa.String(64)),
         sa.Column("subject", sa.String(200)),
         sa.Column("text", sa.Text),

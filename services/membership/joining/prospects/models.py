@@ -135,4 +135,5 @@ class InterestKey(Base):
     wish: Mapped[str] = mapped_column(String(10))
     conversation_id: Mapped[UUID | None]
     activity_id: Mapped[UUID | None]
+    series: Mapped[bool] = mapped_column(default=False)
     signup_id: Mapped[UUID | None]

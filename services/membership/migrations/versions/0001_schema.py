@@ -341,6 +341,7 @@ def upgrade() -> None:
         sa.Column("wish", sa.String(10), nullable=False),
         sa.Column("conversation_id", sa.Uuid),
         sa.Column("activity_id", sa.Uuid),
+        sa.Column("series", sa.Boolean, nullable=False),
         sa.Column("signup_id", sa.Uuid),
     )
     op.create_index("ix_interest_key_person_mark", "interest_key", ["person_mark"])

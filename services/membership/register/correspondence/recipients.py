@@ -88,7 +88,12 @@ def get_recipients(
     session: Session, vault: Vault, request: RecipientsRequest, who: str
 ) -> RecipientsResponse:
     """Return the addresses, and log the access to each member whose address is returned."""
-    people = find_people(session, request.person_ids, despite_leave=request.despite_leave)
+    people = find_people(
+        session,
+        request.person_ids,
+        despite_leave=request.despite_leave,
+        despite_death=request.despite_death,
+    )
     households = _find_households(session, people.values())
     recipients, unreachable = [], []
     for person_id in dict.fromkeys(request.person_ids):
@@ -116,7 +121,7 @@ def _find_households(session: Session, people: Iterable[Person]) -> dict[bytes |
 
 
 def find_people(
-    session: Session, ids: Collection[UUID], *, despite_leave: bool
+    session: Session, ids: Collection[UUID], *, despite_leave: bool, despite_death: bool = False
 ) -> dict[UUID, Person]:
     """Return the current members and prospects. A prospect who joined maps to the member.
 
@@ -129,6 +134,8 @@ def find_people(
         Member.email_mark,
         has_bounced(Member.id, Member.email_mark),
     ).where(Member.status.in_(("member", "left")) if despite_leave else Member.is_current())
+    if despite_leave and not despite_death:
+        members = members.where(Member.leave_reason.is_distinct_from("death"))
     rows = session.execute(members.where(Member.id.in_(ids)))
     people = {row[0]: Person(True, *row) for row in rows}
     others = set(ids) - people.keys()

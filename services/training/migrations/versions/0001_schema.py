@@ -71,6 +71,7 @@ def upgrade() -> None:
         sa.Column("sender", sa.LargeBinary),
         sa.Column("open", sa.Boolean, nullable=False, server_default=sa.true()),
         sa.Column("shown_grades", sa.Integer, nullable=False, server_default="0"),
+        sa.Column("seat_changes", sa.Integer, nullable=False, server_default="0"),
         sa.Column("shown_grade_sum", sa.Integer, nullable=False, server_default="0"),
         sa.Column("address", sa.String(200)),
     )

@@ -96,7 +96,11 @@ export async function askForContact({ code: unit, name: place }, wish, meeting) 
     const person = { name: values.text("name"), phone: values.optional("phone"), email: values.optional("email") };
     if (!person.phone && !person.email) throw new Invalid({ phone: t("meet.no_contact") });
     if (!values.isTicked("consent")) throw new Invalid({ consent: t("meet.no_consent") });
-    const origin = { activity_id: meeting?.id ?? null, conversation_id: idInLink("c") };
+    const origin = {
+      activity_id: meeting?.id ?? null,
+      series: Boolean(meeting?.dates),
+      conversation_id: idInLink("c"),
+    };
     const key = await register({ unit, wish, ...person, consent: true, ...origin }).catch(explainLimit);
     sessionStorage.setItem(RECEIPTS, JSON.stringify([{ key, unit, wish, meeting }, ...receipts()]));
     sessionStorage.setItem(VISITOR, JSON.stringify(person));

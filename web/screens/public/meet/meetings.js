@@ -9,7 +9,10 @@ import { startTimeOf } from "../../../subjects/meetings/times.js";
 import { capitalise, formatDate, formatLongDay } from "../../../texts/formats.js";
 import { t } from "../../../texts/public/index.js";
 
-/** @typedef {Campaign["OpenActivity"]} Meeting */
+/**
+ * `dates` is set when the visitor chooses a series: this date and the later ones.
+ * @typedef {Campaign["OpenActivity"] & {dates?: Campaign["OpenActivity"][]}} Meeting
+ */
 
 const SHOWN_AT_FIRST = 5;
 let isWhole = false;
@@ -36,7 +39,7 @@ export const startOf = (meeting) => `${formatLongDay(meeting.starts_at)} ${start
 export const meetingFacts = (meeting) =>
   facts([
     [t("meet.meeting"), meeting.title],
-    [t("meet.when"), capitalise(startOf(meeting))],
+    [t("meet.when"), (meeting.dates ?? [meeting]).map((each) => html`<div>${capitalise(startOf(each))}</div>`)],
     [t("meet.where"), placeOf(meeting)],
   ]);
 
@@ -44,6 +47,19 @@ export const meetingFacts = (meeting) =>
 export const invitation = (meeting) => html`
   <p><b>${capitalise(startOf(meeting))}</b><br>${placeOf(meeting)}</p>
   ${meeting.description ? html`<p class="description">${meeting.description}</p>` : nothing}`;
+
+/**
+ * The button that signs up for a meeting and the later dates of its series, if it has any.
+ * @param {Meeting} meeting
+ * @param {Meeting[]} meetings
+ * @param {(meeting: Meeting) => unknown} come
+ */
+export function seriesButton(meeting, meetings, come) {
+  const dates = meetings.slice(meetings.indexOf(meeting)).filter((each) => each.series_id === meeting.series_id);
+  if (!meeting.series_id || dates.length < 2) return nothing;
+  const label = t("meet.come_to_series", { count: dates.length });
+  return button(label, () => come({ ...meeting, dates }), { about: meeting.title });
+}
 
 function showAll() {
   isWhole = true;
@@ -58,13 +74,18 @@ function showAll() {
  */
 export function meetingList(meetings, come, isSignedUp) {
   const shown = isWhole ? meetings : meetings.slice(0, SHOWN_AT_FIRST);
+  const isNext = (/** @type {Meeting} */ meeting) =>
+    meetings.find((each) => each.series_id === meeting.series_id && !isSignedUp(each)) === meeting;
   const entries = shown.map((meeting) => ({
     lead: dateBadge(meeting.starts_at),
     title: meeting.title,
     about: html`${capitalise(formatDate(meeting.starts_at, { weekday: "long" }))} ${startTimeOf(meeting).toLowerCase()}<br>${placeOf(meeting)}`,
     end: isSignedUp(meeting)
       ? tag(t("meet.signed_up"), "success")
-      : button(t("meet.come"), () => come(meeting), { about: meeting.title }),
+      : [
+          button(t("meet.come"), () => come(meeting), { about: meeting.title }),
+          isNext(meeting) ? seriesButton(meeting, meetings, come) : nothing,
+        ],
   }));
   const all = button(t("meet.all_meetings", { count: meetings.length }), showAll, { variant: "tertiary" });
   return html`<div class="meetings">${rows(entries)}</div>${shown.length < meetings.length ? all : nothing}`;

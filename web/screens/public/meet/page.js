@@ -16,7 +16,7 @@ import { addresses, programme } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
 import { branchCodeIn, readBranches } from "./branches.js";
 import { askForContact, idInLink, receipts } from "./interest.js";
-import { invitation, meetingFacts, meetingList, readMeetings, startOf } from "./meetings.js";
+import { invitation, meetingFacts, meetingList, readMeetings, seriesButton, startOf } from "./meetings.js";
 import { removal } from "./removal.js";
 import { withdrawal } from "./withdrawal.js";
 
@@ -28,7 +28,8 @@ await loadStyles(new URL("meet.css", import.meta.url));
 const keyAtStart = receipts()[0]?.key;
 
 /** @param {Meeting} meeting */
-const isSignedUp = ({ id }) => receipts().some(({ meeting }) => meeting?.id === id);
+const isSignedUp = ({ id }) =>
+  receipts().some(({ meeting }) => (meeting?.dates ?? [meeting]).some((each) => each?.id === id));
 
 /**
  * @param {string} title
@@ -52,18 +53,20 @@ async function ask(branch, wish, meeting) {
  * @param {Branch} branch
  * @param {Receipt[]} sent
  * @param {Meeting | undefined} linked
+ * @param {Meeting[]} meetings
  */
-function greeting(branch, sent, linked) {
+function greeting(branch, sent, linked, meetings) {
   const [latest] = sent;
   const place = branch.name;
   const isInvited = linked && !isSignedUp(linked);
   const come = isInvited ? [button(t("meet.come"), () => ask(branch, "come", linked), { variant: "primary" })] : [];
+  const comeToAll = isInvited ? seriesButton(linked, meetings, (series) => ask(branch, "come", series)) : nothing;
   const join = button(t("meet.wish.join"), `${addresses.join}/${branch.code}${location.hash}`, {
     variant: isInvited ? "secondary" : "primary",
   });
   const isCalled = sent.some(({ wish }) => wish !== "come");
   const call = isCalled ? nothing : button(t("meet.wish.know_more"), () => ask(branch, "know_more"));
-  const actions = html`<div class="buttons">${come}${join}${call}</div>`;
+  const actions = html`<div class="buttons">${come}${comeToAll}${join}${call}</div>`;
   if (isInvited && latest?.key === keyAtStart) return hero(linked.title, html`${invitation(linked)}${actions}`);
   if (!latest) return hero(t("meet.welcome", { place }), html`<p>${t("meet.welcome_about")}</p>${actions}`);
   const { meeting } = latest;
@@ -103,7 +106,7 @@ function branchPage(branch, meetings) {
   return html`
     ${isOver ? html`<p class="ds-alert" data-color="info">${t("meet.meeting_over")}</p>` : nothing}
     <div class="meet">
-      <div class="stack">${greeting(branch, sent, linked)}${sent.map(receiptCard)}</div>
+      <div class="stack">${greeting(branch, sent, linked, meetings.value ?? [])}${sent.map(receiptCard)}</div>
       ${card({ title: t("meet.open_meetings") }, list)}
     </div>
     <p class="elsewhere"><a href=${addresses.meet}>${t("meet.other_unit")}</a></p>`;

@@ -2,7 +2,7 @@
 
 import { post } from "../../../api/client.js";
 import { ApiError } from "../../../api/requests.js";
-import { html } from "../../../parts/html.js";
+import { html, nothing } from "../../../parts/html.js";
 import { button, deadEnd } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
@@ -23,16 +23,19 @@ async function read(key) {
 export function withdrawal(key) {
   const signup = load(() => read(key));
   const onward = button(t("meet.to_meetings"), location.pathname);
-  const withdraw = () =>
+  const withdraw = (/** @type {boolean} */ series) =>
     act(async () => {
-      await post("/campaign/guest-signups/withdraw", { body: { key }, token: null });
+      await post("/campaign/guest-signups/withdraw", { body: { key, series }, token: null });
     });
   /** @param {Campaign["GuestSignup"]} value */
   function view(value) {
     const about = `${value.title}, ${startOf(value)}.`;
-    if (value.is_withdrawn) return deadEnd(t("meet.withdrawn"), about, onward);
-    if (value.is_over) return deadEnd(t("meet.meeting_over"), about, onward);
-    const buttons = html`${button(t("meet.withdraw"), withdraw, { variant: "primary" })}${onward}`;
+    const isLeft = value.is_withdrawn || value.is_over;
+    const all = button(t(isLeft ? "meet.withdraw_later" : "meet.withdraw_series"), () => withdraw(true));
+    const others = html`${value.later_dates ? all : nothing}${onward}`;
+    if (isLeft) return deadEnd(t(value.is_withdrawn ? "meet.withdrawn" : "meet.meeting_over"), about, others);
+    const label = t(value.later_dates ? "meet.withdraw_one" : "meet.withdraw");
+    const buttons = html`${button(label, () => withdraw(false), { variant: "primary" })}${others}`;
     return deadEnd(t("meet.withdraw_title"), about, buttons);
   }
   return () =>

@@ -1,0 +1,75 @@
+"""One message about several dates of a series."""
+
+from datetime import timedelta
+from uuid import uuid4
+
+import pytest
+
+from infra import clock
+from infra.correspondence.occasions import Participants
+from services.mail.messages.deliveries import count_deliveries
+from services.mail.messages.models import Message, new_message
+from services.mail.sending.preparation import prepare_messages
+from services.mail.texts.contents import Content, ContentReader
+from tests.mail.office import TREE, Office, meeting
+
+
+class Series:
+    """Three dates. The person waits for the first, and has a seat on the second."""
+
+    def __init__(self, office: Office) -> None:
+        self.office, self.person = office, office.person()
+        starts = [clock.now() + timedelta(weeks=week) for week in (1, 2, 3)]
+        self.dates = [
+            meeting(uid=str(number), starts_at=start, ends_at=start + timedelta(hours=1))
+            for number, start in enumerate(starts)
+        ]
+        ids, by_id = [self.person.person_id], {each.id: each for each in self.dates}
+        people = [([], ids), (ids, []), ([], [])]
+        lists = {
+            each: Participants(seated=seated, waiting=waiting)
+            for each, (seated, waiting) in zip(by_id, people, strict=True)
+        }
+        office.others.occasion = lambda _, occasion_id: by_id[occasion_id]
+        office.others.participants = lambda _, occasion_id: lists[occasion_id]
+
+    def message(self, kind: str, *numbers: int) -> Message:
+        ids = [self.dates[number].id for number in numbers]
+        about = {"about_id": ids[0], "about_ids": [str(each) for each in ids]}
+        return new_message(id=uuid4(), kind=kind, source="campaign", **about)
+
+    def read(self, kind: str, *numbers: int) -> Content | None:
+        reader = ContentReader(self.office.others, TREE, "https://party.example", "Partiet")
+        return reader.read(self.message(kind, *numbers), [self.person]).get(self.person.person_id)
+
+
+@pytest.fixture
+def series(office: Office) -> Series:
+    return Series(office)
+
+
+@pytest.mark.parametrize("kind", ["confirmation", "moved"])
+def test_message_lists_own_dates_and_marks_the_waits(series: Series, kind: str) -> None:
+    content = series.read(kind, 1, 2, 0)
+    assert ["väntelista" in line for line in content.values["dates"].splitlines()] == [True, False]
+    assert [each.uid for each in content.calendars] == ["1"]
+
+
+def test_release_skips_a_seat_that_the_person_has_again(series: Series) -> None:
+    entries = series.read("released", 0, 1, 2).calendars
+    assert [(each.uid, each.cancelled) for each in entries] == [("0", True), ("2", True)]
+    assert series.read("released", 1) is None
+
+
+@pytest.mark.parametrize(("later", "state"), [((0,), "waiting"), ((2, 1, 0), "suppressed")])
+def test_later_move_supersedes_only_a_message_that_it_covers(
+    series: Series, later: tuple[int, ...], state: str
+) -> None:
+    database, messages = series.office.database, [series.message("moved", 0, 1)]
+    first_id = messages[0].id
+    for message in (*messages, series.message("moved", *later)):
+        with database.transaction() as session:
+            session.add(message)
+        prepare_messages(database, series.office.others)
+    with database.read_only() as session:
+        assert [each for each, _ in count_deliveries(session, [first_id])[first_id]] == [state]

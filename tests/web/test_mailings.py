@@ -84,9 +84,9 @@ def test_formatted_mailing_with_file_is_scheduled_and_cancelled(
         page.get_by_role("button", name="Skicka …").click()
         page.get_by_role("button", name="Skicka till 1").click()
 
-    sign_in(page, embedded, unit="2583")
+    sign_in(page, embedded, unit="2506")
     page.goto("/mailings/new")
-    page.get_by_label("Ämne").fill("Kallelse i Haparanda")
+    page.get_by_label("Ämne").fill("Kallelse till årsmöte")
     text = page.get_by_label("Text", exact=True)
     text.fill("Kom ")
     text.select_text()
@@ -116,7 +116,7 @@ def test_formatted_mailing_with_file_is_scheduled_and_cancelled(
     expect(page.locator(".facts")).to_contain_text("Dagordning.pdf (1 kB)")
     expect(page.locator(".letter strong")).to_have_text("Kom")
     check(page)
-    [stored] = embedded.call("GET", "mail", "/messages?unit=2583").json()["items"]
+    [stored] = embedded.call("GET", "mail", "/messages?unit=2506").json()["items"]
     assert datetime.fromisoformat(stored["due_at"]) == datetime.combine(
         day, time(18, 30), TIME_ZONE
     )

@@ -617,6 +617,7 @@ def drive_seats(given: Given) -> None:
     send("training", course_session, {"capacity": 1, "ends_at": f"{TOMORROW}T19:00:00Z"}, "PATCH")
     send("training", f"{course_session}/enrolments", {"member_ids": members})
     send("training", course_session, {"capacity": 2}, "PATCH")
+    send("training", f"{course_session}/enrolments/{members[0]}/withdraw", {})
     send("training", f"{course_session}/cancel", {"reason": "weather"})
 
 

@@ -148,7 +148,9 @@ def test_guest_withdraws_with_the_link_in_the_confirmation(page: Page, embedded:
     folder = Path(embedded.running["mail"].env["SAMTAL_HOME"]) / "mailbox" / "new"
 
     def links() -> list[str]:
-        texts = (decodestring(each.read_bytes()).decode() for each in folder.glob("*"))
+        texts = (
+            decodestring(each.read_bytes()).decode(errors="replace") for each in folder.glob("*")
+        )
         return re.findall(
             r"/mot-oss/\d+#s=[\w-]+", "".join(each for each in texts if email in each)
         )

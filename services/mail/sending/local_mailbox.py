@@ -1,6 +1,7 @@
 """Reads the local mailbox, for the demo's visitors and for `samtal mailbox`."""
 
 import re
+from collections import defaultdict
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from email import message_from_bytes, policy
@@ -32,7 +33,7 @@ class MailboxQuery(Paging):
 
 @dataclass(frozen=True, kw_only=True)
 class MailboxMessage:
-    """A message's plain text, the content of its calendar file, and the names of other files."""
+    """A message's plain text, the content of its calendar files, and the names of other files."""
 
     key: AnyText
     to: AnyText
@@ -108,11 +109,10 @@ def _heading(folder: Path, key: str) -> str:
 def _read(maildir: Maildir, key: str) -> MailboxMessage:
     message = message_from_bytes(maildir.get_bytes(key), EmailMessage, policy=policy.default)
     files = [e for e in message.iter_attachments() if e.get_content_type() != "text/calendar"]
-    texts = {
-        part.get_content_type(): part.get_content()
-        for part in message.walk()
-        if part.get_content_maintype() == "text" and part not in files
-    }
+    texts: dict[str, str] = defaultdict(str)
+    for part in message.walk():
+        if part.get_content_maintype() == "text" and part not in files:
+            texts[part.get_content_type()] += part.get_content()
     return MailboxMessage(
         key=key,
         to=str(message["To"]),

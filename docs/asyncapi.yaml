@@ -21,6 +21,23 @@ servers:
       host:
         description: Host and port of the broker.
 channels:
+  access.address_confirmed.v1:
+    address: address_confirmed
+    title: access.address_confirmed.v1
+    description: Exchange `access.events`, routing key `address_confirmed`.
+    messages:
+      event:
+        $ref: '#/components/messages/access.address_confirmed.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: access.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   access.invitation_issued.v1:
     address: invitation_issued
     title: access.invitation_issued.v1
@@ -1501,6 +1518,19 @@ channels:
           vhost: /
         bindingVersion: 0.3.0
 operations:
+  access.publishes.access.address_confirmed.v1:
+    action: send
+    channel:
+      $ref: '#/channels/access.address_confirmed.v1'
+    messages:
+    - $ref: '#/channels/access.address_confirmed.v1/messages/event'
+    tags:
+    - name: access
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   access.publishes.access.invitation_issued.v1:
     action: send
     channel:
@@ -2632,6 +2662,15 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  membership.follow_confirmations.access.address_confirmed.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/access.address_confirmed.v1'
+    messages:
+    - $ref: '#/channels/access.address_confirmed.v1/messages/event'
+    tags:
+    - name: membership
+    description: Reads `member_id`, `address_id`.
   membership.follow_invitations.access.invitation_issued.v1:
     action: receive
     channel:
@@ -2901,7 +2940,7 @@ operations:
     - $ref: '#/channels/mail.address_bounced.v1/messages/event'
     tags:
     - name: membership
-    description: Reads `person_id`, `address_id`.
+    description: Reads `person_id`, `address_id`, `since`.
   membership.follow_call_choices.mail.call_choice_changed.v1:
     action: receive
     channel:
@@ -3864,6 +3903,42 @@ operations:
     description: Reads `session_id`.
 components:
   messages:
+    access.address_confirmed.v1:
+      name: access.address_confirmed.v1
+      title: address_confirmed
+      summary: Somebody signed in with a code that was mailed to a member's address, which had bounced.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /access
+            type:
+              const: access.address_confirmed.v1
+            dataschema:
+              const: urn:samtal:access.address_confirmed.v1
+            data:
+              $ref: '#/components/schemas/access.address_confirmed.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /access
+          type: access.address_confirmed.v1
+          subject: member/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:access.address_confirmed.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            address_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     access.invitation_issued.v1:
       name: access.invitation_issued.v1
       title: invitation_issued
@@ -4944,7 +5019,7 @@ components:
     mail.address_bounced.v1:
       name: mail.address_bounced.v1
       title: address_bounced
-      summary: A mail server said that the address of a member or prospect does not exist.
+      summary: Mail to a member or prospect came back on three occasions in a row, the first at `since`.
       contentType: application/json
       payload:
         allOf:
@@ -4975,6 +5050,7 @@ components:
           data:
             person_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             address_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            since: '2026-05-01T16:20:31.482913Z'
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     mail.call_choice_changed.v1:
@@ -7359,6 +7435,22 @@ components:
       - data
       - position
       - epoch
+    access.address_confirmed.v1:
+      title: access.address_confirmed.v1
+      description: Somebody signed in with a code that was mailed to a member's address, which had bounced.
+        `address_id` tells membership which address it was, and means nothing to others.
+      x-subject: member/{member_id}
+      type: object
+      properties:
+        member_id:
+          type: string
+          format: uuid
+        address_id:
+          type: string
+          format: uuid
+      required:
+      - member_id
+      - address_id
     access.invitation_issued.v1:
       title: access.invitation_issued.v1
       description: A member was invited to register a passkey for their posts in `unit` and below. A `reset`
@@ -8459,8 +8551,8 @@ components:
       - version
     mail.address_bounced.v1:
       title: mail.address_bounced.v1
-      description: A mail server said that the address of a member or prospect does not exist. `address_id`
-        tells membership which address it was, and means nothing to others.
+      description: Mail to a member or prospect came back on three occasions in a row, the first at `since`.
+        `address_id` tells membership which address it was, and means nothing to others.
       x-subject: person/{person_id}
       type: object
       properties:
@@ -8470,9 +8562,13 @@ components:
         address_id:
           type: string
           format: uuid
+        since:
+          type: string
+          format: date-time
       required:
       - person_id
       - address_id
+      - since
     mail.call_choice_changed.v1:
       title: mail.call_choice_changed.v1
       description: A member or prospect asked not to be called, or took that back. The event with the

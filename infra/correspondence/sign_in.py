@@ -19,6 +19,7 @@ class AddressRequest:
 class AddressOwner:
     member_id: UUID
     address_id: UUID
+    has_bounced: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)

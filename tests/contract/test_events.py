@@ -23,13 +23,16 @@ from infra.programme.vocabulary import TASK_ROLES
 from infra.security.caller import Person
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS
 from scripts.published import documents
-from services.mail.messages.deliveries import record_bounce, record_offer
+from services.mail.messages.deliveries import record_offer
+from services.mail.messages.returns import record_return
+from tests.access.client import Member
 from tests.conftest import System
 from tests.contract.api import Api
 from tests.contract.conftest import IN_BOTH_MODES
 from tests.contract.given import Given
 from tests.contract.given.values import LONG_AGO, RECENT, TODAY, TOMORROW, Body
 from tests.mail.factories import key_sent_to, stored_delivery, stored_message
+from tests.membership.factories.mail import mark_address
 from tests.servers import PostgresServer, RabbitServer
 from tests.support.answer_links import database_of
 from tests.support.harassment import send_morning_notices
@@ -334,6 +337,7 @@ EVENTS: dict[str, Body] = {
     "training.session_cancelled.v1": {"session_id": "id", "version": int},
     "training.course_completed.v1": COMPLETION,
     "training.course_completion_voided.v1": COMPLETION,
+    "access.address_confirmed.v1": {"member_id": "id", "address_id": "id"},
     "access.invitation_issued.v1": {
         "invitation_id": "id",
         "member_id": "id",
@@ -348,7 +352,7 @@ EVENTS: dict[str, Body] = {
         "kept_units": list,
     },
     "access.passkey_registered.v1": {"passkey_id": "id", "member_id": "id", "unit": "unit"},
-    "mail.address_bounced.v1": {"person_id": "id", "address_id": "id"},
+    "mail.address_bounced.v1": {"person_id": "id", "address_id": "id", "since": "instant"},
     "mail.call_choice_changed.v1": {"person_id": "id", "do_not_call": bool, "version": int},
     "mail.course_offered.v1": MAILED_OFFER,
     "mail.course_offer_bounced.v1": MAILED_OFFER,
@@ -597,7 +601,13 @@ def drive_bounce(given: Given) -> None:
     ):
         delivery = stored_delivery(session, stored_message(session, "welcome"), member_id)
         record_offer(session, delivery, UUID(given.training.session_id))
-        record_bounce(session, delivery.id, is_address_dead=True)
+        for days in (2, 4):
+            earlier = {"sent_at": clock.now() - timedelta(days), "address_id": delivery.address_id}
+            stored_delivery(session, stored_message(session), member_id, state="bounced", **earlier)
+        record_return(session, delivery, "no_such_address")
+    member = Member(given.api.system)
+    mark_address(given.api.system, member.member_id)
+    assert member.use_code().ok
 
 
 def drive_seats(given: Given) -> None:

@@ -12,7 +12,7 @@ from tests.support.process import eventually
 CODE = re.compile(r"(?:din kod för att logga in hos|your code for signing in to) .*:\n\n(.+)")
 JOINING_CODE = re.compile(r"(?:din kod för att bli medlem i|your code for joining) .*:\n\n(.+)")
 INVITATION_KEY = re.compile(r"/start#i=(\S+)")
-ADDRESS_CODE = re.compile(r"din kod för att byta till den här adressen hos .*:\n\n(.+)")
+ADDRESS_CODE = re.compile(r"din kod för att bekräfta den här adressen hos .*:\n\n(.+)")
 NOTICE = re.compile(r"i medlemsregistret .*(togs bort|slogs ihop|ångrades)")
 
 _returned: set[Path] = set()

@@ -10,6 +10,7 @@ from infra.config import OpenIdClient
 from infra.correspondence.sign_in import JoinerRequest, MailStatus
 from infra.database.paging import Page
 from infra.errors import Conflict, Forbidden, NotFound, Unavailable, invalid
+from infra.events import outbox
 from infra.http import Raw, route
 from infra.organisation.tree import ROOT, Tree
 from infra.security.caller import Person
@@ -18,6 +19,7 @@ from infra.security.mailed_codes import wrong_code
 from infra.security.url_keys import new_key
 from infra.validation.schema import from_attributes
 from services.access.dependencies import AccessBase
+from services.access.events import AddressConfirmed
 from services.access.links import phones
 from services.access.links.evenings import LinkRequest, create_link
 from services.access.posts.holders import held_posts, holder_ids, opens
@@ -99,6 +101,8 @@ class SignInEntrypoints(AccessBase):
                 delete(SignInCode).filter_by(id=code.id).returning(SignInCode.id)
             ):
                 raise wrong_code()
+            for owner in (each for each in address.owners if each.has_bounced):
+                outbox.append(session, from_attributes(AddressConfirmed, owner))
             # From the request for the code, so that a concurrent change of address ends it.
             proof = Proof(ids[0], "code", opened_at=code.sent_at)
             header = open_session(session, self.settings, headers, proof)

@@ -26,7 +26,7 @@ REASONS = {
     "waiting": ("deferred",),
     "sent": ("local_mailbox",),
     "unknown": ("interrupted", "restored"),
-    "bounced": ("no_such_address", "returned"),
+    "bounced": ("no_such_address", "returned", "blocked"),
     "suppressed": (
         *("no_address", "bounced_before", "not_member", "unsubscribed"),
         *("left_unit", "outdated", "stopped"),
@@ -63,17 +63,6 @@ class Delivery(Base):
     key_digest: Mapped[bytes | None] = mapped_column(LargeBinary)
     secret: Mapped[bytes | None] = mapped_column(LargeBinary)
     expires_at: Mapped[datetime | None] = mapped_column(Instant)
-
-
-@dataclass(frozen=True, kw_only=True)
-class AddressBounced(MailFact, subject="person/{person_id}"):
-    """A mail server said that the address of a member or prospect does not exist.
-
-    `address_id` tells membership which address it was, and means nothing to others.
-    """
-
-    person_id: UUID
-    address_id: UUID
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -207,9 +196,6 @@ def settle(session: Session, delivery: Delivery, state: str, reason: str | None)
     elif reason == "deferred":
         delivery.due_at = clock.now() + min(FIRST_RETRY * 3 ** min(delivery.attempts, 9), MAX_RETRY)
         delivery.attempts += 1
-    elif reason == "no_such_address" and delivery.person_id and delivery.address_id:
-        bounced = AddressBounced(person_id=delivery.person_id, address_id=delivery.address_id)
-        outbox.append(session, bounced)
 
 
 def settle_waiting(
@@ -231,18 +217,7 @@ def expired_ids(session: Session) -> list[UUID]:
 def record_offer(session: Session, delivery: Delivery, session_id: UUID) -> None:
     """Publish that a sent message offered a course."""
     delivery.offered_id = session_id
-    _publish_offer(session, CourseOffered, delivery)
-
-
-def record_bounce(session: Session, delivery_id: UUID, *, is_address_dead: bool) -> None:
-    """Record that a message bounced after the relay had accepted it.
-
-    Does nothing if the delivery is unknown, has bounced already, or never left.
-    """
-    delivery = session.get(Delivery, delivery_id, with_for_update=True)
-    if delivery is not None and delivery.state in (SENDING, "sent", "unknown"):
-        settle(session, delivery, "bounced", "no_such_address" if is_address_dead else "returned")
-        _publish_offer(session, CourseOfferBounced, delivery)
+    publish_offer(session, CourseOffered, delivery)
 
 
 def interrupted_ids(session: Session) -> list[UUID]:
@@ -251,7 +226,7 @@ def interrupted_ids(session: Session) -> list[UUID]:
     return list(session.scalars(query))
 
 
-def _publish_offer(session: Session, fact: type[CourseOffered], delivery: Delivery) -> None:
+def publish_offer(session: Session, fact: type[CourseOffered], delivery: Delivery) -> None:
     if delivery.offered_id and delivery.person_id and delivery.sent_at:
         offer = fact(
             # The delivery's own id stays secret, since it can be used to forge a bounce.

@@ -50,7 +50,7 @@ def claim_copy(session: Session, delivery_id: UUID, recipient: Recipient) -> boo
         own.due_at = clock.now() + CHECK_INTERVAL
     else:
         settle(session, own, copy.state, copy.reason)
-        own.sent_at = copy.sent_at
+        own.sent_at, own.address_id = copy.sent_at, recipient.address_id
     return copy is None
 
 
@@ -58,11 +58,12 @@ def housemates_of(session: Session, delivery_id: UUID) -> list[UUID]:
     return list(session.scalars(select(SharedCopy.person_id).filter_by(delivery_id=delivery_id)))
 
 
-def share_bounce(session: Session, delivery: Delivery) -> None:
-    """Record that the others in the household did not get the copy that came back either."""
+def share_bounce(session: Session, delivery: Delivery) -> list[Delivery]:
+    """Give a bounce to the other deliveries of the household's copy, and return those."""
     shared = update(Delivery).where(
         Delivery.message_id == delivery.message_id,
         Delivery.person_id.in_(housemates_of(session, delivery.id)),
         Delivery.state.in_(("sent", "unknown")),
     )
-    session.execute(shared.values(state=delivery.state, reason=delivery.reason))
+    bounced = shared.values(state=delivery.state, reason=delivery.reason)
+    return list(session.scalars(bounced.returning(Delivery)))

@@ -10,7 +10,7 @@ class Kind(NamedTuple):
     """A lower `priority` is sent first. `choice` turns the kind off, if anything does.
 
     A message that `is_security` has a fixed text and no link to the choices, and is sent also to
-    an address that has bounced. Its own bounce marks the address only if it `marks_address`.
+    an address that has bounced. Its own bounce counts for a mark only if it `marks_address`.
     """
 
     priority: int

@@ -1,102 +1,98 @@
-"""Reads delivery status notifications (RFC 3464). They are untrusted input."""
+"""Applies the reports in the bounce mailbox to their deliveries.
+
+Only the relay and the recipient see a delivery's random id, so nobody else can forge a report.
+"""
 
 import re
+from collections import Counter
 from collections.abc import Mapping
 from email.headerregistry import Address
-from email.message import Message
-from email.parser import BytesHeaderParser
 from uuid import UUID
 
 import structlog
+from sqlalchemy.orm import Session
 
 from infra.chunks import in_chunks
 from infra.database import Database
-from services.mail.messages.deliveries import record_bounce
-from services.mail.sending.smtp import is_dead_address
-
-RECIPIENT_HEADERS = ("Delivered-To", "X-Original-To", "Envelope-To", "To")
-STATUS_TYPES = ("message/delivery-status", "message/global-delivery-status")
-MAX_PARTS = 10
-MAX_RECIPIENTS = 20
-BOUNDARY = re.compile(r'boundary="?([^";\r\n]{1,70})', re.IGNORECASE)
-STATUS = re.compile(r"(?<![\d.])[45]\.\d{1,3}\.\d{1,3}(?!\.?\d)")
-
-
-def parse_headers(raw: bytes) -> Message:
-    """Parse the headers, and keep the body as text. Parsing nested parts can take minutes."""
-    return BytesHeaderParser().parsebytes(raw)
-
-
-def find_delivery_id(message: Message, bounce_address: Address) -> UUID | None:
-    """Return the delivery whose return address the message was sent to, if any."""
-    local, domain = re.escape(bounce_address.username), re.escape(bounce_address.domain)
-    pattern = rf"(?<![\w.+-]){local}\+([0-9a-f]{{32}})@{domain}(?![\w.-])"
-    for name in RECIPIENT_HEADERS:
-        for value in message.get_all(name, []):
-            if match := re.search(pattern, str(value), re.IGNORECASE | re.ASCII):
-                return UUID(match[1])
-    return None
-
-
-def failure_statuses(message: Message) -> list[str]:
-    """Return the status of each recipient whose delivery failed, such as `5.1.1`.
-
-    There can be several, if the address forwards. A delay warning or an auto-reply has none.
-    """
-    blocks = re.split(rb"\r?\n\r?\n", _status_part(message), maxsplit=MAX_RECIPIENTS)
-    recipients = [parse_headers(block.lstrip()) for block in blocks]
-    return [
-        _status_of(fields)
-        for fields in recipients
-        if str(fields["Action"]).strip().lower().startswith("failed")
-    ]
-
-
-def _status_part(message: Message) -> bytes:
-    """Return the report's own status fields. A report that is only attached does not count."""
-    # `get_boundary` raises for some malformed parameters, and is slow for others.
-    boundary = BOUNDARY.search(str(message["Content-Type"]))
-    if boundary is None:
-        return b""
-    delimiter = b"\n--" + boundary[1].encode(errors="replace")
-    for raw in (b"\n" + _body_of(message)).split(delimiter, MAX_PARTS)[1:]:
-        part = parse_headers(raw.partition(b"\n")[2])
-        if part.get_content_type() in STATUS_TYPES:
-            return _body_of(part)
-    return b""
-
-
-def _body_of(message: Message) -> bytes:
-    body = message.get_payload(decode=True)
-    return body if isinstance(body, bytes) else b""
-
-
-def _status_of(fields: Message) -> str:
-    """Exim always reports 5.0.0. The remote server's reply can then have the real status."""
-    statuses = STATUS.findall(f"{fields['Status']} {fields['Diagnostic-Code']}")
-    return next((status for status in statuses if not status.endswith(".0.0")), "5.0.0")
-
+from infra.organisation.merges import follow_merges
+from services.mail.choices.preferences import Choice, MergedPerson, lock_choices, save_choices
+from services.mail.messages.deliveries import SENDING, Delivery
+from services.mail.messages.households import housemates_of
+from services.mail.messages.kinds import KINDS
+from services.mail.messages.models import Message
+from services.mail.messages.returns import reason_of, record_return
+from services.mail.sending.reports import Report, parse_headers, read_report
 
 log = structlog.get_logger(__name__)
+
+RECIPIENT_HEADERS = ("Delivered-To", "X-Original-To", "Envelope-To", "To")
+
+
+def find_delivery_id(raw: bytes, report: Report, bounce_address: Address) -> UUID | None:
+    """Return the delivery whose return address the message was sent to, if any.
+
+    Providers send complaints to a fixed address, and quote the return address.
+    """
+    local, domain = re.escape(bounce_address.username), re.escape(bounce_address.domain)
+    pattern = rf"(?<![\w.+-]){local}\+([0-9a-f]{{32}})@{domain}(?![\w.-])"
+    message = parse_headers(raw)
+    places = [str(value) for name in RECIPIENT_HEADERS for value in message.get_all(name, [])]
+    if report.kind == "complaint":
+        places.append(raw.decode("latin-1"))
+    match = re.search(pattern, "\n".join(places), re.IGNORECASE | re.ASCII)
+    return UUID(match[1]) if match else None
 
 
 def record_notifications(
     database: Database, bounce_address: Address, messages: Mapping[int, bytes]
 ) -> list[int]:
-    """Record and commit the bounces. Returns the UIDs of all messages sent to a return address."""
-    handled, failures = [], []
+    """Record and commit the reports. Returns the UIDs of all messages that name a delivery."""
+    handled, kinds = [], Counter[str]()
     for [(uid, raw)] in in_chunks(messages.items(), 1):
-        message = parse_headers(raw)
-        delivery_id = find_delivery_id(message, bounce_address)
+        report = read_report(raw)
+        delivery_id = find_delivery_id(raw, report, bounce_address)
         if delivery_id is None:
             continue
-        handled.append(uid)
-        if statuses := failure_statuses(message):
-            failures.append((delivery_id, all(map(is_dead_address, statuses))))
-    if failures:
         with database.transaction() as session:
-            for delivery_id, is_dead in sorted(failures):
-                record_bounce(session, delivery_id, is_address_dead=is_dead)
+            if report.kind == "failure":
+                record_failure(session, delivery_id, report.status)
+            elif report.kind == "complaint":
+                record_complaint(session, delivery_id)
+        handled.append(uid)
+        kinds[report.kind] += 1
     if handled:
-        log.info("notifications_read", failures=len(failures), others=len(handled) - len(failures))
+        log.info(
+            "notifications_read",
+            failures=kinds["failure"],
+            complaints=kinds["complaint"],
+            others=kinds["other"],
+        )
     return handled
+
+
+def record_failure(session: Session, delivery_id: UUID, status: str | None) -> None:
+    """Does nothing if the delivery is unknown, has bounced already, or never left."""
+    delivery = session.get(Delivery, delivery_id, with_for_update=True)
+    if delivery is not None and delivery.state in (SENDING, "sent", "unknown"):
+        record_return(session, delivery, reason_of(status))
+
+
+def record_complaint(session: Session, delivery_id: UUID) -> None:
+    """Turn off the household's mailings, and the group of the message that they called spam.
+
+    A choice that they made after the message stays, so a repeated complaint cannot undo it.
+    """
+    lock_choices(session)
+    delivery = session.get(Delivery, delivery_id)
+    if delivery is None or delivery.person_id is None or delivery.sent_at is None:
+        return
+    # Without these, the message went to an address that is not, or no longer, the person's own.
+    if delivery.address_id is None or delivery.key_digest is None:
+        return
+    person_ids = [delivery.person_id, *housemates_of(session, delivery.id)]
+    group = KINDS[session.get_one(Message, delivery.message_id).kind].choice
+    for merged in follow_merges(session, MergedPerson, person_ids).values():
+        for name in {"mailings", group or "mailings"}:
+            choice = session.get(Choice, (merged.last_id, name))
+            if choice is None or choice.changed_at < delivery.sent_at:
+                save_choices(session, merged.last_id, {name: False})

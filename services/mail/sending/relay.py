@@ -20,6 +20,7 @@ from infra.observability import outages
 from services.mail.messages import deliveries
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.kinds import CODE, INVITATION
+from services.mail.messages.returns import reason_of, record_return
 from services.mail.sending.quota import count_remaining, find_period
 from services.mail.sending.refusals import MAX_REPLY_LENGTH, Refusal
 
@@ -183,7 +184,8 @@ def _count_recipients(session: Session, relay: Relay) -> int:
 
 
 def _blame_address(session: Session, delivery: Delivery, refusal: Refusal) -> None:
-    if refusal.blames_address:
-        deliveries.settle(session, delivery, "bounced", "no_such_address")
-    else:
+    reason = "no_such_address" if refusal.blames_address else reason_of(refusal.status)
+    if reason == "blocked":
         deliveries.settle(session, delivery, "failed", "refused")
+    else:
+        record_return(session, delivery, reason)

@@ -217,12 +217,3 @@ def _as_server_down(down: type[ServerDown] = ServerDown) -> Iterator[None]:
         raise down("Nothing answers at the server's host and port.") from None
     except OSError as error:
         raise down(str(error) or type(error).__name__) from None
-
-
-DEAD_ADDRESS = {"5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10", "5.2.1"}
-"""No such mailbox or domain, a malformed address, or a mailbox that has moved or is disabled."""
-
-
-def is_dead_address(status: str | None) -> bool:
-    """Whether the status blames the address. A full mailbox or a spam filter does not."""
-    return status in DEAD_ADDRESS

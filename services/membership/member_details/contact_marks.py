@@ -1,24 +1,29 @@
 """What mail has learnt about reaching a person: bounced addresses, and "do not call"."""
 
 from collections.abc import Collection, Mapping
+from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import BigInteger, ColumnElement, LargeBinary, delete, exists, select
+from sqlalchemy import BigInteger, ColumnElement, LargeBinary, delete, exists, select, update
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
-from infra.database import Base, insert_ignore
+from infra import clock
+from infra.database import Base, Instant, insert_ignore
+from services.membership.member_details.member import Member
 
 
 class BouncedAddress(Base):
     """The blind index of an address at which a member or prospect could not be reached.
 
     The row counts only while it equals the person's `email_mark`, so a new address clears it.
+    A removed mark keeps its row, so that only mail after `removed_at` can bring it back.
     """
 
     __tablename__ = "bounced_address"
 
     person_id: Mapped[UUID] = mapped_column(primary_key=True)
     email_mark: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
+    removed_at: Mapped[datetime | None] = mapped_column(Instant)
 
 
 class CallChoice(Base):
@@ -35,8 +40,21 @@ def has_bounced(
     person_id: InstrumentedAttribute[UUID], email_mark: InstrumentedAttribute[bytes | None]
 ) -> ColumnElement[bool]:
     return exists().where(
-        BouncedAddress.person_id == person_id, BouncedAddress.email_mark == email_mark
+        BouncedAddress.person_id == person_id,
+        BouncedAddress.email_mark == email_mark,
+        BouncedAddress.removed_at.is_(None),
     )
+
+
+def is_marked(session: Session, member: Member) -> bool:
+    query = select(has_bounced(Member.id, Member.email_mark)).where(Member.id == member.id)
+    return bool(session.scalar(query))
+
+
+def remove_bounces(session: Session, **where: UUID | bytes | None) -> None:
+    """An officer vouches for a `person_id`. A code proves an `email_mark`, whoever has it."""
+    marked = update(BouncedAddress).filter_by(removed_at=None, **where)
+    session.execute(marked.values(removed_at=clock.now()))
 
 
 def refuses_calls(person_id: InstrumentedAttribute[UUID]) -> ColumnElement[bool]:
@@ -49,7 +67,12 @@ def copy_bounces(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
     Mail carries the choice about calls to a new id itself, and publishes it.
     """
     rows = session.scalars(select(BouncedAddress).where(BouncedAddress.person_id.in_(new_ids)))
-    copies = [{"person_id": new_ids[row.person_id], "email_mark": row.email_mark} for row in rows]
+    copies = [
+        BouncedAddress(
+            person_id=new_ids[row.person_id], email_mark=row.email_mark, removed_at=row.removed_at
+        )
+        for row in rows
+    ]
     insert_ignore(session, BouncedAddress, copies, "person_id")
 
 
@@ -70,7 +93,9 @@ def erase_marks(session: Session, member_id: UUID) -> None:
 def export_marks(session: Session, _vault: object, member_id: UUID) -> list[Mapping[str, object]]:
     """Return a row for each address that bounced, and one for the choice about calls."""
     bounces = session.scalars(select(BouncedAddress).where(BouncedAddress.person_id == member_id))
-    rows: list[Mapping[str, object]] = [{"kind": "bounced_address"} for _ in bounces]
+    rows: list[Mapping[str, object]] = [
+        {"kind": "bounced_address", "removed_at": each.removed_at} for each in bounces
+    ]
     if choice := session.get(CallChoice, member_id):
         rows.append({"kind": "call_choice", "do_not_call": choice.do_not_call})
     return rows

@@ -24,7 +24,7 @@ from infra.validation.fields import HEX_ID, Word
 from services.membership.events import MembershipFact
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.audit_log import record
-from services.membership.member_details.contact_marks import has_bounced
+from services.membership.member_details.contact_marks import is_marked
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.member_details.views import Names
@@ -263,11 +263,10 @@ def read_address(session: Session, vault: Vault, member: Member, who: str) -> Ad
         read.add(author.id)
         name = vault.decrypt(author.personal)["name"]
     log_access(session, who=who, members=read, purpose=APPOINTING, what="read")
-    bounced = select(has_bounced(Member.id, Member.email_mark)).where(Member.id == member.id)
     return AddressResponse(
         email=vault.decrypt(member.personal).get("email"),
         is_shared=is_shared(session, member.id),
-        has_bounced=bool(session.scalar(bounced)),
+        has_bounced=is_marked(session, member),
         set_in=change.way if change else "registration",
         set_at=change.at if change else None,
         set_by="system" if author is None else "member" if author.id == member.id else "person",

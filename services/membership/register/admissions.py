@@ -27,6 +27,7 @@ from services.membership.joining.applications.models import Application, details
 from services.membership.joining.applications.settings import get_rule
 from services.membership.joining.prospects.use_cases import link_prospects
 from services.membership.member_details.confirmation import LikelyMatch, confirm_member
+from services.membership.member_details.contact_marks import remove_bounces
 from services.membership.member_details.identities import Erased, lock_identities
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch, MemberRequest, UnionRequest
@@ -55,6 +56,7 @@ def confirm_form(
     use_up_codes(session, application)
     application.key_digest = digest(key)
     application.set_status("waiting")
+    remove_bounces(session, email_mark=application.email_mark)
     known = find_member(session, tree, vault, application)
     must_wait = get_rule(session).needs_approval or has_too_many_joins(
         session, application.client_mark

@@ -660,6 +660,7 @@ EXAMPLES = {
     "membership POST /members/{member_id}/calls": Example(
         _member_call, conflict={"answer": "later"}
     ),
+    "membership POST /members/{member_id}/bounce/remove": Example(empty, replay="harmless"),
     "membership POST /members/{member_id}/confirm": Example(empty, replay="harmless"),
     "membership POST /members/{member_id}/correct": Example(
         lambda given: {
@@ -750,6 +751,7 @@ EXAMPLES = {
         lambda _: {"interests": ["skola"]}, replay="harmless"
     ),
     "membership POST /prospects/{prospect_id}/asks": Example(_ask, conflict={"by": "v-2"}),
+    "membership POST /prospects/{prospect_id}/bounce/remove": Example(empty, replay="harmless"),
     "membership POST /prospects/{prospect_id}/discard": Example(
         empty,
         path={"prospect_id": lambda given: given.membership.curious_prospect()},

@@ -17,7 +17,7 @@ pytestmark = pytest.mark.long
 SENT = ("sent", None)
 
 
-def test_mailing_reports_each_delivery_and_remembers_bounces(mail: MailSystem) -> None:
+def test_mailing_reports_each_delivery(mail: MailSystem) -> None:
     reader = mail.join("2580")
     others = [mail.join("2580", prefix) for prefix in ("nobody", "blocked")]
     mail.join("2580", email=None)
@@ -35,7 +35,6 @@ def test_mailing_reports_each_delivery_and_remembers_bounces(mail: MailSystem) -
     assert mail.send_mailing("2580", **request)["is_finished"]
     (received,) = mail.smtp.received(reader.email)
     assert received.text.startswith("Hemligt <b>program</b> {{ 7*7 }}\n")
-    eventually(lambda: mail.count_audience("2580")["bounced_before"] == 1, "the address is marked")
 
     outputs = mail.running["mail"].log.read_text() + mail.call("GET", "mail", "/events").text
     for secret in ("Hemligt", "Nytt fr", reader.email, *(each.email for each in others)):

@@ -1,91 +1,173 @@
-import time
+from collections.abc import Callable
+from datetime import datetime, timedelta
+from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
+from sqlalchemy import select
 
-from services.mail.sending.bounces import failure_statuses, find_delivery_id, parse_headers
-from services.mail.sending.imap import MAX_MESSAGE_BYTES
-from tests.mail.sending.samples import BOUNCE_ADDRESS, notification
+from infra import clock
+from infra.database import Database
+from services.mail.choices.preferences import MergedPerson, read_choices, save_choices
+from services.mail.messages.deliveries import Delivery
+from services.mail.sending.bounces import record_notifications
+from tests.mail.factories import published_data, stored_delivery, stored_message
+from tests.mail.office import Office
+from tests.mail.sending.samples import BOUNCE_ADDRESS, complaint, notification, plain_report
 
-ID = UUID("0f6b1c1e-52f1-4a4b-9d55-7f0c2a3b4c5d")
-POSTFIX = notification("postfix", ID)
+PERSON, ADDRESS = uuid4(), uuid4()
+ARRIVED, UNREADABLE = "arrived", "unreadable"
 
 
-def parse_bounce(raw: bytes) -> tuple[UUID | None, list[str]]:
-    message = parse_headers(raw)
-    return find_delivery_id(message, BOUNCE_ADDRESS), failure_statuses(message)
+def sent(database: Database, days_ago: float = 1, kind: str = "mailing", **fields: Any) -> UUID:
+    at = clock.now() - timedelta(days=days_ago)
+    defaults = {"sent_at": at, "address_id": ADDRESS, "key_digest": uuid4().bytes}
+    with database.transaction() as session:
+        message = stored_message(session, kind)
+        return stored_delivery(session, message, PERSON, **defaults | fields).id
+
+
+def report(delivery_id: UUID, status: str = "5.1.1") -> bytes:
+    if status == UNREADABLE:
+        return plain_report(delivery_id, "From: system@post.example", "Det gick inte.")
+    return notification("postfix", delivery_id).replace(b"5.1.1", status.encode())
+
+
+def receive(database: Database, *reports: bytes) -> None:
+    record_notifications(database, BOUNCE_ADDRESS, dict(enumerate(reports)))
+
+
+def marks(database: Database) -> list[int]:
+    """Return how many days ago the evidence of each published mark begins."""
+    with database.read_only() as session:
+        events = published_data(session, "address_bounced")
+    return [(clock.now() - datetime.fromisoformat(each["since"])).days for each in events]
+
+
+def turned_off(database: Database, person_id: UUID = PERSON) -> set[str]:
+    with database.read_only() as session:
+        return {name for name, wanted in read_choices(session, person_id).items() if not wanted}
 
 
 @pytest.mark.parametrize(
-    ("name", "statuses"),
+    ("history", "expected"),
     [
-        ("postfix", ["5.1.1"]),
-        ("gmail_full", ["5.2.2"]),
-        ("microsoft", ["5.1.10"]),
-        ("exim", ["5.7.1"]),
-        ("delay", []),
-        ("holiday", []),
+        pytest.param({1: "5.2.1"}, [], id="one rate limit"),
+        pytest.param({9: "5.1.1", 1: "5.1.1"}, [], id="two occasions"),
+        pytest.param({9: "5.4.4", 5: "5.4.4", 1: "5.4.4"}, [9], id="no such domain"),
+        pytest.param(dict.fromkeys((9, 5, 1), UNREADABLE), [9], id="unreadable"),
+        pytest.param(dict.fromkeys((9, 7, 5, 1), "5.2.2"), [9, 7], id="latest three"),
+        pytest.param(dict.fromkeys((1.9, 1.6, 1.3, 1), "5.1.1"), [], id="one burst"),
+        pytest.param(dict.fromkeys((370, 5, 1), "5.1.1"), [], id="faded"),
+        pytest.param({9: "5.2.1", 7: "5.2.1", 5: ARRIVED, 1: "5.2.1"}, [], id="one arrived"),
+        pytest.param(dict.fromkeys((9, 5, 1), "5.7.26"), [], id="our own fault"),
+        pytest.param({9: "5.1.1", 7: "5.7.1", 5: "5.1.1", 1: "5.1.1"}, [9], id="block between"),
     ],
 )
-def test_only_failures_have_a_status(name: str, statuses: list[str]) -> None:
-    assert parse_bounce(notification(name, ID)) == (ID, statuses)
+def test_address_is_marked_after_three_occasions(
+    database: Database, history: dict[float, str], expected: list[int]
+) -> None:
+    for days_ago, status in history.items():
+        delivery_id = sent(database, days_ago)
+        if status != ARRIVED:
+            receive(database, *[report(delivery_id, status)] * 3)
+    assert marks(database) == expected
 
 
-def test_failed_action_with_temporary_status_is_a_failure() -> None:
-    assert parse_bounce(notification("delay", ID).replace(b"delayed", b"failed")) == (ID, ["4.4.1"])
+def test_late_reports_count_in_any_order(database: Database) -> None:
+    first, second, third, _unanswered = (sent(database, days) for days in (9, 7, 5, 1))
+    receive(database, report(third), report(first), report(second))
+    assert marks(database) == [9]
 
 
-def test_return_address_may_change_case() -> None:
-    assert parse_bounce(f"To: STUDS+{ID.hex.upper()}@Parti.Example\r\n\r\n".encode())[0] == ID
+def test_returns_from_a_former_address_do_not_count(database: Database) -> None:
+    ids = [sent(database, 9, address_id=uuid4()), sent(database, 5), sent(database, 1)]
+    receive(database, *map(report, ids))
+    assert marks(database) == []
+
+
+def test_relay_refusals_on_three_days_mark_the_address(
+    office: Office, travel: Callable[..., None]
+) -> None:
+    office.person("nobody")
+    for _ in range(3):
+        assert marks(office.database) == []
+        travel(days=2)
+        office.write()
+        office.send()
+        travel(seconds=11)
+        office.send()
+    assert len(marks(office.database)) == 1
+
+
+def test_household_shares_returns_and_complaints(
+    office: Office, travel: Callable[..., None]
+) -> None:
+    couple = [uuid4(), uuid4()]
+    for own, other in (couple, couple[::-1]):
+        office.person(person_id=own, email="delad@example.se", housemate_ids=[other])
+    carried = select(Delivery.id).where(Delivery.key_digest.is_not(None), Delivery.state == "sent")
+    for _ in range(3):
+        travel(days=2)
+        office.write()
+        office.send()
+        with office.database.read_only() as session:
+            delivery_id = session.scalars(carried).one()
+        receive(office.database, report(delivery_id))
+    receive(office.database, complaint(delivery_id))
+    assert len(marks(office.database)) == 2
+    assert [turned_off(office.database, each) for each in couple] == [{"mailings"}] * 2
+
+
+def test_unreadable_report_bounces_its_delivery(database: Database) -> None:
+    delivery_id = sent(database)
+    receive(database, report(delivery_id, UNREADABLE))
+    with database.read_only() as session:
+        delivery = session.get_one(Delivery, delivery_id)
+        assert (delivery.state, delivery.reason) == ("bounced", "returned")
+
+
+def test_forged_reports_change_nothing(database: Database) -> None:
+    unsent = [sent(database, state="waiting", sent_at=None) for _ in range(3)]
+    for each in (*unsent, uuid4()):
+        receive(database, report(each), complaint(each))
+    with database.read_only() as session:
+        assert {session.get_one(Delivery, each).state for each in unsent} == {"waiting"}
+    assert (marks(database), turned_off(database)) == ([], set())
 
 
 @pytest.mark.parametrize(
-    "address",
-    [
-        "studs@parti.example",
-        f"studs+{ID.hex}0@parti.example",
-        f"annan.studs+{ID.hex}@parti.example",
-        f"studs+{ID.hex}@parti.example.org",
-    ],
+    ("kind", "groups"), [("welcome", {"mailings"}), ("meeting", {"mailings", "invitations"})]
 )
-def test_return_address_in_body_identifies_no_delivery(address: str) -> None:
-    headers, _, body = POSTFIX.partition(b"\r\n\r\n")
-    headers = headers.replace(f"studs+{ID.hex}@parti.example".encode(), address.encode())
-    assert parse_bounce(headers + b"\r\n\r\n" + body)[0] is None
+def test_complaint_turns_off_mailings_and_its_group(
+    database: Database, kind: str, groups: set[str]
+) -> None:
+    delivery_id = sent(database, kind=kind)
+    receive(database, complaint(delivery_id))
+    assert turned_off(database) == groups
+    with database.read_only() as session:
+        assert session.get_one(Delivery, delivery_id).state == "sent"
 
 
-def test_attached_notification_is_ignored() -> None:
-    own_id = uuid4()
-    start = (
-        f"To: studs+{own_id.hex}@parti.example\r\nContent-Type: multipart/mixed; boundary=b\r\n"
-        "\r\n--b\r\nContent-Type: message/rfc822\r\n\r\n"
-    )
-    assert parse_bounce(start.encode() + POSTFIX + b"\r\n--b--\r\n") == (own_id, [])
+def test_repeated_complaint_keeps_a_later_choice(database: Database) -> None:
+    raw = complaint(sent(database))
+    receive(database, raw)
+    with database.transaction() as session:
+        save_choices(session, PERSON, {"mailings": True})
+    receive(database, raw)
+    assert turned_off(database) == set()
 
 
-def test_hostile_structure_is_read_quickly() -> None:
-    level = b"Content-Type: multipart/report; boundary=%d\n\n--%d\n"
-    nested = b"".join(level % (depth, depth) for depth in range(2000))
-    parameters = b'Content-Type: multipart/report; boundary="' + b";" * MAX_MESSAGE_BYTES
-    started = time.process_time()
-    for raw in (nested.ljust(MAX_MESSAGE_BYTES, b"\n"), parameters):
-        assert parse_bounce(raw) == (None, [])
-    assert time.process_time() - started < 5
+@pytest.mark.parametrize("missing", ["address_id", "key_digest"])
+def test_complaint_from_another_address_is_ignored(database: Database, missing: str) -> None:
+    fields: dict[str, Any] = {missing: None}
+    receive(database, complaint(sent(database, **fields)))
+    assert turned_off(database) == set()
 
 
-@pytest.mark.parametrize(
-    "parameter",
-    [b"boundary*=x''%ff", b"boundary*=idna''%ff", b"boundary*0=a; boundary*=b", b"\xff"],
-)
-def test_malformed_boundary_is_ignored(parameter: bytes) -> None:
-    assert parse_bounce(b"Content-Type: multipart/report; " + parameter + b"\r\n\r\n--a") == (
-        None,
-        [],
-    )
-
-
-@given(st.integers(0, len(POSTFIX)), st.integers(0, 200), st.binary(max_size=20))
-def test_damaged_notification_raises_nothing(start: int, length: int, noise: bytes) -> None:
-    assert parse_bounce(POSTFIX[:start] + noise + POSTFIX[start + length :])[0] in (ID, None)
+def test_complaint_follows_a_merge(database: Database) -> None:
+    survivor = uuid4()
+    with database.transaction() as session:
+        session.add(MergedPerson(member_id=PERSON, into_id=survivor))
+    receive(database, complaint(sent(database)))
+    assert turned_off(database, survivor) == {"mailings"}

@@ -97,12 +97,11 @@ def state_of(database: Database, delivery: Delivery) -> tuple[str, str | None]:
         return stored.state, stored.reason
 
 
-def test_failures_bounce_and_only_unknown_addresses_are_marked(
-    database: Database, folder: Folder
-) -> None:
+def test_failures_bounce_and_one_report_marks_nobody(database: Database, folder: Folder) -> None:
     expected = {
         **dict.fromkeys(("postfix", "microsoft"), ("bounced", "no_such_address")),
-        **dict.fromkeys(("gmail_full", "exim"), ("bounced", "returned")),
+        "gmail_full": ("bounced", "returned"),
+        "exim": ("bounced", "blocked"),
         **dict.fromkeys(("delay", "holiday"), ("sent", None)),
     }
     deliveries = dict(zip(expected, sent(database, len(expected)), strict=True))
@@ -112,9 +111,7 @@ def test_failures_bounce_and_only_unknown_addresses_are_marked(
         assert not run_job(database, folder.server)
     assert {name: state_of(database, each) for name, each in deliveries.items()} == expected
     with database.read_only() as session:
-        marked = [data["person_id"] for data in published_data(session, "address_bounced")]
-    dead = [str(deliveries[name].person_id) for name in ("postfix", "microsoft")]
-    assert sorted(marked) == sorted(dead)
+        assert published_data(session, "address_bounced") == []
     assert folder.count() == 0
     assert "@" not in str(lines)
 

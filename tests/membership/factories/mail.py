@@ -1,8 +1,10 @@
 """Does what the mail service does: asks for addresses, and reports bounces and choices."""
 
+from contextlib import closing
 from typing import Any
 from uuid import UUID
 
+from infra import clock
 from infra.correspondence.recipients import (
     AudiencePage,
     AudienceRequest,
@@ -11,7 +13,8 @@ from infra.correspondence.recipients import (
 )
 from infra.database import Database
 from infra.organisation.units import load_tree
-from services.membership.member_details.vault import Vault
+from infra.security.encryption import Cipher
+from services.membership.member_details.vault import Vault, Vaults
 from services.membership.register.correspondence.audience import list_audience
 from services.membership.register.correspondence.recipients import (
     BounceData,
@@ -20,6 +23,9 @@ from services.membership.register.correspondence.recipients import (
     apply_call_choices,
     get_recipients,
 )
+from tests.conftest import System
+from tests.support.answer_links import database_of
+from tests.support.process import DATA_KEY
 
 
 def recipients(database: Database, vault: Vault, *ids: UUID) -> RecipientsResponse:
@@ -31,7 +37,7 @@ def recipients(database: Database, vault: Vault, *ids: UUID) -> RecipientsRespon
 def bounce_of(database: Database, vault: Vault, person_id: UUID) -> BounceData:
     """Return the event that reports a bounce of the person's current address."""
     (recipient,) = recipients(database, vault, person_id).recipients
-    return BounceData(person_id=person_id, address_id=recipient.address_id)
+    return BounceData(person_id=person_id, address_id=recipient.address_id, since=clock.now())
 
 
 def handle_bounces(database: Database, *bounces: BounceData) -> None:
@@ -41,6 +47,12 @@ def handle_bounces(database: Database, *bounces: BounceData) -> None:
 
 def bounce(database: Database, vault: Vault, person_id: UUID) -> None:
     handle_bounces(database, bounce_of(database, vault, person_id))
+
+
+def mark_address(system: System, person_id: str) -> None:
+    """Like `bounce`, in the database of a running system."""
+    with closing(database_of(system.running["membership"], "membership")) as database:
+        bounce(database, Vaults(Cipher([DATA_KEY])).open(database), UUID(person_id))
 
 
 def choose_calls(database: Database, person_id: UUID, *versions: int) -> None:

@@ -23,6 +23,7 @@ from services.membership.joining.applications.queries import list_waiting
 from services.membership.joining.applications.schemas import ConfirmationRequest
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.confirmation import confirm_member
+from services.membership.member_details.contact_marks import BouncedAddress, is_marked
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
@@ -319,6 +320,16 @@ def test_former_member_rejoins_with_old_record_after_approval(
     form.approve()
     assert (members(session), member.status, member.unit) == ([member], "member", "1281")
     assert vault.decrypt(member.personal)["phone"] == "+46701740606"
+
+
+def test_joining_code_removes_the_mark(session: Session, vault: Vault) -> None:
+    member = register(session, vault)
+    session.add(BouncedAddress(person_id=member.id, email_mark=member.email_mark))
+    leave(session, member.id)
+    form = Form(session, vault)
+    assert is_marked(session, member)
+    form.confirm()
+    assert not is_marked(session, member)
 
 
 def test_person_erased_on_their_first_day_waits(session: Session, vault: Vault) -> None:

@@ -26,22 +26,28 @@ function explainLimit(error) {
   throw error instanceof Unreachable && error.isOften ? new Invalid({ limit: t("me.address_limit") }) : error;
 }
 
-/** Without `email`, the code was asked for earlier. @type {(session: Session, email?: string) => unknown} */
-export function askForCode({ method }, email) {
+/**
+ * Without `email`, the code was asked for earlier. The code may be for the present address, if that is marked.
+ * @type {(session: Session, me: Membership["MeResponse"], email?: string) => unknown}
+ */
+export function askForCode({ method }, me, email) {
   if (email) watchMail(redraw);
   // A session that a mailed code opened ends with the address that the code went to.
   const endsSession = method === "code";
+  const isChange = !me.email_bounced || (email ?? me.email) !== me.email;
   const look = { autocomplete: "one-time-code", inputMode: "numeric", invalid: t("mailed_code.wrong") };
   return openForm({
-    title: t("me.confirm_address"),
-    submit: t("me.change_address"),
+    title: t(isChange ? "me.confirm_address" : "me.confirm_own_address"),
+    submit: t(isChange ? "me.change_address" : "me.confirm_own_address"),
     fields: (
       fields,
     ) => html`${email ? mailNotice(t("me.code_sent", { email })) : html`<p>${t("mailed_code.about")}</p>`}
-      ${endsSession ? html`<p>${t("me.sign_in_again")}</p>` : nothing}${fields.input("code", t("me.code"), look)}`,
+      ${endsSession && isChange ? html`<p>${t("me.sign_in_again")}</p>` : nothing}${fields.input("code", t("me.code"), look)}`,
     explain,
     save: async (values) => {
-      await post("/membership/me/address/confirm", { body: { code: values.text("code").replace(/\D/g, "") } });
+      const body = { code: values.text("code").replace(/\D/g, "") };
+      const confirmed = await post("/membership/me/address/confirm", { body });
+      if (confirmed.email === me.email) return { done: t("me.address_confirmed") };
       if (!endsSession) return { done: t("me.address_changed") };
       await forgetSession().catch(() => {});
       location.replace("/start?next=%2Fme%2Fdetails");
@@ -50,13 +56,19 @@ export function askForCode({ method }, email) {
   });
 }
 
-/** @param {Session} session */
-export async function changeAddress(session) {
+/**
+ * With `marked`, the form offers to confirm that address, in which the member may also find a typing error.
+ * @type {(session: Session, me: Membership["MeResponse"], marked?: string) => Promise<void>}
+ */
+export async function changeAddress(session, me, marked) {
   let email = "";
   const look = { ...PASTED_ADDRESS, hint: t("me.address_hint"), invalid: t("me.address_invalid") };
   const form = new Form({
     submit: t("me.send_code"),
-    fields: (fields) => fields.input("email", t("me.new_address"), look),
+    fields: (fields) =>
+      marked
+        ? fields.input("email", t("me.email"), { ...look, hint: t("me.marked_hint"), value: marked })
+        : fields.input("email", t("me.new_address"), look),
     explain,
     save: async (values) => {
       await post("/membership/me/address", { body: { email: values.text("email") } }).catch(explainLimit);
@@ -64,9 +76,9 @@ export async function changeAddress(session) {
     },
   });
   const hasCode = await openDialog(
-    t("me.change_address"),
+    t(marked ? "me.confirm_own_address" : "me.change_address"),
     (close) => html`${form.view(close)}
       <div>${button(t("mailed_code.have"), () => close(true), { variant: "tertiary" })}</div>`,
   );
-  if (email || hasCode) await askForCode(session, email);
+  if (email || hasCode) await askForCode(session, me, email || undefined);
 }

@@ -14,6 +14,7 @@ import { t } from "../../texts/app/index.js";
 import { formatDay, formatPhone } from "../../texts/formats.js";
 import { isInUse } from "../../texts/programme.js";
 import { askForCode, changeAddress } from "./address.js";
+import { bounceNotice } from "./bounce.js";
 
 const backgroundTitle = () => t(isInUse("union") ? "background.change" : "background.change_without_union");
 
@@ -82,6 +83,7 @@ const changeBackground = (me) =>
 function view(me, vocabulary, session) {
   const address = [me.street, [me.postal_code, me.city].filter(Boolean).join(" ")].filter(Boolean).join("\n");
   return html`
+    ${bounceNotice(me, session)}
     ${facts([
       [t("me.name"), me.name],
       [t("me.email"), me.email],
@@ -96,7 +98,7 @@ function view(me, vocabulary, session) {
     ])}
     <div class="buttons">
       ${button(t("me.change_details"), () => change(me, vocabulary), { icon: "pencil" })}
-      ${button(t("me.change_address"), () => changeAddress(session), { icon: "mail" })}
+      ${button(t("me.change_address"), () => changeAddress(session, me), { icon: "mail" })}
       ${button(backgroundTitle(), () => changeBackground(me), { icon: "circle-user" })}
     </div>
     <p class="soft">${t("me.correct")}</p>`;
@@ -109,7 +111,7 @@ export function detailsCard(session) {
     // The mail with a code for a new address links here.
     if (readQuery().has("code")) {
       history.replaceState(null, "", location.pathname);
-      askForCode(session);
+      askForCode(session, me);
     }
     return me;
   });

@@ -8,6 +8,7 @@ import { page } from "../../parts/layout.js";
 import { load } from "../../parts/loading.js";
 import { lockedPosts } from "../../subjects/posts/own_posts.js";
 import { t } from "../../texts/app/index.js";
+import { bounceNotice } from "./bounce.js";
 import { columns } from "./cards.js";
 import { nearCard } from "./meetings.js";
 import { nextStepCard } from "./next_step.js";
@@ -28,7 +29,7 @@ export default function home({ session }) {
       own.value?.confirmed_at === null ? [unconfirmedNotice(), own.value.paid_until ? nothing : payment()] : nothing;
     return page(
       { title: name ? t("me.hello", { name }) : t("me.title"), tabTitle: t("me.title") },
-      html`${lockedPosts(session)}${notice}${columns(first, second)}`,
+      html`${lockedPosts(session)}${bounceNotice(own.value, session)}${notice}${columns(first, second)}`,
     );
   };
 }

@@ -31,6 +31,6 @@ export function choiceCards(save, choices, isOfficer) {
     onChange: () => choose(save, name, !choices[name]),
   });
   return html`
-    ${card({ title: t("choices.mail") }, html`${switches(groups.map(entry))}<p>${t("choices.always")}</p>`)}
+    ${card({ title: t("choices.mail") }, html`${switches(groups.map(entry))}<p>${t("choices.always")}</p><p class="soft">${t("choices.complaint")}</p>`)}
     ${card({ title: t("choices.phone") }, switches([entry("calls")]))}`;
 }

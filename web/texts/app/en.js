@@ -1345,6 +1345,7 @@ export default {
   "mailings.reason.refused": "The mail server refused it",
   "mailings.reason.restored": "Samtal was restored from a backup",
   "mailings.reason.returned": "The recipient's server returned it",
+  "mailings.reason.blocked": "Refused as spam, or for its sender or size",
   "mailings.reason.stopped": "The mailing was stopped",
   "mailings.reason.unsubscribed": "Turned these messages off",
   "mailings.reason.unsupported_address": "The mail server cannot handle characters in the address",
@@ -1443,6 +1444,13 @@ export default {
   "me.access.history": "Read your history",
   "me.access.list": "Saw you in a list",
   "me.access.mail": "Sent mail",
+  "me.bounced":
+    "Mail to {email} has come back several times, so we have stopped writing to it. You get no invitations, and no notice if a meeting is cancelled.",
+  "me.address_works": "The address works",
+  "me.marked_hint": "Check the spelling. We send a code there, to see that mail arrives.",
+  "me.other_address": "Use another address",
+  "me.confirm_own_address": "Confirm your address",
+  "me.address_confirmed": "The address is confirmed. You get our mail again.",
   "me.access.patch": "Changed",
   "me.access.read": "Read",
   "me.access.search": "Found you in a search",
@@ -2187,6 +2195,12 @@ export default {
   "person.confirmed": "The member is confirmed.",
   "person.unconfirmed":
     "Joined by themselves and is not confirmed. Sees only open meetings and courses, and gets no mailings. A payment or a welcome call also confirms.",
+  "person.bounced":
+    "Mail to this person has come back several times, so we have stopped sending it. Ask whether the address is right.",
+  "person.remove_bounce": "Send mail again",
+  "person.remove_bounce_consequence":
+    "Do this if you know that the address works. If mail keeps coming back, we stop again.",
+  "person.bounce_removed": "The address gets mail again.",
   "person.restored_partly":
     "The membership applies again. Assignments or mentorships that could not be restored: {count}.",
   "person.rejoin": "Register a return",

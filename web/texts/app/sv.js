@@ -1335,6 +1335,7 @@ export default {
   "mailings.reason.refused": "Mejlservern sa nej",
   "mailings.reason.restored": "Samtal återställdes från en säkerhetskopia",
   "mailings.reason.returned": "Mottagarens server skickade tillbaka det",
+  "mailings.reason.blocked": "Stoppades som skräppost, eller för avsändaren eller storleken",
   "mailings.reason.stopped": "Utskicket stoppades",
   "mailings.reason.unsubscribed": "Har tackat nej till sådana mejl",
   "mailings.reason.unsupported_address": "Adressen har tecken som mejlservern inte klarar",
@@ -1433,6 +1434,13 @@ export default {
   "me.access.history": "Läste din historik",
   "me.access.list": "Såg dig i en lista",
   "me.access.mail": "Skickade e-post",
+  "me.bounced":
+    "Mejl till {email} har kommit tillbaka flera gånger, så vi har slutat skriva dit. Du får inga inbjudningar, och inget besked om ett möte ställs in.",
+  "me.address_works": "Adressen fungerar",
+  "me.marked_hint": "Kontrollera stavningen. Vi skickar en kod dit, för att se att mejlen kommer fram.",
+  "me.other_address": "Använd en annan adress",
+  "me.confirm_own_address": "Bekräfta din adress",
+  "me.address_confirmed": "Adressen är bekräftad. Du får våra mejl igen.",
   "me.access.patch": "Ändrade",
   "me.access.read": "Läste",
   "me.access.search": "Hittade dig i en sökning",
@@ -2173,6 +2181,12 @@ export default {
   "person.confirmed": "Medlemmen är bekräftad.",
   "person.unconfirmed":
     "Har gått med själv och är inte bekräftad. Ser bara öppna möten och kurser, och får inga utskick. En betalning eller ett välkomstsamtal bekräftar också.",
+  "person.bounced":
+    "Mejl till personen har kommit tillbaka flera gånger, så vi har slutat skicka. Fråga om adressen stämmer.",
+  "person.remove_bounce": "Skicka mejl igen",
+  "person.remove_bounce_consequence":
+    "Gör det om du vet att adressen fungerar. Om mejlen fortsätter komma tillbaka slutar vi igen.",
+  "person.bounce_removed": "Adressen får mejl igen.",
   "person.restored_partly": "Medlemskapet gäller igen, men {count} uppdrag eller mentorskap gick inte att återställa.",
   "person.rejoin": "Registrera återinträde",
   "person.about.rejoin": "Personen vill bli medlem igen",

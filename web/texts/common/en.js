@@ -50,6 +50,8 @@ export default {
   "choices.about.invitations": "To meetings and courses.",
   "choices.about.mailings": "News and information from {party.the}.",
   "choices.about.questions": "Consultations and the member panel.",
+  "choices.complaint":
+    "If you report one of our messages as spam, we turn off mailings and that kind of message. You can turn them on again here.",
   "choices.about.reminders": "The day before something that you have signed up for.",
   "choices.about.week": "On Mondays, if you hold a post in {branch.a}.",
   "choices.always":

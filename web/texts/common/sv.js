@@ -50,6 +50,8 @@ export default {
   "choices.about.invitations": "Till möten och kurser.",
   "choices.about.mailings": "Nyheter och information från {party.the}.",
   "choices.about.questions": "Rådslag och medlemspanelen.",
+  "choices.complaint":
+    "Om du anmäler ett av våra mejl som skräppost stänger vi av utskick och den sortens mejl. Du kan slå på dem igen här.",
   "choices.about.reminders": "Dagen före något som du har anmält dig till.",
   "choices.about.week": "På måndagar, till dig som har ett uppdrag i {branch.a}.",
   "choices.always":

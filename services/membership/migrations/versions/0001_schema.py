@@ -67,6 +67,7 @@ def upgrade() -> None:
         "bounced_address",
         sa.Column("person_id", sa.Uuid, primary_key=True),
         sa.Column("email_mark", sa.LargeBinary, primary_key=True),
+        sa.Column("removed_at", INSTANT),
     )
     op.create_table(
         "call_choice",

@@ -1,3 +1,5 @@
+from typing import Annotated
+
 from sqlalchemy.orm import Session
 
 from infra.correspondence.recipients import (
@@ -24,19 +26,26 @@ from infra.organisation.tree import ROOT
 from infra.rpc.internal import internal
 from infra.service import subscribe
 from services.membership.dependencies import EntrypointsBase
+from services.membership.joining.prospects.models import Prospect
+from services.membership.joining.prospects.queries import check_prospect
+from services.membership.member_details.contact_marks import remove_bounces
+from services.membership.member_details.member import Member
 from services.membership.organisation.contact_addresses import add_reply_addresses
 from services.membership.register.correspondence.audience import count_audience, list_audience
 from services.membership.register.correspondence.recipients import (
     BounceData,
     CallChoiceData,
+    ConfirmedData,
     apply_bounces,
     apply_call_choices,
+    apply_confirmations,
     find_owners,
     get_former_address,
     get_identities,
     get_recipients,
 )
 from services.membership.register.correspondence.weeks import count_people, list_officers
+from services.membership.register.own_pages.details import EmptyRequest
 from services.membership.register.party_accounts import (
     AccountMatching,
     describe_matching,
@@ -120,9 +129,29 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         self.authorise_unit(session, ROOT)
         return describe_matching(session, self.settings.account_field)
 
+    @route("POST", "/members/<uuid:member_id>/bounce/remove", "membership:welcome")
+    def remove_member_bounce(
+        self, session: Session, member: Member, body: EmptyRequest
+    ) -> EmptyRequest:
+        """Send mail again to a member whose address is marked. Earlier bounces no longer count."""
+        remove_bounces(session, person_id=member.id)
+        return body
+
+    @route("POST", "/prospects/<uuid:prospect_id>/bounce/remove", "membership:welcome")
+    def remove_prospect_bounce(
+        self, session: Session, prospect: Annotated[Prospect, check_prospect], body: EmptyRequest
+    ) -> EmptyRequest:
+        """Send mail again to a prospect whose address is marked."""
+        remove_bounces(session, person_id=prospect.id)
+        return body
+
     @subscribe("mail.address_bounced.v1")
     def follow_bounces(self, session: Session, events: list[Event[BounceData]]) -> None:
         apply_bounces(session, (event.data for event in events))
+
+    @subscribe("access.address_confirmed.v1")
+    def follow_confirmations(self, session: Session, events: list[Event[ConfirmedData]]) -> None:
+        apply_confirmations(session, (event.data for event in events))
 
     @subscribe("mail.call_choice_changed.v1")
     def follow_call_choices(self, session: Session, events: list[Event[CallChoiceData]]) -> None:

@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from datetime import datetime
 from hashlib import sha256
 from uuid import UUID
 
@@ -30,12 +31,16 @@ from infra.correspondence.sign_in import (
     IdentitiesRequest,
     Identity,
 )
-from infra.database import insert_ignore
 from infra.errors import NotFound
 from infra.validation.fields import Version
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.access_log import log_access
-from services.membership.member_details.contact_marks import BouncedAddress, CallChoice, has_bounced
+from services.membership.member_details.contact_marks import (
+    BouncedAddress,
+    CallChoice,
+    has_bounced,
+    remove_bounces,
+)
 from services.membership.member_details.formats import normalise_email
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
@@ -57,6 +62,13 @@ MAX_HOUSEHOLD = 50
 @dataclass(frozen=True, kw_only=True)
 class BounceData:
     person_id: UUID
+    address_id: UUID
+    since: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConfirmedData:
+    member_id: UUID
     address_id: UUID
 
 
@@ -209,11 +221,15 @@ def find_owners(session: Session, vault: Vault, email: str) -> AddressOwners:
         email = normalise_email(email)
     mark = vault.index("email", email.casefold())
     sharers = func.count().over(partition_by=Member.identified_by).label("sharers")
-    query = select(Member.id, sharers).where(Member.email_mark == mark, Member.status == "member")
+    query = select(Member.id, sharers, has_bounced(Member.id, Member.email_mark))
+    query = query.where(Member.email_mark == mark, Member.status == "member")
     rows = session.execute(query.order_by(sharers).limit(MAX_IDS))
-    ids = [row.id for row in rows if row.sharers <= MAX_OWNERS]
-    owners = [AddressOwner(member_id=each, address_id=address_id(each, mark)) for each in ids]
-    return AddressOwners(email=email.casefold() if ids else None, mark=mark.hex(), owners=owners)
+    owners = [
+        AddressOwner(member_id=each, address_id=address_id(each, mark), has_bounced=bounced)
+        for each, count, bounced in rows
+        if count <= MAX_OWNERS
+    ]
+    return AddressOwners(email=email.casefold() if owners else None, mark=mark.hex(), owners=owners)
 
 
 def get_identities(session: Session, vault: Vault, request: IdentitiesRequest) -> Identities:
@@ -240,14 +256,29 @@ def get_identities(session: Session, vault: Vault, request: IdentitiesRequest) -
 
 
 def apply_bounces(session: Session, bounces: Iterable[BounceData]) -> None:
-    """Mark the addresses that bounced, unless they have been changed since."""
+    """Mark the addresses, unless they were changed or had their mark removed since."""
     for bounce in sorted(bounces, key=lambda each: each.person_id):
-        person = _lock_person(session, bounce.person_id)
-        if person is None or person.email_mark is None:
-            continue
-        if address_id(bounce.person_id, person.email_mark) == bounce.address_id:
-            row = BouncedAddress(person_id=person.id, email_mark=person.email_mark)
-            insert_ignore(session, BouncedAddress, [row], "person_id")
+        if owner := _lock_owner(session, bounce.person_id, bounce.address_id):
+            row = session.get(BouncedAddress, (owner.id, owner.email_mark))
+            row = row or BouncedAddress(person_id=owner.id, email_mark=owner.email_mark)
+            if row.removed_at and row.removed_at < bounce.since:
+                row.removed_at = None
+            session.add(row)
+            session.flush()
+
+
+def apply_confirmations(session: Session, confirmations: Iterable[ConfirmedData]) -> None:
+    for each in sorted(confirmations, key=lambda each: each.member_id):
+        if owner := _lock_owner(session, each.member_id, each.address_id):
+            remove_bounces(session, email_mark=owner.email_mark)
+
+
+def _lock_owner(session: Session, person_id: UUID, address: UUID) -> Member | Prospect | None:
+    """Return the person's row, if they still have the address with this id."""
+    person = _lock_person(session, person_id)
+    if person is None or person.email_mark is None:
+        return None
+    return person if address_id(person_id, person.email_mark) == address else None
 
 
 def apply_call_choices(session: Session, choices: Iterable[CallChoiceData]) -> None:

@@ -15,6 +15,7 @@ from infra.organisation.tree import Tree
 from infra.validation.fields import Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes
+from services.membership.member_details.contact_marks import is_marked
 from services.membership.member_details.formats import Gender, Phone, PostalCode, VocabularyWords
 from services.membership.member_details.member import Member
 from services.membership.member_details.queries import get_own_member
@@ -30,11 +31,12 @@ OWN_FIELDS = (
 
 @dataclass(frozen=True, kw_only=True)
 class MeResponse:
-    """The member who has signed in."""
+    """The member who has signed in. With `email_bounced`, they get only codes and notices."""
 
     id: UUID
     name: str | None
     email: str | None
+    email_bounced: bool
     phone: str | None
     street: str | None
     postal_code: str | None
@@ -92,9 +94,10 @@ def acting_for_self(session: Session) -> Iterator[Member]:
         yield member
 
 
-def describe_self(vault: Vault, tree: Tree, member: Member) -> MeResponse:
+def describe_self(session: Session, vault: Vault, tree: Tree, member: Member) -> MeResponse:
     personal = vault.decrypt(member.personal)
     details = {name: personal.get(name) for name in OWN_FIELDS}
+    details["email_bounced"] = is_marked(session, member)
     unit_name = tree.check_known(member.unit).name
     return from_attributes(
         MeResponse, member, joined_on=member.joined, unit_name=unit_name, **details

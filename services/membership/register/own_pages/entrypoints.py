@@ -37,7 +37,7 @@ class OwnPageEntrypoints(EntrypointsBase):
     @route("GET", "/me", "me")
     def get_me(self, session: Session, tree: Tree, vault: Vault) -> details.MeResponse:
         """Read the details of the member who has signed in. This is not logged."""
-        return describe_self(vault, tree, get_own_member(session))
+        return describe_self(session, vault, tree, get_own_member(session))
 
     @route("PATCH", "/me", "me")
     def change_me(
@@ -48,7 +48,7 @@ class OwnPageEntrypoints(EntrypointsBase):
         lock_identities(session)
         with acting_for_self(session) as member:
             update_member(session, member, MemberPatch(**provided_fields(body)), vault)
-            return describe_self(vault, self.unit_tree(session), member)
+            return describe_self(session, vault, self.unit_tree(session), member)
 
     @route("POST", "/me/address", "me")
     def request_new_address(
@@ -56,6 +56,7 @@ class OwnPageEntrypoints(EntrypointsBase):
     ) -> details.EmptyRequest:
         """Mail a code to the address that the member who has signed in wants to change to.
 
+        A member whose address is marked can give that one, and the code then removes the mark.
         A member can ask five times a day, and a mailbox gets ten codes. More get status 429.
         The holder of a post must have just used their passkey.
         """
@@ -72,7 +73,7 @@ class OwnPageEntrypoints(EntrypointsBase):
             lock_identities(session)
             with acting_for_self(session) as member:
                 is_right = new_address.confirm_address(session, vault, member, body.code)
-                me = describe_self(vault, self.unit_tree(session), member)
+                me = describe_self(session, vault, self.unit_tree(session), member)
         if not is_right:
             raise wrong_code()
         return me

@@ -18,6 +18,7 @@ from infra.events import outbox
 from infra.ids import new_id
 from infra.security.mailed_codes import TypedCode, try_code
 from services.membership.member_details.attempts import mailbox_of, use_attempt
+from services.membership.member_details.contact_marks import is_marked, remove_bounces
 from services.membership.member_details.formats import PastedEmail
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch
@@ -46,9 +47,10 @@ class AddressConfirmation:
 
 
 def request_address(session: Session, vault: Vault, member: Member, email: str) -> None:
-    """Have a code mailed to the address. The member must be locked."""
-    check_may_change(session, member)
-    if email.casefold() == address_of(vault.decrypt(member.personal)):
+    """Have a code mailed to a new or a marked address. The member must be locked."""
+    if not _is_present(vault, member, email):
+        check_may_change(session, member)
+    elif not is_marked(session, member):
         raise invalid("email", "This is your present address. Write the new one.")
     is_recent = AddressRequest.sent_at > clock.now() - REQUEST_RETENTION
     recent = select(func.count()).where(AddressRequest.member_id == member.id, is_recent)
@@ -69,8 +71,14 @@ def confirm_address(session: Session, vault: Vault, member: Member, code: str) -
     if request is None:
         return False
     email, request.wanted = vault.decrypt(request.wanted or b"")["email"], None
-    update_member(session, member, MemberPatch(email=email), vault)
+    if not _is_present(vault, member, email):
+        update_member(session, member, MemberPatch(email=email), vault)
+    remove_bounces(session, email_mark=vault.index("email", email.casefold()))
     return True
+
+
+def _is_present(vault: Vault, member: Member, email: str) -> bool:
+    return email.casefold() == address_of(vault.decrypt(member.personal))
 
 
 def get_address_code(session: Session, vault: Vault, request_id: UUID) -> AddressCode:

@@ -1,5 +1,6 @@
 """Tests the marks that mail's events leave on members and prospects."""
 
+from dataclasses import replace
 from datetime import timedelta
 from uuid import UUID, uuid4
 
@@ -11,13 +12,21 @@ from infra.database import Database
 from infra.errors import Invalid
 from infra.organisation.units import load_tree
 from services.membership.joining.prospects.retention import withdraw_prospect
-from services.membership.member_details.contact_marks import BouncedAddress, CallChoice
+from services.membership.member_details.contact_marks import (
+    BouncedAddress,
+    CallChoice,
+    remove_bounces,
+)
 from services.membership.member_details.identities import update_identity_indexes
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.export import export_member
+from services.membership.register.correspondence.recipients import (
+    ConfirmedData,
+    apply_confirmations,
+)
 from services.membership.register.merges import merge_members
 from services.membership.welcome.call_lists import describe_people
 from tests.membership.concurrency import locked
@@ -80,6 +89,35 @@ def test_new_address_is_not_marked_in_either_order(database: Database, vault: Va
     assert audience(database).reachable == sorted([early, late])
 
 
+def test_only_later_mail_brings_a_removed_mark_back(any_database: Database, vault: Vault) -> None:
+    member_id = seed_member(any_database, vault)
+    earlier = bounce_of(any_database, vault, member_id)
+    handle_bounces(any_database, earlier)
+    with any_database.transaction() as session:
+        remove_bounces(session, person_id=member_id)
+
+    handle_bounces(any_database, earlier)
+    assert marks(any_database, member_id) == set()
+    handle_bounces(any_database, replace(earlier, since=clock.now()))
+    assert marks(any_database, member_id) == {"email_bounced"}
+
+
+def test_code_removes_the_marks_of_its_address_only(database: Database, vault: Vault) -> None:
+    couple = [seed_member(database, vault, email="delad@example.se") for _ in range(2)]
+    moved = seed_member(database, vault)
+    proofs = [bounce_of(database, vault, each) for each in (couple[0], moved)]
+    change_address(database, vault, moved)
+    for each in (*couple, moved):
+        bounce(database, vault, each)
+
+    with database.transaction() as session:
+        confirmed = [ConfirmedData(member_id=e.person_id, address_id=e.address_id) for e in proofs]
+        apply_confirmations(session, confirmed)
+
+    page = audience(database)
+    assert (page.reachable, page.bounced_before) == (sorted(couple), [moved])
+
+
 def test_bounce_follows_join_and_merge_in_either_order(database: Database, vault: Vault) -> None:
     for is_late in (False, True):
         email = f"{uuid4()}@example.se"
@@ -140,7 +178,10 @@ def test_marks_are_exported_and_stay_erased(database: Database, vault: Vault) ->
         withdraw_prospect(session, prospect_id)
     report()
 
-    assert exported == [{"kind": "bounced_address"}, {"kind": "call_choice", "do_not_call": True}]
+    assert exported == [
+        {"kind": "bounced_address", "removed_at": None},
+        {"kind": "call_choice", "do_not_call": True},
+    ]
     assert count_rows(database) == 0
 
 

@@ -2,7 +2,7 @@
 
 /** @import { Content, Screen, Session } from "../../../types.js" */
 /** @import { Member } from "./membership.js" */
-import { get } from "../../../api/client.js";
+import { get, post } from "../../../api/client.js";
 import { addressOf } from "../../../parts/address.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, deadEnd, page } from "../../../parts/layout.js";
@@ -13,6 +13,7 @@ import { t } from "../../../texts/app/index.js";
 import { formatDay } from "../../../texts/formats.js";
 import { historyCard } from "../history.js";
 import { memberActions, voidMerge } from "./actions.js";
+import { bounceBanner } from "./bounce.js";
 import { assignmentsCard, coursesCard, journeySteps } from "./cards.js";
 import { detailsCard } from "./details.js";
 import { banner, columns, headingButtons, nameOf, PURPOSES, personPage } from "./layout.js";
@@ -66,6 +67,7 @@ export default function memberScreen({ path: { id = "" }, session, unit }) {
   const courses = scopes.includes("training:read") ? coursesCard(id) : () => nothing;
   const history = historyCard({ kind: "member", id });
   const canWrite = scopes.includes("membership:write");
+  const removeBounce = () => post("/membership/members/{member_id}/bounce/remove", { path, body: {} });
 
   /** @param {Member} member */
   function view(member) {
@@ -79,9 +81,10 @@ export default function memberScreen({ path: { id = "" }, session, unit }) {
     const steps = part(journey, (value) => journeySteps(value, member, scopes, unit));
     const cards = [detailsCard(member, vocabulary, scopes), assignmentsCard(member, scopes), courses()];
     const unconfirmed = unconfirmedBanner(member, scopes.includes("membership:welcome"));
+    const bounce = member.left_on ? nothing : bounceBanner(member.to_call, scopes, removeBounce);
     return page(
       heading(member, session),
-      html`${unconfirmed}${banners(member, canWrite)}${columns(steps, cards, history())}`,
+      html`${unconfirmed}${bounce}${banners(member, canWrite)}${columns(steps, cards, history())}`,
     );
   }
 

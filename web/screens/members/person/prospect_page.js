@@ -15,6 +15,7 @@ import { t } from "../../../texts/app/index.js";
 import { formatDay } from "../../../texts/formats.js";
 import { historyCard } from "../history.js";
 import { rightsActions } from "./actions.js";
+import { bounceBanner } from "./bounce.js";
 import { step } from "./cards.js";
 import { contactFields, contactIn, explain, saveChanges, shownContact } from "./changes.js";
 import {
@@ -108,6 +109,7 @@ export default function prospectScreen({ path: { id = "" }, session }) {
   const vocabulary = new Vocabulary();
   const history = historyCard({ kind: "prospect", id });
   const canChange = mayChange(session.scopes);
+  const removeBounce = () => post("/membership/prospects/{prospect_id}/bounce/remove", { path, body: {} });
 
   /** @param {Prospect} prospect */
   function view(prospect) {
@@ -119,7 +121,8 @@ export default function prospectScreen({ path: { id = "" }, session }) {
     ];
     const details = detailsCard(prospect, vocabulary, canChange);
     const content = columns(stepList(steps, !prospect.declined_on), details, history());
-    return page(heading(prospect, session), html`${declinedBanner(prospect, canChange)}${content}`);
+    const bounce = bounceBanner(prospect.to_call, session.scopes, removeBounce);
+    return page(heading(prospect, session), html`${declinedBanner(prospect, canChange)}${bounce}${content}`);
   }
 
   return () => personPage(profile, t("calls.status.prospect"), view);

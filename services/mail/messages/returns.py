@@ -1,0 +1,99 @@
+"""Records mail that came back, and judges its address over time."""
+
+import re
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from uuid import UUID
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.events import outbox
+from services.mail.events import MailFact
+from services.mail.messages.deliveries import CourseOfferBounced, Delivery, publish_offer, settle
+from services.mail.messages.households import share_bounce
+
+OCCASIONS = 3
+"""Two would not do: large providers have denied their own users' addresses for two days."""
+
+OCCASION_INTERVAL = timedelta(days=1)
+EVIDENCE_RETENTION = timedelta(days=365)
+
+NO_SUCH_ADDRESS = re.compile(r"5\.(1\.(1|2|3|6|10)|4\.4)")
+"""No such mailbox or domain, a malformed address, or a mailbox that has moved."""
+
+BLOCKED = re.compile(r"[45]\.(6\.\d+|7\.(?!13$)\d+|1\.[78]|2\.3|3\.4|4\.5)")
+"""The sender's reputation, address or quota, or the message's content or size.
+
+5.7.13 is a disabled account.
+"""
+
+
+@dataclass(frozen=True, kw_only=True)
+class AddressBounced(MailFact, subject="person/{person_id}"):
+    """Mail to a member or prospect came back on three occasions in a row, the first at `since`.
+
+    `address_id` tells membership which address it was, and means nothing to others.
+    """
+
+    person_id: UUID
+    address_id: UUID
+    since: datetime
+
+
+def reason_of(status: str | None) -> str:
+    """Return a bounced delivery's reason for a status code (RFC 3463), such as `5.1.1`."""
+    if NO_SUCH_ADDRESS.fullmatch(status or ""):
+        return "no_such_address"
+    return "blocked" if BLOCKED.fullmatch(status or "") else "returned"
+
+
+def record_return(session: Session, delivery: Delivery, reason: str) -> None:
+    """Record that a locked delivery was refused or came back."""
+    settle(session, delivery, "bounced", reason)
+    publish_offer(session, CourseOfferBounced, delivery)
+    for each in (delivery, *share_bounce(session, delivery)):
+        _judge_address(session, each)
+
+
+def _judge_address(session: Session, delivery: Delivery) -> None:
+    """Have the address of a bounced delivery marked, if this was the last of enough occasions."""
+    if not (delivery.person_id and delivery.address_id) or delivery.reason == "blocked":
+        return
+    occasions = _find_occasions(session, delivery)
+    if len(occasions) >= OCCASIONS:
+        bounced = AddressBounced(
+            person_id=delivery.person_id,
+            address_id=delivery.address_id,
+            since=occasions[OCCASIONS - 1],
+        )
+        outbox.append(session, bounced)
+
+
+def _find_occasions(session: Session, delivery: Delivery) -> list[datetime]:
+    """Return the occasions in the unbroken run of returns around the delivery, newest first.
+
+    A message that did not come back breaks the run. A blocked one says nothing about the address:
+    one wrong DNS record would otherwise mark all of a provider's users.
+    """
+    session.flush()
+    # A delivery that the relay refused was never sent.
+    tried_at = func.coalesce(Delivery.sent_at, Delivery.due_at)
+    query = select(Delivery.id, Delivery.state, Delivery.reason, tried_at).where(
+        Delivery.person_id == delivery.person_id,
+        Delivery.address_id == delivery.address_id,
+        Delivery.state.in_(("sent", "bounced")),
+        tried_at > clock.now() - EVIDENCE_RETENTION,
+    )
+    occasions: list[datetime] = []
+    has_passed = False
+    for delivery_id, state, reason, at in session.execute(query.order_by(tried_at.desc())):
+        has_passed |= delivery_id == delivery.id
+        if state == "sent" and has_passed:
+            break
+        if state == "sent":
+            occasions.clear()
+        elif reason != "blocked" and (not occasions or occasions[-1] - at >= OCCASION_INTERVAL):
+            occasions.append(at)
+    return occasions

@@ -1,0 +1,99 @@
+"""Tells what a message in the bounce mailbox is. It is untrusted input.
+
+The return address names the delivery, so a report counts without being understood. The work here
+is to recognise what is no failure: a delay warning, a receipt or an auto-reply.
+"""
+
+import re
+from collections.abc import Iterator
+from email.message import Message
+from email.parser import BytesHeaderParser
+from typing import Literal, NamedTuple
+
+MAX_PARTS = 30
+MAX_TEXT_LENGTH = 20_000
+
+DELIMITER = re.compile(rb"\n--\S[^\n]*\n")
+RETURNED_TYPES = ("message/rfc822", "message/global", "text/rfc822-headers")
+RETURNED_HEADER = re.compile(
+    r"^(Received|Return-Path|Message-ID|DKIM-Signature):", re.IGNORECASE | re.MULTILINE
+)
+
+STATUS = re.compile(r"(?<![\d.])[45]\.\d{1,3}\.\d{1,3}(?!\.?\d)")
+ACTION = re.compile(r"^Action:[ \t]*(\w+)", re.IGNORECASE | re.MULTILINE)
+HARMLESS_ACTIONS = {"delayed", "delivered", "deliverable", "relayed", "expanded"}
+
+COMPLAINT = re.compile(r"^Feedback-Type:[ \t]*(abuse|fraud|opt-out)", re.IGNORECASE | re.MULTILINE)
+OUTLOOK_COMPLAINT = re.compile(rb"^X-HmXmrOriginalRecipient:", re.IGNORECASE | re.MULTILINE)
+
+MAIL_SYSTEM = re.compile(r"daemon|post_?master|mail.deliver|<>", re.IGNORECASE)
+REPLY_HEADERS = ("X-Auto-Response-Suppress", "X-Autoreply", "X-Autorespond", "In-Reply-To")
+REPLY_SUBJECT = re.compile(r"^\W*(auto|re:|out of )", re.IGNORECASE)
+DELAY_SUBJECT = re.compile(
+    r"^\W*(warning|delayed)|\(delay\)|: (warning|delayed)\s*$", re.IGNORECASE
+)
+DELAY_TEXT = re.compile(
+    r"warning (message )?only|(only|just) a warning|(has been|is) delayed|not yet been delivered"
+    r"|will (be retried|keep trying|continue to (try|be made))|not need to resend",
+    re.IGNORECASE,
+)
+
+
+class Report(NamedTuple):
+    """A failure has a `status`, such as `5.1.1`, if the report gives one."""
+
+    kind: Literal["failure", "complaint", "other"]
+    status: str | None = None
+
+
+def parse_headers(raw: bytes) -> Message:
+    """Parse the headers, and keep the body as text. Parsing nested parts can take minutes."""
+    return BytesHeaderParser().parsebytes(raw)
+
+
+def read_report(raw: bytes) -> Report:
+    """Read a standard report (RFC 3464, RFC 5965) by its fields, and any other by its wording."""
+    parts = list(_own_parts(raw))
+    text = RETURNED_HEADER.split("\n".join(text for _, text in parts), maxsplit=1)[0]
+    for content_type, fields in parts:
+        if content_type == "message/feedback-report":
+            return Report("complaint" if COMPLAINT.search(fields) else "other")
+        if content_type.endswith("disposition-notification"):
+            return Report("other")
+        if content_type.endswith("delivery-status") and (actions := ACTION.findall(fields)):
+            is_harmless = {action.lower() for action in actions} <= HARMLESS_ACTIONS
+            return Report("other") if is_harmless else _failure(f"{fields}\n{text}")
+    if OUTLOOK_COMPLAINT.search(raw):
+        return Report("complaint")
+    message = parse_headers(raw)
+    is_delay = DELAY_SUBJECT.search(str(message["Subject"])) or DELAY_TEXT.search(text)
+    return Report("other") if is_delay or _is_reply(message) else _failure(text)
+
+
+def _own_parts(raw: bytes) -> Iterator[tuple[str, str]]:
+    """Yield the type and text of each part, at any depth, up to the returned message."""
+    for chunk in DELIMITER.split(raw, MAX_PARTS):
+        part = parse_headers(chunk)
+        if part.get_content_type() in RETURNED_TYPES:
+            return
+        body = part.get_payload(decode=True)
+        if isinstance(body, bytes):
+            yield part.get_content_type(), body[:MAX_TEXT_LENGTH].decode("latin-1")
+
+
+def _failure(text: str) -> Report:
+    """Exim always reports 5.0.0. The remote server's reply can then have the real status."""
+    statuses = (status for status in STATUS.findall(text) if not status.endswith(".0.0"))
+    return Report("failure", next(statuses, None))
+
+
+def _is_reply(message: Message) -> bool:
+    """Mail systems give their reports the same headers as auto-replies, so the sender decides."""
+    if "X-Failed-Recipients" in message or MAIL_SYSTEM.search(str(message["From"])):
+        return False
+    return (
+        str(message["Auto-Submitted"]).lower().startswith("auto-replied")
+        or str(message["Precedence"]).lower() == "auto_reply"
+        or any(name in message for name in REPLY_HEADERS)
+        or REPLY_SUBJECT.search(str(message["Subject"])) is not None
+    )

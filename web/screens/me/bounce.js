@@ -1,0 +1,19 @@
+/** Tells a member that mail to their address comes back, and offers the two ways out. */
+
+/** @import { Session } from "../../types.js" */
+import { html, nothing } from "../../parts/html.js";
+import { button } from "../../parts/layout.js";
+import { t } from "../../texts/app/index.js";
+import { changeAddress } from "./address.js";
+
+/** @type {(me: Membership["MeResponse"] | undefined, session: Session) => unknown} */
+export function bounceNotice(me, session) {
+  const email = me?.email_bounced && me.email;
+  if (!email) return nothing;
+  return html`<div class="ds-alert" data-color="warning"><div class="stack">
+    <p>${t("me.bounced", { email })}</p>
+    <div class="buttons">
+      ${button(t("me.address_works"), () => changeAddress(session, me, email), { variant: "primary" })}
+      ${button(t("me.other_address"), () => changeAddress(session, me))}
+    </div></div></div>`;
+}

@@ -165,6 +165,7 @@ def test_waiting_mailing_says_why_sending_is_paused(page: Page, embedded: System
     page.goto(f"/mailings/{message_id}")
     notice = page.locator(".ds-alert", has_text="Utskicket är pausat")
     expect(notice).to_contain_text(reply)
+    expect(page.get_by_text("Pausat", exact=True)).to_be_visible()
     check(page)
     transport["pause"] = None
     expect(notice).to_have_count(0)

@@ -2,8 +2,11 @@
 
 from collections import Counter
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 from dataclasses import dataclass, replace
 from datetime import timedelta
+from uuid import uuid4
 
 import pytest
 from environs import Env
@@ -23,6 +26,8 @@ from services.mail.sending.smtp import ServerDown
 from tests.mail.automatic.test_sign_in import queue_sign_in_mail
 from tests.mail.office import Office, meeting
 from tests.mail.sending.odd_server import Conversation
+from tests.servers import PostgresServer
+from tests.support.databases import copied, new_database
 
 QUOTA = b"550 5.4.5 Daily user sending quota exceeded"
 UNKNOWN = b"550 5.1.1 User unknown"
@@ -233,6 +238,29 @@ def test_concurrent_sender_counts_the_claimed_batch(office: Office, serve, run) 
     write(office, 9)
     run(1)
     assert pauses == ["quota"] * 4
+
+
+@pytest.mark.long
+def test_replicas_share_the_quota_and_the_pause(
+    office: Office, serve, run, databases: PostgresServer
+) -> None:
+    def send_together(seconds: int) -> None:
+        with ThreadPoolExecutor(4) as replicas:
+            [*replicas.map(Office.send, [office] * 4)]
+        run(seconds, seconds)
+
+    url = copied(databases, f"mail_{uuid4().hex[:12]}", "mail")
+    with closing(new_database(url, "mail")) as office.database:
+        accepted = serve(limit := Limit(45))
+        set_quota(office, 50)
+        write(office, 60)
+        send_together(3601)
+        assert len(accepted) == 40
+        send_together(60)
+        assert (len(accepted), pause_of(office).reason) == (45, "refusing")
+        limit.messages = 99
+        send_together(60)
+        assert (states(office), len(accepted)) == ({"sent": 60}, 60)
 
 
 def test_mailing_that_waits_for_the_quota_does_not_expire(office: Office, serve, run) -> None:

@@ -105,7 +105,7 @@ export default function mailingPage({ path }) {
     get("/mail/messages/{message_id}", { path: { message_id: path.id?.toLowerCase() ?? "" } }).then(withUnitName),
   );
   refreshWhile(mailing, () => mailing.value && isSending(mailing.value));
-  const pause = pauseNotice(() => mailing.value && countOf(mailing.value, "waiting"));
+  const drawPause = pauseNotice(() => mailing.value && countOf(mailing.value, "waiting"));
   const heading = {
     tabTitle: t("mailings.title"),
     back: { label: t("mailings.title"), address: addressOf("/mailings") },
@@ -114,6 +114,8 @@ export default function mailingPage({ path }) {
     const { value } = mailing;
     if (!value) return page({ ...heading, title: t("mailings.title") }, part(mailing, cards));
     const actions = isSending(value) && button(t("mailings.stop"), () => stop(value), { isDestructive: true });
-    return page({ ...heading, title: nameOf(value), subtitle: statusOf(value), actions }, html`${pause()}${part(mailing, cards)}`);
+    const pause = drawPause();
+    const content = html`${pause?.notice}${part(mailing, cards)}`;
+    return page({ ...heading, title: nameOf(value), subtitle: pause?.tag ?? statusOf(value), actions }, content);
   };
 }

@@ -2,13 +2,14 @@
 
 import { get } from "../../api/client.js";
 import { html, nothing } from "../../parts/html.js";
+import { tag } from "../../parts/layout.js";
 import { load } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { formatInstant } from "../../texts/formats.js";
 import { refreshWhile } from "./results.js";
 
 /**
- * Follows the state of sending, and returns the function that draws it.
+ * Follows the state of sending. Returns a function that draws a tag and a notice during a pause.
  * @param {() => unknown} isWaiting
  */
 export function pauseNotice(isWaiting) {
@@ -16,11 +17,12 @@ export function pauseNotice(isWaiting) {
   refreshWhile(transport, isWaiting);
   return () => {
     const pause = transport.value?.pause;
-    if (!pause || !isWaiting()) return nothing;
-    return html`<div class="ds-alert" data-color="warning" role="status">
+    if (!pause || !isWaiting()) return null;
+    const notice = html`<div class="ds-alert pause" data-color="warning" role="status">
       <p>${t(`mailings.pause.${pause.reason}`)}</p>
       ${pause.reply ? html`<p>${t("mailings.pause.reply")} <q lang="en">${pause.reply}</q></p>` : nothing}
       ${pause.until ? html`<p>${t("mailings.pause.until", { time: formatInstant(pause.until) })}</p>` : nothing}
     </div>`;
+    return { tag: tag(t("mailings.paused"), "warning"), notice };
   };
 }

@@ -1331,6 +1331,7 @@ export default {
     "Sending is paused, because the mail server refuses all messages. It goes on by itself, and everybody gets the message once. Tell your operator if that takes long.",
   "mailings.pause.reply": "The server's reply:",
   "mailings.pause.until": "Next attempt: {time} at the earliest.",
+  "mailings.paused": "Paused",
   "mailings.reason.bounced_before": "Address bounced earlier",
   "mailings.reason.deferred": "The mail server asked Samtal to try later",
   "mailings.reason.error": "A fault in Samtal",

@@ -1321,6 +1321,7 @@ export default {
     "Utskicket är pausat, eftersom mejlservern nekar alla mejl. Det fortsätter automatiskt, och alla får mejlet en gång. Säg till den som driver Samtal om det dröjer.",
   "mailings.pause.reply": "Serverns svar:",
   "mailings.pause.until": "Nästa försök: tidigast {time}.",
+  "mailings.paused": "Pausat",
   "mailings.reason.bounced_before": "Adressen har studsat tidigare",
   "mailings.reason.deferred": "Mejlservern bad Samtal att försöka senare",
   "mailings.reason.error": "Ett fel i Samtal",

@@ -1,6 +1,7 @@
 """The rules of all mailed codes. docs/rules.md states them under "Mailed codes"."""
 
 import hmac
+import re
 import unicodedata
 from collections.abc import Callable
 from datetime import datetime, timedelta
@@ -86,13 +87,14 @@ def wrong_code() -> Invalid:
 
 
 def clean_address(pasted: str) -> str:
-    """Remove spaces and invisible characters, and turn a word processor's dashes into hyphens."""
-    kept = (each for each in pasted if not each.isspace() and unicodedata.category(each) != "Cf")
-    return "".join("-" if unicodedata.category(each) == "Pd" else each for each in kept)
+    """Remove what pasting and keyboards add. A space between words stays: one may be a name."""
+    kept = (each for each in pasted if unicodedata.category(each) != "Cf")
+    hyphenated = "".join("-" if unicodedata.category(each) == "Pd" else each for each in kept)
+    return re.sub(r"\s*([@.])\s*", r"\1", hyphenated).strip()
 
 
 def clean_code(pasted: str) -> str:
-    return clean_address(pasted).replace("-", "")
+    return re.sub(r"[\s-]", "", clean_address(pasted))
 
 
 TypedCode = Annotated[

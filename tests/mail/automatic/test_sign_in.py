@@ -1,6 +1,8 @@
 from collections.abc import Callable
+from contextlib import closing
 from dataclasses import replace
 from datetime import timedelta
+from pathlib import Path
 from typing import Any
 from uuid import uuid4
 
@@ -10,6 +12,7 @@ from prometheus_client import generate_latest
 from sqlalchemy import select
 
 from infra import clock
+from infra.config import SERVICES
 from infra.correspondence.recipients import Recipient
 from infra.correspondence.sign_in import AddressOwner, SecretMessage
 from infra.organisation.posts import POSTS
@@ -21,8 +24,11 @@ from services.mail.messages.models import Message
 from services.mail.messages.retention import delete_old_messages
 from services.mail.sending.entrypoints import SendingEntrypoints
 from services.mail.texts.phrases import PHRASES
+from tests.access.client import Member, ok
+from tests.conftest import System
 from tests.mail.office import PRIORITIES, Office
 from tests.servers.smtp import SmtpServer
+from tests.support import fork_server
 from tests.support.secret_mail import CODE
 
 INVITATION = {"kind": "post_invitation", "secret": "/start#i=KEY", "post": "chair", "unit": "1281"}
@@ -141,3 +147,15 @@ def test_code_messages_are_deleted_after_one_day(
         while delete_old_messages(session):
             pass
         assert session.scalars(select(Message.kind)).all() == ["post_invitation"]
+
+
+@pytest.mark.long
+def test_refusing_relay_shows_for_member_and_stranger(tmp_path: Path, smtp: SmtpServer) -> None:
+    env = smtp.env | {"SAMTAL_PUBLIC_ADDRESS": "http://localhost:8000"}
+    env |= {"SAMTAL_MAIL_FROM": "blocked@party.example"}
+    with closing(fork_server.start(SERVICES, tmp_path, env)) as running:
+        system = System(dict.fromkeys(SERVICES, running), "embedded")
+        member = Member(system, email="blocked@example.se")
+        for email in (member.email, "stranger@example.se"):
+            assert ok(member.request_code(email)) == {"is_stopped": True}
+        assert ok(system.call("GET", "access", "/mail-status")) == {"is_stopped": True}

@@ -111,7 +111,7 @@ def test_confirmation_ends_own_codes_but_not_a_relatives(session: Session, vault
 def test_form_cleans_a_pasted_address() -> None:
     body = {
         "key": OTHER_KEY,
-        "email": " a\u2011b@example.se\ufeff",
+        "email": " a\u2011b@example. se\ufeff",
         "code": "1234-5678\t9012\u200b",
     }
     request = schema_of(ConfirmationRequest).load(body)

@@ -131,7 +131,8 @@ def test_each_recipient_gets_files_and_formatting(office: Office, smtp: SmtpServ
 def test_files_follow_calendar_file_and_template_stays_plain(office: Office) -> None:
     files = encode_files([File("a.pdf", TYPES["pdf"], PDF)])
     template = Wording("{{ text }}", "*{{ title }}*\n\n{{ text }}")
-    content = Content({"title": "A", "text": "*b*"}, calendar_entry(meeting(), "", PHRASES["sv"]))
+    entry = calendar_entry(meeting(), "", PHRASES["sv"])
+    content = Content({"title": "A", "text": "*b*"}, (entry,))
     composer = Composer(office.settings, "meeting", template, files=files)
     received = Received(*composer.compose(uuid4(), "asa@example.se", "key", content))
     types = [each.get_content_type() for each in received.email.iter_attachments()]

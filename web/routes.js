@@ -120,6 +120,12 @@ const ALL_ROUTES = [
     screen: () => import("./screens/mailings/mailing.js"),
   },
   {
+    path: "/mailings/{id}/letters",
+    title: "letters.title",
+    scope: "membership:letters",
+    screen: () => import("./screens/mailings/letters.js"),
+  },
+  {
     path: "/meetings",
     title: "meetings.title",
     scope: "campaign:meetings",

@@ -165,7 +165,7 @@ def test_board_meeting_is_offered_only_in_own_unit(page: Page, embedded: System)
     page.get_by_role("dialog").get_by_role("button", name="Spara").click()
 
     expect(page.get_by_text("Bara styrelsen", exact=True)).to_be_visible()
-    expect(page.get_by_role("button", name="Bjud in medlemmar")).to_have_count(0)
+    expect(page.get_by_role("button", name="Kalla styrelsen")).to_be_visible()
 
 
 def test_programme_officer_plans_a_series_and_ticks_who_came(page: Page, embedded: System) -> None:

@@ -92,7 +92,7 @@ function actionsOf(meeting, canInvite) {
     return html`${copy}${button(t("meetings.restore"), () => restoreMeeting(meeting), primary)}`;
   if (stage === "held") return copy;
   const invite =
-    canInvite && !meeting.board_only
+    canInvite
       ? button(t("meetings.invite"), () => inviteMembers(meeting), { ...primary, icon: "mail" })
       : nothing;
   return html`

@@ -10,11 +10,13 @@ import { load, part } from "../../parts/loading.js";
 import { askAndAct } from "../../parts/notice.js";
 import { describeFile, formattedText } from "../../subjects/mail/formatted_text.js";
 import { describeSelection } from "../../subjects/mail/selection.js";
-import { isTextKey, t } from "../../texts/app/index.js";
+import { t } from "../../texts/app/index.js";
 import { formatInstant, formatNumber } from "../../texts/formats.js";
+import { MissedCard } from "./missed.js";
 import { pauseNotice } from "./pause.js";
 import {
   countOf,
+  describeReason,
   isScheduled,
   isSending,
   nameOf,
@@ -69,17 +71,14 @@ function letterOf(text) {
  */
 function explain(mailing, state) {
   const reasons = mailing.deliveries.filter((each) => each.state === state && each.reason);
-  const lines = reasons.map(({ reason, count }) => {
-    const key = `mailings.reason.${reason}`;
-    return html`<p>${isTextKey(key) ? t(key) : reason}: ${formatNumber(count)}</p>`;
-  });
+  const lines = reasons.map(({ reason, count }) => html`<p>${describeReason(reason)}: ${formatNumber(count)}</p>`);
   const isLocal = reasons.some(({ reason }) => reason === "local_mailbox");
   return html`${isLocal ? nothing : html`<p>${t(`mailings.about.${state}`)}</p>`}${lines}`;
 }
 
 /** @param {Mailing} mailing */
 function cards(mailing) {
-  const { member_list, interest, competence } = mailing;
+  const { member_list, post, interest, competence } = mailing;
   const entries = STATES.filter((state) => state === "sent" || countOf(mailing, state)).map((state) => ({
     count: countOf(mailing, state),
     label: t(`mailings.state.${state}`),
@@ -88,7 +87,7 @@ function cards(mailing) {
   const details = facts([
     [t("mailings.kind"), t(`mail.kind.${mailing.kind}`)],
     [t("mailings.unit"), mailing.unit_name],
-    [t("mailings.list"), member_list && describeSelection({ member_list, interest, competence })],
+    [t("mailings.list"), member_list && describeSelection({ member_list, post, interest, competence })],
     [t("mailings.when"), formatInstant(startOf(mailing))],
     [t("mailings.files"), mailing.files.map(describeFile).join(", ")],
   ]);
@@ -101,10 +100,14 @@ function cards(mailing) {
 
 /** @type {Screen} */
 export default function mailingPage({ path }) {
-  const mailing = load(() =>
-    get("/mail/messages/{message_id}", { path: { message_id: path.id?.toLowerCase() ?? "" } }).then(withUnitName),
-  );
-  refreshWhile(mailing, () => mailing.value && isSending(mailing.value));
+  const read = () =>
+    get("/mail/messages/{message_id}", { path: { message_id: path.id?.toLowerCase() ?? "" } }).then(withUnitName);
+  const [mailing, missed] = [load(read), new MissedCard(read)];
+  const reload = async () => {
+    await mailing.reload();
+    if (mailing.value?.is_finished) await missed.list.reload();
+  };
+  refreshWhile({ reload }, () => mailing.value && isSending(mailing.value));
   const drawPause = pauseNotice(() => mailing.value && countOf(mailing.value, "waiting"));
   const heading = {
     tabTitle: t("mailings.title"),
@@ -115,7 +118,7 @@ export default function mailingPage({ path }) {
     if (!value) return page({ ...heading, title: t("mailings.title") }, part(mailing, cards));
     const actions = isSending(value) && button(t("mailings.stop"), () => stop(value), { isDestructive: true });
     const pause = drawPause();
-    const content = html`${pause?.notice}${part(mailing, cards)}`;
+    const content = html`${pause?.notice}${part(mailing, cards)}${missed.view(value)}`;
     return page({ ...heading, title: nameOf(value), subtitle: pause?.tag ?? statusOf(value), actions }, content);
   };
 }

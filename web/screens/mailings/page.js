@@ -11,14 +11,11 @@ import { loadPages, part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
 import { t } from "../../texts/app/index.js";
 import { formatInstant, formatNumber } from "../../texts/formats.js";
-import { countOf, isSending, nameOf, refreshWhile, startOf, statusOf, withUnitName } from "./results.js";
+import { countMissed, countOf, isSending, nameOf, refreshWhile, startOf, statusOf, withUnitName } from "./results.js";
 
 /** @param {Mailing} mailing */
 const nameCell = (mailing) => html`<a href=${addressOf(`/mailings/${mailing.id}`)}>${nameOf(mailing)}</a>
   ${mailing.subject && mailing.kind !== "mailing" ? html`<small class="detail">${t(`mail.kind.${mailing.kind}`)}</small>` : nothing}`;
-
-/** @param {Mailing} mailing */
-const missed = (mailing) => countOf(mailing, "suppressed") + countOf(mailing, "bounced") + countOf(mailing, "failed");
 
 /** @type {Column<Mailing>[]} */
 const COLUMNS = [
@@ -29,7 +26,7 @@ const COLUMNS = [
     cell: (mailing) => html`<span class="nowrap">${formatInstant(startOf(mailing))}</span>`,
   },
   { label: t("mailings.state.sent"), cell: (mailing) => formatNumber(countOf(mailing, "sent")), isNumber: true },
-  { label: t("mailings.missed"), cell: (mailing) => formatNumber(missed(mailing)), isNumber: true },
+  { label: t("mailings.missed"), cell: (mailing) => formatNumber(countMissed(mailing)), isNumber: true },
   { label: t("mailings.status"), cell: statusOf },
 ];
 

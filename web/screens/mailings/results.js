@@ -5,7 +5,7 @@ import { getUnit } from "../../api/session.js";
 import { loadStyles } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
 import { tag } from "../../parts/layout.js";
-import { t } from "../../texts/app/index.js";
+import { isTextKey, t } from "../../texts/app/index.js";
 import { formatNumber } from "../../texts/formats.js";
 
 await loadStyles(new URL("mailings.css", import.meta.url));
@@ -21,6 +21,16 @@ export const nameOf = ({ subject, kind }) => subject ?? t(`mail.kind.${kind}`);
 /** @type {(mailing: Mailing, state: State) => number} */
 export const countOf = (mailing, state) =>
   mailing.deliveries.reduce((sum, each) => sum + (each.state === state ? each.count : 0), 0);
+
+/** The members who have not got the message, or may not have. @param {Mailing} mailing */
+export const countMissed = (mailing) =>
+  mailing.deliveries.reduce((sum, each) => sum + (["sent", "waiting"].includes(each.state) ? 0 : each.count), 0);
+
+/** @param {string | null} reason */
+export function describeReason(reason) {
+  const key = `mailings.reason.${reason}`;
+  return isTextKey(key) ? t(key) : reason;
+}
 
 /** @param {Mailing} mailing */
 export const isScheduled = ({ send_at, is_prepared }) => !is_prepared && Date.parse(send_at ?? "") > Date.now();
@@ -52,7 +62,10 @@ export function statusOf(mailing) {
   if (isScheduled(mailing)) return tag(t("mailings.scheduled"));
   if (Date.parse(mailing.stopped_at ?? "") < Date.parse(mailing.send_at ?? "")) return tag(t("mailings.cancelled"));
   if (mailing.stopped_at) return tag(t("mailings.stopped"), "warning");
-  return isSending(mailing) ? tag(t("mailings.sending"), "info") : tag(t("mailings.done"), "success");
+  if (isSending(mailing)) return tag(t("mailings.sending"), "info");
+  const count = countMissed(mailing);
+  if (count) return tag(t("mailings.incomplete", { count }), "warning");
+  return countOf(mailing, "sent") ? tag(t("mailings.done"), "success") : tag(t("mailings.no_recipients"), "warning");
 }
 
 /**

@@ -3,13 +3,47 @@
 /** @import { Session } from "../../types.js" */
 import { getAll } from "../../api/client.js";
 import { addressOf } from "../../parts/address.js";
+import { nothing } from "../../parts/html.js";
 import { t } from "../../texts/app/index.js";
 import { withLabels } from "../../texts/names.js";
+import { FIRST_LEADER, POSTS, postName, postTitle } from "../../texts/posts.js";
 
 /** @typedef {Omit<Mail["Addressees"], "unit">} Selection */
 
 export const MAIL_LISTS = /** @type {const} */ (["all", "new", "never_came", "unpaid", "wants_task", "has_task"]);
 export const WORD_KINDS = /** @type {const} */ (["interest", "competence"]);
+
+/** The lists of a form. `holders` stands for a selection with a `post`. */
+export const listChoices = () =>
+  [...MAIL_LISTS, .../** @type {const} */ (["board", "holders"])].map((value) => ({
+    value,
+    label: t(`mailings.list.${value}`),
+  }));
+
+/** @type {(choice: string) => Selection | undefined} */
+export function selectionOf(choice) {
+  if (choice === "holders") return { post: /** @type {Selection["post"]} */ (FIRST_LEADER) };
+  const member_list = choice === "board" ? choice : MAIL_LISTS.find((list) => list === choice);
+  return member_list && { member_list };
+}
+
+/** @param {Selection} selection */
+export const choiceOf = ({ post, member_list }) => (post ? "holders" : (member_list ?? "all"));
+
+/**
+ * Asks which post, if the selection is of a post's holders.
+ * @param {import("../../parts/fields.js").Fields} fields
+ * @param {Selection} selection
+ * @param {(selection: Selection) => void} onChange
+ */
+export function postField(fields, { post }, onChange) {
+  if (!post) return nothing;
+  const posts = POSTS.map((value) => ({ value, label: postTitle(value) }));
+  return fields.select("post", t("mailings.post"), posts, {
+    value: post,
+    onChange: (value) => onChange({ post: /** @type {Selection["post"]} */ (value) }),
+  });
+}
 
 /** @param {Session} session */
 export const draftKey = (session) => `mailing:${session.subject}`;
@@ -39,5 +73,8 @@ export function describeSelection(selection, words = []) {
     const known = words.find((each) => each.kind === kind && each.word === selection[kind]);
     return `${t(`members.filter.${kind}`)}: ${known?.label ?? selection[kind]}`;
   });
-  return [t(`mailings.list.${selection.member_list ?? "all"}`), ...filters].join(" · ");
+  const list = selection.post
+    ? t("mailings.holders_of", { post: postName(selection.post) })
+    : t(`mailings.list.${selection.member_list ?? "all"}`);
+  return [list, ...filters].join(" · ");
 }

@@ -35,7 +35,7 @@ async function readMeetings(unit) {
   ]);
   const ownIds = new Set(own.map(({ id }) => id));
   const others = open.filter(({ id }) => !ownIds.has(id)).map((each) => ({ ...each, unit_name: each.organiser?.name }));
-  return [...own, ...others].map(({ id, title, starts_at, unit_name, place }) => ({
+  return [...own.filter((each) => !each.board_only), ...others].map(({ id, title, starts_at, unit_name, place }) => ({
     id,
     title,
     when: formatInstant(starts_at),

@@ -64,7 +64,7 @@ def address_letters(people: Collection[PersonalData], details: str) -> LettersRe
             households[_simplify(street), _simplify(place)].append(person)
         else:
             without_address.append(person["name"])
-    letters = []
+    letters: list[Letter] = []
     for household in households.values():
         groups = [household] if len(household) <= MAX_NAMES else [[each] for each in household]
         letters += map(_address_letter, groups)

@@ -1,0 +1,125 @@
+/** A mailing on paper, for the members without a working e-mail address. Each sheet fits a window envelope. */
+
+/** @import { Content, Screen } from "../../types.js" */
+/** @import { Mailing } from "./results.js" */
+import { get } from "../../api/client.js";
+import { addressOf } from "../../parts/address.js";
+import { loadStyles, redraw } from "../../parts/drawing.js";
+import { Fields } from "../../parts/fields.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, page } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { act } from "../../parts/notice.js";
+import { formattedText } from "../../subjects/mail/formatted_text.js";
+import { t } from "../../texts/app/index.js";
+import { formatDate } from "../../texts/formats.js";
+import { programme } from "../../texts/programme.js";
+import { storedText } from "../../texts/stored/index.js";
+import { nameOf, withUnitName } from "./results.js";
+
+await loadStyles(new URL("letters.css", import.meta.url));
+
+const SIDES = [
+  { value: "right", label: t("letters.window.right") },
+  { value: "left", label: t("letters.window.left") },
+];
+
+/** @typedef {Membership["Letter"]} Letter */
+/** @typedef {Membership["LettersResponse"] & {text: Node | null}} Letters */
+
+/**
+ * @param {Mailing} mailing
+ * @param {Letters} all
+ * @param {Letter} letter
+ */
+function sheet(mailing, all, letter) {
+  const { names, street, postal_code, city } = letter;
+  const split = () => {
+    all.letters = all.letters.flatMap((each) =>
+      each === letter ? names.map((name) => ({ ...letter, names: [name] })) : [each],
+    );
+    redraw();
+  };
+  const day = formatDate(Date.now(), { dateStyle: "long" }, programme.locales[programme.languages[0]]);
+  return html`<article class="sheet">
+    <header>
+      <p class="sender"><b>${mailing.unit_name}</b><br>${day}</p>
+      <address>${[...names, street, [postal_code, city].filter(Boolean).join(" ")].map((line) => html`<div>${line}</div>`)}</address>
+    </header>
+    ${names.length > 1 ? html`<div class="buttons">${button(t("letters.split"), split, { about: names.join(", ") })}</div>` : nothing}
+    <h2>${nameOf(mailing)}</h2>
+    ${all.text?.cloneNode(true) ?? nothing}
+    ${all.details ? html`<p class="details">${all.details}</p>` : nothing}
+  </article>`;
+}
+
+/**
+ * @param {Mailing} mailing
+ * @param {Letters} all
+ * @param {Content} sideField
+ */
+function summary(mailing, { letters, without_address }, sideField) {
+  const gone = mailing.without_address - without_address.length - letters.flatMap((each) => each.names).length;
+  const files = mailing.files.map((each) => each.name).join(", ");
+  const missing = html`<div class="ds-alert" data-color="warning">
+    <p>${t("letters.no_address")}</p><ul>${without_address.map((name) => html`<li>${name}</li>`)}</ul></div>`;
+  return card(
+    { title: t("letters.count", { count: letters.length }) },
+    html`<div class="stack">
+      ${letters.length ? html`<p>${t("letters.how")}</p>${sideField}` : nothing}
+      ${files ? html`<p>${t("letters.enclose", { files })}</p>` : nothing}
+      ${gone > 0 ? html`<p>${t("letters.gone", { count: gone })}</p>` : nothing}
+      ${without_address.length ? missing : nothing}
+    </div>`,
+  );
+}
+
+/** @type {Screen} */
+export default function lettersPage({ path }) {
+  const message_id = path.id?.toLowerCase() ?? "";
+  const mailing = load(() => get("/mail/messages/{message_id}", { path: { message_id } }).then(withUnitName));
+  /** @type {Letters | undefined} */
+  let all;
+  let side = "right";
+  const fields = new Fields();
+  const sideField = () =>
+    fields.choices("side", t("letters.window"), SIDES, {
+      value: side,
+      onChange(value) {
+        side = value;
+        redraw();
+      },
+    });
+
+  /** Each export is reported to a chair, so a reload must not cause one. @param {Mailing} message */
+  const exportLetters = ({ text }) =>
+    act(
+      async () => {
+        const formatted = text ? await formattedText(text) : null;
+        const purpose = storedText("purpose.letters");
+        all = { ...(await get("/membership/letters/{message_id}", { path: { message_id }, purpose })), text: formatted };
+      },
+      ({ status }) => (status === 404 ? t("invite.over") : undefined),
+    );
+
+  /** @type {(message: Mailing) => Content} */
+  const content = (message) => {
+    const loaded = all;
+    if (loaded)
+      return html`${summary(message, loaded, sideField())}
+        <div class="sheets window-${side}">${loaded.letters.map((letter) => sheet(message, loaded, letter))}</div>`;
+    return card(
+      {},
+      html`<div class="stack">
+        <p>${t("letters.about", { count: message.without_address })}</p><p>${t("letters.is_export")}</p>
+        <div class="buttons">${button(t("letters.make"), () => exportLetters(message), { variant: "primary" })}</div>
+      </div>`,
+    );
+  };
+  return () => {
+    const label = mailing.value ? nameOf(mailing.value) : t("mailings.title");
+    const back = { label, address: addressOf(`/mailings/${message_id}`) };
+    const actions = all?.letters.length ? button(t("letters.print"), () => print(), { variant: "primary" }) : null;
+    return page({ title: t("letters.title"), back, actions }, part(mailing, content));
+  };
+}

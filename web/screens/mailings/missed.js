@@ -1,0 +1,102 @@
+/** The members who did not get a mailing, and the ways to reach them still. */
+
+/** @import { Column } from "../../parts/table.js" */
+/** @import { Mailing } from "./results.js" */
+import { get, post } from "../../api/client.js";
+import { addressOf } from "../../parts/address.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, empty } from "../../parts/layout.js";
+import { loadPages, part } from "../../parts/loading.js";
+import { askAndAct, reportFailure } from "../../parts/notice.js";
+import { Table } from "../../parts/table.js";
+import { t } from "../../texts/app/index.js";
+import { compareTexts } from "../../texts/formats.js";
+import { storedText } from "../../texts/stored/index.js";
+import { countMissed, countOf, describeReason } from "./results.js";
+
+/** @typedef {Mail["MissedMember"] & {name: string | undefined}} Missed */
+
+/** @type {Column<Missed>[]} */
+const COLUMNS = [
+  {
+    label: t("mailings.missed.name"),
+    cell: ({ id, name }) =>
+      name ? html`<a href=${addressOf(`/members/${id}`)}>${name}</a>` : t("mailings.missed.elsewhere"),
+  },
+  {
+    label: t("mailings.missed.why"),
+    cell: ({ state, reason }) => html`${describeReason(reason)}
+      ${state === "unknown" ? html`<small class="detail">${t("mailings.about.unknown")}</small>` : nothing}`,
+  },
+];
+
+/** Who was asked a question is secret. @param {Mailing} mailing */
+const hasNames = (mailing) => !["consultation", "panel"].includes(mailing.kind);
+
+/**
+ * @param {string} message_id
+ * @param {string | undefined} cursor
+ */
+async function readMissed(message_id, cursor) {
+  const query = { limit: 100, cursor };
+  const { items, next } = await get("/mail/messages/{message_id}/missed", { path: { message_id }, query });
+  const body = { members: items.map(({ id }) => id) };
+  const people = await post("/membership/names/search", { body, purpose: storedText("purpose.missed") });
+  const names = new Map(people.items.map(({ id, name }) => [id, name]));
+  const members = items.map((each) => ({ ...each, name: names.get(each.id) }));
+  return { items: members.sort((a, b) => compareTexts(a.name ?? "", b.name ?? "")), next };
+}
+
+/** @param {Mailing} mailing */
+async function resend({ id }) {
+  const question = {
+    title: t("mailings.resend_ask"),
+    consequence: t("mailings.resend_about"),
+    action: t("mailings.resend"),
+    isDestructive: false,
+  };
+  let isUnsent = false;
+  await askAndAct(question, async () => {
+    const path = { message_id: id };
+    const { recipients: count } = await post("/mail/messages/{message_id}/resend", { path, body: {} });
+    isUnsent = !count;
+    return count ? { done: t("mailings.resend_done", { count }) } : undefined;
+  });
+  if (isUnsent) reportFailure(t("mailings.resend_nobody"));
+}
+
+/** Each name that is read is logged, so the list does not follow a mailing that is being sent. */
+export class MissedCard {
+  /** @param {() => Promise<Mailing>} readMailing */
+  constructor(readMailing) {
+    this.list = loadPages(async (cursor) => {
+      const mailing = await readMailing();
+      return hasNames(mailing) && countMissed(mailing) ? readMissed(mailing.id, cursor) : { items: [], next: null };
+    });
+    this.table = new Table({
+      label: t("mailings.missed"),
+      key: (member) => member.id,
+      columns: COLUMNS,
+      empty: html``,
+    });
+  }
+
+  /** @param {Mailing} mailing */
+  view(mailing) {
+    const count = countMissed(mailing);
+    if (!count) return nothing;
+    const letters = button(t("letters.open"), addressOf(`/mailings/${mailing.id}/letters`), { variant: "primary" });
+    const actions = html`
+      ${count > countOf(mailing, "unknown") ? button(t("mailings.resend"), () => resend(mailing)) : nothing}
+      ${mailing.without_address ? letters : nothing}`;
+    const list = part(this.list, ({ items, more }) => {
+      const others = more ? 0 : count - items.length;
+      const note = mailing.is_finished
+        ? t("mailings.missed.others", { count: others })
+        : t("mailings.missed.so_far");
+      return html`${others > 0 ? html`<p class="soft">${note}</p>` : nothing}${this.table.view(items, { more })}`;
+    });
+    const content = hasNames(mailing) ? list : empty(t("mailings.missed.secret"));
+    return card({ title: t("mailings.missed"), actions }, content);
+  }
+}

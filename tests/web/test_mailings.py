@@ -59,7 +59,7 @@ def test_mailing_is_counted_tested_sent_once_and_reported(page: Page, embedded: 
     page.reload()
     page.get_by_role("button", name="Skicka …").click()
     page.get_by_role("button", name="Skicka till 2").dblclick()
-    expect(page.get_by_text("Klart", exact=True)).to_be_visible()
+    expect(page.get_by_text("1 nåddes inte")).to_be_visible()
     expect(page.locator(".tally > li > b")).to_have_text(["2", "1"])
     expect(page.locator(".tally")).to_contain_text("Saknar e-postadress: 1")
     expect(page.locator(".letter")).to_have_text(TEXT)

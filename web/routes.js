@@ -121,7 +121,7 @@ const ALL_ROUTES = [
   },
   {
     path: "/mailings/{id}/letters",
-    title: "letters.title",
+    title: "mailings.title",
     scope: "membership:letters",
     screen: () => import("./screens/mailings/letters.js"),
   },

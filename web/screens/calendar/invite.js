@@ -4,23 +4,28 @@
 /** @import { Meeting } from "../../subjects/meetings/meeting_form.js" */
 import { post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
+import { addressOf } from "../../parts/address.js";
 import { redraw } from "../../parts/drawing.js";
 import { Invalid } from "../../parts/errors.js";
 import { openForm } from "../../parts/form.js";
 import { html } from "../../parts/html.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { Extras } from "../../subjects/mail/message_fields.js";
-import { MAIL_LISTS } from "../../subjects/mail/selection.js";
+import { describeLetters, listChoices, postField, selectionOf } from "../../subjects/mail/selection.js";
 import { readWords } from "../../subjects/posts/cells.js";
 import { t } from "../../texts/app/index.js";
 
+/** @param {Mail["AudienceResponse"]} audience */
+const summary = (audience) =>
+  html`<p><b>${t("mailings.will_get", { count: audience.recipients })}</b></p><p>${describeLetters(audience)}</p>`;
+
 /** @param {Meeting} meeting */
-export function inviteMembers({ id: about_id, unit, unit_name }) {
+export function inviteMembers({ id: about_id, unit, unit_name, board_only }) {
   const id = newId();
   const extras = new Extras();
   /** @type {Selection} */
-  const selection = {};
-  const count = async () => (await post("/mail/audience", { body: { unit, ...selection } })).recipients;
+  const selection = board_only ? { member_list: "board" } : {};
+  const count = () => post("/mail/audience", { body: { unit, ...selection } });
   const [audience, interests] = [loadOnce(count), loadOnce(() => readWords("interest"))];
   const select = (/** @type {Selection} */ changes) => {
     Object.assign(selection, changes);
@@ -28,27 +33,31 @@ export function inviteMembers({ id: about_id, unit, unit_name }) {
     audience.reload();
     redraw();
   };
-  const lists = MAIL_LISTS.map((value) => ({ value, label: t(`mailings.list.${value}`) }));
+  /** @param {import("../../parts/fields.js").Fields} fields */
+  const listFields = (fields) => html`
+    ${fields.select("member_list", t("mailings.to", { unit: unit_name }), listChoices(), {
+      onChange: (value) => select({ member_list: "all", post: null, ...selectionOf(value) }),
+    })}
+    ${postField(fields, selection, select)}
+    ${part(interests, (words) =>
+      fields.select("interest", t("members.filter.interest"), [{ value: "", label: "–" }, ...words], {
+        isOptional: true,
+        onChange: (value) => select({ interest: value || null }),
+      }),
+    )}`;
   return openForm({
-    title: t("invite.title.meeting"),
+    title: t(board_only ? "meetings.call_board" : "invite.title.meeting"),
     submit: t("meetings.send_invitation"),
     fields: (fields) => html`
-      ${fields.select("member_list", t("mailings.to", { unit: unit_name }), lists, {
-        onChange: (value) => select({ member_list: MAIL_LISTS.find((list) => list === value) ?? "all" }),
-      })}
-      ${part(interests, (words) =>
-        fields.select("interest", t("members.filter.interest"), [{ value: "", label: "–" }, ...words], {
-          isOptional: true,
-          onChange: (value) => select({ interest: value || null }),
-        }),
-      )}
+      ${board_only ? html`<p>${t("meetings.call_board_about")}</p>` : listFields(fields)}
       ${extras.view(fields)}
-      <div aria-live="polite">${part(audience, (count) => html`<p><b>${t("mailings.will_get", { count })}</b></p>`)}</div>
+      <div aria-live="polite">${part(audience, summary)}</div>
       <p class="soft">${t("meetings.invitation_about")}</p>`,
     async save() {
-      if (!(await count())) throw new Invalid({ member_list: t("mailings.nobody") });
+      const counts = await count();
+      if (!counts.recipients && !describeLetters(counts)) throw new Invalid({ member_list: t("mailings.nobody") });
       await extras.invite({ id, unit, kind: "meeting", about_id, ...selection });
-      return { done: extras.done(t("invite.done")) };
+      return { done: extras.done(t("invite.done")), address: addressOf(`/mailings/${id}`) };
     },
     explain: ({ status }) => (status === 409 ? t("invite.over") : undefined),
   });

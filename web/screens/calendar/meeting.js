@@ -91,10 +91,12 @@ function actionsOf(meeting, canInvite) {
   if (stage === "cancelled")
     return html`${copy}${button(t("meetings.restore"), () => restoreMeeting(meeting), primary)}`;
   if (stage === "held") return copy;
-  const invite =
-    canInvite
-      ? button(t("meetings.invite"), () => inviteMembers(meeting), { ...primary, icon: "mail" })
-      : nothing;
+  const invite = canInvite
+    ? button(t(meeting.board_only ? "meetings.call_board" : "meetings.invite"), () => inviteMembers(meeting), {
+        ...primary,
+        icon: "mail",
+      })
+    : nothing;
   return html`
     ${button(t(stage === "upcoming" ? "meetings.cancel" : "meetings.missed"), () => cancelMeeting(meeting), quiet)}
     ${copy}

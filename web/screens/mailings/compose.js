@@ -16,7 +16,16 @@ import { load, part } from "../../parts/loading.js";
 import { act, leaveFor, reportFailure } from "../../parts/notice.js";
 import { pickUnit } from "../../parts/pickers.js";
 import { Extras } from "../../subjects/mail/message_fields.js";
-import { describeSelection, draftKey, MAIL_LISTS, readWords } from "../../subjects/mail/selection.js";
+import {
+  choiceOf,
+  describeLetters,
+  describeSelection,
+  draftKey,
+  listChoices,
+  postField,
+  readWords,
+  selectionOf,
+} from "../../subjects/mail/selection.js";
 import { t } from "../../texts/app/index.js";
 import { formatNumber } from "../../texts/formats.js";
 import "./results.js";
@@ -66,10 +75,9 @@ class Composer {
     sessionStorage.setItem(this.key, JSON.stringify(Object.assign(this.draft, changes)));
   }
 
-  /** @param {string} value */
-  #chooseList(value) {
-    const member_list = MAIL_LISTS.find((list) => list === value);
-    this.#change({ selection: member_list ? { member_list } : (this.brought ?? {}) });
+  /** @param {Selection} selection */
+  #select(selection) {
+    this.#change({ selection });
     this.audience.value = undefined;
     this.audience.reload();
     redraw();
@@ -86,17 +94,18 @@ class Composer {
     const brought = this.brought
       ? [{ value: "brought", label: describeSelection(this.brought, this.words.value) }]
       : [];
-    const lists = [...brought, ...MAIL_LISTS.map((value) => ({ value, label: t(`mailings.list.${value}`) }))];
+    const lists = [...brought, ...listChoices()];
     const other = button(t("mailings.other_unit"), () => this.#chooseUnit());
     return html`
       <div class="columns recipients">
         <div class="stack">
           ${fields.choices("member_list", t("mailings.to", { unit: this.unit.name }), lists, {
-            value: selection === this.brought ? "brought" : (selection.member_list ?? "all"),
+            value: selection === this.brought ? "brought" : choiceOf(selection),
             apiNames: ["member_ids"],
             invalid: t("invite.not_members"),
-            onChange: (value) => this.#chooseList(value),
+            onChange: (value) => this.#select(selectionOf(value) ?? this.brought ?? {}),
           })}
+          ${postField(fields, selection, (holders) => this.#select(holders))}
           <div>${other}</div>
         </div>
         <div class="audience" aria-live="polite">${part(this.audience, summary)}</div>
@@ -128,11 +137,12 @@ class Composer {
 
   async #send() {
     const { id, selection } = this.draft;
-    const { recipients: count } = await this.#count();
-    if (!count) throw new Invalid({ member_list: t("mailings.nobody") });
+    const audience = await this.#count();
+    const [count, letters] = [audience.recipients, describeLetters(audience)];
+    if (!count && !letters) throw new Invalid({ member_list: t("mailings.nobody") });
     const isConfirmed = await confirm({
       title: t("mailings.send_ask", { count }),
-      consequence: `${t("mailings.send_about", { subject: this.#content().subject, unit: this.unit.name })} ${this.extras.summary()}`,
+      consequence: `${t("mailings.send_about", { subject: this.#content().subject, unit: this.unit.name })} ${letters} ${this.extras.summary()}`,
       action: t("mailings.send_to", { count }),
       isDestructive: false,
     });

@@ -97,7 +97,10 @@ export default function lettersPage({ path }) {
       async () => {
         const formatted = text ? await formattedText(text) : null;
         const purpose = storedText("purpose.letters");
-        all = { ...(await get("/membership/letters/{message_id}", { path: { message_id }, purpose })), text: formatted };
+        all = {
+          ...(await get("/membership/letters/{message_id}", { path: { message_id }, purpose })),
+          text: formatted,
+        };
       },
       ({ status }) => (status === 404 ? t("invite.over") : undefined),
     );

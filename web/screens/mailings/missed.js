@@ -91,9 +91,7 @@ export class MissedCard {
       ${mailing.without_address ? letters : nothing}`;
     const list = part(this.list, ({ items, more }) => {
       const others = more ? 0 : count - items.length;
-      const note = mailing.is_finished
-        ? t("mailings.missed.others", { count: others })
-        : t("mailings.missed.so_far");
+      const note = mailing.is_finished ? t("mailings.missed.others", { count: others }) : t("mailings.missed.so_far");
       return html`${others > 0 ? html`<p class="soft">${note}</p>` : nothing}${this.table.view(items, { more })}`;
     });
     const content = hasNames(mailing) ? list : empty(t("mailings.missed.secret"));

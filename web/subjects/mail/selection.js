@@ -45,6 +45,12 @@ export function postField(fields, { post }, onChange) {
   });
 }
 
+/** Says how many of an audience can get a letter, if any. @param {Mail["AudienceResponse"]} audience */
+export function describeLetters({ no_address, bounced_before }) {
+  const count = no_address + bounced_before;
+  return count ? t("mailings.by_letter", { count }) : "";
+}
+
 /** @param {Session} session */
 export const draftKey = (session) => `mailing:${session.subject}`;
 

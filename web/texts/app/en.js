@@ -1298,14 +1298,23 @@ export default {
   "mail.kind.waiting_list": "On the waiting list",
   "mail.kind.welcome": "Welcome to a new member",
 
-  "letters.about": { one: "{count} member has no working e-mail address, and can get this as a letter.", other: "{count} members have no working e-mail address, and can get this as a letter." },
+  "letters.about": {
+    one: "{count} member has no working e-mail address, and can get this as a letter.",
+    other: "{count} members have no working e-mail address, and can get this as a letter.",
+  },
   "letters.count": { one: "{count} letter", other: "{count} letters" },
   "letters.enclose": "Also print the files, and put them in the envelopes: {files}",
-  "letters.gone": { one: "{count} person does not belong to your unit, and gets no letter.", other: "{count} people do not belong to your unit, and get no letter." },
-  "letters.how": "Print single-sided on A4, at actual size. Members at one postal address share a letter. Split it if they are only neighbours.",
-  "letters.is_export": "The letters show postal addresses, and count as an export. It is logged, the members can see it, and the {post.leadership} gets an e-mail.",
+  "letters.gone": {
+    one: "{count} person does not belong to your unit, and gets no letter.",
+    other: "{count} people do not belong to your unit, and get no letter.",
+  },
+  "letters.how":
+    "Print single-sided on A4, at actual size. Members at one postal address share a letter. Split it if they are only neighbours.",
+  "letters.is_export":
+    "The letters show postal addresses, and count as an export. It is logged, the members can see it, and the {post.leadership} gets an e-mail.",
   "letters.make": "Make the letters",
-  "letters.no_address": "These have no postal address either, and get no letter. Reach them in another way, and ask {post.register} to add the address.",
+  "letters.no_address":
+    "These have no postal address either, and get no letter. Reach them in another way, and ask {post.register} to add the address.",
   "letters.open": "Print letters",
   "letters.print": "Print",
   "letters.split": "Split the letter",
@@ -1341,7 +1350,10 @@ export default {
   "mailings.missed": "Not reached",
   "mailings.missed.elsewhere": "A member of another unit",
   "mailings.missed.name": "Name",
-  "mailings.missed.others": { one: "{count} person has moved or left, and is not shown.", other: "{count} people have moved or left, and are not shown." },
+  "mailings.missed.others": {
+    one: "{count} person has moved or left, and is not shown.",
+    other: "{count} people have moved or left, and are not shown.",
+  },
   "mailings.missed.secret": "It is secret who was asked a question, so no names are shown.",
   "mailings.missed.so_far": "The list is completed when the mailing has finished.",
   "mailings.missed.why": "Reason",
@@ -1378,10 +1390,15 @@ export default {
   "mailings.reason.unsubscribed": "Turned these messages off",
   "mailings.reason.unsupported_address": "The mail server cannot handle characters in the address",
   "mailings.resend": "Send again",
-  "mailings.resend_about": "The message goes only to those who did not get it and can be reached now. Nobody gets it twice.",
+  "mailings.resend_about":
+    "The message goes only to those who did not get it and can be reached now. Nobody gets it twice.",
   "mailings.resend_ask": "Send again to those who were not reached?",
-  "mailings.resend_done": { one: "The message is sent again to {count} member.", other: "The message is sent again to {count} members." },
-  "mailings.resend_nobody": "None of them can be reached by e-mail now. Ask {post.register} to correct the addresses, or print letters.",
+  "mailings.resend_done": {
+    one: "The message is sent again to {count} member.",
+    other: "The message is sent again to {count} members.",
+  },
+  "mailings.resend_nobody":
+    "None of them can be reached by e-mail now. Ask {post.register} to correct the addresses, or print letters.",
   "mailings.result": "Result",
   "mailings.send": "Send …",
   "mailings.send_about": "“{subject}” goes to members in {unit}. A sent message cannot be taken back.",
@@ -1401,6 +1418,10 @@ export default {
   "mailings.stop_ask": "Stop the mailing?",
   "mailings.stop_done": "The mailing is stopped.",
   "mailings.stopped": "Stopped",
+  "mailings.by_letter": {
+    one: "{count} member has no working e-mail. You can print a letter afterwards.",
+    other: "{count} members have no working e-mail. You can print letters afterwards.",
+  },
   "mailings.cancel": "Cancel the mailing",
   "mailings.cancel_about": "Nobody gets it. To send it at another time, write a new one.",
   "mailings.cancel_ask": "Cancel the mailing?",
@@ -1621,6 +1642,8 @@ export default {
   "meetings.calendar_revoke_about": "Calendars that use the address stop updating. It cannot be turned on again.",
   "meetings.calendar_revoked": "The address is turned off.",
   "meetings.came": "Came",
+  "meetings.call_board": "Call the board",
+  "meetings.call_board_about": "The invitation goes to the whole board, and nobody else sees it.",
   "meetings.cancel": "Call off",
   "meetings.cancel_signup": "Cancel sign-up",
   "meetings.cancel_signup_about": "{name} is taken off the list. A free seat goes to the first person who is waiting.",

@@ -1288,14 +1288,23 @@ export default {
   "mail.kind.waiting_list": "På väntelistan",
   "mail.kind.welcome": "Välkommen som medlem",
 
-  "letters.about": { one: "{count} medlem saknar en fungerande e-postadress, och kan få det här som brev.", other: "{count} medlemmar saknar en fungerande e-postadress, och kan få det här som brev." },
+  "letters.about": {
+    one: "{count} medlem saknar en fungerande e-postadress, och kan få det här som brev.",
+    other: "{count} medlemmar saknar en fungerande e-postadress, och kan få det här som brev.",
+  },
   "letters.count": { one: "{count} brev", other: "{count} brev" },
   "letters.enclose": "Skriv också ut bilagorna och lägg dem i kuverten: {files}",
-  "letters.gone": { one: "{count} person hör inte till din enhet och får inget brev.", other: "{count} personer hör inte till din enhet och får inget brev." },
-  "letters.how": "Skriv ut enkelsidigt på A4, i verklig storlek. De som har samma postadress får ett gemensamt brev. Dela upp det om de bara är grannar.",
-  "letters.is_export": "Breven visar postadresser och räknas som en export. Den loggas, medlemmarna kan se den, och {post.leadership} får ett mejl.",
+  "letters.gone": {
+    one: "{count} person hör inte till din enhet och får inget brev.",
+    other: "{count} personer hör inte till din enhet och får inget brev.",
+  },
+  "letters.how":
+    "Skriv ut enkelsidigt på A4, i verklig storlek. De som har samma postadress får ett gemensamt brev. Dela upp det om de bara är grannar.",
+  "letters.is_export":
+    "Breven visar postadresser och räknas som en export. Den loggas, medlemmarna kan se den, och {post.leadership} får ett mejl.",
   "letters.make": "Ta fram breven",
-  "letters.no_address": "De här saknar också postadress och får inget brev. Nå dem på annat sätt, och be {post.register} att lägga in adressen.",
+  "letters.no_address":
+    "De här saknar också postadress och får inget brev. Nå dem på annat sätt, och be {post.register} att lägga in adressen.",
   "letters.open": "Skriv ut brev",
   "letters.print": "Skriv ut",
   "letters.split": "Dela upp brevet",
@@ -1331,7 +1340,10 @@ export default {
   "mailings.missed": "Nåddes inte",
   "mailings.missed.elsewhere": "En medlem i en annan enhet",
   "mailings.missed.name": "Namn",
-  "mailings.missed.others": { one: "{count} person har flyttat eller lämnat och visas inte.", other: "{count} personer har flyttat eller lämnat och visas inte." },
+  "mailings.missed.others": {
+    one: "{count} person har flyttat eller lämnat och visas inte.",
+    other: "{count} personer har flyttat eller lämnat och visas inte.",
+  },
   "mailings.missed.secret": "Vilka som fick en fråga är hemligt, så här visas inga namn.",
   "mailings.missed.so_far": "Listan fylls på när utskicket är klart.",
   "mailings.missed.why": "Orsak",
@@ -1368,10 +1380,15 @@ export default {
   "mailings.reason.unsubscribed": "Har tackat nej till sådana mejl",
   "mailings.reason.unsupported_address": "Adressen har tecken som mejlservern inte klarar",
   "mailings.resend": "Skicka igen",
-  "mailings.resend_about": "Mejlet går bara till dem som inte fick det och som går att nå nu. Ingen får det två gånger.",
+  "mailings.resend_about":
+    "Mejlet går bara till dem som inte fick det och som går att nå nu. Ingen får det två gånger.",
   "mailings.resend_ask": "Skicka igen till dem som inte nåddes?",
-  "mailings.resend_done": { one: "Mejlet skickas igen till {count} medlem.", other: "Mejlet skickas igen till {count} medlemmar." },
-  "mailings.resend_nobody": "Ingen av dem går att nå med mejl nu. Be {post.register} att rätta adresserna, eller skriv ut brev.",
+  "mailings.resend_done": {
+    one: "Mejlet skickas igen till {count} medlem.",
+    other: "Mejlet skickas igen till {count} medlemmar.",
+  },
+  "mailings.resend_nobody":
+    "Ingen av dem går att nå med mejl nu. Be {post.register} att rätta adresserna, eller skriv ut brev.",
   "mailings.result": "Resultat",
   "mailings.send": "Skicka …",
   "mailings.send_about": "”{subject}” går till medlemmar i {unit}. Ett skickat mejl går inte att ta tillbaka.",
@@ -1391,6 +1408,10 @@ export default {
   "mailings.stop_ask": "Stoppa utskicket?",
   "mailings.stop_done": "Utskicket är stoppat.",
   "mailings.stopped": "Stoppat",
+  "mailings.by_letter": {
+    one: "{count} medlem saknar fungerande e-post. Du kan skriva ut ett brev efteråt.",
+    other: "{count} medlemmar saknar fungerande e-post. Du kan skriva ut brev efteråt.",
+  },
   "mailings.cancel": "Avbryt utskicket",
   "mailings.cancel_about": "Ingen får det. Gör ett nytt om du vill skicka vid en annan tid.",
   "mailings.cancel_ask": "Avbryta utskicket?",
@@ -1611,6 +1632,8 @@ export default {
     "Kalendrar som använder adressen slutar att uppdateras. Den går inte att slå på igen.",
   "meetings.calendar_revoked": "Adressen är avstängd.",
   "meetings.came": "Kom",
+  "meetings.call_board": "Kalla styrelsen",
+  "meetings.call_board_about": "Kallelsen går till hela styrelsen, och ingen annan ser den.",
   "meetings.cancel": "Ställ in",
   "meetings.cancel_signup": "Avanmäl",
   "meetings.cancel_signup_about": "{name} tas bort från listan. En ledig plats går till den som står först i kön.",

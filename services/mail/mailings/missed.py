@@ -126,7 +126,10 @@ def read_paper_copy(database: Database, lookups: Lookups, message_id: UUID) -> P
         occasion = lookups.occasion(message.source, message.about_id)
         if occasion.is_over or occasion.is_cancelled:
             return None
-        details = PHRASES[DEFAULT_LANGUAGE].format_details(replace(occasion, link=None), None)
+        phrases = PHRASES[DEFAULT_LANGUAGE]
+        details = phrases.format_details(replace(occasion, link=None), None)
+        if later := [replace(occasion, **vars(each)) for each in occasion.later_dates]:
+            details += f"\n\n{phrases.format_dates([occasion, *later], occasion, ())}"
     return PaperCopy(
         unit=message.unit, board_only=message.board_only, details=details, member_ids=ids
     )

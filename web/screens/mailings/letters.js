@@ -10,6 +10,7 @@ import { html, nothing } from "../../parts/html.js";
 import { button, card, page } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
+import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { formattedText } from "../../subjects/mail/formatted_text.js";
 import { t } from "../../texts/app/index.js";
 import { formatDate } from "../../texts/formats.js";
@@ -25,7 +26,7 @@ const SIDES = [
 ];
 
 /** @typedef {Membership["Letter"]} Letter */
-/** @typedef {Membership["LettersResponse"] & {text: Node | null}} Letters */
+/** @typedef {Membership["LettersResponse"] & {text: Node | null, contact: string | null}} Letters */
 
 /**
  * @param {Mailing} mailing
@@ -43,7 +44,7 @@ function sheet(mailing, all, letter) {
   const day = formatDate(Date.now(), { dateStyle: "long" }, programme.locales[programme.languages[0]]);
   return html`<article class="sheet">
     <header>
-      <p class="sender"><b>${mailing.unit_name}</b><br>${day}</p>
+      <p class="sender"><b>${mailing.unit_name}</b><br>${all.contact ? html`${all.contact}<br>` : nothing}${day}</p>
       <address>${[...names, street, [postal_code, city].filter(Boolean).join(" ")].map((line) => html`<div>${line}</div>`)}</address>
     </header>
     ${names.length > 1 ? html`<div class="buttons">${button(t("letters.split"), split, { about: names.join(", ") })}</div>` : nothing}
@@ -92,14 +93,15 @@ export default function lettersPage({ path }) {
     });
 
   /** Each export is reported to a chair, so a reload must not cause one. @param {Mailing} message */
-  const exportLetters = ({ text }) =>
+  const exportLetters = ({ text, unit }) =>
     act(
       async () => {
         const formatted = text ? await formattedText(text) : null;
+        const { email: contact } = await readContactAddress(unit);
         const purpose = storedText("purpose.letters");
         all = {
           ...(await get("/membership/letters/{message_id}", { path: { message_id }, purpose })),
-          text: formatted,
+          text: formatted, contact,
         };
       },
       ({ status }) => (status === 404 ? t("invite.over") : undefined),

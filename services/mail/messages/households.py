@@ -64,6 +64,7 @@ def share_bounce(session: Session, delivery: Delivery) -> list[Delivery]:
         Delivery.message_id == delivery.message_id,
         Delivery.person_id.in_(housemates_of(session, delivery.id)),
         Delivery.state.in_(("sent", "unknown")),
+        Delivery.key_digest.is_(None),
     )
     bounced = shared.values(state=delivery.state, reason=delivery.reason)
     return list(session.scalars(bounced.returning(Delivery)))

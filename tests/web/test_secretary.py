@@ -80,7 +80,7 @@ def test_secretary_calls_the_board_and_the_annual_meeting(
     chair = sign_in(page, embedded, "chair", BRANCH, name="Olle Orre")
     page.goto("/posts")
     click(page, "Ange adress")
-    field(page, "E-postadress").fill(CONTACT)
+    page.get_by_label("E-postadress").fill(CONTACT)
     save(page, "sparad")
     secretary = sign_in(page, embedded, "secretary", BRANCH, name="Siv Skog")
 

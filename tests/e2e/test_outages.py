@@ -105,8 +105,10 @@ def test_broker_outage_shows_and_uses_up_no_codes(platform: Platform) -> None:
         assert [ask() for _ in range(5)] == [503] * 5
     finally:
         platform.to_broker.heal()
-    eventually(lambda: ask() == 200, "a code is sent")
-    assert not is_stopped()
+    # Waiting with requests for codes would fill the client's limit.
+    eventually(lambda: not is_stopped(), "mail works again")
+    eventually(lambda: platform.queue_status("rpc-membership").consumer_count, "membership answers")
+    assert ask() == 200
 
 
 def test_shutdown_does_not_wait_for_unresponsive_database(

@@ -22,7 +22,7 @@ const summary = (audience) =>
 /** @param {Meeting} meeting */
 export function inviteMembers({ id: about_id, unit, unit_name, board_only }) {
   const id = newId();
-  const extras = new Extras();
+  const extras = new Extras(unit);
   /** @type {Selection} */
   const selection = board_only ? { member_list: "board" } : {};
   const count = () => post("/mail/audience", { body: { unit, ...selection } });

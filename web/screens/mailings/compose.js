@@ -57,7 +57,7 @@ class Composer {
     this.words = load(async () => (interest || competence ? readWords() : []));
     this.audience = load(() => this.#count());
     const { text, time } = this.draft;
-    this.extras = new Extras({ text, time, onChange: (changes) => this.#change(changes) });
+    this.extras = new Extras(unit.code, { text, time, onChange: (changes) => this.#change(changes) });
     this.form = new Form({
       fields: (fields) => this.#fields(fields),
       submit: t("mailings.send"),

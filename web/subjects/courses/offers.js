@@ -46,7 +46,7 @@ export function openOffer(way, { unit, chosen, sessions: read, onDone }) {
   const sessions = loadOnce(read);
   // The ids are made once, so that a second attempt saves nothing twice.
   const [id, offers] = [newId(), chosen.map((member_id) => ({ id: newId(), member_id }))];
-  const extras = new Extras();
+  const extras = new Extras(unit);
   /** @type {Record<typeof way, (session_id: string) => Promise<Outcome>>} */
   const ways = {
     invite: async (about_id) => {

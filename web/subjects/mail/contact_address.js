@@ -3,7 +3,7 @@
 import { get } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
 import { html, nothing } from "../../parts/html.js";
-import { load } from "../../parts/loading.js";
+import { loadOnce } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 
 /** @param {string} code */
@@ -19,6 +19,6 @@ export function describeReplies({ email, unit, unit_name }, code) {
 
 /** Starts to load the address, and returns the function that draws it in a form for mail. @param {string} code */
 export function replyNotice(code) {
-  const contact = load(() => readContactAddress(code));
+  const contact = loadOnce(() => readContactAddress(code));
   return () => (contact.value ? describeReplies(contact.value, code) : nothing);
 }

@@ -12,6 +12,7 @@ import { button } from "../../parts/layout.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { formatInstant, instantOf } from "../../texts/formats.js";
+import { replyNotice } from "./contact_address.js";
 import { describeFile, formattedText } from "./formatted_text.js";
 
 /** @typedef {"size" | "count" | "type" | "program" | "content" | "unreadable"} Cause */
@@ -68,10 +69,14 @@ export class Extras {
   /** Why files that were just chosen are not attached. @type {string[]} */
   #refusals = [];
 
-  /** @param {{text?: string, time?: string | undefined, onChange?: (typed: Typed) => void}} draft */
-  constructor({ text = "", time = "", onChange } = {}) {
+  /**
+   * @param {string} unit The unit that writes.
+   * @param {{text?: string, time?: string | undefined, onChange?: (typed: Typed) => void}} draft
+   */
+  constructor(unit, { text = "", time = "", onChange } = {}) {
     this.typed = { text, time };
     this.onChange = onChange;
+    this.replyNotice = replyNotice(unit);
   }
 
   get files() {
@@ -136,7 +141,7 @@ export class Extras {
           ${button(t("mailings.preview"), () => this.#preview(), look)}
         </div>
       </div>
-      ${this.#filesField(fields)} ${holdsScope("mail:send") ? this.#timeField(fields) : nothing}`;
+      ${this.#filesField(fields)} ${holdsScope("mail:send") ? this.#timeField(fields) : nothing} ${this.replyNotice()}`;
   }
 
   /** @param {Fields} fields */

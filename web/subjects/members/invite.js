@@ -85,7 +85,7 @@ function invite(kind, invited, within) {
     : invited;
   const occasions = loadOnce(() => (kind === "meeting" ? readMeetings(unit) : readSessions(unit)));
   const id = newId();
-  const extras = new Extras();
+  const extras = new Extras(unit);
   let isSent = false;
   const form = new Form({
     submit: t("invite.send", { count }),

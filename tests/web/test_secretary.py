@@ -20,7 +20,7 @@ BRANCH, DISTRICT, BRANCH_BELOW = "1444", "sjuharadsbygden", "1465"
 
 CONTACT = "styrelsen@grastorp.example"
 AGENDA = b"%PDF-1.4\n1 0 obj<</Title(Dagordning)>>endobj\n%%EOF\n"
-TOWN = {"postal_code": "46730", "city": "Grästorp"}
+TOWN = {"postal_code": "467 30", "city": "Grästorp"}
 
 
 def mailed(system: System, subject: str) -> list[EmailMessage]:
@@ -40,8 +40,8 @@ def plan(page: Page, kind: str, title: str) -> None:
     field(page, "Vad händer?").fill(title)
     field(page, "Plats").fill("Folkets hus")
     field(page, "Dag").fill(str(today() + timedelta(weeks=4)))
-    save(page, title)
-    page.get_by_role("main").get_by_role("link", name=title).first.click()
+    save(page, "Mötet är planerat")
+    page.locator(".notice").get_by_role("link").click()
 
 
 def invite(page: Page, count: str) -> None:

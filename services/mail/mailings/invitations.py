@@ -73,7 +73,7 @@ def _check_occasion(
     if occasion.board_only and occasion.unit not in boards_of_caller(caller):
         raise NotFound("Only the board sees a board meeting.")
     if occasion.board_only and (request.member_list, request.unit) != ("board", occasion.unit):
-        raise invalid("member_list", "A board meeting is for its own board. Use `board`.")
+        raise invalid("member_list", "Only the board is invited to a board meeting. Use `board`.")
     if not occasion.open:
         caller.must_reach(tree, occasion.unit)
     if occasion.is_over or occasion.is_cancelled:

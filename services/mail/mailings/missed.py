@@ -23,6 +23,7 @@ from services.mail.messages.deliveries import Counts, Delivery, add_deliveries, 
 from services.mail.messages.kinds import KINDS, QUESTIONS
 from services.mail.messages.models import Message, restored_at
 from services.mail.sending.screening import EXPIRED, outcome_for_all
+from services.mail.texts.contents import is_outdated
 from services.mail.texts.phrases import PHRASES
 
 ON_PAPER = ("mailing", "meeting", "course")
@@ -78,9 +79,12 @@ def list_missed(
 
 def resend(database: Database, lookups: Lookups, message: Message) -> int:
     """Queue the message for those whom it missed and can reach now. Returns their number."""
+    if _is_outdated(lookups, message):
+        raise Conflict("What the message invites to is over or cancelled. Write a new message.")
     is_missed = (Delivery.message_id == message.id) & Delivery.state.in_(MISSED)
     with database.read_only() as session:
         ids = _person_ids(session, is_missed)
+        bounced = set(_person_ids(session, is_missed & (Delivery.state == "bounced")))
     remaining = lookups.remaining(message.audience, ids)
     reachable = [each for each, is_reachable in remaining.items() if is_reachable]
     with database.transaction() as session:
@@ -93,8 +97,18 @@ def resend(database: Database, lookups: Lookups, message: Message) -> int:
             ids += filter(None, session.scalars(replaced.returning(Delivery.person_id)))
         if ids:
             _reopen(session, message)
-            add_deliveries(session, message, ids)
+            add_deliveries(session, message, {*ids} - bounced)
+            # As first attempts, dead addresses in a row would look like a relay that refuses.
+            add_deliveries(session, message, {*ids} & bounced, attempts=1)
     return len(ids)
+
+
+def _is_outdated(lookups: Lookups, message: Message) -> bool:
+    if not (message.source and message.about_id):
+        return False
+    if message.kind in QUESTIONS:
+        return lookups.question(message.source, message.about_id).is_over
+    return is_outdated(message.kind, lookups.occasion(message.source, message.about_id))
 
 
 def _reopen(session: Session, message: Message) -> None:
@@ -130,6 +144,7 @@ def read_paper_copy(database: Database, lookups: Lookups, message_id: UUID) -> P
         details = phrases.format_details(replace(occasion, link=None), None)
         if later := [replace(occasion, **vars(each)) for each in occasion.later_dates]:
             details += f"\n\n{phrases.format_dates([occasion, *later], occasion, ())}"
+    ids = [*lookups.remaining(message.audience, ids)]
     return PaperCopy(
         unit=message.unit, board_only=message.board_only, details=details, member_ids=ids
     )

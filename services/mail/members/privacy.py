@@ -32,8 +32,11 @@ _IS_NOTICE = Message.kind.in_([name for name, kind in KINDS.items() if kind.is_s
 SECTIONS = {
     "deliveries": Section(_DELIVERIES.where(~_IS_NOTICE), Delivery.person_id),
     "notices": Section(_DELIVERIES.where(_IS_NOTICE), Delivery.person_id, is_secret=True),
+    # An officer could invent a member, and learn whether anybody in the party has that address.
     "shared_copies": Section(
-        select(Delivery.sent_at).join_from(SharedCopy, Delivery), SharedCopy.person_id
+        select(Delivery.sent_at).join_from(SharedCopy, Delivery),
+        SharedCopy.person_id,
+        is_secret=True,
     ),
     "choices": Section(
         select(Choice.changed_at, Choice.name.label("choice"), Choice.wanted), Choice.person_id

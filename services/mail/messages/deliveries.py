@@ -42,6 +42,7 @@ class Delivery(Base):
     The id is random, because it is the return address. `person_id` is None after an erasure.
     `due_at` is the earliest time of the next attempt. `offered_id` is the course session that the
     message offered. `key_digest` is the hash of the key in the message's unsubscribe link.
+    `restarts` counts the relay's pauses that another message ended while this one waited.
 
     `secret` is an encrypted code or invitation. It is deleted when the delivery stops waiting, and
     never sent after `expires_at`.
@@ -57,6 +58,7 @@ class Delivery(Base):
     reason: Mapped[str | None] = mapped_column(String(20))
     due_at: Mapped[datetime] = mapped_column(Instant)
     attempts: Mapped[int]
+    restarts: Mapped[int] = mapped_column(server_default="0")
     sent_at: Mapped[datetime | None] = mapped_column(Instant)
     address_id: Mapped[UUID | None]
     offered_id: Mapped[UUID | None]

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.correspondence.recipients import Recipient
 from infra.database import Base, insert_ignore
-from services.mail.messages.deliveries import BEGUN, SENDING, Delivery, settle
+from services.mail.messages.deliveries import SENDING, Delivery, settle
 
 CHECK_INTERVAL = timedelta(seconds=2)
 
@@ -40,7 +40,7 @@ def claim_copy(session: Session, delivery_id: UUID, recipient: Recipient) -> boo
     )
     household = session.scalars(query.order_by(Delivery.person_id).with_for_update()).all()
     own = next((each for each in household if each.id == delivery_id), None)
-    copy = next((each for each in household if each.state in ("sent", *BEGUN)), None)
+    copy = next((each for each in household if _may_have_left(each)), None)
     if own is None or own.state != "waiting":
         return False
     if copy is None:
@@ -50,8 +50,14 @@ def claim_copy(session: Session, delivery_id: UUID, recipient: Recipient) -> boo
         own.due_at = clock.now() + CHECK_INTERVAL
     else:
         settle(session, own, copy.state, copy.reason)
-        own.sent_at, own.address_id = copy.sent_at, recipient.address_id
+        own.sent_at, own.address_id, own.key_digest = copy.sent_at, recipient.address_id, None
     return copy is None
+
+
+def _may_have_left(delivery: Delivery) -> bool:
+    """Without a key, an unknown delivery only shares a copy, which a late reply can refuse."""
+    is_carrier = delivery.state == "unknown" and delivery.key_digest is not None
+    return is_carrier or delivery.state in ("sent", SENDING)
 
 
 def housemates_of(session: Session, delivery_id: UUID) -> list[UUID]:

@@ -23,6 +23,7 @@ class QuotaUse(Base):
     id: Mapped[UUID] = mapped_column(primary_key=True)
     used_at: Mapped[datetime] = mapped_column(Instant)
     messages: Mapped[int]
+    priority: Mapped[int]
 
 
 def count_remaining(session: Session, quota: Quota, priority: int) -> int:
@@ -31,16 +32,15 @@ def count_remaining(session: Session, quota: Quota, priority: int) -> int:
     return max(0, allowed - (session.scalar(query) or 0))
 
 
-def find_period(session: Session, quota: Quota) -> tuple[datetime, datetime]:
-    """Return when an exhausted quota was last used, and when its first use stops counting."""
-    query = select(func.max(QuotaUse.used_at), func.min(QuotaUse.used_at))
-    now = clock.now()
-    last, first = session.execute(query.where(QuotaUse.used_at > now - quota.period)).one()
-    return last or now, first + quota.period if first else now
+def find_renewal(session: Session, quota: Quota) -> datetime | None:
+    """Return when the first use stops counting. A sign-in code's time would reveal a member."""
+    query = select(func.min(QuotaUse.used_at)).where(QuotaUse.priority != CODE)
+    first = session.scalar(query.where(QuotaUse.used_at > clock.now() - quota.period))
+    return first + quota.period if first else None
 
 
-def reserve(session: Session, messages: int) -> UUID:
-    use = QuotaUse(id=uuid4(), used_at=clock.now(), messages=messages)
+def reserve(session: Session, messages: int, priority: int) -> UUID:
+    use = QuotaUse(id=uuid4(), used_at=clock.now(), messages=messages, priority=priority)
     session.add(use)
     return use.id
 

@@ -15,10 +15,14 @@ FULL_MAILBOX = re.compile(r"\b[45]\.2\.[123]\b|mailbox|size", re.IGNORECASE)
 
 
 class Refusal(NamedTuple):
-    """The message has not left. `is_of_sender` if the relay had not been told the recipient."""
+    """The message has not left. `is_of_sender` if the relay had not been told the recipient.
+
+    `is_of_content` if it had accepted the recipient.
+    """
 
     reply: str
     is_of_sender: bool = False
+    is_of_content: bool = False
 
     @property
     def names_limit(self) -> bool:

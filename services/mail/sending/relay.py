@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 from typing import Literal
 from uuid import UUID
 
-from sqlalchemy import JSON, ColumnElement, String, func, select, true, update
+from sqlalchemy import JSON, ColumnElement, String, case, func, select, true, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
@@ -21,7 +21,7 @@ from services.mail.messages import deliveries
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.kinds import CODE, INVITATION
 from services.mail.messages.returns import reason_of, record_return
-from services.mail.sending.quota import count_remaining, find_period
+from services.mail.sending.quota import count_remaining, find_renewal
 from services.mail.sending.refusals import MAX_REPLY_LENGTH, Refusal
 
 LOCK_ID = 0x6D61696C
@@ -31,6 +31,9 @@ SUSPICIOUS_RUN = 5
 
 LONG_RUN = 12
 """So many do even if the replies blame the addresses."""
+
+MAX_RESTARTS = 2
+"""If other messages get through so often while a delivery does not, its refusals are its own."""
 
 MAX_PAUSE_SECONDS = 120
 PROBE_INTERVAL = timedelta(seconds=1)
@@ -54,7 +57,13 @@ class Relay(Base):
 
     def is_in_run(self) -> ColumnElement[bool]:
         is_open = Delivery.state.in_(("waiting", deliveries.SENDING))
-        return Delivery.id.in_([UUID(each) for each in self.run]) & is_open
+        return Delivery.id.in_([UUID(each) for each in self.run]) & (is_open | _is_in_doubt())
+
+
+def _is_in_doubt() -> ColumnElement[bool]:
+    """The delivery ended by refusals that may yet prove the relay's. Its secret would be gone."""
+    is_refused = Delivery.reason.in_(("refused", "returned")) & Delivery.sent_at.is_(None)
+    return is_refused & Delivery.expires_at.is_(None)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -73,8 +82,7 @@ class Pause:
 def find_pause(session: Session, quota: Quota | None, priority: int) -> Pause | None:
     """Return why mail of a priority waits, if it does."""
     if quota and not count_remaining(session, quota, priority):
-        since, until = find_period(session, quota)
-        return Pause(reason="quota", since=since, until=until)
+        return Pause(reason="quota", until=find_renewal(session, quota))
     if outages.mail_server().is_down:
         return Pause(reason="down")
     relay = read_relay(session)
@@ -149,12 +157,16 @@ def record_refusal(
     return is_paused
 
 
-def end_run(session: Session) -> None:
-    """A message got through. Deliveries that waited for the relay start afresh."""
+def end_run(session: Session, message_id: UUID) -> None:
+    """A delivery of this message got through. Those that waited for the relay start afresh."""
     if relay := lock_relay(session):
         if relay.paused_until and relay.refusals > LONG_RUN:
             refused = update(Delivery).where(relay.is_in_run(), Delivery.state == "waiting")
-            session.execute(refused.values(attempts=0, due_at=clock.now()))
+            restarts = Delivery.restarts + case((Delivery.message_id == message_id, 0), else_=1)
+            attempts = case((restarts > MAX_RESTARTS, Delivery.attempts), else_=0)
+            session.execute(
+                refused.values(attempts=attempts, restarts=restarts, due_at=clock.now())
+            )
         session.delete(relay)
 
 
@@ -175,6 +187,9 @@ def _extend_run(
         # The first ten pauses are shorter than a second, since they may be for dead addresses.
         seconds = min(1.5 ** min(relay.refusals - 10, 100), MAX_PAUSE_SECONDS)
         relay.paused_until = now + timedelta(seconds=seconds)
+        # On a quiet day, the first of the run ended before the others were tried.
+        ended = update(Delivery).where(relay.is_in_run(), _is_in_doubt())
+        session.execute(ended.values(state="waiting", reason="deferred", due_at=now))
     return relay
 
 
@@ -185,7 +200,7 @@ def _count_recipients(session: Session, relay: Relay) -> int:
 
 def _blame_address(session: Session, delivery: Delivery, refusal: Refusal) -> None:
     reason = "no_such_address" if refusal.blames_address else reason_of(refusal.status)
-    if reason == "blocked":
+    if reason == "blocked" or (refusal.is_of_content and not refusal.blames_address):
         deliveries.settle(session, delivery, "failed", "refused")
     else:
         record_return(session, delivery, reason)

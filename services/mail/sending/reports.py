@@ -20,6 +20,9 @@ RETURNED_HEADER = re.compile(
 )
 
 STATUS = re.compile(r"(?<![\d.])[45]\.\d{1,3}\.\d{1,3}(?!\.?\d)")
+BLOCKLIST = re.compile(
+    r"(black|block) ?list|spamhaus|spamcop|\b(dns|r)bl\b|reputation", re.IGNORECASE
+)
 ACTION = re.compile(r"^Action:[ \t]*(\w+)", re.IGNORECASE | re.MULTILINE)
 HARMLESS_ACTIONS = {"delayed", "delivered", "deliverable", "relayed", "expanded"}
 
@@ -82,9 +85,12 @@ def _own_parts(raw: bytes) -> Iterator[tuple[str, str]]:
 
 
 def _failure(text: str) -> Report:
-    """Exim always reports 5.0.0. The remote server's reply can then have the real status."""
+    """Exim always reports 5.0.0. The remote server's reply can then have the real status.
+
+    A reply without one that names a blocklist is about the sender, as 5.7.1 is.
+    """
     statuses = (status for status in STATUS.findall(text) if not status.endswith(".0.0"))
-    return Report("failure", next(statuses, None))
+    return Report("failure", next(statuses, "5.7.1" if BLOCKLIST.search(text) else None))
 
 
 def _is_reply(message: Message) -> bool:

@@ -134,7 +134,8 @@ class Sender:
             else:
                 claimed = deliveries.claim(session, priorities, limit)
             if mail.quota and claimed:
-                self._batch.use_id = quota.reserve(session, sum(map(len, claimed.values())))
+                count = sum(map(len, claimed.values()))
+                self._batch.use_id = quota.reserve(session, count, min(priorities))
             return claimed
 
     def _send_claimed(self, transport: Transport, claimed: dict[UUID, list[Delivery]]) -> bool:
@@ -223,7 +224,7 @@ class Sender:
             self._batch.used -= has_begun
         elif outcome and outcome.state == "sent":
             self._record_sent(delivery_id, outcome.reason, content)
-            self._end_run(composer.kind)
+            self._end_run(composer.kind, delivery_id)
             return
         if outcome:
             states = deliveries.BEGUN if has_begun else ("waiting",)
@@ -238,10 +239,10 @@ class Sender:
                 delivery = session.get_one(Delivery, delivery_id)
                 deliveries.record_offer(session, delivery, content.offered_id)
 
-    def _end_run(self, kind: str) -> None:
+    def _end_run(self, kind: str, delivery_id: UUID) -> None:
         if self._batch.has_run and KINDS[kind].priority != CODE:
             with self.database.transaction() as session:
-                relay.end_run(session)
+                relay.end_run(session, session.get_one(Delivery, delivery_id).message_id)
             self._batch.has_run = False
 
     def _record_failure(

@@ -165,7 +165,7 @@ class Smtp:
             # The server did not ask for the content, so even a 250 is a refusal.
             self._reset()
             text = error.smtp_error if isinstance(error.smtp_error, bytes) else b""
-            return Refusal(redact(error.smtp_code, text, envelope.recipient))
+            return Refusal(redact(error.smtp_code, text, envelope.recipient), is_of_content=True)
         except OSError:
             has_left = self._client.last_code == START_CONTENT
             self._client.close()
@@ -176,7 +176,7 @@ class Smtp:
             self._client.close()
             return Outcome("unknown", "interrupted")
         self._reset()
-        return Refusal(redact(code, reply, envelope.recipient))
+        return Refusal(redact(code, reply, envelope.recipient), is_of_content=True)
 
     def _reset(self) -> None:
         # The next message notices a lost connection.

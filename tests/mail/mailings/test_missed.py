@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 from typing import Any
-from uuid import UUID
+from uuid import UUID, uuid4
 
 import pytest
 from sqlalchemy import update
@@ -109,3 +109,18 @@ def test_board_message_skips_member_who_left_the_post(office: Office) -> None:
     office.send()
     assert office.state_of(leaver) == ("suppressed", "left_unit")
     assert office.state_of(stayer) == ("sent", None)
+
+
+@pytest.mark.parametrize("change", ["is_over", "is_cancelled"])
+def test_outdated_invitation_cannot_be_sent_again(office: Office, change: str) -> None:
+    message, _ = sent_long_ago(office, kind="meeting", source="campaign", about_id=uuid4())
+    office.others.details = meeting(**{change: True})
+    with pytest.raises(Conflict, match="over or cancelled"):
+        resend(office.database, office.others, message)
+
+
+def test_letters_skip_member_who_left_the_list(office: Office) -> None:
+    message, ids = sent_long_ago(office)
+    office.others.gone.add(ids["no_address"])
+    copy = read_paper_copy(office.database, office.others, message.id)
+    assert {*copy.member_ids} == {ids["no_such_address"], ids["bounced_before"]}

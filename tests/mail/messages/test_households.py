@@ -10,9 +10,12 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.correspondence.recipients import Recipient
+from infra.privacy.schemas import PersonRequest
+from infra.privacy.sections import read_sections
 from services.mail.choices.preferences import save_choices, unsubscribed
 from services.mail.choices.unsubscribe_links import ChoicesRequest, unsubscribe, update_choices
 from services.mail.members.changes import erase_people
+from services.mail.members.privacy import SECTIONS
 from services.mail.messages.deliveries import SENDING
 from services.mail.messages.households import SharedCopy, claim_copy
 from services.mail.messages.retention import delete_old_messages
@@ -115,3 +118,19 @@ def test_erasure_and_retention_delete_shared_copies(
         else:
             delete_old_messages(session)
         assert session.scalars(select(SharedCopy.person_id)).all() == []
+
+
+def test_copy_that_is_refused_late_is_sent_again(session: Session, office: Office) -> None:
+    first, second = couple(office)
+    message = stored_message(session)
+    slow = stored_delivery(session, message, first.person_id, state="unknown", key_digest=b"key")
+    own = stored_delivery(session, message, second.person_id, state="waiting")
+    assert (claim_copy(session, own.id, second), own.state) == (False, "unknown")
+    slow.state = "waiting"
+    assert claim_copy(session, slow.id, first)
+
+
+@pytest.mark.parametrize("is_own", [True, False])
+def test_only_own_export_tells_that_an_address_is_shared(session: Session, is_own: bool) -> None:
+    request = PersonRequest(ids=[uuid4()], is_own=is_own)
+    assert ("shared_copies" in read_sections(session, SECTIONS, request)) is is_own

@@ -10,14 +10,16 @@ from uuid import uuid4
 
 import pytest
 from environs import Env
-from sqlalchemy import select
+from sqlalchemy import select, update
 
 from infra import clock
 from infra.errors import ConfigError
 from infra.mail_settings import Quota, read_mail_settings
 from infra.observability import outages
+from services.mail.mailings.missed import resend
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.kinds import BULK, CODE
+from services.mail.messages.models import Message
 from services.mail.sending import relay
 from services.mail.sending.refusals import redact
 from services.mail.sending.relay import Pause
@@ -286,3 +288,64 @@ def test_invalid_rate_names_the_remedy(monkeypatch, text: str) -> None:
     monkeypatch.setenv("SAMTAL_MAIL_RATE", text)
     with pytest.raises(ConfigError, match=r"SAMTAL_MAIL_RATE.*500/h"):
         read_mail_settings(Env(), None, None)
+
+
+@pytest.mark.parametrize("reply", [OPAQUE, b"550 Relaying denied"])
+def test_single_messages_add_up_to_a_pause_and_are_sent_later(
+    office: Office, serve, run, reply: bytes
+) -> None:
+    accepted = serve(limit := Limit(0, reply))
+    for _ in range(6):
+        write(office, 1)
+        run(300, 60)
+    assert (states(office), pause_of(office).reason) == ({"waiting": 6}, "refusing")
+    limit.messages = 99
+    run(300, 60)
+    assert (states(office), len(accepted)) == ({"sent": 6}, 6)
+
+
+@pytest.mark.parametrize(
+    ("reply", "state"), [(UNKNOWN, "bounced"), (OPAQUE, "failed"), (b"450 4.1.2 No", "waiting")]
+)
+def test_many_dead_addresses_stop_pausing_once_other_mail_passes(
+    office: Office, serve, run, reply: bytes, state: str
+) -> None:
+    serve(Limit(99, reply))
+    write(office, 13, "dead")
+    for _ in range(4):
+        run(900, 60)
+        write(office, 1)
+    run(900, 60)
+    assert (states(office), pause_of(office)) == ({"sent": 4, state: 13}, None)
+
+
+def test_sending_again_to_bounced_addresses_is_no_pause(office: Office, serve, run) -> None:
+    serve(Limit(99, UNKNOWN))
+    write(office, 13, "dead")
+    with office.database.transaction() as session:
+        session.execute(update(Delivery).values(state="bounced", reason="no_such_address"))
+        message = session.scalars(select(Message)).one()
+    assert resend(office.database, office.others, message) == 13
+    run(1)
+    assert (states(office), pause_of(office)) == ({"bounced": 13}, None)
+
+
+def test_refused_content_is_not_blamed_on_the_address(office: Office, serve, run) -> None:
+    serve(Limit(0, b"554 Message rejected", b"."))
+    write(office, 1)
+    run(180, 60)
+    assert states(office) == {"failed": 1}
+
+
+def test_quota_pause_does_not_reveal_a_members_code(office: Office, serve, run) -> None:
+    accepted = serve(Limit(99))
+    set_quota(office, 10)
+    queue_sign_in_mail(office, office.person())
+    run(60, 60)
+    write(office, 12)
+    mailed_at = clock.now()
+    run(60, 60)
+    pause = pause_of(office)
+    queue_sign_in_mail(office, office.person())
+    run(60, 60)
+    assert (len(accepted), pause_of(office), pause.until) == (9, pause, mailed_at + HOUR)

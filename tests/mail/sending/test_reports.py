@@ -51,6 +51,7 @@ def test_action_decides_over_status(action: bytes, report: Report) -> None:
         (DAEMON, "Sorry, no mailbox here by that name. (#5.1.1)", "5.1.1"),
         (f"{DAEMON}\nAuto-Submitted: auto-replied\nIn-Reply-To: <a@b>", "Unrouteable", None),
         ("From: system@post.example\nSubject: Fel", "Brevet kom inte fram.", None),
+        (DAEMON, "554 Service not available. IP address is block listed.", "5.7.1"),
         (DAEMON, "Gone.\n\nReceived: by relay\n\nItem 5.7.1 has been delayed.", None),
     ],
 )

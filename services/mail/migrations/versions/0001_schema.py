@@ -40,6 +40,7 @@ def upgrade() -> None:
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("used_at", INSTANT, nullable=False),
         sa.Column("messages", sa.Integer, nullable=False),
+        sa.Column("priority", sa.Integer, nullable=False),
     )
     op.create_table(
         "mail_template",
@@ -84,6 +85,7 @@ def upgrade() -> None:
         sa.Column("reason", sa.String(20)),
         sa.Column("due_at", INSTANT, nullable=False),
         sa.Column("attempts", sa.Integer, nullable=False),
+        sa.Column("restarts", sa.Integer, nullable=False, server_default="0"),
         sa.Column("sent_at", INSTANT),
         sa.Column("address_id", sa.Uuid),
         sa.Column("offered_id", sa.Uuid),

@@ -20,6 +20,12 @@ BARE_URL = re.compile(
     re.VERBOSE,
 )
 
+DIVIDER = re.compile(r"^ *(?=(?:[-*+] +){2,}[-*+] *$)", re.MULTILINE)
+"""A line such as `- - - -`, which would be lists within lists."""
+
+MAX_LEVEL = 18
+"""Deeper lists lose text, and deeper emphasis can overflow the stack."""
+
 
 class Formatted(NamedTuple):
     plain: str
@@ -44,13 +50,21 @@ def _render_text(_: object, tokens: list[Token], index: int, *__: object) -> str
 MARKDOWN = _Markdown("zero", {"breaks": True})
 MARKDOWN.enable(["heading", "list", "emphasis", "link", "autolink", "newline", "escape"])
 MARKDOWN.add_render_rule("text", _render_text)
+FLAT_MARKDOWN = _Markdown("zero").enable(["link", "autolink", "newline", "escape"])
+
+
+def _parse(text: str) -> list[Token]:
+    # Without the brackets, underscores in a URL could turn into italics.
+    text = DIVIDER.sub(r"\\", BARE_URL.sub(r"<\g<0>>", text))
+    tokens = MARKDOWN.parse(text)
+    levels = (each.level for token in tokens for each in (token, *(token.children or ())))
+    return FLAT_MARKDOWN.parse(text) if max(levels, default=0) > MAX_LEVEL else tokens
 
 
 @lru_cache(maxsize=64)
 def format_text(text: str) -> Formatted:
     """Return the text for both parts of an e-mail. The HTML is safe to embed."""
-    # Without the brackets, underscores in a URL could turn into italics.
-    tokens = MARKDOWN.parse(BARE_URL.sub(r"<\g<0>>", text))
+    tokens = _parse(text)
     for token in tokens:
         if token.type.startswith("heading"):
             token.tag = "h3" if token.tag == "h1" else "h4"

@@ -44,3 +44,14 @@ def test_bare_url_is_unchanged(url: str) -> None:
     plain, html = format_text(f"See ({url}), or {url}.")
     assert plain == f"See ({url}), or {url}."
     assert html.count(f'href="{url}"') == 2
+
+
+@pytest.mark.parametrize("sign", "-*")
+def test_divider_keeps_the_text_around_it(sign: str) -> None:
+    divider = " ".join(sign * 30)
+    assert format_text(f"**A**\n\n{divider}\n\nB").plain == f"A\n\n{divider}\n\nB"
+
+
+@pytest.mark.parametrize("text", ["*" * 2000 + "a" + "*" * 2000, "- " * 30 + "a\n\nb"])
+def test_deep_nesting_stays_text(text: str) -> None:
+    assert format_text(text).plain == text

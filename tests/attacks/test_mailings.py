@@ -82,7 +82,8 @@ def test_letters_are_an_audited_export_of_the_unreachable(officer: Officers) -> 
 
     for other in (officer("treasurer"), officer("secretary", OTHER_BRANCH)):
         assert ask(other, request).status_code == 403
-    stale = Person(uuid4(), uuid4(), ("secretary",), BRANCH, clock.now() - timedelta(hours=1))
+    verified_at = clock.now() - timedelta(hours=1)
+    stale = Person(UUID(secretary.member_id), uuid4(), ("secretary",), BRANCH, verified_at)
     token = system.token("membership:letters", BRANCH, subject=str(stale.member_id), person=stale)
     assert send(system, token, request).json()["needs"] == "confirmation"
 

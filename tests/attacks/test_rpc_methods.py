@@ -50,12 +50,12 @@ def test_mail_and_access_cannot_make_each_others_calls(api: RpcApi) -> None:
         assert api.caller.call(name, other, {"body": {}})["error"]["exc_type"] == "Forbidden", name
 
 
-def test_membership_can_call_only_for_exports_histories_and_seats(api: RpcApi) -> None:
+def test_membership_can_call_only_for_its_own_needs(api: RpcApi) -> None:
     names = [f"{name}.{each}" for name in SERVICES for each in dir(service_class(name))]
     token = api.system.token(CALLING_SCOPES["membership"])
     for name in (name for name in names if ".internal_" in name):
         error = api.caller.call(name, token, {"body": {}})["error"]["exc_type"]
-        is_allowed = name.endswith(("_export_person", "_get_history", "_find_seats"))
+        is_allowed = name.endswith(("_export_person", "_get_history", "_find_seats", "_paper_copy"))
         assert error == ("Invalid" if is_allowed else "Forbidden"), name
 
 

@@ -10,6 +10,7 @@ import { html, nothing } from "../../parts/html.js";
 import { button, card, page } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
+import { organisation } from "../../parts/organisation.js";
 import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { formattedText } from "../../subjects/mail/formatted_text.js";
 import { t } from "../../texts/app/index.js";
@@ -44,7 +45,7 @@ function sheet(mailing, all, letter) {
   const day = formatDate(Date.now(), { dateStyle: "long" }, programme.locales[programme.languages[0]]);
   return html`<article class="sheet">
     <header>
-      <p class="sender"><b>${mailing.unit_name}</b><br>${all.contact ? html`${all.contact}<br>` : nothing}${day}</p>
+      <p class="sender"><b>${organisation.name ? html`${organisation.name}<br>` : nothing}${mailing.unit_name}</b><br>${all.contact ? html`${all.contact}<br>` : nothing}${day}</p>
       <address>${[...names, street, [postal_code, city].filter(Boolean).join(" ")].map((line) => html`<div>${line}</div>`)}</address>
     </header>
     ${names.length > 1 ? html`<div class="buttons">${button(t("letters.split"), split, { about: names.join(", ") })}</div>` : nothing}
@@ -101,7 +102,8 @@ export default function lettersPage({ path }) {
         const purpose = storedText("purpose.letters");
         all = {
           ...(await get("/membership/letters/{message_id}", { path: { message_id }, purpose })),
-          text: formatted, contact,
+          text: formatted,
+          contact,
         };
       },
       ({ status }) => (status === 404 ? t("invite.over") : undefined),

@@ -1354,7 +1354,7 @@ export default {
   "mailings.pause.down":
     "Mejlservern svarar inte. Mejlen skickas när den är tillbaka. Säg till den som driver Samtal om det dröjer.",
   "mailings.pause.quota":
-    "Utskicket är pausat, eftersom partiets gräns för antalet mejl är nådd. Resten skickas automatiskt senare.",
+    "Utskicket är pausat, eftersom gränsen för antalet mejl är nådd. Resten skickas automatiskt senare.",
   "mailings.pause.refusing":
     "Utskicket är pausat, eftersom mejlservern nekar alla mejl. Det fortsätter automatiskt, och alla får mejlet en gång. Säg till den som driver Samtal om det dröjer.",
   "mailings.pause.reply": "Serverns svar:",

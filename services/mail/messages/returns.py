@@ -17,6 +17,9 @@ from services.mail.messages.households import share_bounce
 OCCASIONS = 3
 """Two would not do: large providers have denied their own users' addresses for two days."""
 
+MANY_RETURNS = 5
+"""So many returns of one message point at the relay, if they are most of what was sent."""
+
 OCCASION_INTERVAL = timedelta(days=1)
 EVIDENCE_RETENTION = timedelta(days=365)
 
@@ -61,7 +64,14 @@ def _judge_address(session: Session, delivery: Delivery) -> None:
     """Have the address of a bounced delivery marked, if this was the last of enough occasions."""
     if not (delivery.person_id and delivery.address_id) or delivery.reason == "blocked":
         return
-    occasions = _find_occasions(session, delivery)
+    run = _find_run(session, delivery)
+    if len(run) < OCCASIONS:
+        return
+    occasions: list[datetime] = []
+    for message_id, at in run:
+        is_separate = not occasions or occasions[-1] - at >= OCCASION_INTERVAL
+        if is_separate and not _has_mostly_returned(session, message_id):
+            occasions.append(at)
     if len(occasions) >= OCCASIONS:
         bounced = AddressBounced(
             person_id=delivery.person_id,
@@ -71,8 +81,17 @@ def _judge_address(session: Session, delivery: Delivery) -> None:
         outbox.append(session, bounced)
 
 
-def _find_occasions(session: Session, delivery: Delivery) -> list[datetime]:
-    """Return the occasions in the unbroken run of returns around the delivery, newest first.
+def _has_mostly_returned(session: Session, message_id: UUID) -> bool:
+    """Those who got the message earlier count too, so sending it again hides no dead address."""
+    count = select(func.count()).where(Delivery.message_id == message_id)
+    returned = session.scalar(count.where(Delivery.state == "bounced")) or 0
+    if returned < MANY_RETURNS:
+        return False
+    return returned > (session.scalar(count.where(Delivery.state == "sent")) or 0)
+
+
+def _find_run(session: Session, delivery: Delivery) -> list[tuple[UUID, datetime]]:
+    """Return the message and time of each return in a row around the delivery, newest first.
 
     A message that did not come back breaks the run. A blocked one says nothing about the address:
     one wrong DNS record would otherwise mark all of a provider's users.
@@ -80,20 +99,20 @@ def _find_occasions(session: Session, delivery: Delivery) -> list[datetime]:
     session.flush()
     # A delivery that the relay refused was never sent.
     tried_at = func.coalesce(Delivery.sent_at, Delivery.due_at)
-    query = select(Delivery.id, Delivery.state, Delivery.reason, tried_at).where(
+    query = select(Delivery.message_id, Delivery.state, Delivery.reason, tried_at).where(
         Delivery.person_id == delivery.person_id,
         Delivery.address_id == delivery.address_id,
         Delivery.state.in_(("sent", "bounced")),
         tried_at > clock.now() - EVIDENCE_RETENTION,
     )
-    occasions: list[datetime] = []
+    run: list[tuple[UUID, datetime]] = []
     has_passed = False
-    for delivery_id, state, reason, at in session.execute(query.order_by(tried_at.desc())):
-        has_passed |= delivery_id == delivery.id
+    for message_id, state, reason, at in session.execute(query.order_by(tried_at.desc())):
+        has_passed |= message_id == delivery.message_id
         if state == "sent" and has_passed:
             break
         if state == "sent":
-            occasions.clear()
-        elif reason != "blocked" and (not occasions or occasions[-1] - at >= OCCASION_INTERVAL):
-            occasions.append(at)
-    return occasions
+            run.clear()
+        elif reason != "blocked":
+            run.append((message_id, at))
+    return run

@@ -74,6 +74,20 @@ def test_address_is_marked_after_three_occasions(
     assert marks(database) == expected
 
 
+@pytest.mark.parametrize(("arrived", "marked"), [(0, 0), (5, 0), (20, 6)])
+def test_message_that_mostly_came_back_marks_nobody(
+    database: Database, arrived: int, marked: int
+) -> None:
+    people = [uuid4() for _ in range(6 + arrived)]
+    for days_ago in (9, 5, 1):
+        fields = {"sent_at": clock.now() - timedelta(days=days_ago), "address_id": ADDRESS}
+        with database.transaction() as session:
+            message = stored_message(session)
+            ids = [stored_delivery(session, message, each, **fields).id for each in people]
+        receive(database, *(report(each, "4.4.1") for each in ids[arrived:]))
+    assert len(marks(database)) == marked
+
+
 def test_late_reports_count_in_any_order(database: Database) -> None:
     first, second, third, _unanswered = (sent(database, days) for days in (9, 7, 5, 1))
     receive(database, report(third), report(first), report(second))

@@ -3652,6 +3652,15 @@ operations:
     tags:
     - name: campaign
     description: Reads `code`, `into`, `merged_on`.
+  mail.hand_over_unit.membership.unit_merged.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.unit_merged.v1'
+    messages:
+    - $ref: '#/channels/membership.unit_merged.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `code`, `into`, `merged_on`.
   training.hand_over_courses.membership.unit_merged.v1:
     action: receive
     channel:

@@ -10,10 +10,13 @@ from infra.database.idempotent_create import digest_of
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.errors import Conflict
+from infra.events.event import Event
 from infra.http import Created, route
 from infra.organisation.posts import boards_of_caller
 from infra.organisation.tree import Tree
+from infra.organisation.units import UnitMergeData, resolve_merge
 from infra.rpc.internal import internal
+from infra.service import subscribe
 from infra.validation.query_strings import Paging
 from services.mail.dependencies import MailBase
 from services.mail.mailings import audiences, missed, schemas, use_cases
@@ -141,6 +144,11 @@ class MailingEntrypoints(MailBase):
         """List the members who can get a message only as a letter."""
         copy = missed.read_paper_copy(self.database, self.lookups(), body.message_id)
         return PaperResponse(copy=copy)
+
+    @subscribe("membership.unit_merged.v1")
+    def hand_over_unit(self, session: Session, events: list[Event[UnitMergeData]]) -> None:
+        for event in events:
+            use_cases.hand_over(session, resolve_merge(session, event.data))
 
     def _create(self, tree: Tree, message: Message) -> Created[schemas.MessageResponse]:
         message.creator = self.caller.person.member_id if self.caller.person else None

@@ -23,7 +23,7 @@ from services.mail.messages.deliveries import Counts, Delivery, add_deliveries, 
 from services.mail.messages.kinds import KINDS, QUESTIONS
 from services.mail.messages.models import Message, restored_at
 from services.mail.sending.screening import EXPIRED, outcome_for_all
-from services.mail.texts.contents import is_outdated
+from services.mail.texts.contents import is_outdated, skip_cancelled_date
 from services.mail.texts.phrases import PHRASES
 
 ON_PAPER = ("mailing", "meeting", "course")
@@ -108,7 +108,8 @@ def _is_outdated(lookups: Lookups, message: Message) -> bool:
         return False
     if message.kind in QUESTIONS:
         return lookups.question(message.source, message.about_id).is_over
-    return is_outdated(message.kind, lookups.occasion(message.source, message.about_id))
+    occasion = lookups.occasion(message.source, message.about_id)
+    return is_outdated(message.kind, skip_cancelled_date(message.kind, occasion))
 
 
 def _reopen(session: Session, message: Message) -> None:
@@ -138,6 +139,7 @@ def read_paper_copy(database: Database, lookups: Lookups, message_id: UUID) -> P
     details = ""
     if message.source and message.about_id:
         occasion = lookups.occasion(message.source, message.about_id)
+        occasion = skip_cancelled_date(message.kind, occasion)
         if occasion.is_over or occasion.is_cancelled:
             return None
         phrases = PHRASES[DEFAULT_LANGUAGE]

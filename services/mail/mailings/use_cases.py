@@ -13,6 +13,7 @@ from infra.database.queries import agrees
 from infra.errors import Conflict, NotFound, Unavailable
 from infra.organisation.posts import boards_of_caller
 from infra.organisation.tree import Tree
+from infra.organisation.units import UnitMergeData
 from infra.security.caller import Caller
 from infra.validation.schema import from_attributes
 from services.mail.lookups import Lookups
@@ -35,7 +36,7 @@ from services.mail.messages.deliveries import (
     count_deliveries,
     settle_waiting,
 )
-from services.mail.messages.kinds import SENT_BY_OFFICERS
+from services.mail.messages.kinds import QUESTIONS, SENT_BY_OFFICERS
 from services.mail.messages.models import Message, is_automatic_id, new_message
 from services.mail.sending.composing import Composer, encode_files
 from services.mail.sending.refusals import Refusal
@@ -89,6 +90,22 @@ def stop_message(session: Session, message: Message) -> None:
     if not message.is_prepared or session.scalar(select(Delivery.id).where(is_waiting).limit(1)):
         message.stopped_at, message.is_prepared = clock.now(), True
         settle_waiting(session, Delivery.message_id == message.id, "suppressed", "stopped")
+
+
+def hand_over(session: Session, merge: UnitMergeData) -> None:
+    """Give a merged unit's scheduled mail to its successor, which now has its members.
+
+    Its board has ended and its consultations stay behind, so mail to or about those is stopped.
+    """
+    query = select(Message).where(
+        Message.unit == merge.code, Message.kind.in_(SENT_BY_OFFICERS), ~Message.is_prepared
+    )
+    for message in session.scalars(query.order_by(Message.id).with_for_update()).all():
+        audience = message.audience or {}
+        if message.kind in QUESTIONS or audience.get("member_list") == "board":
+            stop_message(session, message)
+        else:
+            message.unit, message.audience = merge.into, audience | {"units": [merge.into]}
 
 
 def send_test_mail(

@@ -162,6 +162,7 @@ class ContentReader:
     def _current_occasions(self, message: Message, source: str) -> list[OccasionDetails]:
         """Return the message's occasions for which it is not outdated, earliest first."""
         occasions = [self.lookups.occasion(source, each) for each in message.occasion_ids]
+        occasions = [skip_cancelled_date(message.kind, each) for each in occasions]
         current = [each for each in occasions if not is_outdated(message.kind, each)]
         return sorted(current, key=lambda each: each.starts_at or clock.now())
 
@@ -262,6 +263,15 @@ class ContentReader:
 
     def _unit_name(self, unit: str) -> str:
         return self.phrases.format_unit(self.party, self.tree.get(unit))
+
+
+def skip_cancelled_date(kind: str, occasion: OccasionDetails) -> OccasionDetails:
+    """An invitation to a series whose first date is cancelled still invites to the coming ones."""
+    coming = [each for each in occasion.later_dates if each.ends_at > clock.now()]
+    if kind != "meeting" or not occasion.is_cancelled or not coming:
+        return occasion
+    first = replace(occasion, **vars(coming[0]), starts_on=clock.day_of(coming[0].starts_at))
+    return replace(first, is_cancelled=False, is_over=False, later_dates=coming[1:])
 
 
 def is_outdated(kind: str, occasion: OccasionDetails) -> bool:

@@ -12,10 +12,12 @@ import pytest
 import xlsxwriter
 
 from infra import clock
+from infra.correspondence.occasions import SeriesDate
 from infra.errors import Invalid
+from infra.organisation.units import UnitMergeData
 from services.mail.mailings.files import MAX_BYTES, TYPES, read_files
 from services.mail.mailings.schemas import FileRequest, MailingRequest
-from services.mail.mailings.use_cases import new_mailing
+from services.mail.mailings.use_cases import hand_over, new_mailing
 from services.mail.sending.composing import Composer, File, encode_files
 from services.mail.sending.preparation import prepare_messages
 from services.mail.texts.contents import Content, calendar_entry
@@ -152,6 +154,34 @@ def test_scheduled_mailing_chooses_recipients_when_sent(
     travel(days=30)
     send(office)
     assert [len(smtp.received(each.email)) for each in (early, late)] == [1, 1]
+
+
+@pytest.mark.parametrize(("member_list", "copies"), [("all", 1), ("board", 0)])
+def test_scheduled_mailing_follows_merge_unless_to_the_board(
+    office: Office, smtp: SmtpServer, travel: Callable[..., None], member_list: str, copies: int
+) -> None:
+    store(office, send_at=clock.now() + timedelta(days=1), member_list=member_list)
+    moved = office.person(unit="1281")
+    with office.database.transaction() as session:
+        hand_over(session, UnitMergeData(code="1280", into="1281", merged_on=clock.today()))
+    travel(days=1)
+    send(office)
+    assert len(smtp.received(moved.email)) == copies
+
+
+def test_series_invitation_outlives_its_cancelled_first_date(
+    office: Office, smtp: SmtpServer
+) -> None:
+    person, start = office.person(), clock.now() + timedelta(weeks=1)
+    second = SeriesDate(
+        starts_at=start, ends_at=start + timedelta(hours=1), mode="physical", place="Biblioteket"
+    )
+    office.others.details = meeting(is_cancelled=True, later_dates=[second])
+    office.write("meeting")
+    office.send()
+    [received] = smtp.received(person.email)
+    assert "Var: Biblioteket" in received.text
+    assert "Folkets hus" not in received.text
 
 
 @pytest.mark.parametrize("days", [-1, 181])

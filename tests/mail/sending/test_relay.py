@@ -16,7 +16,8 @@ from infra import clock
 from infra.errors import ConfigError
 from infra.mail_settings import Quota, read_mail_settings
 from infra.observability import outages
-from services.mail.mailings.missed import resend
+from infra.validation.query_strings import Paging
+from services.mail.mailings.missed import list_missed, resend
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.kinds import BULK, CODE
 from services.mail.messages.models import Message
@@ -127,6 +128,20 @@ def test_run_of_temporary_refusals_slows_sending(office: Office, serve, run) -> 
     limit.messages = 99
     run(30)
     assert states(office) == {"sent": 40}
+
+
+def test_address_deferred_for_a_week_is_listed_and_resent(office: Office, serve, run) -> None:
+    accepted = serve(limit := Limit(0, b"452 4.2.2 Mailbox full"))
+    write(office, 1)
+    run(9 * 24 * 3600, 24 * 3600)
+    with office.database.read_only() as session:
+        message = session.scalars(select(Message)).one()
+    [missed] = list_missed(office.database, office.others, message, Paging()).items
+    assert (missed.state, missed.reason) == ("failed", "expired")
+    limit.messages = 1
+    assert resend(office.database, office.others, message) == 1
+    run(1)
+    assert (states(office), len(accepted)) == ({"sent": 1}, 1)
 
 
 def test_quota_at_the_last_recipient_loses_nothing(office: Office, serve, run) -> None:

@@ -1374,7 +1374,7 @@ export default {
   "mailings.reason.bounced_before": "Address bounced earlier",
   "mailings.reason.deferred": "The mail server asked Samtal to try later",
   "mailings.reason.error": "A fault in Samtal",
-  "mailings.reason.expired": "The mail server could not be reached in time",
+  "mailings.reason.expired": "The mail server did not accept the message in time",
   "mailings.reason.interrupted": "Sending was interrupted",
   "mailings.reason.left_unit": "Moved, or left the post",
   "mailings.reason.local_mailbox": "In the local mailbox, and reached nobody",

@@ -1364,7 +1364,7 @@ export default {
   "mailings.reason.bounced_before": "Adressen har studsat tidigare",
   "mailings.reason.deferred": "Mejlservern bad Samtal att försöka senare",
   "mailings.reason.error": "Ett fel i Samtal",
-  "mailings.reason.expired": "Mejlservern gick inte att nå i tid",
+  "mailings.reason.expired": "Mejlservern tog inte emot mejlet i tid",
   "mailings.reason.interrupted": "Sändningen avbröts",
   "mailings.reason.left_unit": "Har flyttat eller lämnat sin post",
   "mailings.reason.local_mailbox": "Ligger i den lokala brevlådan och har inte nått någon",

@@ -2,11 +2,14 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from typing import Annotated, Literal
 from uuid import UUID
 
 from infra.validation.fields import Text, UnitCode
+
+HISTORY_PERIOD = timedelta(days=365)
+"""How far back a member's own calendar goes."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -63,6 +66,22 @@ class Participants:
 
 
 @dataclass(frozen=True, kw_only=True)
+class OwnActivitiesRequest:
+    """The key in a calendar's address, or else the id of a member who has signed in."""
+
+    key: Annotated[str | None, Text(20, 100)] = None
+    member_id: UUID | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnActivities:
+    """The owner of a calendar, and the activities in which they have a seat."""
+
+    member_id: UUID
+    items: list[OccasionDetails]
+
+
+@dataclass(frozen=True, kw_only=True)
 class OwnOccasionsRequest:
     member_id: UUID
     since: date
@@ -70,7 +89,7 @@ class OwnOccasionsRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnOccasions:
-    """The course sessions in which a member has a seat, for their calendar in campaign."""
+    """The course sessions in which a member has a seat, for their calendar."""
 
     items: list[OccasionDetails]
 

@@ -27,7 +27,6 @@ REPLY_KEY = "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 
 CALLING_SERVICES = {
     "access": ".*",
-    "campaign": f"{INTERNAL_PREFIX}list_own_occasions",
     "mail": ".*",
     "membership": f"{INTERNAL_PREFIX}(export_person|get_history|find_seats)",
 }

@@ -31,7 +31,6 @@ SCOPES = (
     "training:write",
     "training:offer",
     "training:mail",
-    "training:calendar",
     "metrics:read",
     "metrics:targets",
     "metrics:mail",
@@ -68,7 +67,6 @@ INCLUDED_SCOPES = {
 
 CALLING_SCOPES = {
     "access": "membership:identify mail:secrets",
-    "campaign": "training:calendar",
     "mail": "membership:mail campaign:mail training:mail metrics:mail access:mail",
     "membership": "person:export",
 }

@@ -139,6 +139,13 @@ class Lookups:
         response = self._call(source, "get_welcome_occasion", request, occasions.WelcomeOccasion)
         return response.occasion
 
+    def own_activities(self, request: occasions.OwnActivitiesRequest) -> occasions.OwnActivities:
+        return self._call("campaign", "list_own_activities", request, occasions.OwnActivities)
+
+    def own_courses(self, member_id: UUID, since: date) -> list[occasions.OccasionDetails]:
+        request = occasions.OwnOccasionsRequest(member_id=member_id, since=since)
+        return self._call("training", "list_own_occasions", request, occasions.OwnOccasions).items
+
     def week(self, source: str, request: weeks.WeekRequest, result: type[Result]) -> Result:
         """Return one service's facts about a unit's week."""
         return self._call(source, "get_week", request, result)

@@ -84,7 +84,7 @@ def test_recovering_an_account_ends_its_keys(system: System, officer: Officers, 
         }[way]
         ok(send(system, system.token(), *request))
     wait_until_refused(system, token)
-    assert statuses() == [401, 401, 403, 404]
+    assert statuses() == [401, 404, 403, 404]
 
 
 def test_session_counts_from_the_request_for_its_code(system: System) -> None:

@@ -59,14 +59,6 @@ def test_membership_can_call_only_for_its_own_needs(api: RpcApi) -> None:
         assert error == ("Invalid" if is_allowed else "Forbidden"), name
 
 
-def test_campaign_can_call_only_for_calendars(api: RpcApi) -> None:
-    names = [f"{name}.{each}" for name in SERVICES for each in dir(service_class(name))]
-    token = api.system.token(CALLING_SCOPES["campaign"])
-    for name in (name for name in names if ".internal_" in name):
-        error = api.caller.call(name, token, {"body": {}})["error"]["exc_type"]
-        assert error == ("Invalid" if name.endswith("_own_occasions") else "Forbidden"), name
-
-
 def test_reads_have_the_same_fields_both_ways(
     given: Given, api: RpcApi, givens: dict[str, Given]
 ) -> None:

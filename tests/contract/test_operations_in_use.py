@@ -17,7 +17,7 @@ REASONS = {
     "Prometheus polls it.": ["GET /prometheus"],
     "Callers read the reference there.": ["GET /docs", "GET /docs/{}", "GET /openapi.json"],
     "A calendar program subscribes to it.": [
-        "GET /me/calendar.ics",
+        "mail GET /me/calendar.ics",
         "campaign GET /units/{}/calendar.ics",
     ],
     "The browser loads the application from it.": ["access GET /web/{}"],

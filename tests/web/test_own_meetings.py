@@ -63,13 +63,13 @@ def test_member_waits_gets_a_seat_and_subscribes(page: Page, embedded: System) -
     page.get_by_role("button", name="Skapa ny adress").click()
     page.get_by_role("dialog").get_by_role("button", name="Skapa ny adress").click()
     expect(page.get_by_role("textbox", name="Länk")).not_to_have_value(address)
-    assert page.request.get(address).status == 401
+    assert page.request.get(address).status == 404
     address = page.get_by_role("textbox", name="Länk").input_value()
     assert page.request.get(address).ok
     page.get_by_role("button", name="Avsluta", exact=True).click()
     page.get_by_role("dialog").get_by_role("button", name="Avsluta").click()
     expect(page.get_by_text("Prenumerationen är avslutad.")).to_be_visible()
-    assert page.request.get(address).status == 401
+    assert page.request.get(address).status == 404
 
 
 def test_member_reports_conversations_and_joins_an_evening(

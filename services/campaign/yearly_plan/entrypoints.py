@@ -5,18 +5,19 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.api.arguments import UNLOCKED
+from infra.correspondence.occasions import OwnActivities, OwnActivitiesRequest
 from infra.database.paging import Page
-from infra.errors import Unauthorized, invalid
+from infra.errors import invalid
 from infra.formats.ical import CONTENT_TYPE, render
 from infra.http import Created, Raw, route
 from infra.organisation.tree import ROOT, Tree
-from infra.rpc.client import RpcClient
+from infra.rpc.internal import internal
 from infra.security.caller import Caller
 from infra.service import Service
 from infra.service.key_revocations import check_may_create_key
 from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery
 from infra.validation.schema import from_attributes
-from services.campaign.known_members import has_left, lock_merges, signed_in_member
+from services.campaign.known_members import lock_merges, signed_in_member
 from services.campaign.yearly_plan import (
     calendars,
     conferences,
@@ -45,10 +46,8 @@ from services.campaign.yearly_plan.conferences import (
 )
 from services.campaign.yearly_plan.models import Wheel, WheelAdaptation, WheelEntry
 from services.campaign.yearly_plan.own_calendars import (
-    WRONG_KEY,
     MemberCalendar,
     OwnCalendar,
-    OwnCalendarQuery,
     OwnCalendarRequest,
 )
 from services.campaign.yearly_plan.queries import wheel_progress
@@ -87,8 +86,6 @@ def check_template_visible(caller: Caller, tree: Tree, template: Template) -> No
 
 
 class YearlyPlanEntrypoints(Service):
-    call_training = RpcClient("training")
-
     @route("POST", "/wheels", "campaign:write", response=schemas.WheelResponse)
     def plan_wheel(
         self, session: Session, tree: Tree, body: schemas.WheelRequest
@@ -346,20 +343,12 @@ class YearlyPlanEntrypoints(Service):
         MemberCalendar.delete_all(session, [signed_in_member(session, self.caller).id])
         return OwnCalendar()
 
-    @route("GET", "/me/calendar.ics", "me", keyed=True)
-    def export_own_calendar(self, query: OwnCalendarQuery) -> Raw:
-        """Get the activities and course sessions in which a member has a seat, as iCalendar."""
+    @internal("campaign:mail")
+    def internal_list_own_activities(self, body: OwnActivitiesRequest) -> OwnActivities:
+        """Get the owner of a calendar, and the activities in which they have a seat."""
         with self.database.read_only() as session:
-            if query.key is None:
-                member_id: UUID | None = signed_in_member(session, self.caller).id
-            else:
-                member_id = MemberCalendar.owner(session, query.key)
-            if member_id is None or has_left(session, member_id):
-                raise Unauthorized(WRONG_KEY)
-            activities = own_calendars.list_own_activities(session, member_id)
-        token = self.tokens.for_service(self.name)
-        courses = own_calendars.fetch_own_courses(self.call_training, token, member_id)
-        return Raw.tagged(own_calendars.render_own_calendar(activities + courses), CONTENT_TYPE)
+            self.authorise_unit(session, ROOT)
+            return own_calendars.open_calendar(session, body)
 
     @route("POST", "/units/<code>/calendar", "campaign:write")
     def create_calendar_key(

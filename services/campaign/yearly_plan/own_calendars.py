@@ -1,37 +1,31 @@
 """The address with which a calendar app follows a member's own meetings and courses."""
 
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Collection
 from dataclasses import dataclass
-from datetime import date, datetime, timedelta
-from typing import Annotated, Any
+from datetime import datetime
+from typing import Annotated
 from uuid import UUID
 
 from sqlalchemy import LargeBinary, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.correspondence.occasions import OccasionDetails, OwnOccasions, OwnOccasionsRequest
+from infra.correspondence.occasions import (
+    HISTORY_PERIOD,
+    OccasionDetails,
+    OwnActivities,
+    OwnActivitiesRequest,
+)
 from infra.database import Base, Instant, upsert_all
-from infra.errors import Problem, Unavailable
-from infra.formats import ical
-from infra.observability import outages
+from infra.errors import NotFound
 from infra.security.url_keys import digest, new_key
-from infra.texts import TEXTS
 from infra.validation.fields import Text
-from infra.validation.schema import dump, schema_of
+from services.campaign.known_members import has_left, resolve_member_ids
 from services.campaign.meetings.boards import boards_of_member, is_seen_from
 from services.campaign.meetings.mail_lookups import details_of
 from services.campaign.meetings.models import Activity, Signup
 
 WRONG_KEY = "The address no longer works. Create a new one on your own page."
-HISTORY_PERIOD = timedelta(days=365)
-
-
-@dataclass(frozen=True, kw_only=True)
-class OwnCalendarQuery:
-    """The calendar's key, for callers without a token."""
-
-    key: Annotated[str | None, Text(20, 100)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -69,7 +63,7 @@ class MemberCalendar(Base):
         key, now = new_key(), clock.now()
         row = {"member_id": member_id, "digest": digest(key), "made_at": now}
         upsert_all(session, cls, [row], "digest", "made_at")
-        return OwnCalendar(made_at=now, address=f"/campaign/me/calendar.ics?key={key}")
+        return OwnCalendar(made_at=now, address=f"/mail/me/calendar.ics?key={key}")
 
     @classmethod
     def owner(cls, session: Session, key: str) -> UUID | None:
@@ -97,38 +91,11 @@ def list_own_activities(session: Session, member_id: UUID) -> list[OccasionDetai
     return [details_of(each) for each in session.scalars(query)]
 
 
-def fetch_own_courses(
-    call_training: Callable[..., Any], token: str, member_id: UUID
-) -> list[OccasionDetails]:
-    """Raises Unavailable, since a calendar app would delete the entries that are left out."""
-    request = OwnOccasionsRequest(member_id=member_id, since=clock.today() - HISTORY_PERIOD)
-    body, outage = dump(OwnOccasionsRequest, request), outages.calls("campaign", "training")
-    try:
-        reply = call_training("internal_list_own_occasions", token, body=body)
-    except Problem as error:
-        outage.failed(error)
-        raise Unavailable("training does not answer. Try again in a few seconds.") from None
-    outage.succeeded()
-    courses: OwnOccasions = schema_of(OwnOccasions, ignore_unknown=True).load(reply)
-    return courses.items
-
-
-def render_own_calendar(occasions: Iterable[OccasionDetails]) -> bytes:
-    entries = tuple(_calendar_entry(each, each.starts_on) for each in occasions if each.starts_on)
-    return ical.render("own", TEXTS["calendars"]["own"], clock.today(), entries)
-
-
-def _calendar_entry(occasion: OccasionDetails, day: date) -> ical.Occasion:
-    starts, ends = day, day + timedelta(days=1)
-    if occasion.starts_at and occasion.ends_at:
-        starts, ends = ical.period(occasion.starts_at, occasion.ends_at)
-    return ical.Occasion(
-        uid=occasion.uid,
-        title=occasion.title,
-        starts=starts,
-        ends=ends,
-        sequence=occasion.version,
-        cancelled=occasion.is_cancelled,
-        about="\n\n".join(filter(None, [occasion.link, occasion.description])) or None,
-        place=occasion.place,
-    )
+def open_calendar(session: Session, request: OwnActivitiesRequest) -> OwnActivities:
+    """Raises NotFound if the key is unknown, or the member has left."""
+    member_id = MemberCalendar.owner(session, request.key) if request.key else request.member_id
+    if member_id is not None:
+        member_id = resolve_member_ids(session, [member_id])[member_id]
+    if member_id is None or has_left(session, member_id):
+        raise NotFound(WRONG_KEY)
+    return OwnActivities(member_id=member_id, items=list_own_activities(session, member_id))

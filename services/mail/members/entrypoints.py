@@ -3,13 +3,22 @@ from typing import cast
 
 from sqlalchemy.orm import Session
 
+from infra.correspondence.occasions import OwnActivitiesRequest
 from infra.events.event import Event
+from infra.formats.ical import CONTENT_TYPE
+from infra.http import Raw, route
 from infra.organisation.merges import MergeData
 from infra.privacy.schemas import History, PersonExport, PersonRequest
 from infra.privacy.sections import read_sections
 from infra.rpc.internal import internal
 from infra.service import subscribe
 from infra.service.key_revocations import KeyRevocations, RevokedKeys
+from services.mail.dependencies import MailBase
+from services.mail.members.calendars import (
+    OwnCalendarQuery,
+    fetch_own_occasions,
+    render_own_calendar,
+)
 from services.mail.members.changes import (
     ErasedData,
     LinkedData,
@@ -22,11 +31,19 @@ from services.mail.members.changes import (
 from services.mail.members.privacy import SECTIONS, history_of
 
 
-class MemberEntrypoints(KeyRevocations):
+class MemberEntrypoints(KeyRevocations, MailBase):
     def end_keys(self, session: Session, revocations: Sequence[RevokedKeys]) -> None:
         for each in revocations:
             if each.includes_own:
                 revoke_unsubscribe_keys(session, each.member_id, each.revoked_at)
+
+    @route("GET", "/me/calendar.ics", "me", keyed=True)
+    def export_own_calendar(self, query: OwnCalendarQuery) -> Raw:
+        """Get the activities and course sessions in which a member has a seat, as iCalendar."""
+        member_id = None if query.key else self.caller.require_person().member_id
+        request = OwnActivitiesRequest(key=query.key, member_id=member_id)
+        occasions = fetch_own_occasions(self.lookups(), request)
+        return Raw.tagged(render_own_calendar(occasions), CONTENT_TYPE)
 
     @internal("person:export")
     def internal_export_person(self, body: PersonRequest) -> PersonExport:

@@ -275,9 +275,9 @@ class EnrolmentEntrypoints(Service):
         """List the course sessions that a unit's members can be invited to, earliest first."""
         return invitations.list_upcoming(session, tree, query, self.caller.unit)
 
-    @internal("training:calendar")
+    @internal("training:mail")
     def internal_list_own_occasions(self, body: OwnOccasionsRequest) -> OwnOccasions:
-        """List the course sessions in a member's calendar, which campaign serves."""
+        """List the course sessions in a member's calendar, which mail serves."""
         with self.database.read_only() as session:
             return calendars.list_own_occasions(session, self.authorise_unit(session, ROOT), body)
 

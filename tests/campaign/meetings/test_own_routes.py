@@ -39,7 +39,7 @@ def test_one_address_has_meetings_and_courses_until_renewed(embedded: System) ->
     assert [str(each["SUMMARY"]) for each in events] == ["Skolan", "Grundkurs"]
     assert {str(each["DESCRIPTION"]) for each in events} == {plan["link"]}
     assert {each.start for each in events} == {start.replace(microsecond=0)}
-    assert status_of(first) == 401
+    assert status_of(first) == 404
 
 
 def test_leaving_closes_own_routes_and_calendar_address(embedded: System) -> None:
@@ -54,7 +54,7 @@ def test_leaving_closes_own_routes_and_calendar_address(embedded: System) -> Non
     ok(embedded.call("POST", "membership", f"/members/{member.member_id}/leave", leave))
     embedded.settle()
 
-    assert status_of(address) == 401
+    assert status_of(address) == 404
     for service, path in (
         ("campaign", "/me/meetings"),
         ("campaign", "/me/conversations"),
@@ -67,4 +67,4 @@ def test_leaving_closes_own_routes_and_calendar_address(embedded: System) -> Non
     rejoin = {"joined_on": str(today()), "source": "digital", "unit": "1257"}
     ok(embedded.call("POST", "membership", f"/members/{member.member_id}/rejoin", rejoin))
     embedded.settle()
-    assert status_of(address) == 401
+    assert status_of(address) == 404

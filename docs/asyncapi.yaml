@@ -5449,6 +5449,7 @@ components:
             days_since_joined: 0
             revision: 1
             ended_on: '2026-05-01'
+            veteran: false
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.commitment_fulfilled.v1:
@@ -8840,7 +8841,7 @@ components:
       title: membership.assignment_voided.v1
       description: The earlier events about an assignment were wrong. Subscribers should undo its start
         and end events. If the assignment was corrected rather than removed, new events with this `revision`
-        follow.
+        follow. `veteran` is as in the start event.
       x-subject: assignment/{assignment_id}
       type: object
       properties:
@@ -8890,6 +8891,8 @@ components:
         ended_on:
           type: string
           format: date
+        veteran:
+          type: boolean
       required:
       - assignment_id
       - member_id

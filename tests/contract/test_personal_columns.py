@@ -157,7 +157,16 @@ SECTIONS: Mapping[str, Mapping[str, Section]] = {
 
 FILLERS: Mapping[type, object] = {
     bool: False,
-    bytes: VAULT.encrypt({"member": {}, "texts": [], "values": {}, "fields": [], "problem": None}),
+    bytes: VAULT.encrypt(
+        {
+            "member": {},
+            "texts": [],
+            "values": {},
+            "fields": [],
+            "problem": None,
+            "member_number": "1",
+        }
+    ),
     date: date(2020, 1, 1),
     datetime: datetime(2020, 1, 1, tzinfo=UTC),
     float: 1.0,

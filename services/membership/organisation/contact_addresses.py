@@ -81,6 +81,9 @@ def set_contact_address(
     if email is None:
         delete_contact_address(session, unit)
         return
+    stored = session.get(ContactAddress, unit)
+    if stored and vault.decrypt(stored.content)["email"] == email:
+        return
     content, mark = vault.encrypt({"email": email}), vault.index("email", email.casefold())
     row = {"id": unit, "content": content, "email_mark": mark}
     upsert_all(session, ContactAddress, [row], "content", "email_mark")

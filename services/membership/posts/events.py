@@ -66,7 +66,7 @@ class AssignmentVoided(MembershipFact, subject="assignment/{assignment_id}"):
     """The earlier events about an assignment were wrong.
 
     Subscribers should undo its start and end events. If the assignment was corrected rather than
-    removed, new events with this `revision` follow.
+    removed, new events with this `revision` follow. `veteran` is as in the start event.
     """
 
     assignment_id: UUID
@@ -79,3 +79,4 @@ class AssignmentVoided(MembershipFact, subject="assignment/{assignment_id}"):
     days_since_joined: int | None = None
     revision: Revision
     ended_on: date | None = None
+    veteran: bool | None = None

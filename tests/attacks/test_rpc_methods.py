@@ -1,8 +1,11 @@
 """RPC offers the JSON operations that take a token, and shows callers no more than HTTP."""
 
+import re
+
 import pytest
 
 from infra.config import SERVICES
+from infra.rabbitmq.users import CALLING_SERVICES
 from infra.security.scopes import CALLING_SCOPES, SCOPES
 from samtal.run import service_class
 from services.access.posts.scopes import SCOPES_OF_POSTS
@@ -55,7 +58,8 @@ def test_membership_can_call_only_for_its_own_needs(api: RpcApi) -> None:
     token = api.system.token(CALLING_SCOPES["membership"])
     for name in (name for name in names if ".internal_" in name):
         error = api.caller.call(name, token, {"body": {}})["error"]["exc_type"]
-        is_allowed = name.endswith(("_export_person", "_get_history", "_find_seats", "_paper_copy"))
+        # The broker must allow exactly what the token does.
+        is_allowed = re.fullmatch(CALLING_SERVICES["membership"], name.partition(".")[2])
         assert error == ("Invalid" if is_allowed else "Forbidden"), name
 
 

@@ -24,13 +24,14 @@ MAY_BE_FUTURE = {
     "opens_at",
     "opens_on",
     "paid_until",
+    "send_at",
     "starts_at",
     "starts_on",
     "to",
     "until",
 }
-CHECKED_LATER = {"items", "coordinates", "doors_by_floor"}
-"""Lists whose items have errors and tests of their own: those of a batch, polygon or entrance."""
+CHECKED_LATER = {"items", "coordinates", "doors_by_floor", "files"}
+"""Lists whose items have errors and tests of their own, such as those of a batch or a polygon."""
 UNKNOWN_FIELDS = (
     "x",
     "__proto__",

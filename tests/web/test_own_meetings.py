@@ -104,8 +104,8 @@ def test_member_signs_up_for_a_series_and_withdraws(page: Page, embedded: System
     start = now() + timedelta(hours=1)
     times = {"starts_at": rfc3339(start), "ends_at": rfc3339(start + timedelta(hours=2))}
     body = {"unit": BRANCH, "kind": "theme_meeting", "title": "Läsecirkel", "mode": "physical"}
-    body |= {"place": "Ugglan", "every": "week", "count": 3, **times}
-    ok(embedded.call("POST", "campaign", "/activities/series", body))
+    body |= {"place": "Ugglan", "every": "week", **times}
+    ok(embedded.call("POST", "campaign", "/activities/series", {**body, "count": 3}))
     page.goto("/me/calendar")
     wait_until_loaded(page)
     for button in page.get_by_role("button", name=re.compile(r"Visa alla \d+$")).all()[:1]:

@@ -33,6 +33,7 @@ INSTEAD: dict[str, Any] = {
     "postal_code": "211 19",
     "city": "Malmö",
     "language": "en",
+    "gender": "woman",
     "revision": "0" * 16,
     "into_revision": "0" * 16,
     "member_number": "104233",
@@ -68,6 +69,10 @@ INSTEAD: dict[str, Any] = {
     "assignment_id": str(uuid4()),
     "conversation_id": str(uuid4()),
     "label": "Kvällen",
+    "series": True,
+    "post": "chair",
+    "files": [{"name": "dagordning.txt", "content": "SGVq"}],
+    "send_at": f"{TOMORROW}T12:00:00Z",
 }
 """Valid values for the optional request fields that are left out of `EXAMPLES`.
 

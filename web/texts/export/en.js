@@ -132,6 +132,7 @@ export default {
   "label.is_about_member": "About you",
   "label.is_by_member": "Done by you",
   "label.is_own_device": "Own device",
+  "label.is_start_known": "The start is known",
   "label.joined_on": "Joined",
   "label.joined_precision": "What is known of the joining date",
   "label.joined_unit": "Joined in",

@@ -132,6 +132,7 @@ export default {
   "label.is_about_member": "Gällde dig",
   "label.is_by_member": "Gjordes av dig",
   "label.is_own_device": "Egen enhet",
+  "label.is_start_known": "Början är känd",
   "label.joined_on": "Gick med",
   "label.joined_precision": "Vad som är känt om inträdet",
   "label.joined_unit": "Gick med i",

@@ -1,5 +1,6 @@
 """Tests that lists include contact details only when the caller states a purpose."""
 
+from datetime import timedelta
 from typing import Any
 
 import pytest
@@ -24,7 +25,8 @@ def tyra(membership: Client) -> Row:
     body: dict[str, Any] = {"unit": "1280", "source": "digital", **PERSON}
     consent = {"unit": "0180", "consent_at": f"{today}T00:00:00Z"}
     assert membership.post("/prospects", {**body, **consent})[0] == 201
-    _, member = membership.post("/members", {**body, "joined_on": today, "paid_until": today})
+    days = {"joined_on": today, "paid_until": str(clock.today() - timedelta(days=1))}
+    _, member = membership.post("/members", {**body, **days})
     role = {"member_id": member["id"], "unit": "1280", "role": "mentor", "started_on": today}
     assert membership.post("/assignments", role)[0] == 201
     return member

@@ -44,7 +44,7 @@ def test_assignment_can_be_started_listed_and_ended(membership: Client) -> None:
 
     assert (first[0], again[0], other[0], late[0]) == (201, 200, 409, 409)
     unset = dict.fromkeys(("area", "question", "task_id", "ended_on", "grade", "experience"))
-    assert first[1] == {**body, **unset, "voided": False}
+    assert first[1] == {**body, **unset, "voided": False, "is_start_known": True}
     assert listed == [first[1]]
     assert [row["id"] for row in mandates["items"]] == [body["id"]]
     assert mandates["holders"] == {

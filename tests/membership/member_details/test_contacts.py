@@ -20,12 +20,12 @@ def get_items(membership: Client, path: str, *, purpose: str | None) -> list[Row
 
 @pytest.fixture(scope="module")
 def tyra(membership: Client) -> Row:
-    """A new member with a fee due and an assignment. She is also a prospect in another unit."""
+    """A new member with a lapsed fee and an assignment. She is also a prospect in another unit."""
     today = str(clock.today())
     body: dict[str, Any] = {"unit": "1280", "source": "digital", **PERSON}
     consent = {"unit": "0180", "consent_at": f"{today}T00:00:00Z"}
     assert membership.post("/prospects", {**body, **consent})[0] == 201
-    days = {"joined_on": today, "paid_until": str(clock.today() - timedelta(days=1))}
+    days = dict.fromkeys(("joined_on", "paid_until"), str(clock.today() - timedelta(days=1)))
     _, member = membership.post("/members", {**body, **days})
     role = {"member_id": member["id"], "unit": "1280", "role": "mentor", "started_on": today}
     assert membership.post("/assignments", role)[0] == 201

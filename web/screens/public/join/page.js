@@ -124,5 +124,7 @@ export default function join({ path }) {
     const about = mail.isStopped ? "" : t("join.code_sent", { email });
     return step(t("join.code_title"), about, html`${mailNotice(null)}${confirmation()}`);
   }
-  return () => part(branches, (all) => part(fee, (stated) => view(all, stated)));
+  const feeStatus = () => part(fee, () => nothing);
+  const withoutFee = () => step(t("join.title"), t("join.about"), feeStatus());
+  return () => part(branches, (all) => (fee.value ? view(all, fee.value) : withoutFee()));
 }

@@ -165,6 +165,7 @@ def test_board_meeting_is_offered_only_in_own_unit(page: Page, embedded: System)
     page.get_by_role("dialog").get_by_role("button", name="Spara").click()
 
     expect(page.get_by_text("Bara styrelsen", exact=True)).to_be_visible()
+    page.get_by_role("link", name="Budget").click()
     expect(page.get_by_role("button", name="Kalla styrelsen")).to_be_visible()
 
 

@@ -18,6 +18,7 @@ from services.access.posts.scopes import scopes_of
 from tests.conftest import System
 from tests.support import fork_server
 from tests.support.api_documents import full_document
+from tests.support.process import eventually
 
 YEAR, DAY = 2026, "2026-04-04"
 BRANCH, OTHER_BRANCH, DISTRICT = "1280", "1281", "skane"
@@ -37,6 +38,9 @@ def worlds(tmp_path_factory: pytest.TempPathFactory) -> Iterator[list[System]]:
             stack.callback(running.close)
             systems.append(System(dict.fromkeys(SERVICES, running), "embedded"))
             populate(systems[-1], reason)
+        for system in systems:
+            wait_for_segments(system)
+            take_snapshots(system)
         yield systems
 
 
@@ -52,7 +56,20 @@ def populate(system: System, reason: str) -> None:
         assert system.call("POST", "membership", "/members", body).ok
     leave = {"left_on": DAY, "reason": reason}
     assert system.call("POST", "membership", f"/members/{leaver}/leave", leave).ok
+
+
+def wait_for_segments(system: System) -> None:
+    """A job publishes them some time after the joins, and not at the same time in both systems."""
+
+    def count() -> object:
+        report = system.call("GET", "metrics", f"/report?unit=SE&year={YEAR}").json()
+        return report["figures"]["age_unknown_recruited"]
+
+    eventually(count, "the segments are counted", seconds=300)
     system.settle()
+
+
+def take_snapshots(system: System) -> None:
     for unit in ("SE", DISTRICT, BRANCH, OTHER_BRANCH):
         snapshot = {"id": snapshot_id(unit), "year": YEAR, "unit": unit}
         assert system.call("POST", "metrics", "/snapshots", snapshot).ok

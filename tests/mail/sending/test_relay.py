@@ -306,7 +306,7 @@ def test_invalid_rate_names_the_remedy(monkeypatch, text: str) -> None:
 
 
 @pytest.mark.parametrize("reply", [OPAQUE, b"550 Relaying denied"])
-def test_single_messages_add_up_to_a_pause_and_are_sent_later(
+def test_single_refusals_add_up_to_a_pause_and_wait(
     office: Office, serve, run, reply: bytes
 ) -> None:
     accepted = serve(limit := Limit(0, reply))

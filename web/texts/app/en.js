@@ -1363,8 +1363,7 @@ export default {
   "mailings.other_unit": "Choose another unit",
   "mailings.pause.down":
     "The mail server does not answer. The messages are sent when it is back. Tell your operator if that takes long.",
-  "mailings.pause.quota":
-    "Sending is paused, because the limit for mail is reached. The rest is sent by itself later.",
+  "mailings.pause.quota": "Sending is paused, because the limit for mail is reached. The rest is sent by itself later.",
   "mailings.pause.refusing":
     "Sending is paused, because the mail server refuses all messages. It goes on by itself, and everybody gets the message once. Tell your operator if that takes long.",
   "mailings.pause.reply": "The server's reply:",

@@ -59,7 +59,7 @@ def test_later_import_recognises_the_first_chair(embedded: System, tmp_path: Pat
         "the first and the last name",
         "name@party.example",
         "no branch",
-        "Did you mean Älvdalen (2039)",
+        "Did you mean Älvdalen (2039), Älvkarleby (0319)?",
         "samtal mailbox",
     ):
         assert text in result.stderr

@@ -1,4 +1,4 @@
-"""Tests the copy from SQLite to PostgreSQL. tests/deploy/test_install.py moves a whole system."""
+"""Tests the copy from SQLite to PostgreSQL."""
 
 import sqlite3
 from contextlib import closing

@@ -50,7 +50,7 @@ x-settings: &settings
 x-environment: &environment
   <<: *settings
   SAMTAL_AMQP_URI_FILE: /run/secrets/amqp_uri
-  SAMTAL_SERVICE_TOKEN_FILE: /run/secrets/service_token
+  SAMTAL_SERVICE_KEY_FILE: /run/secrets/service_key
 
 # The operator's commands: they alone can open every database.
 x-operator: &operator
@@ -172,7 +172,7 @@ services:
       - token_jwks.json
       - {source: membership_amqp_uri, target: /run/secrets/amqp_uri}
       - {source: membership_database_url, target: /run/secrets/database_url}
-      - {source: membership_service_token, target: /run/secrets/service_token}
+      - {source: membership_service_key, target: /run/secrets/service_key}
       - data_key
     # It alone has personal data, which it encrypts.
     environment: {<<: *environment, SAMTAL_LISTEN_ADDRESS: "0.0.0.0:8001", SAMTAL_DATA_KEY_FILE: /run/secrets/data_key}
@@ -185,7 +185,7 @@ services:
       - token_jwks.json
       - {source: campaign_amqp_uri, target: /run/secrets/amqp_uri}
       - {source: campaign_database_url, target: /run/secrets/database_url}
-      - {source: campaign_service_token, target: /run/secrets/service_token}
+      - {source: campaign_service_key, target: /run/secrets/service_key}
       - data_key
     # It encrypts the sums of open consultations.
     environment: {<<: *environment, SAMTAL_LISTEN_ADDRESS: "0.0.0.0:8002", SAMTAL_DATA_KEY_FILE: /run/secrets/data_key}
@@ -198,7 +198,7 @@ services:
       - token_jwks.json
       - {source: training_amqp_uri, target: /run/secrets/amqp_uri}
       - {source: training_database_url, target: /run/secrets/database_url}
-      - {source: training_service_token, target: /run/secrets/service_token}
+      - {source: training_service_key, target: /run/secrets/service_key}
     environment: {<<: *environment, SAMTAL_LISTEN_ADDRESS: "0.0.0.0:8003"}
     depends_on: *needs
 
@@ -209,7 +209,7 @@ services:
       - token_jwks.json
       - {source: metrics_amqp_uri, target: /run/secrets/amqp_uri}
       - {source: metrics_database_url, target: /run/secrets/database_url}
-      - {source: metrics_service_token, target: /run/secrets/service_token}
+      - {source: metrics_service_key, target: /run/secrets/service_key}
     environment: {<<: *environment, SAMTAL_LISTEN_ADDRESS: "0.0.0.0:8004"}
     depends_on: *needs
 
@@ -220,7 +220,7 @@ services:
       - token_jwks.json
       - {source: mail_amqp_uri, target: /run/secrets/amqp_uri}
       - {source: mail_database_url, target: /run/secrets/database_url}
-      - {source: mail_service_token, target: /run/secrets/service_token}
+      - {source: mail_service_key, target: /run/secrets/service_key}
       - {source: mail_data_key, target: /run/secrets/data_key}
       - smtp_url
       - bounce_url
@@ -246,7 +246,7 @@ services:
       - token_jwks.json
       - {source: access_amqp_uri, target: /run/secrets/amqp_uri}
       - {source: access_database_url, target: /run/secrets/database_url}
-      - {source: access_service_token, target: /run/secrets/service_token}
+      - {source: access_service_key, target: /run/secrets/service_key}
       - signing_key
       - oidc_client_secret
     environment:
@@ -272,13 +272,13 @@ services:
     secrets:
       - token_jwks.json
       - {source: webhooks_database_url, target: /run/secrets/database_url}
-      - {source: webhooks_service_token, target: /run/secrets/service_token}
+      - {source: webhooks_service_key, target: /run/secrets/service_key}
       - data_key
     environment:
       <<: *settings
       # It never speaks to the broker, so it has no password there.
       SAMTAL_AMQP_URI: amqp://rabbitmq:5672
-      SAMTAL_SERVICE_TOKEN_FILE: /run/secrets/service_token
+      SAMTAL_SERVICE_KEY_FILE: /run/secrets/service_key
       # Encrypts the secrets that sign what it sends.
       SAMTAL_DATA_KEY_FILE: /run/secrets/data_key
     depends_on:
@@ -327,24 +327,24 @@ secrets:
   database_url: {file: ./secrets/database_url}
   membership_amqp_uri: {file: ./secrets/membership_amqp_uri}
   membership_database_url: {file: ./secrets/membership_database_url}
-  membership_service_token: {file: ./secrets/membership_service_token}
+  membership_service_key: {file: ./secrets/membership_service_key}
   campaign_amqp_uri: {file: ./secrets/campaign_amqp_uri}
   campaign_database_url: {file: ./secrets/campaign_database_url}
-  campaign_service_token: {file: ./secrets/campaign_service_token}
+  campaign_service_key: {file: ./secrets/campaign_service_key}
   training_amqp_uri: {file: ./secrets/training_amqp_uri}
   training_database_url: {file: ./secrets/training_database_url}
-  training_service_token: {file: ./secrets/training_service_token}
+  training_service_key: {file: ./secrets/training_service_key}
   metrics_amqp_uri: {file: ./secrets/metrics_amqp_uri}
   metrics_database_url: {file: ./secrets/metrics_database_url}
-  metrics_service_token: {file: ./secrets/metrics_service_token}
+  metrics_service_key: {file: ./secrets/metrics_service_key}
   mail_amqp_uri: {file: ./secrets/mail_amqp_uri}
   mail_database_url: {file: ./secrets/mail_database_url}
-  mail_service_token: {file: ./secrets/mail_service_token}
+  mail_service_key: {file: ./secrets/mail_service_key}
   access_amqp_uri: {file: ./secrets/access_amqp_uri}
   access_database_url: {file: ./secrets/access_database_url}
-  access_service_token: {file: ./secrets/access_service_token}
+  access_service_key: {file: ./secrets/access_service_key}
   webhooks_database_url: {file: ./secrets/webhooks_database_url}
-  webhooks_service_token: {file: ./secrets/webhooks_service_token}
+  webhooks_service_key: {file: ./secrets/webhooks_service_key}
   signing_key: {file: ./secrets/signing_key}
   oidc_client_secret: {file: ./secrets/oidc_client_secret}
   smtp_url: {file: ./secrets/smtp_url}

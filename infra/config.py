@@ -114,8 +114,8 @@ class Config:
 def load(*, decrypts: bool = False) -> Config:
     """Read the settings. Raises ConfigError if a variable is missing or invalid.
 
-    Pass `decrypts=True` if the process decrypts personal data or webhook secrets. This makes the
-    data key a required setting.
+    Pass `decrypts=True` if the process decrypts personal data. This makes the data key a
+    required setting.
     """
     env = Env()
     try:
@@ -133,7 +133,8 @@ def _read(env: Env, decrypts: bool) -> Config:
         token_key=_read_secret(env, "SAMTAL_TOKEN_KEY"),
         token_jwks=env.str("SAMTAL_TOKEN_JWKS", None),
         signing_key=_read_secret(env, "SAMTAL_SIGNING_KEY"),
-        service_token=_read_secret(env, "SAMTAL_SERVICE_TOKEN"),
+        service_key=_read_secret(env, "SAMTAL_SERVICE_KEY"),
+        webhook_keys=_split(_read_secret(env, "SAMTAL_WEBHOOK_KEY")),
         data_keys=_split(_read_secret(env, "SAMTAL_DATA_KEY")),
         revoked_subjects=_split(env.str("SAMTAL_REVOKED_SUBJECTS", None)),
     )

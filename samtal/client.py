@@ -204,10 +204,9 @@ class Client:
         return self._session().request(method, url, headers=headers, timeout=timeout, **options)
 
     def _new_token(self) -> str:
-        service_token = self.settings.secrets.service_token
-        if self.settings.secrets.can_sign or service_token is None:
-            return sign_token(self.settings, self._scopes, self._caller)
-        return service_token
+        if not self.settings.secrets.can_sign and self._caller.startswith("service:"):
+            return Tokens(self.settings.secrets).for_service(self._caller.removeprefix("service:"))
+        return sign_token(self.settings, self._scopes, self._caller)
 
     def _session(self) -> requests.Session:
         session: requests.Session | None = getattr(self._local, "session", None)

@@ -48,9 +48,6 @@ class Lag:
     `kept` is the number of dead letters. `set_aside` is the number of dead letters with no retries
     left. The `returned` field lists events that this service published but the broker could not
     route.
-
-    `token_expires_at` is when SAMTAL_SERVICE_TOKEN expires. The service needs a valid token to read
-    the feeds.
     """
 
     current: bool
@@ -58,7 +55,6 @@ class Lag:
     set_aside: int
     sources: list[SourceLag]
     returned: list[UnroutableEvents]
-    token_expires_at: datetime | None = None
 
 
 @dataclass(frozen=True)

@@ -2,7 +2,6 @@
 
 import time
 from collections.abc import Iterable
-from datetime import UTC, datetime
 from functools import lru_cache
 from typing import Any
 
@@ -11,7 +10,7 @@ import jwt
 from infra.errors import ConfigError, Forbidden, Unauthorized
 from infra.organisation.tree import ROOT
 from infra.security.caller import Caller, LinkSession, Person
-from infra.security.public_keys import MAX_AGE_SECONDS, PublicKeys
+from infra.security.public_keys import MAX_AGE_SECONDS, SERVICE_PREFIX, PublicKeys
 from infra.security.scopes import CALLING_SCOPES, INCLUDED_SCOPES
 from infra.security.secrets import Secrets
 
@@ -92,22 +91,11 @@ class Tokens:
 
     def for_service(self, service: str) -> str:
         """Return a token that lets `service` read the others' feeds, and make its own calls."""
-        if self._secrets.service_token is not None:
-            return self._secrets.service_token
-        scopes = f"events:read {CALLING_SCOPES.get(service, '')}".strip()
-        return self.sign(f"service:{service}", scopes, ROOT, SERVICE_TOKEN_SECONDS)
-
-    def service_token_expires_at(self) -> datetime | None:
-        """Return the expiry time of the configured service token, or None if there is none."""
-        if self._secrets.service_token is None:
-            return None
-        # The other services check the signature.
-        options = {"verify_signature": False}
-        try:
-            claims = jwt.decode(self._secrets.service_token, options=options)  # type: ignore[arg-type]
-            return datetime.fromtimestamp(claims["exp"], UTC)
-        except (jwt.PyJWTError, KeyError):
-            return None
+        key = self._secrets.service_key
+        claims = _service_claims(SERVICE_PREFIX + service, int(time.time()) + SERVICE_TOKEN_SECONDS)
+        if key is None or self._secrets.can_sign:
+            return self.sign(claims["sub"], claims["scope"], ROOT, SERVICE_TOKEN_SECONDS)
+        return jwt.encode(claims, key, "EdDSA", {"kid": claims["sub"]})
 
     def _decode_once(self, token: str, _period: float) -> Caller:
         try:
@@ -121,8 +109,6 @@ class Tokens:
             raise Unauthorized("The token is not valid.") from error
         if not all(isinstance(each, str) for each in (unit, scope, sources or "", resource or "")):
             raise Unauthorized("The token is not valid.")
-        if unit == "*" and subject.startswith("service:"):
-            unit = ROOT  # scripts/secrets does not know the programme.
         scopes = scope.split()
         return Caller(
             subject,
@@ -144,11 +130,11 @@ class Tokens:
         }
         if self._secrets.token_key is not None:
             key: Any = self._secrets.token_key
-            algorithms = ["HS256"]
+            algorithms, key_id = ["HS256"], ""
         else:
             header = jwt.get_unverified_header(token)
             key = self._public_keys.find(header.get("kid"), header["alg"])
-            algorithms = [key.algorithm_name]
+            algorithms, key_id = [key.algorithm_name], key.key_id or ""
         claims: dict[str, Any] = jwt.decode(
             token,
             key,
@@ -156,4 +142,11 @@ class Tokens:
             audience=AUDIENCE,
             options=options,  # type: ignore[arg-type]
         )
-        return claims
+        # A service's key proves only which service signed. Its other claims are not believed.
+        is_service = key_id.startswith(SERVICE_PREFIX)
+        return _service_claims(key_id, claims["exp"]) if is_service else claims
+
+
+def _service_claims(subject: str, expires: int) -> dict[str, Any]:
+    scopes = f"events:read {CALLING_SCOPES.get(subject.removeprefix(SERVICE_PREFIX), '')}"
+    return {"aud": AUDIENCE, "sub": subject, "scope": scopes.strip(), "unit": ROOT, "exp": expires}

@@ -1,10 +1,13 @@
 """Loads the issuer's public keys for verifying tokens, from a file or over HTTP."""
 
+import json
 import time
+from collections.abc import Mapping
 from pathlib import Path
 
 import jwt
 import structlog
+from jwt.algorithms import OKPAlgorithm
 
 log = structlog.get_logger(__name__)
 
@@ -21,6 +24,20 @@ RETRY_SECONDS = 30.0
 """The minimum interval between reloads triggered by an unknown key."""
 
 TIMEOUT_SECONDS = 5
+
+SERVICE_PREFIX = "service:"
+"""With a service's name, this is both the subject of its tokens and the id of its key."""
+
+
+def key_set(signing_key: str, service_keys: Mapping[str, str]) -> str:
+    """Return the JWKS for these private keys in PEM. `service_keys` is by the service's name."""
+    keys = [_public_key(pem) | {"kid": SERVICE_PREFIX + name} for name, pem in service_keys.items()]
+    return json.dumps({"keys": [_public_key(signing_key), *keys]})
+
+
+def _public_key(pem: str) -> dict[str, str]:
+    key = OKPAlgorithm.to_jwk(OKPAlgorithm().prepare_key(pem), as_dict=True)
+    return {"kty": "OKP", "crv": "Ed25519", "alg": "EdDSA", "x": key["x"]}
 
 
 class PublicKeys:

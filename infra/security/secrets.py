@@ -1,8 +1,11 @@
 """An installation's keys, read from the environment or generated in embedded mode."""
 
+import hmac
 import json
 import os
 import secrets as random_source
+from base64 import urlsafe_b64encode
+from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import asdict, dataclass, replace
 from pathlib import Path
@@ -12,7 +15,12 @@ from typing import IO
 from cryptography.exceptions import UnsupportedAlgorithm
 from cryptography.fernet import Fernet
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
-from cryptography.hazmat.primitives.serialization import load_pem_private_key
+from cryptography.hazmat.primitives.serialization import (
+    Encoding,
+    NoEncryption,
+    PrivateFormat,
+    load_pem_private_key,
+)
 
 from infra.errors import ConfigError
 
@@ -23,8 +31,9 @@ FILE = "secrets.json"
 class Secrets:
     """The keys for signing and verifying tokens, and for encrypting personal data.
 
-    Only the operator has `signing_key`. Only processes that read personal data, ballots or webhook
-    secrets have `data_keys`.
+    Only access and the operator have `signing_key`. The other services sign their own tokens with
+    `service_key`. Only processes that read personal data or ballots have `data_keys`. Access has
+    `webhook_keys` instead, which `derive_webhook_keys` makes from them.
 
     A token is always rejected if its subject is listed in `revoked_subjects`.
     """
@@ -32,8 +41,9 @@ class Secrets:
     token_key: str | None = None
     token_jwks: str | None = None
     signing_key: str | None = None
-    service_token: str | None = None
+    service_key: str | None = None
     data_keys: tuple[str, ...] = ()
+    webhook_keys: tuple[str, ...] = ()
     revoked_subjects: tuple[str, ...] = ()
 
     @property
@@ -50,24 +60,36 @@ class Secrets:
         if self.token_key is None and self.token_jwks is None:
             raise ConfigError(
                 "SAMTAL_TOKEN_KEY is missing: set a text of at least 32 bytes, "
-                "or SAMTAL_TOKEN_JWKS with SAMTAL_SERVICE_TOKEN"
+                "or SAMTAL_TOKEN_JWKS with SAMTAL_SERVICE_KEY"
             )
         if self.token_key is not None and len(self.token_key.encode()) < 32:
             raise ConfigError("SAMTAL_TOKEN_KEY is too short: it must be at least 32 bytes")
-        if self.signing_key is not None:
-            _check_signing_key(self.signing_key)
-        if not self.can_sign and self.service_token is None:
+        _check_private_key("SAMTAL_SIGNING_KEY", self.signing_key)
+        _check_private_key("SAMTAL_SERVICE_KEY", self.service_key)
+        if not self.can_sign and self.service_key is None:
             raise ConfigError(
-                "SAMTAL_SERVICE_TOKEN is missing: with SAMTAL_TOKEN_JWKS the services cannot "
+                "SAMTAL_SERVICE_KEY is missing: with SAMTAL_TOKEN_JWKS the services cannot "
                 "sign tokens for their own calls"
             )
         if decrypts and not self.data_keys:
             raise ConfigError(
                 "SAMTAL_DATA_KEY is missing: set Fernet keys, comma-separated, the first encrypts"
             )
-        for key in self.data_keys:
-            _check_fernet(key)
+        _check_fernet("SAMTAL_DATA_KEY", self.data_keys)
+        _check_fernet("SAMTAL_WEBHOOK_KEY", self.webhook_keys)
         return self
+
+
+def new_private_key() -> str:
+    """Generate a signing key or a service key, in PEM."""
+    key = Ed25519PrivateKey.generate()
+    return key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()).decode()
+
+
+def derive_webhook_keys(data_keys: Iterable[str]) -> tuple[str, ...]:
+    """Return the keys that encrypt the webhooks' secrets. They do not reveal the data keys."""
+    digests = (hmac.digest(key.strip().encode(), b"webhooks", "sha256") for key in data_keys)
+    return tuple(urlsafe_b64encode(digest).decode() for digest in digests)
 
 
 def embedded_secrets(home: Path, configured: Secrets, *, decrypts: bool = True) -> Secrets:
@@ -166,19 +188,22 @@ def _write(file: IO[str], secrets: Secrets) -> None:
     os.fsync(file.fileno())
 
 
-def _check_signing_key(key: str) -> None:
+def _check_private_key(setting: str, key: str | None) -> None:
+    if key is None:
+        return
     try:
         is_usable = isinstance(load_pem_private_key(key.encode(), None), Ed25519PrivateKey)
     except (ValueError, TypeError, UnsupportedAlgorithm):
         is_usable = False
     if not is_usable:
-        raise ConfigError("SAMTAL_SIGNING_KEY must be an Ed25519 private key in PEM, unencrypted")
+        raise ConfigError(f"{setting} must be an Ed25519 private key in PEM, unencrypted")
 
 
-def _check_fernet(key: str) -> None:
+def _check_fernet(setting: str, keys: Iterable[str]) -> None:
     try:
-        Fernet(key)
+        for key in keys:
+            Fernet(key)
     except ValueError as error:
         raise ConfigError(
-            "SAMTAL_DATA_KEY has an invalid key: each must be 32 bytes in URL-safe base64"
+            f"{setting} has an invalid key: each must be 32 bytes in URL-safe base64"
         ) from error

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 from contextlib import AbstractContextManager
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Annotated, Any, ClassVar
 from uuid import UUID
 
@@ -174,7 +174,7 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
         # Once this response reports an event as handled, no cached response from before that event
         # can be served.
         self.invalidate_caches()
-        return replace(lag, token_expires_at=self.tokens.service_token_expires_at())
+        return lag
 
     def invalidate_caches(self) -> None:
         """Drop cached responses. Services that cache responses override this."""

@@ -26,9 +26,6 @@ from samtal.doctor.machine import check_clock, check_disk
 from samtal.doctor.sign_in import check_address, check_chair, check_matching, check_provider
 
 RECENT = timedelta(hours=1)
-TOKEN_WARNING = timedelta(days=30)
-"""The token check fails when a service token expires within this time."""
-
 MAX_LETTERS = 500
 MAX_LAG_SECONDS = 10.0
 
@@ -120,8 +117,6 @@ def _event_findings(client: Client, service: str) -> Iterator[Finding]:
         if seconds > MAX_LAG_SECONDS:
             text += ". Wait a little. If the lag stays, read the log of metrics"
         yield Finding(seconds <= MAX_LAG_SECONDS, f"lag from {source['source']}", text)
-    if report["token_expires_at"] is not None:
-        yield check(f"{service} token", _check_token, report["token_expires_at"])
     stopped = report["set_aside"]
     text = "none"
     if report["kept"]:
@@ -134,16 +129,6 @@ def _event_findings(client: Client, service: str) -> Iterator[Finding]:
     for event in report["returned"]:
         text = f"{event['count']} {event['name']}, the last at {event['returned_at'][:19]}Z"
         yield Finding(True, f"{service} unroutable", f"{text}. No queue is bound to them")
-
-
-def _check_token(expires_at: str) -> str:
-    text = f"reads events until {expires_at[:10]}"
-    if datetime.fromisoformat(expires_at) - clock.now() < TOKEN_WARNING:
-        raise click.ClickException(
-            f"{text}. Renew it with scripts/secrets, or set another SAMTAL_SERVICE_TOKEN. Then "
-            "restart the service"
-        )
-    return text
 
 
 def _count_recent_letters(client: Client, service: str) -> int:

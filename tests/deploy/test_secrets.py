@@ -135,8 +135,8 @@ def test_rerunning_script_keeps_existing_secrets(folder: Path) -> None:
     first = contents(folder)
     assert "complete" in make(folder)
     changed = {name for name, value in contents(folder).items() if first.get(name) != value}
-    # Service tokens are renewed on each run, and the broker's password hashes get a new salt.
-    assert changed <= {"broker_users.json", *(f"{name}_service_token" for name in DATABASES)}
+    # The broker's password hashes get a new salt.
+    assert changed <= {"broker_users.json"}
     assert folder.stat().st_mode & 0o777 == 0o700
 
 
@@ -200,21 +200,20 @@ def test_metrics_service_verifies_tokens_but_cannot_sign_them(
     with pytest.raises(ConfigError, match="SAMTAL_SIGNING_KEY"):
         metrics.sign("kim", "membership:read", "SE", 60)
     # The public key is not secret, so a token that uses it as an HMAC key must be refused.
-    [key] = json.loads((folder / "token_jwks.json").read_text("utf-8"))["keys"]
+    key, *_ = json.loads((folder / "token_jwks.json").read_text("utf-8"))["keys"]
     claims = {"aud": "samtal", "sub": "kim", "scope": "ops", "unit": "SE", "exp": 4_000_000_000}
     forged = jwt.encode(claims, base64url_decode(key["x"]), "HS256")
     with pytest.raises(Unauthorized):
         metrics.caller(f"Bearer {forged}")
 
 
-def test_service_token_is_valid_for_one_year(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_each_service_signs_its_own_token(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     for name in DATABASES:
         tokens = Tokens(load(name, folder, monkeypatch).secrets)
         caller = tokens.caller(f"Bearer {tokens.for_service(name)}")
         scopes = {"events:read", *CALLING_SCOPES.get(name, "").split()}
         assert (caller.subject, caller.scopes) == (f"service:{name}", scopes)
         assert caller.unit == "SE"
-        assert 364 * 86400 < caller.expires - time.time() <= 365 * 86400
 
 
 def test_each_service_can_connect_only_to_its_own_database(

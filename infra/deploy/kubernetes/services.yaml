@@ -18,7 +18,7 @@ items:
       # What party accounts are matched on: docs/operating/configure.md#party-accounts
       SAMTAL_OIDC_MEMBER_FIELD: id
       SAMTAL_AMQP_URI_FILE: /run/secrets/amqp_uri
-      SAMTAL_SERVICE_TOKEN_FILE: /run/secrets/service_token
+      SAMTAL_SERVICE_KEY_FILE: /run/secrets/service_key
       SAMTAL_DEFAULT_HOST: "{service}"
       SAMTAL_LISTEN_ADDRESS: 0.0.0.0:8000
       SAMTAL_LOG_FORMAT: json
@@ -64,7 +64,7 @@ items:
                 - &jwks {name: secrets, mountPath: /run/secrets/token_jwks.json, subPath: token_jwks.json}
                 - &broker {name: secrets, mountPath: /run/secrets/amqp_uri, subPathExpr: $(SERVICE)_amqp_uri}
                 - &database {name: secrets, mountPath: /run/secrets/database_url, subPathExpr: $(SERVICE)_database_url}
-                - &token {name: secrets, mountPath: /run/secrets/service_token, subPathExpr: $(SERVICE)_service_token}
+                - &token {name: secrets, mountPath: /run/secrets/service_key, subPathExpr: $(SERVICE)_service_key}
               securityContext: &careful
                 readOnlyRootFilesystem: true
                 allowPrivilegeEscalation: false

@@ -9,6 +9,7 @@ from uuid import uuid4
 
 import jwt
 import pytest
+import time_machine
 from cryptography.hazmat.primitives.asymmetric import ec, ed25519, rsa
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 from jwt.algorithms import ECAlgorithm, OKPAlgorithm, RSAAlgorithm
@@ -19,7 +20,7 @@ from infra.organisation.tree import Node, Tree
 from infra.security import public_keys
 from infra.security.auth import Tokens
 from infra.security.caller import Caller, LinkSession
-from infra.security.secrets import Secrets
+from infra.security.secrets import Secrets, new_private_key
 from tests.support.process import TOKEN_KEY
 
 TREE = Tree(
@@ -45,12 +46,6 @@ def test_system_token_names_no_person_or_resource() -> None:
     tokens = Tokens(Secrets(token_key=TOKEN_KEY))
     holder = tokens.caller(f"Bearer {tokens.sign('kim', 'events:read', 'SE', 60)}")
     assert (holder.person, holder.resource) == (None, None)
-
-
-@pytest.mark.parametrize(("subject", "unit"), [("service:mail", "SE"), ("kim", "*")])
-def test_star_means_the_root_only_for_a_service(subject: str, unit: str) -> None:
-    tokens = Tokens(Secrets(token_key=TOKEN_KEY))
-    assert tokens.caller(f"Bearer {tokens.sign(subject, 'events:read', '*', 60)}").unit == unit
 
 
 def test_signed_token_says_when_it_was_issued() -> None:
@@ -126,11 +121,10 @@ def test_only_keys_in_the_jwks_are_accepted(tmp_path: Path) -> None:
     public = json.loads(ECAlgorithm.to_jwk(good.public_key()))
     jwks = tmp_path / "jwks.json"
     jwks.write_text(json.dumps({"keys": [{**public, "kid": "1", "alg": "ES256"}]}))
-    tokens = Tokens(Secrets(token_jwks=str(jwks), service_token="given"))
+    tokens = Tokens(Secrets(token_jwks=str(jwks)))
     claims = {"aud": "samtal", "exp": 4_000_000_000, "sub": "x", "scope": "ops", "unit": "SE"}
     token = jwt.encode(claims, good, "ES256", headers={"kid": "1"})
     assert tokens.caller(f"Bearer {token}").scopes == {"ops"}
-    assert tokens.for_service("metrics") == "given"
     forged = [
         jwt.encode(claims, other, "ES256", headers={"kid": "1"}),
         jwt.encode(claims, good, "ES256", headers={"kid": "2"}),
@@ -183,7 +177,7 @@ def test_cached_public_key_is_trusted_until_issuer_removes_it(
     jwks, now = tmp_path / "jwks.json", [1000.0]
     monkeypatch.setattr("infra.security.public_keys.time.monotonic", lambda: now[0])
     publish(jwks, old=old)
-    tokens = Tokens(Secrets(token_jwks=str(jwks), service_token="given"))
+    tokens = Tokens(Secrets(token_jwks=str(jwks)))
     by_old = "Bearer " + jwt.encode(CLAIMS, old, "ES256", headers={"kid": "old"})
     by_new = "Bearer " + jwt.encode(CLAIMS, new, "ES256", headers={"kid": "new"})
     tokens.caller(by_old)
@@ -205,7 +199,7 @@ def test_cached_public_key_is_trusted_until_issuer_removes_it(
 def test_token_with_wrong_algorithm_for_its_key_is_rejected(tmp_path: Path) -> None:
     jwks = tmp_path / "jwks.json"
     publish(jwks, own=rsa.generate_private_key(65537, 2048))
-    tokens = Tokens(Secrets(token_jwks=str(jwks), service_token="given"))
+    tokens = Tokens(Secrets(token_jwks=str(jwks)))
     forger = ec.generate_private_key(ec.SECP256R1())
     forged = [
         jwt.encode(CLAIMS, forger, "ES256", headers={"kid": "own"}),
@@ -226,7 +220,7 @@ def test_service_can_verify_tokens_but_not_sign_them(
     jwks.write_text(
         json.dumps({"keys": [OKPAlgorithm.to_jwk(key.public_key(), as_dict=True), old]})
     )
-    service = Tokens(Secrets(token_jwks=str(jwks), service_token="given"))
+    service = Tokens(Secrets(token_jwks=str(jwks)))
     token = Tokens(Secrets(token_jwks=str(jwks), signing_key=pem)).sign("kim", "ops", "SE", 60)
     assert service.caller(f"Bearer {token}").subject == "kim"
     with pytest.raises(ConfigError, match="SAMTAL_SIGNING_KEY"):
@@ -243,21 +237,39 @@ def test_symmetric_key_in_remote_jwks_is_ignored(
     published = {"kty": "oct", "k": base64url_encode(TOKEN_KEY.encode()).decode()}
     keys = jwt.PyJWKSet([published])
     monkeypatch.setattr(jwt.PyJWKClient, "get_jwk_set", lambda _: keys)
-    service = Tokens(Secrets(token_jwks="https://issuer.example/jwks", service_token="given"))
+    service = Tokens(Secrets(token_jwks="https://issuer.example/jwks"))
     token = Tokens(Secrets(token_key=TOKEN_KEY)).sign("kim", "ops", "SE", 60)
     with pytest.raises(Unauthorized):
         service.caller(f"Bearer {token}")
 
 
-def test_service_token_expiry_is_read_from_the_token() -> None:
-    signing = Tokens(Secrets(token_key=TOKEN_KEY))
-    assert signing.service_token_expires_at() is None
-    token = signing.sign("service:metrics", "events:read", "SE", 3600)
-    expires = Tokens(Secrets(token_jwks="x", service_token=token)).service_token_expires_at()
-    assert expires is not None
-    assert 3500 < expires.timestamp() - time.time() <= 3600
+SERVICE_KEYS = {"mail": new_private_key(), "metrics": new_private_key()}
 
 
-def test_malformed_service_token_has_no_expiry() -> None:
-    tokens = Tokens(Secrets(token_jwks="x", service_token="no token"))
-    assert tokens.service_token_expires_at() is None
+@pytest.fixture
+def metrics(tmp_path: Path) -> Tokens:
+    jwks = tmp_path / "jwks.json"
+    jwks.write_text(public_keys.key_set(new_private_key(), SERVICE_KEYS))
+    return Tokens(Secrets(token_jwks=str(jwks), service_key=SERVICE_KEYS["metrics"]))
+
+
+def test_service_signs_its_own_tokens_years_later(metrics: Tokens) -> None:
+    with time_machine.travel(time.time() + 5 * 365 * 86400):
+        holder = metrics.caller(f"Bearer {metrics.for_service('metrics')}")
+        assert 3500 < holder.expires - time.time() <= 3600
+    assert (holder.subject, holder.scopes, holder.unit) == ("service:metrics", {"events:read"}, "SE")
+
+
+def test_service_key_grants_only_that_services_rights(metrics: Tokens) -> None:
+    person = {"session_id": str(uuid4()), "posts": [], "reach": "SE", "verified_at": None}
+    claims = {**CLAIMS, "sub": str(uuid4()), "scope": "membership:personal", "person": person}
+    token = jwt.encode(claims, SERVICE_KEYS["metrics"], "EdDSA", {"kid": "service:metrics"})
+    holder = metrics.caller(f"Bearer {token}")
+    assert (holder.subject, holder.scopes, holder.person) == ("service:metrics", {"events:read"}, None)
+
+
+@pytest.mark.parametrize("header", [{}, {"kid": "service:mail"}, {"kid": "service:unknown"}])
+def test_service_key_cannot_sign_as_another_key(metrics: Tokens, header: dict[str, str]) -> None:
+    token = jwt.encode(CLAIMS, SERVICE_KEYS["metrics"], "EdDSA", header)
+    with pytest.raises(Unauthorized):
+        metrics.caller(f"Bearer {token}")

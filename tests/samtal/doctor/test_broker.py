@@ -27,7 +27,6 @@ pytestmark = pytest.mark.long
 VHOST = "doctor"
 QUEUE = "metrics.subscription"
 DEAD = f"{QUEUE}.dead"
-TOKEN_DAYS = {"campaign": 300, "metrics": 20}
 
 
 class Site:
@@ -44,11 +43,7 @@ class Site:
         return {f"SAMTAL_{s.upper()}_ADDRESS": f"127.0.0.1:{p}" for s, p in self.ports.items()}
 
     def start(self, name: str) -> None:
-        token = Tokens(Secrets(token_key=TOKEN_KEY)).sign(
-            f"service:{name}", "events:read", "SE", TOKEN_DAYS[name] * 86400
-        )
-        env = {**self.env, "SAMTAL_SERVICE_TOKEN": token}
-        self.running[name] = fork_server.start([name], self.home, env, ports=self.ports)
+        self.running[name] = fork_server.start([name], self.home, self.env, ports=self.ports)
 
     def user(self, name: str) -> str:
         """Create a broker user without permissions and return its AMQP URI."""
@@ -112,11 +107,6 @@ def test_missing_exchange_and_queue_are_reported_with_fix(site: Site) -> None:
 
 def test_bindings_check_is_skipped_without_management_api(site: Site) -> None:
     assert "SAMTAL_BROKER_API" in site.says("bindings", ok=True, api=False)
-
-
-def test_token_close_to_expiry_is_reported(site: Site) -> None:
-    assert "reads events until" in site.says("campaign token", ok=True)
-    assert "Renew it with scripts/secrets" in site.says("metrics token", ok=False)
 
 
 def test_missing_and_unexpected_bindings_are_reported(site: Site, channel: BlockingChannel) -> None:

@@ -31,6 +31,7 @@ COMMANDS = {
     "backup": "Save all data in one file, while the services run.",
     "restore": "Restore a backup into a stopped installation.",
     "begin-epoch": "Begin a new feed epoch after restoring a database.",
+    "secrets": "Make the key file, and the secrets of each container.",
     "data-key": "Put the data key into a file outside the data folder.",
     "rotate-keys": "Encrypt stored personal data with the newest key.",
     "training": "Open training obligations for existing members.",

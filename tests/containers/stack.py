@@ -17,18 +17,16 @@ import requests
 from infra.security.auth import Tokens
 from infra.security.scopes import SCOPES
 from infra.security.secrets import Secrets
+from samtal.secrets import KeyFile, contents
 from tests.servers import free_ports
 from tests.support.process import PROJECT, eventually
 
 BASE = ("docker-compose.yml", "tests/containers/ports.yml")
-CLUSTER = (
-    "docker-compose.yml",
-    "docker-compose.cluster.yml",
-    *BASE[1:],
-    "tests/containers/cluster-ports.yml",
-)
+CLUSTER = (*BASE, "tests/containers/cluster.yml")
+NAME = os.environ.get("COMPOSE_PROJECT_NAME", "samtal-test")
+"""The name of the Compose project and of its image, which must not be those of a real one."""
 CLONED = (
-    "docker-compose*.yml",
+    "docker-compose.yml",
     ".dockerignore",
     "pyproject.toml",
     "requirements.lock",
@@ -37,6 +35,7 @@ CLONED = (
     "samtal",
     "scripts",
     "services",
+    "tests/containers",
     "web",
 )
 PUBLISHED = ("gateway", "broker", "prometheus")
@@ -76,17 +75,13 @@ class Stack:
     @classmethod
     @contextmanager
     def cloned(cls, folder: Path) -> Iterator["Stack"]:
-        """Clone the project and generate secrets. On exit, remove the containers and their data."""
+        """Clone the project. On exit, remove the containers and their data."""
         stack = cls(folder / "samtal")
         stack.folder.mkdir()
         stack.copy()
-        subprocess.run([stack.folder / "scripts" / "secrets"], check=True, capture_output=True)
-        token = stack.tokens().sign("test", " ".join(SCOPES), "SE", 7200)
-        stack.http.headers["Authorization"] = f"Bearer {token}"
         try:
             yield stack
         finally:
-            stack.files = CLUSTER
             stack.compose("down", "--volumes", "--timeout", "5")
 
     def copy(self) -> None:
@@ -94,20 +89,17 @@ class Stack:
         for path in [path for pattern in CLONED for path in PROJECT.glob(pattern)]:
             if path.is_dir():
                 ignored = shutil.ignore_patterns("__pycache__", "node_modules")
-                shutil.copytree(path, self.folder / path.name, ignore=ignored)
+                shutil.copytree(path, self.folder / path.relative_to(PROJECT), ignore=ignored)
             else:
                 shutil.copy(path, self.folder)
-        for name in (BASE[-1], CLUSTER[-1]):
-            target = self.folder / name
-            target.parent.mkdir(parents=True, exist_ok=True)
-            shutil.copy(PROJECT / name, target)
+        compose = self.folder / BASE[0]
+        text = compose.read_text("utf-8").replace("image: samtal:", f"image: {NAME}:")
+        compose.write_text(text, "utf-8")
 
     def compose(self, *arguments: str) -> str:
         """Run `docker compose` and return its stdout. Raise Failed with the output on an error."""
-        files = [part for name in self.files for part in ("--file", name)]
-        command = ["docker", "compose", "--project-name", "samtal-test", "--project-directory", "."]
         result = subprocess.run(
-            [*command, *files, *arguments],
+            ["docker", "compose", *arguments],
             cwd=self.folder,
             env=self.env,
             capture_output=True,
@@ -125,7 +117,8 @@ class Stack:
     def env(self) -> dict[str, str]:
         """The environment variables, including the ports that the test compose files publish."""
         ports = {f"{name.upper()}_PORT": str(port) for name, port in self.ports.items()}
-        return {**os.environ, **ports}
+        project = {"COMPOSE_PROJECT_NAME": NAME, "COMPOSE_FILE": ":".join(self.files)}
+        return {**os.environ, **ports, **project}
 
     def up(self, *arguments: str) -> None:
         """Start all containers and wait until they are healthy."""
@@ -135,6 +128,12 @@ class Stack:
             logs = self.compose("logs", "--tail", "5", "--no-color")
             states = self.compose("ps", "--all", "--format", "{{.Name}}: {{.Status}}")
             raise Failed(f"{error}\n{logs[-12_000:]}\n{states}") from error
+        self.authorise()
+
+    def authorise(self) -> None:
+        """Give `http` a party-wide token with all scopes. The first start must have made the keys."""
+        token = self.tokens().sign("test", " ".join(SCOPES), "SE", 7200)
+        self.http.headers["Authorization"] = f"Bearer {token}"
 
     def samtal(self, *arguments: str) -> str:
         """Run a `samtal` command in the `migrate` container, which has all the keys."""
@@ -145,12 +144,14 @@ class Stack:
         config: dict[str, Any] = json.loads(self.compose("config", "--format", "json"))
         return config
 
-    def secret(self, name: str) -> str:
-        return (self.folder / "secrets" / name).read_text("utf-8").strip()
+    def secret(self, container: str, name: str) -> str:
+        """Return the text of a file in a container's /run/secrets."""
+        keys = KeyFile.read(self.folder / "secrets/samtal.env")
+        return contents(keys, "postgres:5432", ["rabbitmq:5672"])[container][name]
 
     def tokens(self) -> Tokens:
         """Return a token signer with the operator's key."""
-        return Tokens(Secrets(signing_key=self.secret("signing_key")))
+        return Tokens(Secrets(signing_key=self.secret("operator", "signing_key")))
 
     def url(self, service: str = "gateway") -> str:
         """Return the local URL of a container's published port."""

@@ -1,6 +1,7 @@
 """Starts docker-compose.yml and tests it through the gateway. No container is restarted."""
 
 from base64 import b64encode
+from pathlib import Path
 from uuid import uuid4
 
 import pika
@@ -30,10 +31,35 @@ def test_first_start_prints_address_and_setup_command(stack: Stack) -> None:
     assert requests.get(stack.url(), timeout=60).text.startswith("<!doctype html>")
 
 
-def test_only_setup_containers_print_logs_to_terminal(stack: Stack) -> None:
-    services = stack.config()["services"]
-    shown = {name for name, service in services.items() if service.get("attach", True)}
-    assert shown == {"migrate", "ready"}
+def test_bare_logs_command_shows_every_service(stack: Stack) -> None:
+    lines = stack.compose("logs", "--no-color").splitlines()
+    shown = {line.split()[0].rpartition("-")[0] for line in lines}
+    assert shown >= {*SERVICES, "secrets", "migrate", "postgres", "rabbitmq"}
+
+
+def test_setting_in_env_file_reaches_running_service(stack: Stack) -> None:
+    assert stack.compose("exec", "-T", "membership", "printenv", "SAMTAL_PROSPECT_DAYS") == "200\n"
+
+
+def test_first_start_leaves_one_private_file_in_clone(stack: Stack) -> None:
+    [file] = (stack.folder / "secrets").iterdir()
+    assert (file.name, file.stat().st_mode & 0o777) == ("samtal.env", 0o600)
+    assert file.stat().st_uid == stack.folder.stat().st_uid
+
+
+def test_env_file_reaches_all_but_its_passwords_do_not(tmp_path: Path) -> None:
+    receivers = {
+        "SAMTAL_SMTP_URL": {"mail", "migrate", "watch"},
+        "SAMTAL_BOUNCE_URL": {"mail"},
+        "SAMTAL_OIDC_CLIENT_SECRET": {"access"},
+        "SAMTAL_LOG_LEVEL": {*SERVICES, "migrate", "watch", "secrets", "ready"},
+    }
+    stack = Stack(tmp_path)
+    stack.copy()
+    (tmp_path / ".env").write_text("".join(f"{name}=set\n" for name in receivers), encoding="utf-8")
+    settings = {name: each.get("environment", {}) for name, each in stack.config()["services"].items()}
+    for variable, expected in receivers.items():
+        assert {name for name, each in settings.items() if each.get(variable)} == expected
 
 
 def test_every_service_is_restarted_after_a_crash(stack: Stack) -> None:
@@ -47,13 +73,15 @@ def test_containers_are_hardened(stack: Stack) -> None:
         assert service["cap_drop"] == ["ALL"], name
         user_id = service["user"].partition(":")[0]
         assert user_id.isdigit(), name
-        assert int(user_id) > 0, name
+        # Only root can hand folders to other users. That container has no network.
+        assert int(user_id) > 0 or (name, service["network_mode"]) == ("secrets", "none"), name
+        assert service["logging"]["options"].keys() == {"max-size", "max-file"}, name
         assert "memory" in service["deploy"]["resources"]["limits"], name
         for variable, value in service.get("environment", {}).items():
             is_secret = any(word in variable for word in ("PASSWORD", "KEY", "URI", "URL", "TOKEN"))
             # A URL without credentials is not a secret.
             is_address = "://" in value and "@" not in value
-            assert not is_secret or is_address or value.startswith("/run/secrets/"), variable
+            assert not (is_secret and value) or is_address or value.startswith("/run/secrets/"), variable
 
 
 @pytest.mark.parametrize("service", SERVICES)
@@ -180,16 +208,6 @@ def test_new_subscriber_can_read_events_from_queue_and_feed(stack: Stack, caller
     assert feed.status_code == 200, feed.text
 
 
-def test_webhooks_are_sent_from_dedicated_container(stack: Stack, caller: Caller) -> None:
-    hook = ("exec", "-T", "webhooks", "samtal", "webhook")
-    stack.compose(
-        *(*hook, "add", "atlas", "https://nowhere.invalid/hooks", "--from-start"),
-        *("--events", "campaign.conversation_logged"),
-    )
-    caller.log(report())
-    eventually(lambda: "was not found" in stack.compose(*hook, "list"), "it is tried")
-
-
 def test_each_service_has_its_own_broker_user(stack: Stack) -> None:
     def users() -> set[str]:
         listed = stack.compose(
@@ -202,7 +220,7 @@ def test_each_service_has_its_own_broker_user(stack: Stack) -> None:
 
 def test_service_can_access_only_its_own_database(stack: Stack) -> None:
     # Connect over the network, because the server trusts local connections without a password.
-    url = stack.secret("training_database_url")
+    url = stack.secret("training", "database_url")
     psql = ("exec", "-T", "postgres", "psql", "--command", "SELECT 1")
     stack.compose(*psql, url.format(service="training"))
     with pytest.raises(Failed, match="permission denied"):

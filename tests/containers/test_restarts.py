@@ -1,14 +1,14 @@
 """Crashes, restores, scales and rebuilds the installation that test_compose.py has used."""
 
 import os
+import shutil
 import ssl
 import subprocess
-from pathlib import Path
 
 import pika
 import pytest
 
-from tests.containers.stack import Caller, Stack, report
+from tests.containers.stack import BRANCH, DAY, NAME, Caller, Stack, report
 from tests.support.process import eventually
 
 pytestmark = pytest.mark.timeout(1800)
@@ -37,21 +37,52 @@ def test_data_survives_compose_down_and_up(stack: Stack, caller: Caller) -> None
     assert "Samtal is ready" in stack.compose("logs", "ready")
 
 
-def test_backup_is_restored_by_the_guide(stack: Stack, caller: Caller, tmp_path: Path) -> None:
+def test_lost_key_file_is_put_back_unchanged(stack: Stack) -> None:
+    file = stack.folder / "secrets/samtal.env"
+    text = file.read_text("utf-8")
+    shutil.rmtree(file.parent)
+    stack.compose("run", "--rm", "secrets")
+    assert file.read_text("utf-8") == text
+
+
+def test_backup_replaces_later_data(stack: Stack, caller: Caller) -> None:
     total = caller.counted() + 7
     caller.log(report(7))
-    run = ("run", "--rm", "--no-deps", "-T", "--user", str(os.getuid()))
-    mounted = (*run, "--volume", f"{tmp_path}:/backups")
-    stack.compose(*mounted, "migrate", "samtal", "backup", "/backups/night.backup")
+    stack.samtal("backup", "/backups/night.backup")
     caller.log(report(5))
     stack.compose("down")
     stack.up("postgres", "rabbitmq")
-    samtal = (*mounted, "--env", "SAMTAL_HOME=/backups/restore", "migrate", "samtal")
-    output = stack.compose(*samtal, "restore", "--replace", "/backups/night.backup")
+    output = stack.samtal("restore", "--replace", "/backups/night.backup")
     assert "People erased again: 0." in output
     assert "The restore is complete" in output
     stack.up()
     caller.await_count(total)
+
+
+def test_new_machine_is_restored_from_backup_and_key_file(stack: Stack, caller: Caller) -> None:
+    member = {"name": "Ida Alm", "phone": "0701740606", "unit": BRANCH, "source": "digital"}
+    joined = caller.post("/membership/members", {**member, "joined_on": DAY})
+    assert joined.ok, joined.text
+    total = caller.counted() + 7
+    caller.log(report(7))
+    stack.samtal("backup", "/backups/last.backup")
+    saved = {
+        name: (stack.folder / name).read_bytes()
+        for name in ("secrets/samtal.env", "backups/last.backup")
+    }
+    stack.compose("down", "--volumes")
+    shutil.rmtree(stack.folder)
+    stack.folder.mkdir()
+    stack.copy()
+    for name, content in saved.items():
+        (stack.folder / name).parent.mkdir()
+        (stack.folder / name).write_bytes(content)
+    stack.up("postgres", "rabbitmq")
+    stack.samtal("restore", "/backups/last.backup")
+    stack.up()
+    caller.await_count(total)
+    address = f"{caller.gateway}/membership/members/{joined.json()['id']}/export"
+    assert "Ida Alm" in stack.http.get(address, headers={"X-Purpose": "Request"}, timeout=60).text
 
 
 def test_events_are_counted_once_with_two_replicas(stack: Stack, caller: Caller) -> None:
@@ -75,7 +106,7 @@ def test_gateway_returns_503_for_stopped_service(stack: Stack, caller: Caller) -
 
 def test_code_change_rebuilds_only_one_image_layer(stack: Stack) -> None:
     def layers() -> list[str]:
-        command = ["docker", "image", "inspect", "samtal:1.0.0", "--format", "{{.RootFS.Layers}}"]
+        command = ["docker", "image", "inspect", f"{NAME}:1.0.0", "--format", "{{.RootFS.Layers}}"]
         result = subprocess.run(command, capture_output=True, text=True, check=True, env=os.environ)
         return result.stdout.strip("[]\n").split()
 
@@ -95,7 +126,7 @@ def test_gateway_and_broker_are_encrypted_when_tls_is_on(stack: Stack) -> None:
     assert stack.http.get(goals, timeout=60).status_code == 400
     assert stack.http.get(goals.replace("http:", "https:"), verify=trusted, timeout=60).ok
 
-    broker = pika.URLParameters(stack.secret("amqp_uri"))
+    broker = pika.URLParameters(stack.secret("operator", "amqp_uri"))
     broker.host, broker.port = "127.0.0.1", stack.ports["broker"]
     with pytest.raises(pika.exceptions.AMQPConnectionError):
         pika.BlockingConnection(broker)

@@ -1,17 +1,16 @@
-"""Tests that scripts/secrets gives each service only the credentials that it needs."""
+"""`samtal secrets` gives each container only the credentials that it needs."""
 
 import json
 import os
-import shutil
 import subprocess
-import sys
-import time
 from collections.abc import Iterator
 from pathlib import Path
 
 import jwt
 import pytest
 import yaml
+from click.testing import CliRunner
+from cryptography.fernet import Fernet
 from jwt.utils import base64url_decode
 from sqlalchemy import create_engine, text
 from sqlalchemy.exc import OperationalError
@@ -22,6 +21,7 @@ from infra.errors import ConfigError, Unauthorized
 from infra.security.auth import Tokens
 from infra.security.scopes import CALLING_SCOPES
 from samtal.migrate import open_database
+from samtal.secrets import KeyFile, command
 from tests.samtal.in_process import samtal
 from tests.servers import PostgresServer, postgres
 from tests.servers.postgres import SUPERUSER
@@ -29,30 +29,21 @@ from tests.servers.postgres import command as command_of_postgresql
 from tests.support.process import PROJECT
 
 COMPOSE = yaml.safe_load((PROJECT / "docker-compose.yml").read_text(encoding="utf-8"))["services"]
-DATABASES = (*SERVICES, "webhooks")
-WITH_DATA_KEY = {"membership", "campaign", "mail", "webhooks", "migrate"}
+WITH_DATA_KEY = {"membership", "campaign", "mail", "migrate"}
 WITH_SIGNING_KEY = {"access", "migrate"}
 HBA = f"host all {SUPERUSER} all trust\nhost all all all scram-sha-256"
 
 
-@pytest.fixture(scope="module")
-def new_secrets(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    secrets = tmp_path_factory.mktemp("new") / "secrets"
-    make(secrets)
-    return secrets
-
-
-@pytest.fixture(scope="module")
-def other_secrets(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    secrets = tmp_path_factory.mktemp("other") / "secrets"
-    make(secrets)
-    return secrets
+@pytest.fixture
+def folder(tmp_path: Path) -> Path:
+    """The secrets of a new installation. Its key file lies beside them."""
+    make(tmp_path / "volumes")
+    return tmp_path / "volumes"
 
 
 @pytest.fixture
-def folder(new_secrets: Path, tmp_path: Path) -> Path:
-    """The secrets of a new installation."""
-    return shutil.copytree(new_secrets, tmp_path / "secrets")
+def key_file(folder: Path) -> Path:
+    return folder.parent / "samtal.env"
 
 
 @pytest.fixture(scope="module")
@@ -69,33 +60,31 @@ def server() -> Iterator[PostgresServer]:
         yield server
 
 
-def make(folder: Path) -> str:
-    # Use the tests' interpreter, because the script signs tokens and must see the same fake clock.
-    command = [sys.executable, str(PROJECT / "scripts" / "secrets"), str(folder)]
-    return subprocess.run(command, check=True, capture_output=True, text=True).stdout
+def make(folder: Path, *options: str) -> None:
+    arguments = [str(folder.parent / "samtal.env"), str(folder), *options]
+    assert CliRunner().invoke(command, arguments, catch_exceptions=False).exit_code == 0
 
 
 def contents(folder: Path) -> dict[str, str]:
-    return {file.name: file.read_text("utf-8").strip() for file in folder.iterdir()}
+    """Return each file's text. The broker's password hashes get a new salt at each run."""
+    files = [file for file in folder.glob("*/*") if file.name != "definitions.json"]
+    return {str(file.relative_to(folder)): file.read_text("utf-8").strip() for file in files}
 
 
-def mounted(name: str) -> dict[str, str]:
-    """Map each secret's path inside the container to its source name in the Compose file."""
-    files = {}
-    for secret in COMPOSE[name]["secrets"]:
-        source = secret if isinstance(secret, str) else secret["source"]
-        target = source if isinstance(secret, str) else secret["target"]
-        files[f"/run/secrets/{target.removeprefix('/run/secrets/')}"] = source
-    return files
+def mounted(name: str) -> str:
+    """Return the name of the folder that the Compose file gives a container as /run/secrets."""
+    [volume] = [each for each in COMPOSE[name]["volumes"] if ":/run/secrets:ro" in each]
+    prefix = f"{volume.partition(':')[0]}:/volumes/"
+    [written] = [each for each in COMPOSE["secrets"]["volumes"] if each.startswith(prefix)]
+    return str(written.removeprefix(prefix))
 
 
 def environment(name: str, folder: Path) -> dict[str, str]:
     """Return a container's environment, with its secret paths pointing into `folder`."""
-    files = mounted(name)
     return {
-        variable: str(folder / files[value]) if value in files else value
+        variable: value.replace("/run/secrets", str(folder / mounted(name)))
         for variable, value in COMPOSE[name]["environment"].items()
-        if "$" not in value
+        if "$" not in value and variable != "SAMTAL_HOME"
     }
 
 
@@ -109,9 +98,9 @@ def load(name: str, folder: Path, monkeypatch: pytest.MonkeyPatch) -> Config:
 
 def create_roles(server: PostgresServer, folder: Path) -> None:
     """Create the database roles by running the generated databases.sql."""
-    command = [*command_of_postgresql("psql"), "--quiet", server.url("postgres")]
-    script = (folder / "databases.sql").read_bytes()
-    subprocess.run(command, input=script, check=True, capture_output=True)
+    psql = [*command_of_postgresql("psql"), "--quiet", server.url("postgres")]
+    script = (folder / "postgres/databases.sql").read_bytes()
+    subprocess.run(psql, input=script, check=True, capture_output=True)
 
 
 def opens(server: PostgresServer, url: str, database: str) -> bool:
@@ -131,63 +120,92 @@ def opens(server: PostgresServer, url: str, database: str) -> bool:
         engine.dispose()
 
 
-def test_rerunning_script_keeps_existing_secrets(folder: Path) -> None:
-    first = contents(folder)
-    assert "complete" in make(folder)
-    changed = {name for name, value in contents(folder).items() if first.get(name) != value}
-    # The broker's password hashes get a new salt.
-    assert changed <= {"broker_users.json"}
-    assert folder.stat().st_mode & 0o777 == 0o700
+def test_second_run_changes_no_secret(folder: Path, key_file: Path) -> None:
+    first, keys = contents(folder), key_file.read_text("utf-8")
+    make(folder)
+    assert (contents(folder), key_file.read_text("utf-8")) == (first, keys)
+    assert (folder.stat().st_mode & 0o777, key_file.stat().st_mode & 0o777) == (0o700, 0o600)
 
 
-@pytest.mark.parametrize("name", ["tls_key", "tls_certificate"])
-def test_mismatched_tls_key_and_certificate_are_refused(
-    folder: Path, other_secrets: Path, name: str
+def test_key_file_alone_gives_same_secrets_elsewhere(folder: Path) -> None:
+    make(folder.parent / "elsewhere")
+    assert contents(folder.parent / "elsewhere") == contents(folder)
+
+
+def test_two_installations_share_no_secret(folder: Path, tmp_path: Path) -> None:
+    make(tmp_path / "other/volumes")
+    assert not {*contents(folder).values()} & {*contents(tmp_path / "other/volumes").values()}
+
+
+def test_lost_key_file_comes_back_from_the_installation(folder: Path, key_file: Path) -> None:
+    keys = key_file.read_text("utf-8")
+    key_file.unlink()
+    make(folder)
+    assert key_file.read_text("utf-8") == keys
+
+
+@pytest.mark.parametrize(
+    ("lines", "remedy"),
+    [
+        ("", "restore it from your copy"),
+        ("SAMTAL_SECRET={secret}", "restore it from your copy"),
+        ("SAMTAL_SECRET=short\nSAMTAL_DATA_KEY={key}", "restore it from your copy"),
+        ("SAMTAL_SECRET={secret}\nSAMTAL_DATA_KEY={key},å", "restore it from your copy"),
+        ("SAMTAL_SECRET={other}\nSAMTAL_DATA_KEY={key}", "another installation"),
+        ("SAMTAL_SECRET={secret}\nSAMTAL_DATA_KEY={other}", "add it again"),
+        ("SAMTAL_SECRET={secret}\nSAMTAL_DATA_KEY={key}\nSAMTAL_SMTP_URL=x", "settings to .env"),
+    ],
+)
+def test_wrong_key_file_is_refused_and_replaces_nothing(
+    folder: Path, key_file: Path, lines: str, remedy: str
 ) -> None:
-    for content in ((other_secrets / name).read_bytes(), b"\x30\x82\xff", b""):
-        (folder / name).unlink()
-        (folder / name).write_bytes(content)
-        with pytest.raises(subprocess.CalledProcessError) as refusal:
-            make(folder)
-        assert "Copy both in PEM format" in refusal.value.stderr
-        assert (folder / name).read_bytes() == content
+    first, keys = contents(folder), KeyFile.read(key_file)
+    other = Fernet.generate_key().decode()
+    wrong = lines.format(secret=keys.secret, key=keys.data_keys[0], other=other)
+    key_file.write_text(wrong, "utf-8")
+    with pytest.raises(ConfigError, match=remedy):
+        make(folder)
+    assert (contents(folder), key_file.read_text("utf-8")) == (first, wrong)
+
+
+def test_data_key_is_rotated_in_two_steps(folder: Path, key_file: Path) -> None:
+    keys, new = KeyFile.read(key_file), Fernet.generate_key().decode()
+    for data_keys in ((new, *keys.data_keys), (new,)):
+        key_file.write_text(KeyFile(keys.secret, data_keys).text(), "utf-8")
+        make(folder)
+        assert contents(folder)["membership/data_key"] == ",".join(data_keys)
+
+
+@pytest.mark.parametrize("name", ["SAMTAL_DATA_KEY", "SAMTAL_TOKEN_KEY_FILE", "SAMTAL_HOME"])
+def test_setting_that_compose_owns_is_refused_in_env(name: str) -> None:
+    script = PROJECT / "infra/deploy/prepare"
+    env = {"PATH": os.defpath, name: "x"}
+    result = subprocess.run([script], env=env, capture_output=True, text=True, check=False)
+    assert (result.returncode, f"Remove {name} from .env" in result.stderr) == (2, True)
 
 
 def test_no_database_role_can_exhaust_all_connections(folder: Path, server: PostgresServer) -> None:
     create_roles(server, folder)
-    limits = f"SELECT rolconnlimit FROM pg_roles WHERE rolname IN {DATABASES}"
+    limits = f"SELECT rolconnlimit FROM pg_roles WHERE rolname IN {SERVICES}"
     options = next(each for each in COMPOSE["postgres"]["command"] if "max_connections" in each)
     role_limits = server.execute(limits).split()
-    assert len(role_limits) == len(DATABASES)
+    assert len(role_limits) == len(SERVICES)
     for limit in role_limits:
         assert 0 < int(limit) < int(options.split("=")[1])
 
 
-def test_deleted_secret_is_regenerated_with_its_derived_files(folder: Path) -> None:
-    first = contents(folder)
-    (folder / "metrics_database_password").unlink()
-    (folder / "training_amqp_uri").unlink()
-    make(folder)
-    second = contents(folder)
-    assert second["metrics_database_password"] != first["metrics_database_password"]
-    assert second["metrics_database_password"] in second["metrics_database_url"]
-    assert second["metrics_database_password"] in second["databases.sql"]
-    assert second["training_amqp_uri"] != first["training_amqp_uri"]
-    assert second["training_amqp_uri"] in second["cluster_training_amqp_uri"]
-    assert second["campaign_amqp_uri"] == first["campaign_amqp_uri"]
-
-
-@pytest.mark.parametrize("name", [*DATABASES, "migrate"])
+@pytest.mark.parametrize("name", [*SERVICES, "migrate"])
 def test_container_receives_only_keys_it_needs(
     folder: Path, name: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     secrets = load(name, folder, monkeypatch).secrets
     assert bool(secrets.data_keys) == (name in WITH_DATA_KEY)
-    register_key = (folder / "data_key").read_text("utf-8").strip()
+    register_key = contents(folder)["operator/data_key"]
     assert (register_key in secrets.data_keys) == (name in WITH_DATA_KEY - {"mail"})
     assert secrets.can_sign == (name in WITH_SIGNING_KEY)
-    for url in ("smtp_url", "bounce_url"):
-        assert (url in mounted(name).values()) == (name == "mail")
+    files = {str(file) for file in (folder / mounted(name)).iterdir() if file.name != "samtal.env"}
+    assert files <= set(environment(name, folder).values())
+    assert (folder / mounted(name) / "samtal.env").exists() == (name == "migrate")
 
 
 def test_metrics_service_verifies_tokens_but_cannot_sign_them(
@@ -200,7 +218,7 @@ def test_metrics_service_verifies_tokens_but_cannot_sign_them(
     with pytest.raises(ConfigError, match="SAMTAL_SIGNING_KEY"):
         metrics.sign("kim", "membership:read", "SE", 60)
     # The public key is not secret, so a token that uses it as an HMAC key must be refused.
-    key, *_ = json.loads((folder / "token_jwks.json").read_text("utf-8"))["keys"]
+    key = json.loads(contents(folder)["metrics/token_jwks.json"])["keys"][0]
     claims = {"aud": "samtal", "sub": "kim", "scope": "ops", "unit": "SE", "exp": 4_000_000_000}
     forged = jwt.encode(claims, base64url_decode(key["x"]), "HS256")
     with pytest.raises(Unauthorized):
@@ -208,7 +226,7 @@ def test_metrics_service_verifies_tokens_but_cannot_sign_them(
 
 
 def test_each_service_signs_its_own_token(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    for name in DATABASES:
+    for name in SERVICES:
         tokens = Tokens(load(name, folder, monkeypatch).secrets)
         caller = tokens.caller(f"Bearer {tokens.for_service(name)}")
         scopes = {"events:read", *CALLING_SCOPES.get(name, "").split()}
@@ -222,23 +240,19 @@ def test_each_service_can_connect_only_to_its_own_database(
     create_roles(server, folder)
     create_roles(server, folder)
     secrets = contents(folder)
-    for name in DATABASES:
-        own_secrets = [secrets[source] for source in mounted(name).values()]
-        [url] = [value for value in own_secrets if value.startswith("postgresql://")]
-        assert [each for each in DATABASES if opens(server, url, each)] == [name]
-        for other in set(DATABASES) - {name}:
+    for name in SERVICES:
+        url = secrets[f"{mounted(name)}/database_url"]
+        assert [each for each in SERVICES if opens(server, url, each)] == [name]
+        for other in set(SERVICES) - {name}:
             assert not opens(server, url.replace(f"//{name}:", f"//{other}:"), other)
-    assert all(opens(server, secrets["database_url"], name) for name in DATABASES)
+    assert all(opens(server, secrets["operator/database_url"], name) for name in SERVICES)
 
 
 def test_service_owns_its_tables_after_operator_runs_migrations(
     folder: Path, server: PostgresServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     create_roles(server, folder)
-    for name in ("database_url", "metrics_database_url"):
-        url = (folder / name).read_text("utf-8")
-        (folder / name).unlink()
-        (folder / name).write_text(url.replace("@postgres:5432", f"@127.0.0.1:{server.port}"))
+    make(folder, "--database", f"127.0.0.1:{server.port}")
     env = environment("migrate", folder) | {"SAMTAL_TOKEN_KEY": "", "SAMTAL_DATA_KEY": ""}
     samtal(["migrate", "--service", "metrics"], tmp_path, env)
     settings = load("metrics", folder, monkeypatch)

@@ -8,9 +8,10 @@ from typing import Any
 from marshmallow import ValidationError
 
 from infra import context
-from infra.errors import Invalid, TooLarge
+from infra.errors import Forbidden, Invalid, TooLarge
 from infra.formats import json
 from infra.security.caller import Caller
+from infra.security.scopes import PUBLIC_ONLY
 from infra.validation.fields import Within
 from infra.validation.schema import load, schema_of
 
@@ -60,10 +61,10 @@ class Route:
     """If true, a successful request is logged only at debug level, and is not traced."""
     keyed: bool = False
     """If true, a `key` query parameter can replace the token. The method must verify the key."""
-    redirected: bool = False
-    """Whether another site redirects the browser to this route.
+    has_parameters: bool = False
+    """Whether the method gets `parameters` unvalidated, as OAuth 2 sends them.
 
-    If so, the method receives the unvalidated query string as `parameters`.
+    They are the query of a GET, or the URL-encoded form of a POST.
     """
     max_body: int = SMALL_BODY
     """The maximum size of the request body in bytes."""
@@ -76,6 +77,8 @@ class Route:
         """Name the caller in the logs. Raise Forbidden unless the token has the scope."""
         context.begin(context.current().of(caller.name, caller.unit, caller.person, caller.scopes))
         caller.require(self.scope or "")
+        if PUBLIC_ONLY in caller.scopes and not self.public:
+            raise Forbidden("The operation is internal. A connection can call those at /docs.")
 
     def load(
         self, caller: Caller | None, query: Mapping[str, str], headers: Mapping[str, str], body: Any

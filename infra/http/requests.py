@@ -1,12 +1,15 @@
 """Reads bodies, query strings and headers of requests."""
 
 from ipaddress import IPv6Address, IPv6Network, ip_address
+from urllib.parse import parse_qsl
 
 from werkzeug.wrappers import Request
 
 from infra.api.declaration import check_size
 from infra.errors import Malformed, Unsupported, invalid
 from infra.validation.fields import safe_field_name
+
+MAX_FORM_BYTES = 4000
 
 
 def expected_size(request: Request, limit: int) -> int:
@@ -35,6 +38,13 @@ def read_body(request: Request, limit: int) -> bytes:
     if len(body) < (request.content_length or 0):
         raise Malformed("The body is shorter than its Content-Length. Send it again.")
     return body
+
+
+def read_parameters(request: Request) -> dict[str, str]:
+    """Return the URL-encoded form of a POST, or else the query."""
+    if request.method != "POST":
+        return request.args.to_dict()
+    return dict(parse_qsl(read_body(request, MAX_FORM_BYTES).decode(errors="replace")))
 
 
 def single_values(request: Request) -> dict[str, str]:

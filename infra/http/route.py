@@ -21,6 +21,7 @@ from infra.http.requests import (
     decoded_headers,
     expected_size,
     read_body,
+    read_parameters,
     single_values,
 )
 from infra.http.responses import response_to
@@ -72,7 +73,7 @@ def route(
             anonymous=anonymous,
             polled=polled,
             keyed=keyed,
-            redirected="parameters" in hints,
+            has_parameters="parameters" in hints,
             max_body=max_body or _default_limit(hints.get("body")),
             writes=method != "GET" if writes is None else writes,
             checks_itself=checks_itself,
@@ -140,12 +141,13 @@ class HttpEntrypoint(HttpRequestHandler):
 
     def _respond(self, request: Any, caller: Caller | None, body: bytes) -> Response:
         route = self.route
+        parameters = read_parameters(request) if route.has_parameters else None
         with self.admission.admit(route, len(body)):
             query = single_values(request) if route.query else {}
             headers = decoded_headers(request) if route.headers else {}
             arguments = request.path_values | route.load(caller, query, headers, parse_body(body))
-            if route.redirected:
-                arguments["parameters"] = request.args.to_dict()
+            if parameters is not None:
+                arguments["parameters"] = parameters
             if caller is not None:
                 self.container.service_cls.check_caller(self.resources.database, caller)
             client = None if caller else Client(client_address(request))

@@ -71,3 +71,31 @@ CALLING_SCOPES = {
     "membership": "person:export",
 }
 """The scopes that a service's own token has for its calls, beside `events:read`."""
+
+CONNECTION_SCOPES = {
+    "membership:read": "read units, posts and the register, without personal details",
+    "membership:personal": "see names and personal details, together with another scope",
+    "membership:export": "export the joiners and changes that the fee system lacks",
+    "membership:write": "register, change and end memberships, and record fees",
+    "membership:join": "register new members",
+    "membership:prospect": "register people who want to be contacted",
+    "campaign:read": "read conversations, activities and attendance",
+    "campaign:write": "report and correct conversations, activities and attendance",
+    "training:read": "read courses, sessions and who is owed education",
+    "training:write": "plan sessions and record completions",
+    "metrics:read": "read goals and targets",
+    "metrics:targets": "set targets",
+    "membership:appoint": "register and change units, and change the records of officers",
+    "events:read": "read the feeds of events",
+}
+"""The scopes that another system can get, and what each lets it do."""
+
+OPERATOR_SCOPES = ("membership:appoint", "events:read")
+"""A chair cannot grant these.
+
+One could take over officers' accounts without a passkey. The other shows who has harassment reports
+to read, and why members left.
+"""
+
+PUBLIC_ONLY = "connection"
+"""Marks a connection's token, which opens only public operations."""

@@ -1,4 +1,5 @@
 from infra.service.unit_handlers import UnitHandlers
+from services.access.connections.entrypoints import ConnectionEntrypoints
 from services.access.invitations.entrypoints import InvitationEntrypoints
 from services.access.links.entrypoints import LinkEntrypoints
 from services.access.members.entrypoints import MemberEntrypoints
@@ -12,6 +13,7 @@ class AccessService(
     SessionEntrypoints,
     InvitationEntrypoints,
     LinkEntrypoints,
+    ConnectionEntrypoints,
     PageEntrypoints,
     MemberEntrypoints,
     UnitHandlers,

@@ -62,6 +62,7 @@ BY_A_TOKEN_OF_ITS_OWN = {
     "/invitations/accept",
     "/me/token",
     "/leave",
+    "/oauth/token",
 }
 """Routes that use an invitation, link, code, passkey or cookie instead of a bearer token."""
 
@@ -133,6 +134,10 @@ FROM_THE_ROOT = {
     "GET /account-matching",
     "POST /invitations/setup",
     "PUT /organisation",
+    "GET /connections",
+    "POST /connections",
+    "PATCH /connections/{name}",
+    "DELETE /connections/{name}",
     "GET /status",
     "mail GET /templates",
     "PUT /templates/{kind}",
@@ -188,6 +193,7 @@ def test_all_routes_except_public_ones_require_token(given: Given, api: Api) -> 
         status = 200 if op.path in OPEN else 422
         # No identity provider is configured, so the callback returns 404.
         status = 404 if op.path == "/sign-in/callback" else status
+        status = 400 if op.path == "/oauth/token" else status
         status = 303 if place(op) == "GET /unsubscribe" else status
         assert answer.status_code == (status if op.scope is None else 401), str(op)
         if not isinstance(api, RpcApi):

@@ -338,6 +338,12 @@ EVENTS: dict[str, Body] = {
     "training.course_completed.v1": COMPLETION,
     "training.course_completion_voided.v1": COMPLETION,
     "access.address_confirmed.v1": {"member_id": "id", "address_id": "id"},
+    "access.connection_changed.v1": {
+        "change_id": "id",
+        "name": "text",
+        "change": ("created", "changed", "secret_replaced", "revoked"),
+        "actor_id?": "id",
+    },
     "access.invitation_issued.v1": {
         "invitation_id": "id",
         "member_id": "id",

@@ -29,14 +29,20 @@ async function copy(address) {
   redraw();
 }
 
-/** @param {string} address */
-export function copyableLink(address) {
+/**
+ * @param {string} text
+ * @param {string} label
+ * @param {string} action The button's text.
+ */
+export function copyable(text, label, action) {
   const select = (/** @type {Event & {target: HTMLInputElement}} */ event) => event.target.select();
-  const label = t(copied === address ? "action.copied" : "action.copy");
   return html`<div class="copy">
-    <input class="ds-input" readonly aria-label=${t("share.link")} .value=${address} @focus=${select}>
-    ${navigator.clipboard ? button(label, () => copy(address), { icon: "copy" }) : nothing}</div>`;
+    <input class="ds-input" readonly aria-label=${label} .value=${text} @focus=${select}>
+    ${navigator.clipboard ? button(copied === text ? t("action.copied") : action, () => copy(text), { icon: "copy" }) : nothing}</div>`;
 }
+
+/** @param {string} address */
+export const copyableLink = (address) => copyable(address, t("share.link"), t("action.copy"));
 
 /** @param {string} address */
 export const sharedLink = (address) => html`

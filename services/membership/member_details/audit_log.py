@@ -14,6 +14,7 @@ from infra.database import Base, Instant, insert_ignore
 from infra.events.event import Event
 from infra.ids import new_id
 from infra.organisation.posts import POSTS
+from infra.organisation.tree import ROOT
 from infra.validation.fields import Text, UnitCode
 from services.membership.member_details.access_log import Acted, acting_as
 from services.membership.member_details.vault import Vault
@@ -40,6 +41,10 @@ AUDIT_KINDS = (
     "prospect_exported",
     "prospect_erased",
     "reading_limit_passed",
+    "connection_created",
+    "connection_changed",
+    "connection_secret_replaced",
+    "connection_revoked",
 )
 
 KIND_OF_CAUSE = {"reset": "passkeys_reset", "setup": "setup_link_issued"}
@@ -59,6 +64,7 @@ class AuditEntry(Acted, Base):
     unit: Mapped[str] = mapped_column(String(64))
     member_id: Mapped[UUID | None]
     post: Mapped[str | None] = mapped_column(String(40))
+    connection: Mapped[str | None] = mapped_column(String(64))
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -75,6 +81,14 @@ class PasskeyData:
     passkey_id: UUID
     member_id: UUID
     unit: UnitCode
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConnectionData:
+    change_id: UUID
+    name: Annotated[str, Text(1, 64)]
+    change: Annotated[str, Text(1, 19)]
+    actor_id: UUID | None = None
 
 
 class Held(Protocol):
@@ -111,32 +125,33 @@ def record_posts(session: Session, kind: str, *assignments: Held) -> None:
 
 
 def record_invitation(session: Session, event: Event[InvitationData]) -> None:
-    kind = KIND_OF_CAUSE.get(event.data.cause, "invitation_issued")
-    _record_event(session, event, event.data.invitation_id, kind, event.data.sender_id)
+    data, kind = event.data, KIND_OF_CAUSE.get(event.data.cause, "invitation_issued")
+    about = {"id": data.invitation_id, "unit": data.unit, "member_id": data.member_id}
+    _record_event(session, event.time, kind, data.sender_id, about)
 
 
 def record_passkey(session: Session, event: Event[PasskeyData]) -> None:
     data = event.data
-    _record_event(session, event, data.passkey_id, "passkey_registered", data.member_id)
+    about = {"id": data.passkey_id, "unit": data.unit, "member_id": data.member_id}
+    _record_event(session, event.time, "passkey_registered", data.member_id, about)
+
+
+def record_connection(session: Session, event: Event[ConnectionData]) -> None:
+    data = event.data
+    about = {"id": data.change_id, "unit": ROOT, "connection": data.name}
+    _record_event(session, event.time, f"connection_{data.change}", data.actor_id, about)
 
 
 def _record_event(
-    session: Session,
-    event: Event[InvitationData | PasskeyData],
-    entry_id: UUID,
-    kind: str,
-    actor_id: UUID | None,
+    session: Session, time: str, kind: str, actor_id: UUID | None, about: Mapping[str, object]
 ) -> None:
     entry = {
-        "id": entry_id,
-        "at": datetime.fromisoformat(event.time),
+        "at": datetime.fromisoformat(time),
         "kind": kind,
-        "unit": event.data.unit,
-        "member_id": event.data.member_id,
         "who": str(actor_id or "service:access"),
         "who_posts": "" if actor_id else None,
     }
-    insert_ignore(session, AuditEntry, [entry])
+    insert_ignore(session, AuditEntry, [{**entry, **about}])
 
 
 def export_audit(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:

@@ -55,6 +55,7 @@ class AuditResponse:
     unit: str
     unit_name: str | None
     post: str | None
+    connection: str | None
     member_id: UUID | None
     member_name: str | None
     who: str

@@ -34,9 +34,11 @@ from services.membership.member_details.access_log import (
     log_access,
 )
 from services.membership.member_details.audit_log import (
+    ConnectionData,
     InvitationData,
     PasskeyData,
     record,
+    record_connection,
     record_invitation,
     record_passkey,
 )
@@ -396,6 +398,11 @@ class PrivacyEntrypoints(EntrypointsBase):
     def follow_passkeys(self, session: Session, events: list[Event[PasskeyData]]) -> None:
         for event in events:
             record_passkey(session, event)
+
+    @subscribe("access.connection_changed.v1")
+    def follow_connections(self, session: Session, events: list[Event[ConnectionData]]) -> None:
+        for event in events:
+            record_connection(session, event)
 
     @job(2)
     def check_readings(self) -> bool:

@@ -61,6 +61,10 @@ class AccessFactory(Factory):
         body = {"member_id": self.given.membership.member()}
         return str(self.write("POST", "/invitations/setup", body)["key"])
 
+    def connection(self) -> str:
+        """Connect a system, and return its name."""
+        return str(self.write("POST", "/connections", _connection(self.given))["name"])
+
     def other_session(self) -> str:
         """Sign the officer in from another browser, and return the session's id."""
         browser = other_browser(self.given.officer)
@@ -77,6 +81,11 @@ def _link(given: Given) -> Body:
     until = f"{TODAY + timedelta(days=30)}T20:00:00Z"
     about = {"unit": given.home, "until": until, "devices": 3}
     return {"id": str(uuid4()), **about}
+
+
+def _connection(given: Given) -> Body:
+    rights = {"scopes": ["metrics:read"], "unit": given.home}
+    return {"name": f"system_{uuid4().hex}", "secret": uuid4().hex, **rights}
 
 
 def _own_evening(given: Given) -> Body:
@@ -139,7 +148,16 @@ IN_PATHS: PathValues = {
     "passkey_id": lambda given: given.access.other_passkey(),
 }
 
+_CONNECTION: PathValues = {"name": lambda given: given.access.connection()}
+
 EXAMPLES = {
+    "access POST /connections": Example(_connection, conflict={"scopes": []}),
+    "access PATCH /connections/{name}": Example(
+        lambda given: {"scopes": ["campaign:read"], "unit": given.home, "secret": uuid4().hex},
+        path=_CONNECTION,
+        replay="harmless",
+    ),
+    "access DELETE /connections/{name}": Example(path=_CONNECTION, replay="differs"),
     "access POST /codes": Example(partial(_signed_in, "/codes"), replay="differs"),
     "access POST /consultation-links/token": Example(
         lambda given: {"key": given.access.key_to_answer()}, replay="differs"

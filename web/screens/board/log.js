@@ -15,11 +15,12 @@ import { postName } from "../../texts/posts.js";
 /** @typedef {Membership["AuditResponse"]} Entry */
 
 /** @param {Entry} entry */
-function sentence({ kind, unit, unit_name, post, member_name, actor }) {
+function sentence({ kind, unit, unit_name, post, connection, member_name, actor }) {
   const isLargeRead = kind === "reading_limit_passed";
   const text = t(`log.kind.${kind}`, {
     name: (isLargeRead ? actor?.name : member_name) ?? t(isLargeRead ? "log.somebody" : "log.member"),
     post: postName(post ?? ""),
+    connection: connection ?? "",
     unit: placeName({ code: unit, name: unit_name ?? unit }),
   });
   return html`<span class="prose">${capitalise(text)}</span>${isLargeRead ? tag(t("log.look_into"), "warning") : nothing}`;

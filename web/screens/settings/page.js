@@ -13,6 +13,7 @@ import { load, part } from "../../parts/loading.js";
 import { applyOrganisation, mark, nameIn, textColourOn } from "../../parts/organisation.js";
 import { t } from "../../texts/app/index.js";
 import { addresses, programme } from "../../texts/programme.js";
+import { connectionCards } from "./connections.js";
 import { introductionCard } from "./introduction.js";
 import { joiningCard } from "./joining.js";
 import { recipientsCard } from "./recipients.js";
@@ -144,15 +145,16 @@ const TABS = {
   introduction: introductionCard,
   words: wordCards,
   recipients: recipientsCard,
+  connections: connectionCards,
 };
 const TAB_NAMES = /** @type {(keyof typeof TABS)[]} */ (Object.keys(TABS)).filter(
   (name) => name !== "introduction" || programme.obligations.digital_introduction,
 );
 
 /** @type {Screen} */
-export default function settings({ query }) {
+export default function settings({ query, session }) {
   const current = TAB_NAMES.find((name) => name === query.get("tab")) ?? "brand";
-  const content = TABS[current]();
+  const content = TABS[current](session.unit);
   const entries = TAB_NAMES.map((name) => ({
     label: t(`settings.tab.${name}`),
     address: addressWith({ tab: name }),

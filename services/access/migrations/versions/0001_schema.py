@@ -157,3 +157,12 @@ def upgrade() -> None:
         sa.Column("sent_at", INSTANT, nullable=False),
     )
     op.create_index("sign_in_code_by_address", "sign_in_code", ["address"])
+    op.create_table(
+        "connection",
+        sa.Column("name", sa.String(64), primary_key=True),
+        sa.Column("scopes", sa.Text, nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("secret_digest", sa.LargeBinary, nullable=False),
+        sa.Column("created_at", INSTANT, nullable=False),
+        sa.Column("last_used_at", INSTANT),
+    )

@@ -49,6 +49,7 @@ def upgrade() -> None:
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("member_id", sa.Uuid),
         sa.Column("post", sa.String(40)),
+        sa.Column("connection", sa.String(64)),
         sa.Column("who", sa.Text, nullable=False),
         sa.Column("who_posts", sa.Text),
         sa.Column("who_unit", sa.String(64)),

@@ -1,0 +1,56 @@
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.database.paging import Page
+from infra.http import Created, Raw, route
+from infra.organisation.tree import Tree
+from infra.service import Service
+from infra.validation.schema import from_attributes
+from services.access.connections import oauth, schemas, use_cases
+from services.access.connections.models import Connection
+from services.access.connections.schemas import ConnectionResponse
+from services.access.sessions.browsers import EmptyRequest
+from services.access.sessions.tokens import check_can_sign
+
+
+class ConnectionEntrypoints(Service):
+    @route("GET", "/connections", "access:settings")
+    def list_connections(self, session: Session, tree: Tree) -> Page[ConnectionResponse]:
+        """List the systems that may call Samtal, by name."""
+        use_cases.check_manager(session, self.caller)
+        connections = session.scalars(select(Connection).order_by(Connection.name))
+        return Page([_describe(tree, each) for each in connections], None)
+
+    @route("POST", "/connections", "access:settings")
+    def create_connection(
+        self, session: Session, tree: Tree, body: schemas.ConnectionRequest
+    ) -> Created[ConnectionResponse]:
+        """Let another system get tokens. Needs a confirmation."""
+        connection, is_new = use_cases.create_connection(session, self.caller, body)
+        return Created(_describe(tree, connection), is_new)
+
+    @route("PATCH", "/connections/<name>", "access:settings")
+    def change_connection(
+        self, session: Session, tree: Tree, name: str, body: schemas.ConnectionPatch
+    ) -> ConnectionResponse:
+        """Change what a system may do, or its secret, within a minute. Needs a confirmation."""
+        return _describe(tree, use_cases.change_connection(session, self.caller, name, body))
+
+    @route("DELETE", "/connections/<name>", "access:settings")
+    def revoke_connection(self, session: Session, name: str) -> EmptyRequest:
+        """End a system's calls within a minute. Needs a confirmation."""
+        use_cases.revoke_connection(session, self.caller, name)
+        return EmptyRequest()
+
+    @route("POST", "/oauth/token", None, polled=True)
+    def issue_connection_token(
+        self, session: Session, headers: schemas.ClientHeaders, parameters: dict[str, str]
+    ) -> Raw:
+        """Sign a token for a connection's client id and secret."""
+        check_can_sign(self.settings.secrets)
+        return oauth.grant_token(session, self.tokens, headers.authorization, parameters)
+
+
+def _describe(tree: Tree, connection: Connection) -> ConnectionResponse:
+    scopes, unit = connection.scopes.split(), tree.check_known(connection.unit)
+    return from_attributes(ConnectionResponse, connection, scopes=scopes, unit_name=unit.name)

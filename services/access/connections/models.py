@@ -1,0 +1,35 @@
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Literal
+from uuid import UUID
+
+from sqlalchemy import LargeBinary, String, Text
+from sqlalchemy.orm import Mapped, mapped_column
+
+from infra.database import Base, Instant
+from services.access.events import AccessFact
+
+Change = Literal["created", "changed", "secret_replaced", "revoked"]
+
+
+class Connection(Base):
+    """Another system's right to get tokens. `name` is its client id, and its tokens' subject."""
+
+    __tablename__ = "connection"
+
+    name: Mapped[str] = mapped_column(String(64), primary_key=True)
+    scopes: Mapped[str] = mapped_column(Text)
+    unit: Mapped[str] = mapped_column(String(64))
+    secret_digest: Mapped[bytes] = mapped_column(LargeBinary)
+    created_at: Mapped[datetime] = mapped_column(Instant)
+    last_used_at: Mapped[datetime | None] = mapped_column(Instant)
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConnectionChanged(AccessFact, subject="connection/{name}"):
+    """Another system's access was given, changed or ended. `actor_id` is null for the operator."""
+
+    change_id: UUID
+    name: str
+    change: Change
+    actor_id: UUID | None = None

@@ -1,0 +1,65 @@
+"""The client credentials grant of OAuth 2 (RFC 6749, section 4.4)."""
+
+from collections.abc import Mapping
+from contextlib import suppress
+
+import structlog
+from sqlalchemy import update
+from sqlalchemy.orm import Session
+from werkzeug.datastructures import Authorization
+
+from infra import clock
+from infra.formats import json
+from infra.http import Raw
+from infra.rabbitmq.users import NAME
+from infra.security.auth import Tokens
+from infra.security.scopes import PUBLIC_ONLY
+from infra.security.url_keys import digest
+from services.access.connections.models import Connection
+
+log = structlog.get_logger(__name__)
+
+CONNECTION_TOKEN_SECONDS = 60
+"""No service is told of a revocation. The last token expires, also while the broker is down."""
+
+
+def grant_token(session: Session, tokens: Tokens, header: str, form: Mapping[str, str]) -> Raw:
+    """Return a token, or an error in the form that OAuth 2 clients expect."""
+    if form.get("grant_type") != "client_credentials":
+        error = "unsupported_grant_type" if "grant_type" in form else "invalid_request"
+        return _refuse(error, "Send a URL-encoded form with grant_type=client_credentials.")
+    connection = _use_connection(session, *_read_credentials(header, form))
+    if connection is None:
+        text = "The client id or secret is wrong, or the connection was revoked."
+        return _refuse("invalid_client", text, 401)
+    scopes = " ".join(form.get("scope", "").split()) or connection.scopes
+    if not set(scopes.split()) <= set(connection.scopes.split()):
+        return _refuse("invalid_scope", f"Leave out scope, or choose from: {connection.scopes}")
+    seconds = CONNECTION_TOKEN_SECONDS
+    token = tokens.sign(connection.name, f"{scopes} {PUBLIC_ONLY}", connection.unit, seconds)
+    body = {"access_token": token, "token_type": "Bearer", "expires_in": seconds, "scope": scopes}
+    return Raw(json.dumps(body), "application/json")
+
+
+def _read_credentials(header: str, form: Mapping[str, str]) -> tuple[str, str]:
+    with suppress(ValueError):
+        basic = Authorization.from_header(header)
+        if basic is not None and basic.type == "basic":
+            return basic.username or "", basic.password or ""
+    return form.get("client_id", ""), form.get("client_secret", "")
+
+
+def _use_connection(session: Session, name: str, secret: str) -> Connection | None:
+    if not NAME.fullmatch(name):
+        return None
+    statement = update(Connection).filter_by(name=name, secret_digest=digest(secret))
+    connection = session.scalar(statement.values(last_used_at=clock.now()).returning(Connection))
+    if connection is None:
+        log.info("client_refused", client_id=name)
+    return connection
+
+
+def _refuse(error: str, description: str, status: int = 400) -> Raw:
+    body = json.dumps({"error": error, "error_description": description})
+    headers = {"WWW-Authenticate": 'Basic realm="samtal"'} if status == 401 else {}
+    return Raw(body, "application/json", status, headers=headers)

@@ -1,0 +1,52 @@
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Annotated
+
+from marshmallow.validate import Length, NoneOf, Regexp
+
+from infra.rabbitmq.users import NAME, RESERVED_NAMES
+from infra.security.scopes import CONNECTION_SCOPES
+from infra.validation.fields import Text, UnitCode, Word
+
+IS_NAME = Regexp(
+    rf"^{NAME.pattern}\Z", error="Use small letters, digits and _. Begin with a letter."
+)
+# The logs of personal data call an erased reader "forgotten".
+IS_FREE = NoneOf((*RESERVED_NAMES, "forgotten"), error="The name is reserved. Use another.")
+IS_SECRET = Regexp(r"^[A-Za-z0-9_-]+\Z", error="Use random letters and digits.")
+
+Scopes = Annotated[list[Annotated[str, Word(*CONNECTION_SCOPES)]], Length(max=50)]
+Secret = Annotated[str, Text(32, 200), IS_SECRET]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConnectionRequest:
+    """The caller chooses the secret, so that the request can be retried."""
+
+    name: Annotated[str, Text(1, 63), IS_NAME, IS_FREE]
+    scopes: Scopes
+    unit: UnitCode
+    secret: Secret
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConnectionPatch:
+    scopes: Scopes | None = None
+    unit: UnitCode | None = None
+    secret: Secret | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConnectionResponse:
+    name: str
+    scopes: Scopes
+    unit: UnitCode
+    unit_name: str
+    created_at: datetime
+    last_used_at: datetime | None
+    """When the system last got a token."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ClientHeaders:
+    authorization: Annotated[str, Text(0, 2000, data_key="Authorization")] = ""

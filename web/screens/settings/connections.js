@@ -1,0 +1,214 @@
+/** The other systems that may call Samtal: what each may do, and when it last did. */
+
+/** @import { Unit } from "../../types.js" */
+/** @import { Fields } from "../../parts/fields.js" */
+import { getAll, patch, post, remove } from "../../api/client.js";
+import { PARTY } from "../../api/session.js";
+import { addressOf } from "../../parts/address.js";
+import { openDialog } from "../../parts/dialog.js";
+import { redraw } from "../../parts/drawing.js";
+import { openForm } from "../../parts/form.js";
+import { html, keyed, nothing } from "../../parts/html.js";
+import { button, card, empty, facts, rows } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { askAndAct } from "../../parts/notice.js";
+import { pickUnit } from "../../parts/pickers.js";
+import { copyable } from "../../parts/share.js";
+import { t } from "../../texts/app/index.js";
+import { formatDay, formatInstant } from "../../texts/formats.js";
+
+/** @typedef {Access["ConnectionResponse"]} Connection */
+/** @typedef {Connection["scopes"][number]} Scope */
+/** @typedef {{code: string, name: string}} Place */
+
+/** The scopes that a chair can grant. @type {Scope[]} */
+const SCOPES = [
+  "membership:read",
+  "membership:personal",
+  "membership:write",
+  "membership:export",
+  "membership:join",
+  "membership:prospect",
+  "campaign:read",
+  "campaign:write",
+  "training:read",
+  "training:write",
+  "metrics:read",
+  "metrics:targets",
+];
+
+/** @type {Record<"fees" | "website" | "other", Scope[]>} */
+const KINDS = {
+  fees: ["membership:read", "membership:personal", "membership:write", "membership:export"],
+  website: ["membership:prospect"],
+  other: [],
+};
+const KIND_NAMES = /** @type {(keyof typeof KINDS)[]} */ (Object.keys(KINDS));
+
+/** @param {Scope} scope */
+const describeScope = (scope) => t(`connections.scope.${scope}`);
+
+/** @param {Place} place */
+const placeName = ({ code, name }) => (code === PARTY ? t("unit.party") : name);
+
+/** Turns "Fee system" into "fee_system". @param {string} text */
+const asClientId = (text) =>
+  text
+    .normalize("NFD")
+    .replace(/\p{M}/gu, "")
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, "_")
+    .replace(/^_|_$/g, "");
+
+const newSecret = () =>
+  [...crypto.getRandomValues(new Uint8Array(32))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
+
+/**
+ * @param {Fields} fields
+ * @param {Scope[]} ticked
+ */
+function scopeField(fields, ticked) {
+  const choices = SCOPES.map((scope) => ({ value: scope, label: describeScope(scope) }));
+  return fields.choices("scopes", t("connections.may"), choices, { values: ticked });
+}
+
+/**
+ * @param {Place} place Changed when the user picks another unit.
+ * @param {Unit} party
+ */
+function unitField(place, party) {
+  async function choose() {
+    Object.assign(place, await pickUnit(t("connections.unit"), party));
+    redraw();
+  }
+  const end = button(t("connections.choose_unit"), choose);
+  return rows([{ title: t("connections.unit"), about: placeName(place), end }]);
+}
+
+/**
+ * @param {string} name
+ * @param {string} secret
+ */
+function showCredentials(name, secret) {
+  const values = [
+    [t("connections.token_url"), `${location.origin}/access/oauth/token`],
+    [t("connections.client_id"), name],
+    [t("connections.client_secret"), secret],
+  ];
+  return openDialog(
+    t("connections.credentials", { name }),
+    (close) => html`
+      <p>${t("connections.credentials_about")}</p>
+      ${values.map(([label = "", value = ""]) => html`<div><b>${label}</b>${copyable(value, label, t("connections.copy"))}</div>`)}
+      <p class="soft">${t("connections.for_developer")} <a href="/membership/docs" target="_blank">${t("connections.reference")}</a></p>
+      <div class="buttons">${button(t("connections.copied"), () => close(), { variant: "primary" })}</div>`,
+  );
+}
+
+/** @param {Unit} party */
+async function connect(party) {
+  const place = { code: party.code, name: party.name };
+  const secret = newSecret();
+  /** @type {keyof typeof KINDS} */
+  let kind = "fees";
+  let created = "";
+  const kinds = KIND_NAMES.map((name) => ({ value: name, label: t(`connections.kind.${name}`) }));
+  /** @param {string} name */
+  function chooseKind(name) {
+    kind = KIND_NAMES.find((each) => each === name) ?? kind;
+    redraw();
+  }
+  await openForm({
+    title: t("connections.connect"),
+    submit: t("connections.create"),
+    fields: (fields) => html`
+      ${fields.inpatch("name", t("connections.name"), { maxLength: 40, hint: t("connections.name_hint"), invalid: t("connections.name_invalid") })}
+      ${fields.select("kind", t("connections.kind"), kinds, { value: kind, onChange: chooseKind })}
+      ${keyed(kind, scopeField(fields, KINDS[kind]))} ${unitField(place, party)}`,
+    explain: ({ status }) => (status === 409 ? t("connections.name_in_use") : undefined),
+    save: async (values) => {
+      const scopes = SCOPES.filter((scope) => values.all("scopes").includes(scope));
+      const body = { name: asClientId(values.text("name")), scopes, unit: place.code, secret };
+      created = (await post("/access/connections", { body })).name;
+      return { done: t("connections.created", { name: created }) };
+    },
+  });
+  if (created) await showCredentials(created, secret);
+}
+
+/**
+ * @param {Connection} connection
+ * @param {Unit} party
+ */
+function change({ name, scopes, unit, unit_name }, party) {
+  const place = { code: unit, name: unit_name };
+  /** @param {Access["ConnectionPatch"]} body */
+  const store = (body) => patch("/access/connections/{name}", { path: { name }, body });
+  return openForm({
+    title: `${t("connections.change")}: ${name}`,
+    fields: (fields) => html`${scopeField(fields, scopes)}${unitField(place, party)}`,
+    save: async (values) => {
+      await store({ scopes: SCOPES.filter((scope) => values.all("scopes").includes(scope)), unit: place.code });
+      return { done: t("connections.changed"), undo: () => store({ scopes, unit }) };
+    },
+  });
+}
+
+/** @param {Connection} connection */
+function replaceSecret({ name }) {
+  const action = t("connections.new_secret");
+  const question = { title: `${action}: ${name}`, consequence: t("connections.new_secret_about"), action };
+  return askAndAct(question, async () => {
+    const secret = newSecret();
+    await patch("/access/connections/{name}", { path: { name }, body: { secret } });
+    showCredentials(name, secret);
+  });
+}
+
+/** @param {Connection} connection */
+function revoke({ name }) {
+  const action = t("connections.revoke");
+  return askAndAct({ title: `${action}: ${name}`, consequence: t("connections.revoke_about"), action }, async () => {
+    await remove("/access/connections/{name}", { path: { name } });
+    return { done: t("connections.revoked", { name }) };
+  });
+}
+
+/**
+ * @param {Connection} connection
+ * @param {Unit} party
+ */
+function connectionCard(connection, party) {
+  const { name, scopes, last_used_at } = connection;
+  const isOperators = scopes.some((scope) => !SCOPES.includes(scope));
+  const look = /** @type {const} */ ({ variant: "tertiary", about: name });
+  const actions = html`
+    ${isOperators ? nothing : button(t("connections.change"), () => change(connection, party), look)}
+    ${isOperators ? nothing : button(t("connections.new_secret"), () => replaceSecret(connection), look)}
+    ${button(t("connections.revoke"), () => revoke(connection), { ...look, isDestructive: true })}`;
+  const ordered = scopes.toSorted((a, b) => SCOPES.indexOf(a) - SCOPES.indexOf(b));
+  const rights = html`<ul class="scopes">${ordered.map((scope) => html`<li>${describeScope(scope)}</li>`)}</ul>`;
+  return card(
+    { title: name, actions },
+    html`${facts([
+      [t("connections.may_short"), scopes.length ? rights : t("connections.no_scopes")],
+      [t("connections.unit"), placeName({ code: connection.unit, name: connection.unit_name })],
+      [t("connections.last_used"), last_used_at ? formatInstant(last_used_at) : t("connections.never_used")],
+      [t("connections.created_at"), formatDay(connection.created_at)],
+    ])}
+    ${isOperators ? html`<p class="soft">${t("connections.operators")}</p>` : nothing}`,
+  );
+}
+
+/** Starts to load the connections, and returns the function that draws their cards. @param {Unit} party */
+export function connectionCards(party) {
+  const connections = load(() => getAll("/access/connections", {}));
+  const add = button(t("connections.connect"), () => connect(party), { variant: "primary", icon: "plus" });
+  const about = html`<p class="soft">${t("connections.about")}
+    <a href=${addressOf("/posts/log")}>${t("connections.log")}</a></p>`;
+  /** @param {Connection[]} all */
+  const view = (all) => html`
+    ${card({ title: t("connections.title"), actions: add }, html`${about}${all.length ? nothing : empty(t("connections.none"))}`)}
+    ${all.map((each) => connectionCard(each, party))}`;
+  return () => part(connections, view);
+}

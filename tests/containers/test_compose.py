@@ -57,7 +57,9 @@ def test_env_file_reaches_all_but_its_passwords_do_not(tmp_path: Path) -> None:
     stack = Stack(tmp_path)
     stack.copy()
     (tmp_path / ".env").write_text("".join(f"{name}=set\n" for name in receivers), encoding="utf-8")
-    settings = {name: each.get("environment", {}) for name, each in stack.config()["services"].items()}
+    settings = {
+        name: each.get("environment", {}) for name, each in stack.config()["services"].items()
+    }
     for variable, expected in receivers.items():
         assert {name for name, each in settings.items() if each.get(variable)} == expected
 
@@ -81,7 +83,9 @@ def test_containers_are_hardened(stack: Stack) -> None:
             is_secret = any(word in variable for word in ("PASSWORD", "KEY", "URI", "URL", "TOKEN"))
             # A URL without credentials is not a secret.
             is_address = "://" in value and "@" not in value
-            assert not (is_secret and value) or is_address or value.startswith("/run/secrets/"), variable
+            assert not (is_secret and value) or is_address or value.startswith("/run/secrets/"), (
+                variable
+            )
 
 
 @pytest.mark.parametrize("service", SERVICES)

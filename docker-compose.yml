@@ -279,8 +279,6 @@ services:
         bind: {create_host_path: false}
     ports:
       - "${SAMTAL_PUBLISH_ADDRESS:-127.0.0.1}:8080:8080"
-      # Each service at its own address, for the command line of this machine.
-      - "127.0.0.1:8000-8005:8000-8005"
     stop_signal: SIGQUIT
     healthcheck:
       <<: *health

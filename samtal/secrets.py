@@ -169,7 +169,7 @@ def _create_databases(keys: KeyFile) -> str:
     """Return an idempotent script for psql, which gives each service a role and a database."""
 
     def create(what: str, existing: str) -> str:
-        return rf"SELECT 'CREATE {what}' WHERE NOT EXISTS (SELECT FROM {existing}) \gexec"
+        return rf"SELECT 'CREATE {what}' WHERE NOT EXISTS (SELECT FROM {existing}) \gexec"  # noqa: S608
 
     statements = [r"\set ON_ERROR_STOP on"]
     for role in ("operator", *SERVICES):

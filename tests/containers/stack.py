@@ -131,7 +131,7 @@ class Stack:
         self.authorise()
 
     def authorise(self) -> None:
-        """Give `http` a party-wide token with all scopes. The first start must have made the keys."""
+        """Give `http` a party-wide token with all scopes. The first start makes the keys."""
         token = self.tokens().sign("test", " ".join(SCOPES), "SE", 7200)
         self.http.headers["Authorization"] = f"Bearer {token}"
 

@@ -9,7 +9,7 @@ import pytest
 import requests
 
 from infra import clock
-from infra.config import DEFAULT_PORTS, SERVICES
+from infra.config import SERVICES
 from tests.containers.stack import BRANCH, Caller, Failed, Stack, report
 from tests.support.process import eventually
 from tests.support.slow_clients import crowd, drip
@@ -174,13 +174,6 @@ def test_member_is_imported_and_then_exported_from_all_services(
     export = stack.http.get(address, headers={"X-Purpose": "Request"}, timeout=60)
     assert export.ok, export.text
     assert set(SERVICES) - set(export.json()) == {"membership"}
-
-
-def test_each_port_of_the_gateway_reaches_its_service(stack: Stack) -> None:
-    urls = [f"http://gateway:{port}/openapi.json" for port in DEFAULT_PORTS.values()]
-    code = f"import requests\nfor url in {urls}: print(requests.get(url).json()['info']['title'])"
-    titles = stack.compose("exec", "-T", "mail", "python", "-c", code).splitlines()
-    assert titles == [f"Samtal {name}" for name in SERVICES]
 
 
 def test_doctor_reports_no_problems(stack: Stack) -> None:

@@ -113,7 +113,7 @@ def opens(server: PostgresServer, url: str, database: str) -> bool:
     engine = create_engine(url.replace("postgresql:", "postgresql+psycopg2:"))
     try:
         with engine.connect() as connection:
-            return connection.scalar(text("SELECT current_user")) == database
+            return bool(connection.scalar(text("SELECT current_user")) == database)
     except OperationalError:
         return False
     finally:
@@ -229,7 +229,7 @@ def test_each_service_signs_its_own_token(folder: Path, monkeypatch: pytest.Monk
     for name in SERVICES:
         tokens = Tokens(load(name, folder, monkeypatch).secrets)
         caller = tokens.caller(f"Bearer {tokens.for_service(name)}")
-        scopes = {"events:read", *CALLING_SCOPES.get(name, "").split()}
+        scopes = frozenset({"events:read", *CALLING_SCOPES.get(name, "").split()})
         assert (caller.subject, caller.scopes) == (f"service:{name}", scopes)
         assert caller.unit == "SE"
 

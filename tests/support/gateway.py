@@ -29,15 +29,14 @@ def gateway(
 
     `services` maps each running service to its port.
     """
-    port, closed, direct = free_ports(3)
+    port, closed = free_ports(2)
     text = change(CONFIGURATION).replace("/tmp/", f"{folder}/")
     listen = (GATEWAY / f"tls-{tls}.conf").read_text(encoding="utf-8")
     text = text.replace("include /etc/samtal/listen.conf;", listen.replace("/run/", f"{folder}/"))
     text = text.replace("/etc/samtal/", f"{folder}/")
     for name, upstream in (services or dict.fromkeys(SERVICES, closed)).items():
         text = re.sub(rf"http://{name}:\d+", f"http://127.0.0.1:{upstream}", text)
-    for old, new in (("8080", port), ("8000-8009", direct)):
-        text = text.replace(f"listen {old}", f"listen 127.0.0.1:{new}")
+    text = text.replace("listen 8080", f"listen 127.0.0.1:{port}")
     path, log = folder / "nginx.conf", folder / "log"
     path.write_text(text, encoding="utf-8")
     # If started as root, nginx would otherwise switch to a user that cannot write to `folder`.

@@ -282,7 +282,7 @@ services:
     stop_signal: SIGQUIT
     healthcheck:
       <<: *health
-      test: [CMD, bash, -c, "exec 3<>/dev/tcp/127.0.0.1/8080 && printf 'GET /health HTTP/1.0\\r\\n\\r\\n' >&3 && grep -q ' 200 ' <&3"]
+      test: [CMD, bash, -c, "exec 3<>/dev/tcp/127.0.0.1/8080 && printf 'GET /health/gateway HTTP/1.0\\r\\n\\r\\n' >&3 && grep -q ' 200 ' <&3"]
     deploy:
       resources:
         limits: {cpus: "1", memory: 256M, pids: 100}

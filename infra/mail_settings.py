@@ -53,6 +53,8 @@ class MailSettings:
     quota: Quota | None
     bounce_address: Address | None
     bounce_mailbox: MailServer | None
+    operator: Address | None = None
+    """Gets the mail of `samtal watch`."""
 
     @property
     def party(self) -> str:
@@ -85,6 +87,7 @@ def read_mail_settings(env: Env, smtp_url: str | None, bounce_url: str | None) -
         quota=quota,
         bounce_address=bounce_address,
         bounce_mailbox=_parse_server("SAMTAL_BOUNCE_URL", bounce_url, IMAP_PORTS),
+        operator=_read_address(env, "SAMTAL_OPERATOR_EMAIL"),
     )
 
 

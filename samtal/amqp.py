@@ -10,6 +10,7 @@ import pika
 from pika.exceptions import AMQPError, ChannelClosedByBroker
 
 from infra.config import Config
+from infra.observability.remedies import explain_outage
 
 # AMQP's reply codes.
 ACCESS_REFUSED, NOT_FOUND, PRECONDITION_FAILED = 403, 404, 406
@@ -19,7 +20,7 @@ CONNECTION_ADVICE = (
     ("vhost .* not found", "The vhost does not exist. Create it: rabbitmqctl add_vhost …"),
     ("access to vhost", "The user has no access to the vhost: rabbitmqctl set_permissions …"),
     ("ACCESS_REFUSED|Authentication", "The user name or password is wrong"),
-    ("gaierror", "The host name does not exist. Check its spelling"),
+    ("gaierror", "The host name does not exist. Start RabbitMQ, or correct it"),
     ("Refused", "The port is closed. Check that RabbitMQ is running, and the host and port"),
     ("[Tt]ime.*out", "The host does not answer. Check for a firewall, or a hanging broker"),
 )
@@ -44,7 +45,8 @@ def connect(settings: Config) -> Iterator[Any]:
     except (OSError, AMQPError, ValueError) as error:
         advice = advice_for(error, CONNECTION_ADVICE, "Check that RabbitMQ is running")
         raise click.ClickException(
-            f"{str(error) or type(error).__name__}. {advice} (SAMTAL_AMQP_URI)"
+            explain_outage("rabbitmq", error)
+            or f"{advice} (SAMTAL_AMQP_URI): {str(error) or type(error).__name__}"
         ) from error
     try:
         yield connection

@@ -12,6 +12,7 @@ import requests
 
 from infra.config import Config
 from infra.errors import describe_errors
+from infra.observability.remedies import start_command
 from infra.organisation.tree import ROOT
 from infra.security.auth import Tokens
 from infra.security.scopes import SCOPES
@@ -50,7 +51,8 @@ class Unreachable(click.ClickException):
         embedded: bool = False,
     ) -> None:
         # Embedded services exchange events only within one process.
-        remedy = "Start it with: samtal run" + ("" if embedded else f" {service}")
+        command = start_command() if embedded else start_command(service)
+        remedy = f"It is stopped, or still starting. Start it with: {command}"
         if isinstance(error, requests.ReadTimeout):
             remedy = "The request timed out, but may still take effect"
         super().__init__(f"{service} does not answer at {address}. {remedy}")

@@ -39,6 +39,7 @@ COMMANDS = {
     "broker-definitions": "Print RabbitMQ users, permissions and exchanges.",
     "subscriber": "Give other systems a queue on the broker.",
     "webhook": "Send events to other systems over HTTP.",
+    "watch": "Check Samtal, back it up, and mail the operator.",
     "doctor": "Find problems, and say how to solve them.",
 }
 MODULES = {

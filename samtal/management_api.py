@@ -7,6 +7,7 @@ import click
 import requests
 
 from infra.config import Config
+from infra.observability.remedies import explain_outage
 
 TIMEOUT_SECONDS = 60.0
 
@@ -43,7 +44,8 @@ class ManagementApi:
                 response = session.request(method, url, json=body, timeout=TIMEOUT_SECONDS)
             except requests.RequestException as error:
                 raise click.ClickException(
-                    "The management API does not answer. Check SAMTAL_BROKER_API."
+                    explain_outage("rabbitmq", error)
+                    or "The management API does not answer. Check SAMTAL_BROKER_API."
                 ) from error
         if response.status_code == requests.codes.not_found:
             # Lists such as `users` always exist.

@@ -9,6 +9,7 @@ from sqlalchemy.exc import OperationalError, SQLAlchemyError
 from infra import config
 from infra.config import SERVICES, Config
 from infra.database import Database, migrate
+from infra.observability.remedies import explain_outage
 from infra.programme.current import PROGRAMME
 from infra.programme.faults import ProgrammeError
 from infra.programme.model import Programme
@@ -91,7 +92,8 @@ def open_database(settings: Config, service: str) -> Iterator[Database]:
     try:
         yield database
     except SQLAlchemyError as error:
-        raise click.ClickException(f"{service}: {first_line(error)}") from error
+        cause = explain_outage("postgres", error) or f"{service}: {first_line(error)}"
+        raise click.ClickException(cause) from error
     finally:
         database.close()
 

@@ -2,8 +2,7 @@
 
 import socket
 import time
-from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack
 from dataclasses import replace
 
 import click
@@ -17,20 +16,14 @@ POLL_SECONDS = 0.5
 STALL_TIMEOUT_SECONDS = 300.0
 
 
-@contextmanager
-def caught_up(settings: Config) -> Iterator[Config]:
-    """Run the services during the block, which begins once they have caught up.
-
-    They listen on ports of their own, so that no user reaches them yet. Yields settings with those
-    addresses.
-    """
+def catch_up(settings: Config) -> None:
+    """The services listen on ports of their own, so that no user reaches them yet."""
     private = replace(settings, addresses=_free_addresses(), listen=None)
     client = Client(private, ["metrics:read", "events:read", "ops"])
     # Mail waits for the real services: this process may lack the mail server's settings.
     with serving(private, SAMTAL_MAIL_RATE="0") as process:
         wait_until_ready(process, client, settings.home / LOG_FILE)
         _wait_until_current(private, client)
-        yield private
 
 
 def _free_addresses() -> dict[str, str]:

@@ -8,6 +8,7 @@ from cryptography.fernet import InvalidToken
 from sqlalchemy import Connection, select
 
 from infra.config import DEFAULT_HOME, Config
+from infra.observability.remedies import is_compose
 from infra.security import secrets
 from infra.security.encryption import Cipher
 from samtal.backup.encryption import Header
@@ -51,6 +52,11 @@ def check_exists(header: Header) -> None:
 
 def _remedy(header: Header) -> str:
     source = f"{header.key_location} on {header.taken_on}"
+    if is_compose():
+        return (
+            f"put your copy of {source} in its place. Then delete the present data with: docker "
+            "compose down --volumes && docker compose up --detach --wait postgres rabbitmq"
+        )
     if Path(header.key_location).name == secrets.FILE:
         return f"restore into a new data folder with a copy of the file that was {source}"
     return f"set SAMTAL_DATA_KEY_FILE to a file with the key that was in {source}"
@@ -58,6 +64,8 @@ def _remedy(header: Header) -> str:
 
 def location(settings: Config) -> str:
     """Return the file or the variable from which this process has the data key."""
+    if is_compose():
+        return "secrets/samtal.env"
     if file := os.environ.get("SAMTAL_DATA_KEY_FILE"):
         return file
     if settings.embedded and not os.environ.get("SAMTAL_DATA_KEY"):

@@ -8,6 +8,8 @@ from sqlalchemy import select, text, update
 from infra import clock
 from infra.config import Config
 from infra.events.feed_table import FeedHead, FeedRow
+from infra.observability.remedies import is_compose, start_command
+from samtal.doctor.finding import Finding
 from samtal.migrate import open_database
 
 MAX_AGE = timedelta(hours=36)
@@ -24,18 +26,23 @@ def record(settings: Config, taken_at: datetime) -> None:
         session.execute(update(FeedHead).values(backed_up_at=taken_at))
 
 
-def check_recent(settings: Config) -> str:
-    """Raise ClickException if the installation has gone without a backup for too long."""
+def finding(settings: Config) -> Finding:
+    """Fail if the installation has gone without a backup for too long."""
     if settings.plays_demo:
-        return "the demo needs none"
-    with open_database(settings, "membership") as database, database.read_only() as session:
-        taken_at = session.scalar(select(FeedHead.backed_up_at))
-        first_event_at = session.scalar(select(FeedRow.time).where(FeedRow.position == 1))
-        archived_at = None if settings.embedded else session.scalar(ARCHIVED_AT)
+        return Finding(True, "backup", "the demo needs none", "backup", "unused")
+    try:
+        with open_database(settings, "membership") as database, database.read_only() as session:
+            taken_at = session.scalar(select(FeedHead.backed_up_at))
+            first_event_at = session.scalar(select(FeedRow.time).where(FeedRow.position == 1))
+            archived_at = None if settings.embedded else session.scalar(ARCHIVED_AT)
+    except click.ClickException as error:
+        return Finding(False, "backup", error.message, "backup")
     limit = clock.now() - MAX_AGE
     if archived_at is not None and archived_at > limit:
-        return "PostgreSQL archives its log"
+        return Finding(True, "backup", "PostgreSQL archives its log", "backup", time=archived_at)
     status = f"the last is from {clock.rfc3339(taken_at)[:16]}Z" if taken_at else "none yet"
     if (taken_at or first_event_at or limit) < limit:
-        raise click.ClickException(f"{status}. Run every night: samtal backup FOLDER")
-    return status
+        remedy = start_command("watch") if is_compose() else "samtal watch FOLDER"
+        text = f"{status}. For one every night, run: {remedy}"
+        return Finding(False, "backup", text, "backup", time=taken_at)
+    return Finding(True, "backup", status, "backup", None if taken_at else "unused", taken_at)

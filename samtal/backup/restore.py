@@ -3,7 +3,6 @@
 import json
 import signal
 import sqlite3
-import sys
 from datetime import datetime
 from pathlib import Path
 from zipfile import ZipFile
@@ -14,6 +13,7 @@ from sqlalchemy.exc import SQLAlchemyError
 from infra import config
 from infra.config import SERVICES, Config
 from infra.database import migrate
+from infra.observability.remedies import start_command
 from infra.security.encryption import Cipher
 from samtal.backup import (
     archive,
@@ -29,10 +29,9 @@ from samtal.backup import (
     token_key,
 )
 from samtal.backup.archive import Manifest
-from samtal.backup.catch_up import caught_up
+from samtal.backup.catch_up import catch_up
 from samtal.begin_epoch import begin_epoch
 from samtal.demo.server_process import Stopped
-from samtal.doctor.cli import findings
 from samtal.management_api import ManagementApi
 from samtal.migrate import first_line, open_database
 from samtal.preflight import UNFINISHED_RESTORE
@@ -47,8 +46,8 @@ from samtal.preflight import UNFINISHED_RESTORE
 def command(path: Path, replace: bool, subscribers_only: bool) -> None:
     """Restore a backup into a stopped installation that has the backup's data key.
 
-    The command runs the services until they have caught up with each other, and ends with the
-    doctor. Afterwards, start the services as usual.
+    The command runs the services until they have caught up with each other. Afterwards, start
+    them as usual.
 
     A backup of embedded mode can also be restored into PostgreSQL.
     """
@@ -82,11 +81,8 @@ def command(path: Path, replace: bool, subscribers_only: bool) -> None:
     click.echo(f"Restored the data of {manifest.taken_at[:19]}Z. The services are catching up.")
     click.echo(report)
     click.echo("Repeat any later end of a post, change of address, revocation or rotation.")
-    is_healthy = _catch_up_and_examine(config.load())  # The token key may have changed.
-    if not is_healthy:
-        click.echo("The data is restored. Start the services, and solve what is not ok.")
-        sys.exit(1)
-    click.echo("The restore is complete. Start the services.")
+    _catch_up(config.load())  # The token key may have changed.
+    click.echo(f"The restore is complete. Start Samtal with: {start_command()}")
 
 
 def _check_engine(settings: Config, manifest: Manifest) -> None:
@@ -144,18 +140,11 @@ def _restore_subscribers(settings: Config, file: ZipFile) -> None:
     subscribers.restore(ManagementApi(settings), json.loads(file.read(archive.SUBSCRIBERS)))
 
 
-def _catch_up_and_examine(settings: Config) -> bool:
-    """Print the doctor's findings, and return whether all are ok."""
-    advice = "The data is restored: start the services, and run samtal doctor."
+def _catch_up(settings: Config) -> None:
+    advice = f"The data is restored. Start Samtal, and run samtal doctor: {start_command()}"
     try:
-        with caught_up(settings) as private:
-            # The gateway knows nothing of these temporary services, and they send no mail.
-            unused = ("gateway", "mail server", "mail waiting", "mail bounces")
-            results = [each for each in findings(private) if each.name not in unused]
+        catch_up(settings)
     except click.ClickException as error:
         raise click.ClickException(f"{error.message}\n{advice}") from error
     except Stopped:
         raise click.ClickException(advice) from None
-    for finding in results:
-        finding.print()
-    return all(finding.ok for finding in results)

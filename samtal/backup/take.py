@@ -1,5 +1,6 @@
 """`samtal backup`."""
 
+import errno
 import json
 import signal
 import sqlite3
@@ -22,6 +23,8 @@ from samtal.management_api import ManagementApi
 from samtal.migrate import first_line, open_database
 from samtal.webhook import store
 
+FILE_NAME = "samtal-%Y%m%dT%H%M%SZ.backup"
+
 
 @click.command("backup")
 @click.argument("path", type=click.Path(path_type=Path, readable=False))
@@ -35,25 +38,9 @@ def command(path: Path) -> None:
     # Remove the unfinished file also when a supervisor stops the command.
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     try:
-        if path.is_dir():
-            path /= f"samtal-{clock.now():%Y%m%dT%H%M%SZ}.backup"
-        manifest = take(settings, path)
-    except SQLAlchemyError as error:
-        reason = first_line(getattr(error, "orig", None) or error)
-        raise click.ClickException(f"No backup was taken ({reason}): run samtal doctor.") from error
-    except (OSError, sqlite3.Error) as error:
-        reason = getattr(error, "strerror", None) or str(error)
-        raise click.ClickException(
-            f"{path} cannot be written ({reason}): choose a folder of yours with enough free space."
-            + (
-                f" {settings.home} needs room for its largest database."
-                if settings.embedded
-                else ""
-            )
-        ) from error
+        path, manifest = take(settings, path)
     except KeyboardInterrupt:
         raise click.ClickException("The backup was interrupted: take it again.") from None
-    last_backup.record(settings, datetime.fromisoformat(manifest.taken_at))
     click.echo(f"Saved {path} ({path.stat().st_size / 1e6:.1f} MB).")
     location = data_key.location(settings)
     if not data_key.opens(settings, manifest.key_samples):
@@ -65,7 +52,29 @@ def command(path: Path) -> None:
     )
 
 
-def take(settings: Config, path: Path) -> Manifest:
+def take(settings: Config, path: Path) -> tuple[Path, Manifest]:
+    """Take a backup into a new file or a folder. Raises ClickException with the remedy."""
+    try:
+        if path.is_dir():
+            path /= clock.now().strftime(FILE_NAME)
+        manifest = _write(settings, path)
+    except SQLAlchemyError as error:
+        reason = first_line(getattr(error, "orig", None) or error)
+        raise click.ClickException(f"No backup was taken ({reason}): run samtal doctor.") from error
+    except (OSError, sqlite3.Error) as error:
+        reason = getattr(error, "strerror", None) or str(error)
+        room = f" {settings.home} needs room for its largest database." if settings.embedded else ""
+        remedy = "choose a folder of yours with enough free space"
+        if getattr(error, "errno", None) in (errno.ENOSPC, errno.EDQUOT):
+            remedy = "free some space there, or choose a folder on a larger disk"
+        raise click.ClickException(
+            f"{path} cannot be written ({reason}): {remedy}.{room}"
+        ) from error
+    last_backup.record(settings, datetime.fromisoformat(manifest.taken_at))
+    return path, manifest
+
+
+def _write(settings: Config, path: Path) -> Manifest:
     if path.exists():
         raise click.ClickException(f"{path} exists already: choose another name.")
     _check_databases(settings)

@@ -9,6 +9,7 @@ from pika.exceptions import ChannelClosedByBroker
 
 from infra.config import SERVICES, Config
 from infra.errors import DeclarationConflict
+from infra.observability.remedies import start_command
 from infra.rabbitmq import topology
 from infra.rabbitmq.topology import Queue
 from samtal.amqp import ACCESS_REFUSED, NOT_FOUND, PRECONDITION_FAILED, connect, queue_counts
@@ -19,15 +20,24 @@ Check = Callable[[Any, str], str]
 """A function that checks one broker resource of a service and returns a status text."""
 
 
+def connection_finding(settings: Config) -> Finding:
+    if settings.embedded:
+        return Finding(True, "broker", "one process needs none", remark="unused")
+    try:
+        with connect(settings):
+            return Finding(True, "broker", "connected")
+    except click.ClickException as error:
+        return Finding(False, "broker", error.message)
+
+
 def findings(settings: Config) -> Iterator[Finding]:
     try:
         with connect(settings) as connection:
-            yield Finding(True, "broker", "connected")
             for service in SERVICES:
                 for name, function in CHECKS.items():
                     yield check(f"{service} {name}", _if_allowed, function, connection, service)
     except click.ClickException as error:
-        yield Finding(False, "broker", error.message)
+        yield Finding(False, "queues", error.message)
         return
     yield from management.findings(settings)
     yield from permissions.findings(settings)
@@ -70,7 +80,8 @@ def _check_queue(connection: Any, service: str) -> str:
         return f"{waiting} waiting, {consumers} consumers"
     _compare_queue(connection, queue)
     raise click.ClickException(
-        f"{queue.name} has {waiting} messages and no consumer. Start it with: samtal run {service}"
+        f"{queue.name} has {waiting} messages and no consumer. "
+        f"Start it with: {start_command(service)}"
     )
 
 
@@ -91,7 +102,7 @@ def _check_dead_letter_queue(connection: Any, service: str) -> str:
 
 def _missing(kind: str, name: str, service: str) -> click.ClickException:
     return click.ClickException(
-        f"the {kind} {name} does not exist. Create it with: samtal run {service}"
+        f"the {kind} {name} does not exist. Create it with: {start_command(service)}"
     )
 
 

@@ -1,6 +1,7 @@
 """Checks of a service's PostgreSQL database."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from contextlib import closing
 from pathlib import Path
 
 import click
@@ -8,19 +9,26 @@ from sqlalchemy import text
 from sqlalchemy.exc import SQLAlchemyError
 from sqlalchemy.orm import Session
 
-from infra.config import Config
+from infra.config import SERVICES, Config
 from infra.database import Database, migrate
 from infra.events.unpublished import unpublished
+from infra.observability.remedies import explain_outage
 from samtal.amqp import advice_for
-from samtal.doctor.finding import Finding, check
+from samtal.doctor.finding import Finding, about, check
 from samtal.doctor.machine import check_clock, check_disk
 from samtal.migrate import first_line
+from services.access.pages.status import Part
+
+Check = Callable[[Session, str], str]
 
 CONNECTION_ADVICE = (
     ("password authentication failed|no password supplied", "The password is wrong"),
     ("role .* does not exist", "The user does not exist: CREATE ROLE … LOGIN PASSWORD …"),
     ("database .* does not exist", "Create it: CREATE DATABASE … OWNER …; then: samtal migrate"),
-    ("could not translate host name", "The host name does not exist. Check its spelling"),
+    (
+        "could not translate host name",
+        "The host name does not exist. Start PostgreSQL, or correct it",
+    ),
     ("refused", "The port is closed. Check that PostgreSQL is running, and the host and port"),
     ("time.*out|No route|unreachable", "The host does not answer. Check for a firewall"),
     ("pg_hba.conf", "PostgreSQL refuses this machine. Add a line to its pg_hba.conf"),
@@ -36,23 +44,41 @@ WRITTEN_TABLES = ("outbox", "feed", "handled", "dead_letter")
 MAX_PUBLISHING_SECONDS = 30.0
 
 
+def connection_finding(settings: Config) -> Finding:
+    if settings.embedded:
+        return Finding(True, "database", f"files under {settings.home}")
+    return check("database", _query, settings, SERVICES[0], _check_version)
+
+
+def schema_findings(settings: Config) -> Iterator[Finding]:
+    for service in () if settings.embedded else SERVICES:
+        yield check(f"{service} database", _query, settings, service, _check_schema)
+
+
 def findings(settings: Config, service: str) -> Iterator[Finding]:
-    database = Database(settings.database(service), service)
+    for name, (part, function) in CHECKS.items():
+        yield from about(part, [check(f"{service} {name}", _query, settings, service, function)])
+
+
+def _query(settings: Config, service: str, function: Check) -> str:
+    """Run a check in the service's database, and turn the database's errors into advice."""
     try:
-        with database.read_only() as session:
-            yield check(f"{service} database", _check_schema, session, service)
-            yield check(f"{service} database access", _check_access, session)
-            yield check(f"{service} publishing", _check_publishing, session, service)
-            yield check(f"{service} database disk", _check_disk, session)
-            now = text("SELECT clock_timestamp()")
-            yield check(f"{service} database clock", check_clock, lambda: session.scalar(now))
+        with (
+            closing(Database(settings.database(service), service)) as database,
+            database.read_only() as session,
+        ):
+            return function(session, service)
     except SQLAlchemyError as error:
         advice = advice_for(error, CONNECTION_ADVICE, "Check that PostgreSQL is running")
         # Use the driver's own message, without SQLAlchemy's prefix.
         message = first_line(getattr(error, "orig", None) or error)
-        yield Finding(False, f"{service} database", f"{message}. {advice} (SAMTAL_DATABASE_URL)")
-    finally:
-        database.close()
+        raise click.ClickException(
+            explain_outage("postgres", error) or f"{advice} (SAMTAL_DATABASE_URL): {message}"
+        ) from error
+
+
+def _check_version(session: Session, _service: str) -> str:
+    return f"PostgreSQL {session.scalar(text('SHOW server_version'))}"
 
 
 def _check_schema(session: Session, service: str) -> str:
@@ -66,7 +92,7 @@ def _check_schema(session: Session, service: str) -> str:
     return "connected, and the schema is current"
 
 
-def _check_access(session: Session) -> str:
+def _check_access(session: Session, _service: str) -> str:
     query = text("SELECT has_table_privilege(to_regclass(:name), 'INSERT')")
     for name in WRITTEN_TABLES:
         # The result is None for a missing table, which _check_schema reports.
@@ -89,9 +115,21 @@ def _check_publishing(session: Session, service: str) -> str:
     return f"{count} events wait"
 
 
-def _check_disk(session: Session) -> str:
+def _check_disk(session: Session, _service: str) -> str:
     query = text("SELECT setting FROM pg_settings WHERE name = 'data_directory'")
     folder = session.scalar(query)
     if folder is None or not Path(folder).exists():
         return "not checked: PostgreSQL runs on another machine, or hides its folder"
     return check_disk(Path(folder))
+
+
+def _check_clock(session: Session, _service: str) -> str:
+    return check_clock(lambda: session.scalar(text("SELECT clock_timestamp()")))
+
+
+CHECKS: dict[str, tuple[Part, Check]] = {
+    "database access": ("database", _check_access),
+    "database disk": ("database", _check_disk),
+    "database clock": ("database", _check_clock),
+    "publishing": ("broker", _check_publishing),
+}

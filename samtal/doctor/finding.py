@@ -1,23 +1,54 @@
 """The result of one check."""
 
-from collections.abc import Callable
-from typing import NamedTuple
+from collections.abc import Callable, Iterable, Sequence
+from datetime import datetime
+from typing import Literal, NamedTuple
 
 import click
 
+from infra.config import SERVICES
+from services.access.pages.status import Part, State
+
 NAME_WIDTH = 28
+
+CHORES = NIGHTLY_BACKUP, RENEWAL, OPERATOR_MAIL = "nightly backup", "renewal", "operator mail"
+"""The findings about the watcher's own work."""
+
+CAUSES = {
+    "publishing": {"broker disk", "broker memory"},
+    "waiting": {"server"},
+    OPERATOR_MAIL: {"server"},
+    "backup": {NIGHTLY_BACKUP},
+    "certificate": {RENEWAL},
+}
+"""For each kind of check, the kinds whose failure explains its own."""
 
 
 class Finding(NamedTuple):
-    """The result of a check. If the check failed, `text` says how to fix the problem."""
+    """The result of a check. If the check failed, `text` says how to fix the problem.
+
+    `part` is its line on the status page. A `note` is printed although the check passed. `time` is
+    that of the last backup, or of the certificate's expiry.
+    """
 
     ok: bool
     name: str
     text: str
+    part: Part = "services"
+    remark: Literal["unused", "note"] | None = None
+    time: datetime | None = None
 
-    def print(self) -> None:
+    @property
+    def kind(self) -> str:
+        """The name without its service."""
+        first, _, rest = self.name.partition(" ")
+        return rest if first in SERVICES else self.name
+
+    def print(self, width: int = NAME_WIDTH) -> None:
         mark = click.style("ok    ", fg="green") if self.ok else click.style("not ok", fg="red")
-        click.echo(f"{mark}  {self.name:<{NAME_WIDTH}}  {self.text}")
+        if self.remark == "note":
+            mark = click.style("note  ", fg="yellow")
+        click.echo(f"{mark}  {self.name:<{width}}  {self.text}")
 
 
 def check(name: str, function: Callable[..., str], *arguments: object) -> Finding:
@@ -29,3 +60,31 @@ def check(name: str, function: Callable[..., str], *arguments: object) -> Findin
         return Finding(True, name, function(*arguments))
     except click.ClickException as error:
         return Finding(False, name, error.message)
+
+
+def about(part: Part, findings: Iterable[Finding]) -> list[Finding]:
+    return [finding._replace(part=part) for finding in findings]
+
+
+def list_causes(findings: Iterable[Finding]) -> list[Finding]:
+    """Return the failures without their consequences, and once for all services."""
+    by_kind: dict[str, list[Finding]] = {}
+    for finding in findings:
+        if not finding.ok:
+            by_kind.setdefault(finding.kind, []).append(finding)
+    causes = []
+    for kind, (first, *others) in by_kind.items():
+        if CAUSES.get(kind, set()).isdisjoint(by_kind):
+            services = ", ".join(other.name.partition(" ")[0] for other in others)
+            text = f"{first.text} (also in {services})" if others else first.text
+            causes.append(first._replace(text=text))
+    return causes
+
+
+def state_of(part: Part, findings: Sequence[Finding]) -> State:
+    own = [finding for finding in findings if finding.part == part]
+    if not all(finding.ok for finding in own):
+        return "failing"
+    if any(finding.remark == "unused" for finding in own):
+        return "unused"
+    return "well" if own else "unknown"

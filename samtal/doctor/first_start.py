@@ -6,20 +6,18 @@ from sqlalchemy.orm import Session
 
 from infra.config import SERVICES, Config
 from infra.database import migrate
+from infra.observability.remedies import is_compose, start_command
 from infra.rabbitmq.topology import queue_of
 from samtal.amqp import connect, queue_counts
-from samtal.client import Client
 from samtal.doctor.finding import Finding
 from samtal.migrate import open_database
 
 
-def finding(settings: Config, client: Client) -> Finding | None:
-    """Return what to run if no service answers, and none has left a queue or an event.
+def finding(settings: Config) -> Finding | None:
+    """Return what to run if no service has left a queue or an event.
 
     Returns None if a database or the broker is unreachable, so that the other checks report it.
     """
-    if any(map(client.is_up, SERVICES)):
-        return None
     try:
         states = {_state(settings, service) for service in SERVICES}
         if not states <= {"older", "current"} or _has_queues(settings):
@@ -32,8 +30,8 @@ def finding(settings: Config, client: Client) -> Finding | None:
             "set SAMTAL_HOME"
         )
     else:
-        commands = "samtal migrate && samtal run" if "older" in states else "samtal run"
-        text = f"Samtal has never run here. Run: {commands} (with Compose: docker compose up)"
+        migration = "samtal migrate && " if "older" in states and not is_compose() else ""
+        text = f"Samtal has never run here. Run: {migration}{start_command()}"
     return Finding(False, "first start", text)
 
 

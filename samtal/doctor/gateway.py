@@ -1,17 +1,29 @@
-"""Checks that paths such as `/campaign/…`, which the pages call, reach the services."""
+"""Checks the certificate, and that paths such as `/campaign/…` reach the services."""
 
+import socket
+import ssl
 import warnings
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from datetime import timedelta
+from urllib.parse import urlsplit
 
 import click
 import requests
+from cryptography import x509
 from urllib3.exceptions import InsecureRequestWarning
 
+from infra import clock
 from infra.config import Config
+from infra.observability.remedies import is_compose, start_command
 from samtal.client import SINGLE_TRY_TIMEOUTS
+from samtal.doctor.finding import Finding
 
 DEFAULT_ADDRESS = "127.0.0.1:8080"
 REMEDY = "The pages need a gateway: see docs/operating/install.md"
+EXPIRY_MARGIN = timedelta(days=14)
+HOST_NAME_MISMATCH = (62, 64)
+"""OpenSSL's codes for a certificate of another name or address."""
 
 
 def check_gateway(settings: Config, services: Sequence[str]) -> str:
@@ -30,6 +42,8 @@ def check_gateway(settings: Config, services: Sequence[str]) -> str:
             "For a private certificate authority, set REQUESTS_CA_BUNDLE to its certificate"
         ) from error
     except OSError as error:
+        if is_compose():
+            raise click.ClickException(f"is stopped. Run: {start_command('gateway')}") from error
         raise click.ClickException(
             f"no answer at {public or address}. {REMEDY}. If it is elsewhere, set {setting}"
         ) from error
@@ -65,3 +79,55 @@ def _get(url: str, *, verify: bool) -> requests.Response:
         warnings.simplefilter("ignore", InsecureRequestWarning)
         session.trust_env = verify
         return session.get(url, verify=verify, timeout=SINGLE_TRY_TIMEOUTS)
+
+
+def certificate_findings(settings: Config) -> Iterator[Finding]:
+    """Check the certificate that the gateway serves, or else the one at the public address.
+
+    Yields nothing if neither speaks TLS. Its issuer is not checked, since it may be private.
+    """
+    public = urlsplit(settings.site)
+    if public.scheme != "https":
+        yield Finding(True, "certificate", f"{settings.site} needs none", remark="unused")
+        return
+    name = str(public.hostname)
+    for address in filter(None, (settings.gateway_address, public.netloc)):
+        server = urlsplit(f"//{address}")
+        with suppress(OSError):
+            yield _check_certificate(name, (str(server.hostname), server.port or 443))
+            return
+
+
+def _check_certificate(name: str, address: tuple[str, int]) -> Finding:
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    served = _shake_hands(context, name, address)
+    certificate = x509.load_der_x509_certificate(served)
+    expiry = certificate.not_valid_after_utc
+    # ACME clients renew when a third of the lifetime is left, and a lifetime can be days.
+    margin = min(EXPIRY_MARGIN, (expiry - certificate.not_valid_before_utc) / 6)
+    problem = None
+    if expiry - clock.now() < margin:
+        problem = f"{'expired' if expiry < clock.now() else 'expires'} on {expiry:%Y-%m-%d}"
+    # Trusting the certificate itself leaves OpenSSL only the name to compare.
+    context.load_verify_locations(cadata=served)
+    context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
+    context.check_hostname = True
+    try:
+        _shake_hands(context, name, address)
+    except ssl.SSLCertVerificationError as error:
+        if error.verify_code in HOST_NAME_MISMATCH:
+            problem = f"is not for {name}"
+    if problem:
+        text = f"{problem}. Install a new one: see docs/operating/install.md"
+        return Finding(False, "certificate", text, time=expiry)
+    return Finding(True, "certificate", f"is valid until {expiry:%Y-%m-%d}", time=expiry)
+
+
+def _shake_hands(context: ssl.SSLContext, name: str, address: tuple[str, int]) -> bytes:
+    """Return the server's certificate in DER."""
+    with (
+        socket.create_connection(address, SINGLE_TRY_TIMEOUTS[0]) as plain,
+        context.wrap_socket(plain, server_hostname=name) as encrypted,
+    ):
+        return encrypted.getpeercert(binary_form=True) or b""

@@ -12,7 +12,7 @@ from samtal.doctor.finding import Finding
 def findings(settings: Config) -> Iterator[Finding]:
     warning = exposure(settings)
     if warning and _has_people(settings):
-        yield Finding(False, "data key location", warning)
+        yield Finding(True, "data key location", warning, remark="note")
 
 
 def _has_people(settings: Config) -> bool:

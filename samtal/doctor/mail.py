@@ -17,7 +17,8 @@ def findings(client: Client) -> Iterator[Finding]:
     except click.ClickException as error:
         yield Finding(False, "mail server", error.message)
         return
-    yield check("mail server", check_server, status)
+    server = check("mail server", check_server, status)
+    yield server._replace(remark="unused" if status["mailbox"] else None)
     yield check("mail waiting", check_waiting, status)
     if status["mailbox"] is None:
         yield check("mail bounces", check_bounces, status)

@@ -15,6 +15,7 @@ from tests.contract.client import Answer
 from tests.contract.given import Given, example_of
 
 OPEN = {
+    "/health",
     "/health/live",
     "/health/ready",
     "/prometheus",
@@ -139,6 +140,7 @@ FROM_THE_ROOT = {
     "PATCH /connections/{name}",
     "DELETE /connections/{name}",
     "GET /status",
+    "PUT /status",
     "mail GET /templates",
     "PUT /templates/{kind}",
     "DELETE /templates/{kind}",
@@ -189,6 +191,8 @@ def test_all_routes_except_public_ones_require_token(given: Given, api: Api) -> 
     assert {op.path for op in api.operations if op.scope is None} == OPEN | BY_A_TOKEN_OF_ITS_OWN
     for op in api.operations:
         path, _ = given.unsent(op)
+        if op.path == "/health":
+            assert given.api.system.call("PUT", "access", "/status", {"parts": []}).ok
         answer = api.send(op, path, token="")
         status = 200 if op.path in OPEN else 422
         # No identity provider is configured, so the callback returns 404.

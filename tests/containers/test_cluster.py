@@ -60,7 +60,7 @@ def test_new_broker_nodes_join_existing_node(cluster: Stack, caller: Caller) -> 
             cluster, "rabbitmqctl", "cluster_status", "--formatter", "json", node=node
         )
         assert set(json.loads(output)["running_nodes"]) == {f"rabbit@{name}" for name in NODES}
-    assert "3 in one cluster" in cluster.samtal("doctor")
+    assert "3 in one cluster" in cluster.samtal("doctor", "--all")
     caller.await_count(10)
 
 

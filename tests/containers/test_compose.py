@@ -98,7 +98,7 @@ def test_each_url_prefix_is_routed_to_its_service(caller: Caller, service: str) 
     ("path", "status"),
     [
         ("/", 200),
-        ("/health", 200),
+        ("/health/gateway", 200),
         ("/nowhere/goals", 404),
         ("/metrics/prometheus", 404),
         ("/campaign/nothing", 404),

@@ -54,7 +54,7 @@ def test_url_keys_and_anonymous_requests_are_not_logged(tmp_path: Path) -> None:
 def test_only_failed_polls_are_logged(tmp_path: Path) -> None:
     def answer_feed(text: str) -> str:
         feed = "location = /campaign/events { return 200; }\n"
-        return text.replace("location = /health {", feed + "location = /health {")
+        return text.replace("location = /health/gateway {", feed + "location = /health/gateway {")
 
     with gateway(tmp_path, answer_feed) as (url, log):
         assert requests.get(f"{url}/campaign/events", timeout=60).status_code == 200
@@ -128,7 +128,9 @@ def test_https_is_enforced_when_tls_is_on(tmp_path: Path) -> None:
 
 def test_responses_generated_by_gateway_have_security_headers(tmp_path: Path) -> None:
     with gateway(tmp_path) as (url, _):
-        responses = [requests.get(url + p, timeout=60) for p in ("/health", "/prometheus", "/")]
+        responses = [
+            requests.get(url + p, timeout=60) for p in ("/health/gateway", "/prometheus", "/")
+        ]
     assert [each.headers.get("Retry-After") for each in responses] == [None, None, "1"]
     for response in responses:
         assert response.headers["X-Content-Type-Options"] == "nosniff"

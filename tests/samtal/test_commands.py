@@ -164,7 +164,7 @@ def test_catalogue_lists_published_event_types(tmp_path: Path) -> None:
 def test_doctor_passes_on_healthy_installation(running: Running) -> None:
     def well() -> bool:
         result = operate(running, "doctor", ok=None)
-        return result.returncode == 0 and "not ok" not in result.stdout
+        return result.returncode == 0 and result.stdout.count("\n") == 1
 
     eventually(well, "all is well")
 

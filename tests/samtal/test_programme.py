@@ -52,7 +52,7 @@ def test_replaced_programme_is_refused_whole_or_applied(tmp_path: Path) -> None:
         course = {"kind": "argument_training", "title": "Argument", "unit": "SE"}
         assert running.call("POST", "training", "/courses", course).ok
         edit(folder / "units.csv", "Malmö", "Stora Malmö")
-        doctor = process.samtal(["doctor"], home, {**running.env, **env}, ok=False)
+        doctor = process.samtal(["doctor", "--all"], home, {**running.env, **env}, ok=False)
         assert re.search(r"not ok +programme .* in membership, training", doctor.stdout)
     finally:
         running.close()

@@ -55,6 +55,6 @@ def gateway(
 
 def _answers(url: str) -> bool:
     try:
-        return requests.get(f"{url}/health", timeout=5).ok
+        return requests.get(f"{url}/health/gateway", timeout=5).ok
     except requests.ConnectionError:
         return False

@@ -29,7 +29,7 @@ spec:
           ports:
             - {name: http, containerPort: 8080}
           readinessProbe:
-            httpGet: {path: /health, port: http}
+            httpGet: {path: /health/gateway, port: http}
           lifecycle:
             preStop: {exec: {command: [bash, -c, "sleep 5 && nginx -e stderr -p /tmp/ -c /tmp/nginx.conf -s quit"]}}
           volumeMounts:

@@ -7,12 +7,12 @@ from infra.config import Config
 from infra.correspondence.party import Party, PartyRequest
 from infra.database import upsert_all
 from infra.database.paging import Page
-from infra.errors import Forbidden
+from infra.errors import Forbidden, Unavailable
 from infra.http import Raw, route
 from infra.organisation.tree import ROOT, Tree
 from infra.rpc.internal import internal
 from infra.service import Service
-from services.access.pages import files, unit_search
+from services.access.pages import files, status, unit_search
 from services.access.pages.branding import (
     DEFAULT_COLOUR,
     DEFAULT_NAME,
@@ -21,6 +21,7 @@ from services.access.pages.branding import (
     OrganisationRequest,
     OrganisationResponse,
 )
+from services.access.pages.status import Health, InstallationStatus, StatusRequest
 from services.access.pages.unit_search import Branch, PlacedUnit, UnitSearchQuery
 from services.access.sessions.use_cases import check_caller
 
@@ -83,6 +84,29 @@ class PageEntrypoints(Service):
         check_caller(session, self.caller)
         upsert_all(session, Organisation, [organisation], "name", "colour", "logo")
         return organisation
+
+    @route("GET", "/health", None, polled=True)
+    def check_health(self, session: Session) -> Health:
+        """Check the whole installation, for an uptime monitor. No token is needed.
+
+        The status is 503 if the database is down, a check fails, or `samtal watch` is silent.
+        """
+        if not status.read_status(session, is_demo=self.settings.plays_demo).is_well:
+            raise Unavailable("Samtal needs its operator's attention. Run: samtal doctor")
+        return Health()
+
+    @route("GET", "/status", "access:settings", polled=True)
+    def get_status(self, session: Session) -> InstallationStatus:
+        """Say whether the database, broker, services, mail, backup and certificate are well."""
+        self.authorise_unit(session, ROOT)
+        return status.read_status(session, is_demo=self.settings.plays_demo)
+
+    @route("PUT", "/status", "ops", polled=True)
+    def report_status(self, session: Session, body: StatusRequest) -> InstallationStatus:
+        """Replace the report of `samtal watch`."""
+        self.authorise_unit(session, ROOT)
+        status.save_report(session, body)
+        return status.read_status(session, is_demo=self.settings.plays_demo)
 
     @internal("access:mail")
     def internal_get_party(self, body: PartyRequest) -> Party:

@@ -28,7 +28,7 @@ from services.access.sign_in.passkeys import Challenge, remove_unused_passkeys
 
 
 class SessionEntrypoints(Service):
-    @route("GET", "/sign-in", None)
+    @route("GET", "/sign-in", None, polled=True)
     def get_sign_in_options(self, session: Session) -> schemas.SignInOptions:
         """Show how people sign in here, and whether the party has a chair yet."""
         return schemas.SignInOptions(

@@ -194,7 +194,7 @@ class SignInEntrypoints(AccessBase):
         passkeys.remove_passkeys(session, Passkey.id == passkey_id)
         return body
 
-    @route("GET", "/sign-in/provider", "ops")
+    @route("GET", "/sign-in/provider", "ops", polled=True)
     def check_provider(self) -> party_accounts.ProviderStatus:
         """Check that this service can use the provider of party accounts."""
         if self.settings.openid_client is None:

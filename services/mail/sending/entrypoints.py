@@ -50,7 +50,7 @@ _mailbox_of = cache(Mailbox)
 class SendingEntrypoints(MailBase):
     limiter = RateLimiterProvider()
 
-    @route("GET", "/status", "ops")
+    @route("GET", "/status", "ops", polled=True)
     def get_mail_status(self) -> StatusResponse:
         """Log in to the mail server and the bounce mailbox, and measure the queue."""
         try:

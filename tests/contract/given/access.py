@@ -190,6 +190,19 @@ EXAMPLES = {
         empty, path={"session_id": lambda given: given.access.other_session()}, replay="differs"
     ),
     "access POST /me/token": Example(_person_token, replay="differs"),
+    "access PUT /status": Example(
+        lambda _: {
+            "parts": [
+                {
+                    "name": "backup",
+                    "state": "well",
+                    "time": "2026-03-03T02:00:00Z",
+                    "problems": [{"check": "backup", "text": "Free some space."}],
+                }
+            ]
+        },
+        replay="differs",
+    ),
     "access PUT /organisation": Example(
         lambda _: {
             "name": "Partiet",

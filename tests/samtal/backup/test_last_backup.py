@@ -4,7 +4,6 @@ from datetime import timedelta
 from pathlib import Path
 from uuid import uuid4
 
-import click
 import pytest
 
 from infra import clock, config
@@ -19,14 +18,14 @@ def test_doctor_asks_for_a_backup_after_36_hours(
     monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
     settings, long_ago = config.load(), clock.now() - timedelta(hours=37)
     database = new_database(settings.database("membership"), "membership")
-    assert last_backup.check_recent(settings) == "none yet"
+    assert last_backup.finding(settings)[:3] == (True, "backup", "none yet")
     with database.transaction() as session:
         session.add(FeedRow(position=1, event_id=uuid4(), name="any", time=long_ago, body="{}"))
     database.close()
-    with pytest.raises(click.ClickException, match=r"none yet\. Run every night: samtal backup"):
-        last_backup.check_recent(settings)
+    missing = "none yet. For one every night, run: samtal watch FOLDER"
+    assert last_backup.finding(settings)[:3] == (False, "backup", missing)
     last_backup.record(settings, long_ago)
-    with pytest.raises(click.ClickException, match="the last is from"):
-        last_backup.check_recent(settings)
+    finding = last_backup.finding(settings)
+    assert (finding.ok, finding.time) == (False, long_ago)
     last_backup.record(settings, clock.now() - timedelta(hours=35))
-    assert last_backup.check_recent(settings).startswith("the last is from")
+    assert last_backup.finding(settings).ok

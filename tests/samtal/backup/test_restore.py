@@ -203,12 +203,10 @@ def test_real_backup_under_load_restores_everything(
     wrong_api = {"SAMTAL_BROKER_API": f"{broker.api}/api"}
     assert "without /api" in samtal.samtal("restore", "--replace", path, ok=False, **wrong_api)
     check_failed_restore_leaves_nothing(samtal, databases, path)
-    output = samtal.samtal("restore", path, ok=None)
+    output = samtal.samtal("restore", path)
     assert "People erased again: 1." in output, output
-    assert "ok      subscriber archive" in output, output
-    # PostgreSQL does not share the tests' clock.
-    assert all("database clock" in line for line in output.splitlines() if line[:6] == "not ok")
     with samtal.running() as system:
+        assert "ok      subscriber archive" in samtal.samtal("doctor", "--all", ok=None)
         check(system)
         manage(broker, "DELETE", "users/archive")
         samtal.samtal("restore", "--subscribers-only", path)

@@ -12,8 +12,6 @@ from infra.config import SERVICES
 from infra.database import Database
 from infra.events import outbox
 from infra.rabbitmq import users
-from infra.security.auth import Tokens
-from infra.security.secrets import Secrets
 from samtal.doctor.finding import NAME_WIDTH
 from tests.infra.samples import ThingHappened
 from tests.samtal import in_process
@@ -21,7 +19,7 @@ from tests.samtal.broker_admin import manage, virtual_host
 from tests.servers import PostgresServer, RabbitServer, free_ports
 from tests.support import fork_server
 from tests.support.databases import copied_for_all
-from tests.support.process import TOKEN_KEY, Running, eventually
+from tests.support.process import Running, eventually
 
 pytestmark = pytest.mark.long
 VHOST = "doctor"
@@ -61,7 +59,9 @@ class Site:
     def _lines(self, heads: list[str], uri: str, api: bool) -> str:
         env = {**self.addresses, **self.env, "SAMTAL_AMQP_URI": uri}
         env |= {"SAMTAL_BROKER_API": self.api} if api else {}
-        output = in_process.samtal(["doctor"], self.home, env, ok=False).stdout.splitlines()
+        output = in_process.samtal(
+            ["doctor", "--all"], self.home, env, ok=False
+        ).stdout.splitlines()
         result = [line for line in output if line.startswith(tuple(heads))]
         return "\n".join(result) if len(result) == len(heads) else ""
 
@@ -147,7 +147,7 @@ def test_only_subscriber_that_needs_missing_queue_is_reported(site: Site) -> Non
     passwords = {user.name: "secret" for user in everyone}
     manage(site.broker, "POST", "definitions", users.definitions(VHOST, everyone, passwords))
     env = {**site.addresses, **site.env, "SAMTAL_BROKER_API": site.api}
-    output = in_process.samtal(["doctor"], site.home, env, ok=False).stdout
+    output = in_process.samtal(["doctor", "--all"], site.home, env, ok=False).stdout
     for name in passwords:
         manage(site.broker, "DELETE", f"users/{name}")
     [line] = [line for line in output.splitlines() if "no queue," in line]
@@ -169,7 +169,8 @@ def test_unused_servers_get_one_line(site: Site, databases: PostgresServer) -> N
         [before], [after] = lines(empty, uri), lines(migrated, uri)
     assert "never run here. Run: samtal migrate && samtal run" in before
     assert "never run here. Run: samtal run" in after
-    assert len(lines(migrated, site.uri)) > 1
+    [stopped] = lines(migrated, site.uri)
+    assert "stopped, or still starting: membership, campaign" in stopped
 
 
 def test_missing_gateway_is_reported(site: Site) -> None:
@@ -177,7 +178,7 @@ def test_missing_gateway_is_reported(site: Site) -> None:
     alone = site.addresses["SAMTAL_CAMPAIGN_ADDRESS"]
     env = site.addresses | site.env | {"SAMTAL_ACCESS_ADDRESS": alone}
     env["SAMTAL_PUBLIC_ADDRESS"] = f"http://{alone}"
-    output = in_process.samtal(["doctor"], site.home, env, ok=False).stdout
+    output = in_process.samtal(["doctor", "--all"], site.home, env, ok=False).stdout
     assert "does not pass on /campaign/, /metrics/, /access/. The pages need a gateway" in output
 
 
@@ -286,3 +287,18 @@ def test_misconfigured_queues_and_exchanges_are_reported(
     assert f"another queue {QUEUE} than ours" in output
     assert "delete it" in output
     assert "another exchange metrics.events than ours" in output
+
+
+@pytest.mark.parametrize("host", ["nowhere.invalid", "127.0.0.1:1"])
+def test_stopped_server_of_compose_gets_one_line(site: Site, host: str) -> None:
+    def says(**env: str) -> list[str]:
+        closed = dict.fromkeys(site.addresses, "127.0.0.1:1")
+        env = closed | site.env | env | {"SAMTAL_INSTALLATION": "compose"}
+        return in_process.samtal(["doctor"], site.home, env, ok=False).stdout.splitlines()
+
+    database = {"SAMTAL_DATABASE_URL": f"postgresql://samtal@{host}/{{service}}"}
+    broker = {"SAMTAL_AMQP_URI": f"amqp://{host}/"}
+    start = "Run: docker compose up --detach"
+    assert says(**database) == [f"not ok  database  PostgreSQL is not running. {start} postgres"]
+    assert says(**broker)[0] == f"not ok  broker  RabbitMQ is not running. {start} rabbitmq"
+    assert says(**database, **broker) == [f"not ok  services  Samtal is stopped. {start}"]

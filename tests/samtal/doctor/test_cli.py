@@ -67,7 +67,7 @@ def says(running: Running, name: str, **env: str) -> str:
     own = ("SAMTAL_OIDC", "SAMTAL_PUBLIC", "REQUESTS_CA")
     shared = {key: value for key, value in running.env.items() if not key.startswith(own)}
     home = Path(running.env["SAMTAL_HOME"])
-    output = in_process.samtal(["doctor"], home, shared | env, ok=False).stdout
+    output = in_process.samtal(["doctor", "--all"], home, shared | env, ok=False).stdout
     return next(line for line in output.splitlines() if f"  {name:<{NAME_WIDTH}}  " in line)
 
 
@@ -89,7 +89,7 @@ def test_unused_folder_gets_one_line(tmp_path: Path) -> None:
 
 @pytest.mark.long
 def test_stopped_installation_is_not_called_new(running: Running) -> None:
-    assert says(running, "campaign live", **nowhere()).endswith("Start it with: samtal run")
+    assert says(running, "services", **nowhere()).endswith("Run: samtal run")
 
 
 @pytest.mark.long

@@ -31,7 +31,9 @@ class Site(NamedTuple):
         """Run `samtal doctor` and return the output line of the named check."""
         url = url or self.server.url("aches_{service}")
         variables = {"SAMTAL_AMQP_URI": NOBODY, "SAMTAL_DATABASE_URL": url}
-        output = in_process.samtal(["doctor"], self.home, variables, ok=False).stdout.splitlines()
+        output = in_process.samtal(
+            ["doctor", "--all"], self.home, variables, ok=False
+        ).stdout.splitlines()
         return next(line for line in output if f"  {what:<{NAME_WIDTH}}  " in line)
 
 
@@ -131,7 +133,9 @@ def test_database_clock_skew_is_reported(site: Site, monkeypatch: pytest.MonkeyP
 def test_service_clock_skew_is_reported(running: Running, monkeypatch: pytest.MonkeyPatch) -> None:
     shift_clock(monkeypatch, 3600)
     output = in_process.operate(running, "doctor", ok=False).stdout
-    assert re.search(r"campaign live +its clock is (359\d|360\d) s behind", output)
+    assert re.search(r"membership live +its clock is (359\d|360\d) s behind", output)
+    assert output.count("its clock is") == 1
+    assert "(also in campaign, training, metrics, mail, access)" in output
 
 
 def test_low_disk_space_is_reported(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:

@@ -20,7 +20,9 @@ def mail_lines(running: Running) -> dict[str, str]:
     """Return the doctor's lines by their word after `mail`."""
     own = ("SAMTAL_SMTP", "SAMTAL_BOUNCE", "SAMTAL_PUBLIC", "SSL_CERT")
     shared = {key: value for key, value in running.env.items() if not key.startswith(own)}
-    output = in_process.samtal(["doctor"], Path(shared["SAMTAL_HOME"]), shared, ok=False).stdout
+    output = in_process.samtal(
+        ["doctor", "--all"], Path(shared["SAMTAL_HOME"]), shared, ok=False
+    ).stdout
     return {line[8:].split()[1]: line for line in output.splitlines() if line[8:13] == "mail "}
 
 

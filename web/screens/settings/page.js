@@ -17,6 +17,7 @@ import { connectionCards } from "./connections.js";
 import { introductionCard } from "./introduction.js";
 import { joiningCard } from "./joining.js";
 import { recipientsCard } from "./recipients.js";
+import { statusCard } from "./status.js";
 import { templatesCard } from "./templates.js";
 import { wordCards } from "./words.js";
 
@@ -146,6 +147,7 @@ const TABS = {
   words: wordCards,
   recipients: recipientsCard,
   connections: connectionCards,
+  status: statusCard,
 };
 const TAB_NAMES = /** @type {(keyof typeof TABS)[]} */ (Object.keys(TABS)).filter(
   (name) => name !== "introduction" || programme.obligations.digital_introduction,

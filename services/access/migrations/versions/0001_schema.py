@@ -70,6 +70,12 @@ def upgrade() -> None:
         sa.Column("logo", sa.Text),
     )
     op.create_table(
+        "status_report",
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("checked_at", INSTANT, nullable=False),
+        sa.Column("report", sa.JSON, nullable=False),
+    )
+    op.create_table(
         "post",
         sa.Column("assignment_id", sa.Uuid, primary_key=True),
         sa.Column("member_id", sa.Uuid, nullable=False),

@@ -1,0 +1,45 @@
+"""The commands that end an outage, which depend on how Samtal is installed."""
+
+import os
+import re
+
+from infra.config import SERVICES
+
+SERVERS = {"postgres": "PostgreSQL", "rabbitmq": "RabbitMQ"}
+"""The program in each of Compose's server containers."""
+
+STOPPED = re.compile(
+    "translate host name|gaierror|NameResolution|Connection ?[Rr]efused|No route"
+    "|shutting down|starting up"
+)
+"""In Compose, a stopped container has no host name."""
+
+HANGING = re.compile("timeout expired|timed out|Timeout")
+
+
+def is_compose() -> bool:
+    return os.environ.get("SAMTAL_INSTALLATION") == "compose"
+
+
+def start_command(*names: str) -> str:
+    """Return the command that starts these services or containers, or all if none is named."""
+    if is_compose():
+        words = ["docker compose up --detach", *names]
+    elif "KUBERNETES_SERVICE_HOST" in os.environ:
+        words = ["kubectl --namespace samtal rollout restart deployment", *names]
+    elif names == ("watch",):
+        words = ["samtal watch"]
+    else:
+        words = ["samtal run", *([] if names == SERVICES else names)]
+    return " ".join(words)
+
+
+def explain_outage(container: str, error: Exception) -> str | None:
+    """Return the cause and the remedy, if this server of Compose is stopped or hangs."""
+    if not is_compose():
+        return None
+    if STOPPED.search(repr(error)):
+        return f"{SERVERS[container]} is not running. Run: {start_command(container)}"
+    if HANGING.search(repr(error)):
+        return f"{SERVERS[container]} does not answer. Run: docker compose restart {container}"
+    return None

@@ -1,0 +1,70 @@
+"""Keeps a folder supplied with one backup a night, and deletes the old ones."""
+
+import shutil
+from contextlib import suppress
+from datetime import UTC, datetime, time, timedelta
+from pathlib import Path
+
+import click
+import structlog
+
+from infra import clock
+from infra.config import Config
+from samtal.backup.take import FILE_NAME, take
+
+log = structlog.get_logger(__name__)
+
+BACKUP_TIME = time(3)
+RETENTION = timedelta(days=30)
+"""Erased members stay in old backups."""
+
+MIN_BACKUPS = 3
+"""So many stay at any age: after a long stop or a lost disk, the old ones may be all there is."""
+
+RESERVE_MB = 100
+
+
+def back_up_if_due(settings: Config, folder: Path) -> None:
+    """Take a backup unless there is one since last night. Raises ClickException with the remedy."""
+    try:
+        backups = _list_backups(folder)
+        for taken_at, path in backups[:-MIN_BACKUPS]:
+            if taken_at < clock.now() - RETENTION:
+                path.unlink()
+        if backups and backups[-1][0] >= _last_night():
+            return
+        _check_room(folder, backups[-1][1].stat().st_size if backups else 0)
+        path, _ = take(settings, folder)
+        # The file is encrypted, and the folder's owner must be able to copy it elsewhere.
+        path.chmod(0o644)
+    except OSError as error:
+        raise click.ClickException(
+            f"The backup folder {folder} cannot be used ({error.strerror}): create it, and let "
+            "the watcher's user write to it."
+        ) from error
+    log.info("backup_taken", file=path.name)
+
+
+def _list_backups(folder: Path) -> list[tuple[datetime, Path]]:
+    """Return the files that are named by their time, the oldest first."""
+    backups = []
+    for path in folder.iterdir():
+        with suppress(ValueError):
+            backups.append((datetime.strptime(path.name, FILE_NAME).replace(tzinfo=UTC), path))
+    # A file from a wrong clock must not pass for tonight's.
+    return sorted(backup for backup in backups if backup[0] <= clock.now())
+
+
+def _last_night() -> datetime:
+    today = datetime.combine(clock.today(), BACKUP_TIME, clock.TIME_ZONE)
+    return today if today <= clock.now() else today - timedelta(days=1)
+
+
+def _check_room(folder: Path, last_bytes: int) -> None:
+    """Refuse before the disk is full, since the database may be on it too."""
+    free_mb, needed_mb = shutil.disk_usage(folder).free // 10**6, last_bytes * 2 // 10**6
+    if free_mb < needed_mb + RESERVE_MB:
+        raise click.ClickException(
+            f"The disk of the backup folder has {free_mb} MB free, and a backup needs "
+            f"{needed_mb + RESERVE_MB} MB: free some space, or move the folder to a larger disk."
+        )

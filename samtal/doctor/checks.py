@@ -1,0 +1,158 @@
+"""Runs the checks in the order of cause and effect, and stops where a failure would spread."""
+
+from collections.abc import Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from datetime import datetime, timedelta
+from email.utils import parsedate_to_datetime
+
+import click
+
+from infra import clock
+from infra.config import SERVICES, Config
+from infra.observability.remedies import is_compose, start_command
+from samtal.backup import last_backup
+from samtal.client import Client
+from samtal.doctor import (
+    broker,
+    data_key,
+    database,
+    first_start,
+    key_location,
+    mail,
+    programme,
+    webhooks,
+)
+from samtal.doctor.finding import Finding, about, check
+from samtal.doctor.gateway import certificate_findings, check_gateway
+from samtal.doctor.machine import check_clock, check_disk
+from samtal.doctor.sign_in import check_address, check_chair, check_matching, check_provider
+
+SCOPES = ("metrics:read", "events:read", "ops", "access:settings")
+
+RECENT = timedelta(hours=1)
+MAX_LETTERS = 500
+MAX_LAG_SECONDS = 10.0
+
+
+class Examination:
+    """One run of the checks. With `everything`, no failure keeps a later check from running."""
+
+    def __init__(self, settings: Config, *, everything: bool = False) -> None:
+        self.settings, self.everything = settings, everything
+        self.client = Client(settings, SCOPES)
+        # Looking up the name of a stopped container can take seconds.
+        with ThreadPoolExecutor(len(SERVICES)) as pool:
+            answers = zip(SERVICES, pool.map(self.client.is_up, SERVICES), strict=True)
+        self.running = [service for service, is_up in answers if is_up]
+        self.is_running = False
+        """Whether `check_essentials` found that the servers and all services work."""
+
+    def check_essentials(self) -> list[Finding]:
+        """Check what is cheap enough to check every few seconds."""
+        settings = self.settings
+        stored = database.connection_finding(settings)
+        connected = broker.connection_finding(settings)
+        if not self.running:
+            if is_compose() and not stored.ok and not connected.ok:
+                return [Finding(False, "services", f"Samtal is stopped. Run: {start_command()}")]
+            if stored.ok and connected.ok and (unstarted := first_start.finding(settings)):
+                return [unstarted]
+        data = [stored]
+        if self._allows(data):
+            data += [*database.schema_findings(settings), data_key.finding(settings)]
+        findings = [*about("database", data), *about("broker", [connected])]
+        if self._allows(data):
+            findings += self._check_services()
+        self.is_running = all(finding.ok for finding in findings)
+        if self._allows(data) and "membership" in self.running:
+            findings.append(last_backup.finding(settings))
+        return findings + about("certificate", certificate_findings(settings))
+
+    def check_details(self) -> Iterator[Finding]:
+        """Check the rest, after `check_essentials`. This also logs in to the mail server."""
+        settings, client, running = self.settings, self.client, self.running
+        if not (self.is_running or self.everything):
+            return
+        if settings.embedded:
+            yield from about("database", [check("disk", check_disk, settings.home)])
+            yield from key_location.findings(settings)
+        else:
+            yield from about("broker", broker.findings(settings))
+            for service in SERVICES:
+                yield from database.findings(settings, service)
+        for service in running:
+            yield check(f"{service} live", _check_live, client, service)
+        yield from programme.findings(client, running)
+        yield from self._check_sign_in()
+        for service in running:
+            yield from _event_findings(client, service)
+        if "mail" in running:
+            yield from about("mail", mail.findings(client))
+        yield from webhooks.findings(settings)
+
+    def _allows(self, findings: Sequence[Finding]) -> bool:
+        return self.everything or all(finding.ok for finding in findings)
+
+    def _check_services(self) -> Iterator[Finding]:
+        if stopped := [service for service in SERVICES if service not in self.running]:
+            command = start_command(*(SERVICES if self.settings.embedded else stopped))
+            text = f"stopped, or still starting: {', '.join(stopped)}. Run: {command}"
+            yield Finding(False, "services", text)
+        for service in self.running:
+            yield check(f"{service} ready", _check_ready, self.client, service)
+
+    def _check_sign_in(self) -> Iterator[Finding]:
+        if "access" in self.running:
+            yield check("gateway", check_gateway, self.settings, self.running)
+            yield check("public address", check_address, self.client)
+            yield check("sign-in provider", check_provider, self.client)
+        # These two only inform, and the second reads the whole register.
+        if self.everything and "access" in self.running:
+            yield check("leadership", check_chair, self.client)
+        if self.everything and "membership" in self.running:
+            yield check("account matching", check_matching, self.client)
+
+
+def _check_live(client: Client, service: str) -> str:
+    def read_clock() -> datetime | None:
+        date = client.date(service)
+        return parsedate_to_datetime(date) if date else None
+
+    return f"answers at {client.address(service)}, {check_clock(read_clock)}"
+
+
+def _check_ready(client: Client, service: str) -> str:
+    return f"knows {client.get_once(service, '/health/ready')['units']} units"
+
+
+def _event_findings(client: Client, service: str) -> Iterator[Finding]:
+    try:
+        report = client.get_once(service, "/freshness")
+        recent = _count_recent_letters(client, service) if report["kept"] else 0
+    except click.ClickException as error:
+        yield Finding(False, f"{service} events", error.message)
+        return
+    for source in report["sources"] if service == "metrics" else ():
+        seconds = source["behind_seconds"] or 0
+        text = f"metrics is {source['behind_events']} events and {seconds:.1f} s behind"
+        if seconds > MAX_LAG_SECONDS:
+            text += ". Wait a little. If the lag stays, read the log of metrics"
+        yield Finding(seconds <= MAX_LAG_SECONDS, f"lag from {source['source']}", text)
+    stopped = report["set_aside"]
+    text = "none"
+    if report["kept"]:
+        text = f"{report['kept']}, of which {stopped} are not retried automatically"
+    if recent:
+        text += f". {recent}{' or more' if recent == MAX_LETTERS else ''} are from the last hour"
+    if stopped or recent:
+        text += f". List them with: samtal dead-letters list --subscription {service}"
+    yield Finding(not (stopped or recent), f"{service} dead letters", text)
+    for event in report["returned"]:
+        text = f"{event['count']} {event['name']}, the last at {event['returned_at'][:19]}Z"
+        yield Finding(True, f"{service} unroutable", f"{text}. No queue is bound to them")
+
+
+def _count_recent_letters(client: Client, service: str) -> int:
+    since = clock.now() - RECENT
+    letters = client.get_once(service, f"/dead-letters?limit={MAX_LETTERS}")["items"]
+    return sum(datetime.fromisoformat(each["first_failed_at"]) > since for each in letters)

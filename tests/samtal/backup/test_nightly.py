@@ -1,0 +1,85 @@
+"""When the watcher takes a backup, which ones it keeps, and what a full disk gives."""
+
+import shutil
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from types import SimpleNamespace
+
+import click
+import pytest
+
+from infra import clock, config
+from infra.config import SERVICES, Config
+from samtal.backup import last_backup
+from samtal.backup.nightly import back_up_if_due
+from samtal.backup.take import FILE_NAME
+from tests.support.databases import new_database
+
+
+@pytest.fixture
+def settings(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> Config:
+    monkeypatch.setenv("SAMTAL_HOME", str(tmp_path_factory.mktemp("home")))
+    settings = config.load(decrypts=True)
+    for service in SERVICES:
+        new_database(settings.database(service), service).close()
+    return settings
+
+
+def old_backup(folder: Path, days: int) -> Path:
+    path = folder / (clock.now() - timedelta(days=days)).strftime(FILE_NAME)
+    path.write_bytes(b"old")
+    return path
+
+
+def test_backup_is_taken_at_first_and_then_nightly(
+    settings: Config, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def count_at(day: int, hour: int) -> int:
+        now = datetime(2026, 3, day, hour, tzinfo=clock.TIME_ZONE).astimezone(UTC)
+        monkeypatch.setattr(clock, "now", lambda: now)
+        back_up_if_due(settings, tmp_path)
+        return len(list(tmp_path.iterdir()))
+
+    moments = [(10, 14), (10, 23), (11, 2), (11, 3), (11, 20), (14, 12)]
+    assert [count_at(*moment) for moment in moments] == [1, 1, 1, 2, 2, 3]
+    assert last_backup.finding(settings).time == clock.now()
+    assert {path.stat().st_mode & 0o777 for path in tmp_path.iterdir()} == {0o644}
+
+
+def test_only_own_backups_past_retention_are_deleted(settings: Config, tmp_path: Path) -> None:
+    expired = old_backup(tmp_path, 31)
+    others = {old_backup(tmp_path, days) for days in (0, 1, 2, 29)}
+    others.add(old_backup(tmp_path, 400).rename(tmp_path / "samtal-before-upgrade.backup"))
+    back_up_if_due(settings, tmp_path)
+    assert not expired.exists()
+    assert set(tmp_path.iterdir()) == others
+
+
+def test_last_backups_survive_a_long_stop(settings: Config, tmp_path: Path) -> None:
+    last = old_backup(tmp_path, 90)
+    back_up_if_due(settings, tmp_path)
+    back_up_if_due(settings, tmp_path)
+    assert last.exists()
+
+
+def test_backup_from_the_future_does_not_count(settings: Config, tmp_path: Path) -> None:
+    old_backup(tmp_path, -5)
+    back_up_if_due(settings, tmp_path)
+    assert len(list(tmp_path.iterdir())) == 2
+
+
+def test_nearly_full_disk_is_refused_before_writing(
+    settings: Config, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    last = old_backup(tmp_path, 2)
+    monkeypatch.setattr(shutil, "disk_usage", lambda _: SimpleNamespace(free=40 * 10**6))
+    with pytest.raises(click.ClickException, match="40 MB free, and a backup needs 100 MB: free"):
+        back_up_if_due(settings, tmp_path)
+    assert list(tmp_path.iterdir()) == [last]
+
+
+def test_missing_folder_is_named_with_remedy(settings: Config, tmp_path: Path) -> None:
+    with pytest.raises(
+        click.ClickException, match=r"gone cannot be used \(No such file.*create it"
+    ):
+        back_up_if_due(settings, tmp_path / "gone")

@@ -1,0 +1,37 @@
+"""The doctor names each cause once, with the command for this kind of installation."""
+
+import pytest
+
+from infra.observability.remedies import start_command
+from samtal.doctor.finding import Finding, list_causes
+
+
+def test_consequences_and_repeats_are_left_out() -> None:
+    names = ["broker disk", "campaign publishing", "mail server", "mail waiting"]
+    names += ["campaign database clock", "mail database clock"]
+    findings = [Finding(True, "database", "fine"), *(Finding(False, n, "bad") for n in names)]
+    assert [(cause.name, cause.text) for cause in list_causes(findings)] == [
+        ("broker disk", "bad"),
+        ("mail server", "bad"),
+        ("campaign database clock", "bad (also in mail)"),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("variable", "value", "command"),
+    [
+        ("SAMTAL_INSTALLATION", "compose", "docker compose up --detach mail"),
+        (
+            "KUBERNETES_SERVICE_HOST",
+            "10.0.0.1",
+            "kubectl --namespace samtal rollout restart deployment mail",
+        ),
+        ("SAMTAL_INSTALLATION", "", "samtal run mail"),
+    ],
+)
+def test_start_command_fits_the_installation(
+    monkeypatch: pytest.MonkeyPatch, variable: str, value: str, command: str
+) -> None:
+    monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
+    monkeypatch.setenv(variable, value)
+    assert start_command("mail") == command

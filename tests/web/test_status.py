@@ -1,0 +1,35 @@
+"""The party's chair reads whether the installation is well."""
+
+from playwright.sync_api import Page, expect
+
+from tests.conftest import System
+from tests.web.conftest import check, sign_in
+
+REMEDY = "The disk of the backup folder has 40 MB free, and a backup needs 320 MB: free some space."
+
+
+def test_status_shows_stopped_backup_and_lost_database(page: Page, embedded: System) -> None:
+    parts = [
+        {"name": name, "state": "well", "time": None, "problems": []}
+        for name in ("database", "broker", "services", "mail", "backup", "certificate")
+    ]
+    parts[4] |= {"state": "failing", "problems": [{"check": "nightly backup", "text": REMEDY}]}
+    parts[5] |= {"time": "2031-03-03T12:00:00Z"}
+    assert embedded.call("PUT", "access", "/status", {"parts": parts}).ok
+    sign_in(page, embedded, unit="SE")
+    page.goto("/settings")
+    page.get_by_role("link", name="Status").click()
+    lines = page.locator(".rows").get_by_role("listitem")
+    expect(page.get_by_text("Något behöver åtgärdas.")).to_be_visible()
+    expect(lines.filter(has_text="Problem")).to_contain_text([REMEDY])
+    expect(lines.filter(has_text="Certifikat")).to_contain_text("Giltigt till 3 mars 2031")
+    check(page)
+
+    assert embedded.call("PUT", "access", "/status", {"parts": parts[:4]}).ok
+    page.reload()
+    expect(page.get_by_text("Allt fungerar.")).to_be_visible()
+
+    page.route("**/access/status", lambda route: route.fulfill(status=503, json={"status": 503}))
+    page.reload()
+    expect(lines.filter(has_text="Problem")).to_contain_text(["Databas"])
+    page.unroute("**/access/status")

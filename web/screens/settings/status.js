@@ -1,0 +1,80 @@
+/** Whether the installation is well, as the watcher last reported. */
+
+import { get } from "../../api/client.js";
+import { send, Unreachable } from "../../api/requests.js";
+import { html, nothing } from "../../parts/html.js";
+import { card, rows, tag } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { t } from "../../texts/app/index.js";
+import { formatDay, formatInstant } from "../../texts/formats.js";
+
+/** @typedef {Access["InstallationStatus"]} Status */
+/** @typedef {Access["PartStatus"]} PartStatus */
+
+const INTERVAL_MS = 15_000;
+const COLOURS = /** @type {const} */ ({ well: "success", failing: "danger", unused: "neutral", unknown: "neutral" });
+
+/** The report is in the database. If access answers but cannot read it, the database is the problem. */
+async function readStatus() {
+  try {
+    return await get("/access/status");
+  } catch (error) {
+    if (!(error instanceof Unreachable)) throw error;
+    await send("/access/health/live");
+    /** @type {Status} */
+    const status = {
+      watcher: "running",
+      checked_at: null,
+      parts: [{ name: "database", state: "failing", time: null, problems: [] }],
+    };
+    return status;
+  }
+}
+
+/** @param {PartStatus} status */
+function describe({ name, state, time }, isDemo = false) {
+  if (state === "failing") return t(`status.${name}.failing`);
+  if (state === "unused") {
+    if (name === "database" || name === "services") return null;
+    return isDemo && name === "backup" ? t("status.backup.demo") : t(`status.${name}.unused`);
+  }
+  if (name === "backup" && time) return t("status.backup.last", { time: formatInstant(time) });
+  if (name === "certificate" && time) return t("status.certificate.until", { day: formatDay(time) });
+  return t(`status.${name}.well`);
+}
+
+/** @param {PartStatus} status */
+const remedies = ({ problems }) =>
+  problems.map(
+    ({ check, text }) => html`<span class="remedy">${t("status.for_operator")} <code lang="en">${check}: ${text}</code></span>`,
+  );
+
+/** @param {Status} status */
+function summary({ watcher, parts }) {
+  const isFailing = parts.some(({ state }) => state === "failing");
+  const key = watcher === "running" ? (isFailing ? "failing" : "well") : watcher;
+  const colour = { well: "success", failing: "danger", silent: "warning", demo: "info" }[key];
+  return html`<p class="ds-alert" data-color=${colour} role="status">${t(`status.summary.${key}`)}</p>`;
+}
+
+/** @param {Status} status */
+const view = (status) =>
+  card(
+    { title: t("settings.tab.status") },
+    html`${summary(status)}
+      ${rows(
+        status.parts.map((each) => ({
+          title: t(`status.${each.name}`),
+          about: each.state === "unknown" ? null : html`${describe(each, status.watcher === "demo")}${remedies(each)}`,
+          end: tag(t(`status.state.${each.state}`), COLOURS[each.state]),
+        })),
+      )}
+      ${status.checked_at ? html`<p class="soft">${t("status.checked_at", { time: formatInstant(status.checked_at) })}</p>` : nothing}
+      ${status.watcher === "demo" ? nothing : html`<p class="soft">${t("status.monitor")} <code>${location.origin}/health</code></p>`}`,
+  );
+
+export function statusCard() {
+  const status = load(readStatus);
+  setInterval(() => document.hidden || status.reload(), INTERVAL_MS);
+  return () => part(status, view);
+}

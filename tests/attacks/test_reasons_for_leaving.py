@@ -26,7 +26,7 @@ PEERS = [str(code) for code in (*range(1282, 1288), *range(1290, 1294))]
 """Branches without members are in no peer group, so these get one each."""
 
 CHAIR = scopes_of(["chair"])
-CHANGING_FIELDS = ("taken_at", "current", "lagging", "behind_seconds")
+CHANGING_FIELDS = ("taken_at", "current", "behind_seconds")
 
 
 @pytest.fixture(scope="module")

@@ -13,12 +13,14 @@ import pytest
 import requests
 
 from infra.config import SERVICES
+from services.membership.organisation.commitments import has_changes
 from tests.conftest import System, real_environment
 from tests.contract.conftest import TIMERS
 from tests.e2e import scripted
 from tests.samtal import in_process
 from tests.servers import free_ports
 from tests.support import fork_server
+from tests.support.answer_links import database_of
 from tests.support.databases import copy_empty_file
 from tests.support.process import Running, eventually
 
@@ -60,15 +62,24 @@ def register_members(system: System, count: int) -> None:
 
 
 def boards(system: System) -> dict[str, Any]:
-    """Return the goals of the party, a district and the branches with reports.
+    """Return the goals of the party, a district and the branches with reports."""
+    return {
+        unit: system.call("GET", "metrics", f"/goals?unit={unit}&year={YEAR}").json()["goals"]
+        for unit in ("SE", "skane", *UNITS)
+    }
 
-    Commitments are left out, since a job judges them some time after the reports.
-    """
-    result = {}
-    for unit in ("SE", "skane", *UNITS):
-        goals = system.call("GET", "metrics", f"/goals?unit={unit}&year={YEAR}").json()["goals"]
-        result[unit] = [goal for goal in goals if goal["counts"] != "commitments"]
-    return result
+
+def settle_commitments(system: System) -> None:
+    """Also wait for the job that judges commitments some time after the reports."""
+    system.settle()
+    database = database_of(system.running["membership"], "membership")
+
+    def is_judged() -> bool:
+        with database.read_only() as session:
+            return not has_changes(session)
+
+    eventually(is_judged, "the commitments are judged")
+    system.settle()
 
 
 def conversations(system: System) -> int:
@@ -134,7 +145,7 @@ def watched(system: System) -> Iterator[list[tuple[int, Any]]]:
 def test_rebuild_command_reproduces_same_goal_values(real: System) -> None:
     load(real, 1)
     register_members(real, 5)
-    real.settle()
+    settle_commitments(real)
     before, published, counted = boards(real), heads(real), counted_heads(real)
     output = in_process.operate(real.running["metrics"], "rebuild").stdout
     match = re.search(r"Rebuilt from (\d+) events\.", output)
@@ -199,7 +210,7 @@ def test_counters_are_unchanged_when_rebuild_is_killed(
     system, running, ports = mortal
     load(system, 1)
     register_members(system, 5)
-    system.settle()
+    settle_commitments(system)
     before = boards(system)
     begun = begin(running)
     eventually(

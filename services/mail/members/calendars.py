@@ -2,15 +2,17 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from datetime import date, timedelta
 from typing import Annotated
 
 from infra import clock
+from infra.correspondence.languages import DEFAULT_LANGUAGE
 from infra.correspondence.occasions import HISTORY_PERIOD, OccasionDetails, OwnActivitiesRequest
 from infra.formats import ical
 from infra.texts import TEXTS
 from infra.validation.fields import Text
 from services.mail.lookups import Lookups
+from services.mail.texts.contents import calendar_entry
+from services.mail.texts.phrases import PHRASES
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -28,21 +30,10 @@ def fetch_own_occasions(lookups: Lookups, request: OwnActivitiesRequest) -> list
 
 
 def render_own_calendar(occasions: Iterable[OccasionDetails]) -> bytes:
-    entries = tuple(_calendar_entry(each, each.starts_on) for each in occasions if each.starts_on)
+    entries = tuple(filter(None, map(_calendar_entry, occasions)))
     return ical.render("own", TEXTS["calendars"]["own"], clock.today(), entries)
 
 
-def _calendar_entry(occasion: OccasionDetails, day: date) -> ical.Occasion:
-    starts, ends = day, day + timedelta(days=1)
-    if occasion.starts_at and occasion.ends_at:
-        starts, ends = ical.period(occasion.starts_at, occasion.ends_at)
-    return ical.Occasion(
-        uid=occasion.uid,
-        title=occasion.title,
-        starts=starts,
-        ends=ends,
-        sequence=occasion.version,
-        cancelled=occasion.is_cancelled,
-        about="\n\n".join(filter(None, [occasion.link, occasion.description])) or None,
-        place=occasion.place,
-    )
+def _calendar_entry(occasion: OccasionDetails) -> ical.Occasion | None:
+    details = "\n\n".join(filter(None, [occasion.link, occasion.description]))
+    return calendar_entry(occasion, details or None, PHRASES[DEFAULT_LANGUAGE])

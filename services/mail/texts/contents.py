@@ -290,7 +290,7 @@ def is_outdated(kind: str, occasion: OccasionDetails) -> bool:
 
 
 def calendar_entry(
-    occasion: OccasionDetails, details: str, phrases: Phrases
+    occasion: OccasionDetails, details: str | None, phrases: Phrases
 ) -> ical.Occasion | None:
     """Return the occasion's calendar entry, or None for a course that is always open."""
     if occasion.starts_on is None:

@@ -192,7 +192,7 @@ class Chunk:
         for row in rows:
             self.session.expunge(row)
         results = self._apply_as_previewed(rows, contents)
-        totals, changes, found = self._details["findings"], [], []
+        totals, changes, relinked = self._details["findings"], [], []
         for row, before, result in zip(rows, contents, results, strict=True):
             member_id = result.member_id or row.member_id
             content = _with_result(before, result)
@@ -201,8 +201,8 @@ class Chunk:
                 add_row(totals, findings_of(content))
                 changes.append({"id": row.id, **self._columns(content, result.status, member_id)})
             elif member_id != row.member_id:
-                found.append({"id": row.id, "member_id": member_id})
-        update_all(self.session, ImportRow, found, "member_id")
+                relinked.append({"id": row.id, "member_id": member_id})
+        update_all(self.session, ImportRow, relinked, "member_id")
         update_all(
             self.session, ImportRow, changes, "status", "member_id", "content", "finding_ids"
         )

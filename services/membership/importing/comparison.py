@@ -88,11 +88,11 @@ class Comparison:
         was_missing = Member.missing_since.is_not(None)
         marks: list[tuple[ColumnElement[bool], dict[str, Any]]] = []
         if "paid_until" in fields:
-            taken = exists().where(
+            is_in_file = exists().where(
                 ImportRow.member_id == Member.id, _rows_of(upload), ImportRow.status != "rejected"
             )
             has_gap = Member.member_number_mark.is_(None) | Member.paid_until.is_(None)
-            marks.append((Member.filed_on.is_(None) & has_gap & taken, {"filed_on": today}))
+            marks.append((Member.filed_on.is_(None) & has_gap & is_in_file, {"filed_on": today}))
         if "paid_until" in fields or upload.is_complete:
             marks.append((is_reached & was_missing & ~_is_absent(upload), {"missing_since": None}))
         if upload.is_complete:

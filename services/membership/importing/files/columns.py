@@ -85,8 +85,8 @@ def _guess(header: str, known: Mapping[str, str]) -> tuple[int, str] | None:
         field = known[match[0]]
         is_vague = field == "posts" and (match[0] != bare or not bare[4:])
         return None if is_vague else (102 - round(match[1]), field)
-    found = (len(text) >= MIN_ABBREVIATION and expand(header, known)) or _field_in(header, known)
-    return (100, found) if found else None
+    guess = (len(text) >= MIN_ABBREVIATION and expand(header, known)) or _field_in(header, known)
+    return (100, guess) if guess else None
 
 
 def _field_in(header: str, known: Mapping[str, str]) -> str | None:

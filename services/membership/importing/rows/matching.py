@@ -70,8 +70,8 @@ def find_members(
         if member and reaches(member.unit):
             members.append(member)
         else:
-            found = matches.of(indexes) or renamed.get(indexes[FORMER_IDENTITY], [])
-            visible = [(name, m) for name, m in found if reaches(m.unit)]
+            candidates = matches.of(indexes) or renamed.get(indexes[FORMER_IDENTITY], [])
+            visible = [(name, m) for name, m in candidates if reaches(m.unit)]
             members.append(_choose(tree, row, visible))
     unmatched = [n for n, each in enumerate(members) if each is None]
     for first in find_awaiting(session, [people[n] for n in unmatched]):

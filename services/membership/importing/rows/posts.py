@@ -116,11 +116,11 @@ class RowPosts:
     def _with_free_title(self, request: AssignmentRequest, title: str) -> AssignmentRequest:
         """Number the title if it is taken, since each has only one holder in a unit."""
         query = select(Assignment.post).filter_by(unit=request.unit, ended_on=None)
-        taken = set(self.session.scalars(query))
+        held_posts = set(self.session.scalars(query))
         sphere = "public" if WORDS["public_office"].search(title) else "party"
         titles = (title if number == 1 else f"{title} {number}" for number in count(1))
         requests = (replace(request, title=each, sphere=sphere) for each in titles)
-        return next(each for each in requests if post_of(each) not in taken)
+        return next(each for each in requests if post_of(each) not in held_posts)
 
 
 def _name_of(role: str) -> str:

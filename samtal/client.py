@@ -198,17 +198,12 @@ class Client:
         **options: Any,
     ) -> requests.Response:
         if time.monotonic() >= self._renew_at:
-            self._token = self._new_token()
+            self._token = sign_token(self.settings, self._scopes, self._caller)
             self._renew_at = time.monotonic() + TOKEN_LIFE_SECONDS / 2
         headers = {"Authorization": f"Bearer {self._token}", "Content-Type": "application/json"}
         headers |= more_headers or {}
         url = self.settings.url(service) + path
         return self._session().request(method, url, headers=headers, timeout=timeout, **options)
-
-    def _new_token(self) -> str:
-        if not self.settings.secrets.can_sign and self._caller.startswith("service:"):
-            return Tokens(self.settings.secrets).for_service(self._caller.removeprefix("service:"))
-        return sign_token(self.settings, self._scopes, self._caller)
 
     def _session(self) -> requests.Session:
         session: requests.Session | None = getattr(self._local, "session", None)

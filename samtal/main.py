@@ -50,7 +50,6 @@ MODULES = {
     "import": "importing.cli",
     "restore": "backup.restore",
     "training": "open_obligations",
-    "webhook": "webhook.cli",
 }
 """Maps command names to module names, where the two differ."""
 
@@ -83,7 +82,7 @@ def main() -> None:
     # Run the garbage collector less often, since reference counting frees nearly everything. At the
     # default threshold, it took 14 % of startup time and 33 % of event counting time.
     gc.set_threshold(50_000, 20, 20)
-    if sys.argv[1:2] == ["run"] or sys.argv[1:3] == ["webhook", "run"]:
+    if sys.argv[1:2] == ["run"]:
         # Libraries warn while they are imported. The log takes these records once it is set up.
         logging.captureWarnings(True)
         logging.getLogger().addHandler(BufferingHandler(capacity=1000))

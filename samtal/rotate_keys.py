@@ -1,17 +1,16 @@
 import click
 from cryptography.fernet import InvalidToken
 from sqlalchemy import inspect, select
-from sqlalchemy.exc import SQLAlchemyError
 
 from infra import config
 from infra.config import Config
 from infra.database import Database
 from infra.errors import Unavailable
 from infra.security.encryption import Cipher
-from samtal.migrate import first_line, open_database
+from infra.security.secrets import derive_webhook_keys
+from samtal.migrate import open_database
 from samtal.terminal import progress
-from samtal.webhook import store
-from samtal.webhook.store import Webhook
+from services.access.webhooks.models import Webhook
 from services.campaign.consultations.ballots import BallotBox, rotate_sums
 from services.membership.privacy.key_rotation import count_encrypted_rows, rotate_rows
 
@@ -21,7 +20,7 @@ def command() -> None:
     """Encrypt personal data, ballots and webhook secrets with the first key of SAMTAL_DATA_KEY.
 
     \b
-    1. Set SAMTAL_DATA_KEY=new,old for membership, campaign and `samtal webhook run`. Restart them.
+    1. Set SAMTAL_DATA_KEY=new,old and restart membership, campaign and access.
     2. Run this command with the same keys. The services keep running.
     3. Remove the old key.
 
@@ -38,7 +37,7 @@ def command() -> None:
             "SAMTAL_DATA_KEY, then run this command again."
         )
     count += _rotate_ballots(settings, cipher)
-    count += _rotate_webhooks(settings, cipher)
+    count += _rotate_webhooks(settings)
     click.echo(f"{count} values encrypted again. All use the first key: remove the others.")
 
 
@@ -69,25 +68,21 @@ def _rotate_ballots(settings: Config, cipher: Cipher) -> int:
             raise click.ClickException(f"{error} Do not remove any key.") from error
 
 
-def _rotate_webhooks(settings: Config, cipher: Cipher) -> int:
+def _rotate_webhooks(settings: Config) -> int:
     """Re-encrypt the webhook secrets in one transaction and return how many changed."""
     count, unreadable = 0, []
-    try:
-        if not store.exists(settings):
+    cipher = Cipher(derive_webhook_keys(settings.secrets.data_keys))
+    with open_database(settings, "access") as database, database.transaction() as session:
+        if not inspect(session.connection()).has_table(Webhook.__tablename__):
             return 0
-        with store.open_database(settings).transaction() as session:
-            for webhook in session.scalars(select(Webhook).with_for_update()):
-                try:
-                    secret = cipher.rotate(webhook.secret)
-                except InvalidToken:
-                    unreadable.append(webhook.name)
-                else:
-                    count += secret != webhook.secret
-                    webhook.secret = secret
-    except SQLAlchemyError as error:
-        raise click.ClickException(
-            f"webhooks: {first_line(error)}. If there are webhooks, do not remove any key."
-        ) from error
+        for webhook in session.scalars(select(Webhook).with_for_update()):
+            try:
+                secret = cipher.rotate(webhook.secret)
+            except InvalidToken:
+                unreadable.append(webhook.name)
+            else:
+                count += secret != webhook.secret
+                webhook.secret = secret
     if unreadable:
         raise click.ClickException(
             f"No key decrypts the secrets of these webhooks: {', '.join(unreadable)}. Do not "

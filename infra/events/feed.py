@@ -23,16 +23,25 @@ END_OF_FEED = 2**53 - 1
 class Feed(Protocol):
     """One producer's events in order of position."""
 
-    def read(self, after: int, limit: int, names: Collection[str] | None = None) -> Page:
-        """Read a page like `feed_table.read`. Raises OSError if the service is unreachable."""
+    def read(
+        self, after: int, limit: int, names: Collection[str] | None = None, epoch: str | None = None
+    ) -> Page:
+        """Read a page like `feed_table.read`. Raises OSError if the service is unreachable.
+
+        With the `epoch` of position `after`, no event is missed after a restore.
+        """
 
 
 @dataclass(frozen=True)
 class LocalFeed:
     database: Database
 
-    def read(self, after: int, limit: int, names: Collection[str] | None = None) -> Page:
+    def read(
+        self, after: int, limit: int, names: Collection[str] | None = None, epoch: str | None = None
+    ) -> Page:
         with self.database.read_only() as session:
+            if epoch is not None:
+                after = feed_table.in_new_epoch(session, after, epoch)
             return feed_table.read(session, after, limit, names)
 
 
@@ -45,9 +54,12 @@ class RemoteFeed:
         self._token = token
         self._http = requests.Session()
 
-    def read(self, after: int, limit: int, names: Collection[str] | None = None) -> Page:
+    def read(
+        self, after: int, limit: int, names: Collection[str] | None = None, epoch: str | None = None
+    ) -> Page:
         query = {
             "after": after,
+            "epoch": epoch,
             "limit": limit,
             "names": None if names is None else ",".join(sorted(names)),
         }

@@ -10,6 +10,7 @@ from eventlet.support.greenlets import GreenletExit
 from nameko.exceptions import ContainerBeingKilled
 from nameko.extensions import Entrypoint, SharedExtension
 
+from infra.config import SERVICES
 from infra.events import local_bus
 from infra.events.event import data_class_of
 from infra.events.feed import Feed, RemoteFeed
@@ -68,7 +69,7 @@ class SubscriptionRunner(SharedExtension):
         self.subscription.retry(letters)
 
     def feeds(self) -> Mapping[str, Feed]:
-        """The feeds of the services that publish the subscription's events."""
+        """The feeds of all services. In embedded mode, only of those that have started."""
         return local_bus.BUS.feeds if self.resources.settings.embedded else self._remote_feeds()
 
     def _remote_feeds(self) -> dict[str, RemoteFeed]:
@@ -76,7 +77,7 @@ class SubscriptionRunner(SharedExtension):
         token = partial(self.resources.tokens.for_service, service)
         return {
             source: RemoteFeed(settings.url(source), token, outages.feed(service, source))
-            for source in self.subscription.sources
+            for source in SERVICES
         }
 
     def _probe_feeds(self) -> None:

@@ -19,7 +19,6 @@ from infra.config import SERVICES
 from infra.database import migrate
 from infra.security.encryption import Cipher
 from samtal.backup import encryption
-from samtal.webhook import store
 
 MANIFEST = "manifest.json"
 SUBSCRIBERS = "subscribers.json"
@@ -116,7 +115,7 @@ def read_manifest(path: Path, archive: ZipFile) -> Manifest:
     except (LookupError, TypeError, ValueError) as error:
         raise encryption.Damaged(path) from error
     # A restore builds paths and database addresses from these names.
-    if set(manifest.files) - {*SERVICES, store.NAME}:
+    if set(manifest.files) - set(SERVICES):
         raise encryption.Damaged(path)
     if states & {"newer", "obsolete"}:
         raise click.ClickException(

@@ -29,7 +29,6 @@ from infra.events import partitions
 from infra.events.feed_table import FeedHead
 from infra.rabbitmq.publisher import Published
 from samtal.migrate import open_database
-from samtal.webhook import store
 
 BATCH_SIZE = 1000
 
@@ -63,16 +62,10 @@ def load(settings: Config, name: str, archive: ZipFile, member: str) -> None:
         # A plain engine, since the services' engine limits how long a transaction may take.
         engine = create_engine(settings.database(name), poolclass=NullPool, hide_parameters=True)
         with closing(sqlite3.connect(file)) as source, engine.begin() as target:
-            if name == store.NAME:
-                _copy_tables(source, target)
-            else:
-                _copy_service(source, target)
+            _copy_service(source, target)
 
 
 def _migrate(settings: Config, name: str) -> None:
-    if name == store.NAME:
-        store.open_database(settings).close()
-        return
     with open_database(settings, name) as database:
         migrate.upgrade(database.engine, name)
 

@@ -9,7 +9,6 @@ import click
 from sqlalchemy import Connection
 from sqlalchemy.exc import OperationalError
 
-from infra.config import SERVICES
 from infra.database import Database, migrate
 
 TIMEOUT_SECONDS = 60.0
@@ -23,14 +22,13 @@ def open_snapshots(databases: Sequence[Database]) -> Iterator[dict[str, Connecti
     """Yield a connection per database. Writes pause only until all the snapshots have begun."""
     with ExitStack() as stack:
         readers = {each.service: stack.enter_context(each.engine.connect()) for each in databases}
-        # Webhooks publish nothing, so their database needs no lock.
-        with _lock_all([each for each in databases if each.service in SERVICES]):
+        with _lock_all(databases):
             for reader in readers.values():
                 _begin_snapshot(reader)
         yield readers
 
 
-def _lock_all(databases: list[Database]) -> ExitStack:
+def _lock_all(databases: Sequence[Database]) -> ExitStack:
     """Lock all the databases. If one is busy, release the others and begin with that one."""
     deadline = time.monotonic() + TIMEOUT_SECONDS
     while time.monotonic() < deadline:

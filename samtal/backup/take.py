@@ -21,7 +21,6 @@ from samtal.backup.archive import Manifest
 from samtal.backup.snapshots import open_snapshots
 from samtal.management_api import ManagementApi
 from samtal.migrate import first_line, open_database
-from samtal.webhook import store
 
 FILE_NAME = "samtal-%Y%m%dT%H%M%SZ.backup"
 
@@ -29,7 +28,7 @@ FILE_NAME = "samtal-%Y%m%dT%H%M%SZ.backup"
 @click.command("backup")
 @click.argument("path", type=click.Path(path_type=Path, readable=False))
 def command(path: Path) -> None:
-    """Save the databases, subscribers and webhooks in one file, while the services run.
+    """Save the databases and subscribers in one file, while the services run.
 
     PATH is a new file, or a folder in which the file is named by the time. The backup is
     encrypted with the data key, and does not contain it.
@@ -78,14 +77,13 @@ def _write(settings: Config, path: Path) -> Manifest:
     if path.exists():
         raise click.ClickException(f"{path} exists already: choose another name.")
     _check_databases(settings)
-    names = [*SERVICES, *([store.NAME] if store.exists(settings) else [])]
     engine = sqlite if settings.embedded else postgres
     cipher = Cipher(settings.secrets.data_keys)
     with archive.create(path, cipher, data_key.location(settings)) as file, ExitStack() as stack:
         if not settings.embedded:
             definitions = subscribers.export(ManagementApi(settings))
             file.writestr(archive.SUBSCRIBERS, json.dumps(definitions, indent=2))
-        databases = [Database(settings.database(name), name) for name in names]
+        databases = [Database(settings.database(name), name) for name in SERVICES]
         for database in databases:
             stack.callback(database.close)
         snapshots = stack.enter_context(open_snapshots(databases))
@@ -96,7 +94,7 @@ def _write(settings: Config, path: Path) -> Manifest:
             revisions={name: migrate.read_revisions(snapshots[name]) for name in SERVICES},
             key_samples=data_key.read_samples(settings, snapshots["membership"]),
             encrypted_token_key=token_key.export(settings),
-            files={name: engine.dump(settings, snapshots[name], name, file) for name in names},
+            files={name: engine.dump(settings, snapshots[name], name, file) for name in SERVICES},
         )
         manifest.write(file)
     return manifest

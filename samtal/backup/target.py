@@ -10,9 +10,8 @@ from samtal.backup import postgres, sqlite
 from samtal.client import Client
 from samtal.management_api import ManagementApi
 from samtal.migrate import open_database
-from samtal.webhook import store
 
-DATA_TABLES = {"feed", "outbox", "unit", "webhook"}
+DATA_TABLES = {"feed", "outbox", "unit"}
 """All other data belongs to a unit or begins with an event."""
 
 
@@ -41,12 +40,12 @@ def check(settings: Config, *, replace: bool) -> bool:
 
 def existing_databases(settings: Config) -> list[str]:
     if settings.embedded:
-        return [name for name in (*SERVICES, store.NAME) if sqlite.file_of(settings, name).exists()]
-    return [*SERVICES, *([store.NAME] if store.exists(settings) else [])]
+        return [name for name in SERVICES if sqlite.file_of(settings, name).exists()]
+    return [*SERVICES]
 
 
 def _check_stopped(settings: Config, databases: list[str]) -> None:
-    remedy = "stop all services and `samtal webhook run` before a restore"
+    remedy = "stop all services before a restore"
     client = Client(settings, [])
     for service in SERVICES:
         if client.is_up(service):

@@ -6,6 +6,7 @@ from services.access.members.entrypoints import MemberEntrypoints
 from services.access.pages.entrypoints import PageEntrypoints
 from services.access.sessions.entrypoints import SessionEntrypoints
 from services.access.sign_in.entrypoints import SignInEntrypoints
+from services.access.webhooks.entrypoints import WebhookEntrypoints
 
 
 class AccessService(
@@ -14,6 +15,7 @@ class AccessService(
     InvitationEntrypoints,
     LinkEntrypoints,
     ConnectionEntrypoints,
+    WebhookEntrypoints,
     PageEntrypoints,
     MemberEntrypoints,
     UnitHandlers,

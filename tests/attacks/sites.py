@@ -106,7 +106,7 @@ def real(tmp_path: Path) -> Iterator[Site]:
     home = tmp_path / "home"
     ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     with rabbitmq() as broker, postgres() as server, ExitStack() as stack:
-        server.create_databases([*SERVICES, "webhooks"])
+        server.create_databases(SERVICES)
         env = real_environment(broker, server)
         home.mkdir()
         migrate(home, env)

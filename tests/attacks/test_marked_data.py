@@ -358,6 +358,7 @@ def use_secrets(site: Site) -> list[str]:
         assert site.tell("POST", "membership", "/panel/answers", body).status_code == status
     site.tell("POST", "membership", f"{path}/close", {})
 
+    fork_server.samtal(("connection", "add", "atlas"), site.home, site.env)
     webhook = ("webhook", "add", "atlas", "https://atlas.example/", "--events", "campaign")
     webhook_secret = (
         fork_server.samtal(webhook, site.home, site.env).stdout.strip().partition("_")[2]

@@ -46,7 +46,9 @@ class MemoryFeed:
         )
         self.entries.append(Entry(position, event_id, name, body, self.epoch))
 
-    def read(self, after: int, limit: int, names: Collection[str] | None = None) -> Page:
+    def read(
+        self, after: int, limit: int, names: Collection[str] | None = None, epoch: str | None = None
+    ) -> Page:
         """Return a page of events after the given position, like `Feed.read`."""
         self.before_read(after)
         page = self.entries[after : after + limit]

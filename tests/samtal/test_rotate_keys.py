@@ -12,10 +12,11 @@ from cryptography.fernet import Fernet, InvalidToken
 
 from infra.database import Database
 from infra.security.encryption import Cipher
-from samtal.webhook.store import Webhook
+from infra.security.secrets import derive_webhook_keys
+from services.access.webhooks.models import Webhook
 from services.membership.privacy import key_rotation
+from tests.access.webhooks.sample_site import SECRET, with_atlas
 from tests.samtal import in_process
-from tests.samtal.webhook.sample_site import SECRET, with_atlas
 from tests.support import fork_server
 from tests.support.databases import copy_empty_file
 from tests.support.process import DATA_KEY, Running
@@ -137,7 +138,7 @@ def with_webhook(home: Path, key: str, *, ok: bool) -> tuple[str, bytes]:
 
     Returns the output of `samtal rotate-keys` and the encrypted secret after the rotation.
     """
-    database = with_atlas(f"sqlite:///{home}/webhooks.db", Cipher([key]))
+    database = with_atlas(f"sqlite:///{home}/access.db", Cipher(derive_webhook_keys([key])))
     result = in_process.samtal(["rotate-keys"], home, BOTH, ok=ok)
     with database.read_only() as session:
         encrypted = session.get_one(Webhook, "atlas").secret
@@ -149,11 +150,10 @@ def test_webhook_secrets_are_reencrypted(tmp_path: Path) -> None:
     copy_empty_file("membership", tmp_path / "membership.db")
     before = in_process.samtal(["rotate-keys"], tmp_path, BOTH)
     assert before.stdout.startswith("0 values encrypted again.")
-    assert not (tmp_path / "webhooks.db").exists()
 
     output, encrypted = with_webhook(tmp_path, DATA_KEY, ok=True)
     assert output.startswith("1 values encrypted again.")
-    assert Cipher([NEW]).decrypt(encrypted) == {"secret": SECRET}
+    assert Cipher(derive_webhook_keys([NEW])).decrypt(encrypted) == {"secret": SECRET}
 
 
 def test_rotation_error_says_which_webhook_cannot_be_decrypted(tmp_path: Path) -> None:

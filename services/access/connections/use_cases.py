@@ -33,7 +33,7 @@ def create_connection(
     session: Session, caller: Caller, request: ConnectionRequest
 ) -> tuple[Connection, bool]:
     """Return the connection, and whether it is new."""
-    _check_may_change(session, caller, request.scopes)
+    check_may_change(session, caller, request.scopes)
     values = {
         "scopes": _join(request.scopes),
         "unit": request.unit,
@@ -53,7 +53,7 @@ def create_connection(
 def change_connection(
     session: Session, caller: Caller, name: str, request: ConnectionPatch
 ) -> Connection:
-    _check_may_change(session, caller, request.scopes or ())
+    check_may_change(session, caller, request.scopes or ())
     connection = get_connection(session, name)
     # A new secret would hand the operator's connection to the chair.
     _check_may_grant(caller, connection.scopes.split())
@@ -69,7 +69,7 @@ def change_connection(
 
 
 def revoke_connection(session: Session, caller: Caller, name: str) -> None:
-    _check_may_change(session, caller, ())
+    check_may_change(session, caller, ())
     session.delete(get_connection(session, name))
     record_change(session, caller, name, "revoked")
 
@@ -88,7 +88,7 @@ def record_change(session: Session, caller: Caller, name: str, change: Change) -
     outbox.append(session, event)
 
 
-def _check_may_change(session: Session, caller: Caller, scopes: Iterable[str]) -> None:
+def check_may_change(session: Session, caller: Caller, scopes: Iterable[str]) -> None:
     check_manager(session, caller)
     _check_may_grant(caller, scopes)
     caller.require_confirmation()

@@ -7,6 +7,7 @@ from functools import cached_property, partial
 from typing import TYPE_CHECKING
 from uuid import uuid4
 
+from infra.organisation.tree import ROOT
 from infra.security.auth import Tokens
 from infra.security.caller import Person
 from infra.security.secrets import Secrets
@@ -60,6 +61,16 @@ class AccessFactory(Factory):
         """Return the key of a new member's invitation."""
         body = {"member_id": self.given.membership.member()}
         return str(self.write("POST", "/invitations/setup", body)["key"])
+
+    def party_connection(self) -> str:
+        body = {**_connection(self.given), "unit": ROOT}
+        return str(self.write("POST", "/connections", body)["name"])
+
+    def webhook(self) -> str:
+        """Connect a system with a webhook, and return its name."""
+        name = self.party_connection()
+        self.write("POST", f"/connections/{name}/webhook", _webhook(self.given))
+        return name
 
     def connection(self) -> str:
         """Connect a system, and return its name."""
@@ -148,6 +159,12 @@ IN_PATHS: PathValues = {
     "passkey_id": lambda given: given.access.other_passkey(),
 }
 
+
+def _webhook(_: Given) -> Body:
+    return {"url": "https://atlas.invalid/hooks", "events": ["training.session_moved.v1"]}
+
+
+_WEBHOOK: PathValues = {"name": lambda given: given.access.webhook()}
 _CONNECTION: PathValues = {"name": lambda given: given.access.connection()}
 
 EXAMPLES = {
@@ -156,6 +173,17 @@ EXAMPLES = {
         lambda given: {"scopes": ["campaign:read"], "unit": given.home, "secret": uuid4().hex},
         path=_CONNECTION,
         replay="harmless",
+    ),
+    "access POST /connections/{name}/webhook": Example(
+        _webhook, path={"name": lambda given: given.access.party_connection()}, replay="differs"
+    ),
+    "access PUT /connections/{name}/webhook": Example(_webhook, path=_WEBHOOK, replay="harmless"),
+    "access DELETE /connections/{name}/webhook": Example(path=_WEBHOOK, replay="differs"),
+    "access POST /connections/{name}/webhook/replay": Example(
+        empty, path=_WEBHOOK, replay="harmless"
+    ),
+    "access POST /connections/{name}/webhook/secret": Example(
+        lambda _: {"overlap_seconds": 60}, path=_WEBHOOK, replay="differs"
     ),
     "access DELETE /connections/{name}": Example(path=_CONNECTION, replay="differs"),
     "access POST /codes": Example(partial(_signed_in, "/codes"), replay="differs"),

@@ -42,16 +42,6 @@ class Installation:
         finally:
             services.close()
 
-    @contextmanager
-    def delivering_webhooks(self) -> Iterator[None]:
-        with (self.home / "webhooks.log").open("ab") as log:
-            sender = fork_server.fork(["webhook", "run"], self.env, log.fileno(), log.fileno())
-        try:
-            yield
-        finally:
-            sender.kill()
-            sender.wait(process.TIMEOUT_SECONDS)
-
     def use_test_token_key_in_folder(self) -> None:
         """Store the tests' token key as if embedded mode had generated it."""
         self.home.mkdir()

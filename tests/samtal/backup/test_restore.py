@@ -14,6 +14,7 @@ import pytest
 from infra.config import SERVICES
 from infra.rabbitmq import topology
 from samtal.backup import archive
+from tests.access.webhooks.sample_site import Site, site  # noqa: F401
 from tests.conftest import System
 from tests.samtal.backup import mail
 from tests.samtal.backup.installation import (
@@ -28,16 +29,14 @@ from tests.samtal.backup.installation import (
     report,
 )
 from tests.samtal.broker_admin import manage
-from tests.samtal.webhook.sample_site import Site, site  # noqa: F401
 from tests.servers import PostgresServer, RabbitServer, free_ports
 from tests.servers.postgres import install_clients
 from tests.servers.smtp import SmtpServer
-from tests.support import fork_server
 from tests.support.process import DATA_KEY, eventually
 
 pytestmark = pytest.mark.long
 VHOST = "backup"
-DATABASES = [f"backup_{name}" for name in (*SERVICES, "webhooks")]
+DATABASES = [f"backup_{name}" for name in SERVICES]
 LOGGED = "campaign.conversation_logged"
 
 
@@ -75,20 +74,20 @@ def check_counters(samtal: Installation, system: System, members: set[str], logg
     assert get(system, "metrics", path)["goals"] == goals
 
 
-def check_webhook_continues(samtal: Installation, system: System, receiver: Site) -> dict[str, Any]:
+def check_webhook_continues(system: System, receiver: Site) -> dict[str, Any]:
     """Check that a new event reaches the webhook in a new epoch, and return that event."""
     old_epochs = {event["epoch"] for event in receiver.events}
-    with samtal.delivering_webhooks():
-        new_id = report(system)
-        eventually(lambda: receiver.events[-1]["data"]["conversation_id"] == new_id, "it arrives")
+    new_id = report(system)
+    eventually(lambda: receiver.events[-1]["data"]["conversation_id"] == new_id, "it arrives")
     assert receiver.events[-1]["epoch"] not in old_epochs
     return receiver.events[-1]
 
 
 def add_webhook(samtal: Installation, receiver: Site) -> None:
-    # In this process, the command would leave its database open.
-    add = ["webhook", "add", "map", receiver.url, "--events", LOGGED]
-    receiver.secret = fork_server.samtal(add, samtal.home, samtal.env).stdout.split()[0]
+    samtal.samtal("connection", "add", "map")
+    receiver.secret = samtal.samtal(
+        "webhook", "add", "map", receiver.url, "--events", LOGGED
+    ).strip()
 
 
 @pytest.fixture
@@ -114,9 +113,8 @@ def test_embedded_backup_under_load_restores_everything(
         # The backup has this join, but not the welcome that follows from it.
         mail.join_today(system, "unheard")
         add_webhook(samtal, site)
-        with samtal.delivering_webhooks():
-            check = back_up_under_load(samtal, system, path)
-            eventually(lambda: site.events, "the webhook receives")
+        check = back_up_under_load(samtal, system, path)
+        eventually(lambda: site.events, "the webhook receives")
         assert "membership runs at" in samtal.samtal("restore", path, ok=False)
     smtp.start()
     with samtal.running():
@@ -127,7 +125,7 @@ def test_embedded_backup_under_load_restores_everything(
     assert "The restore is complete" in output
     with samtal.running() as system:
         check(system)
-        check_webhook_continues(samtal, system, site)
+        check_webhook_continues(system, site)
         mail.check_only_new_mail_leaves(system, smtp, mailing_id)
     with archive.decrypted(path, CIPHER, tmp_path) as file:
         contents = b"".join(file.read(name) for name in file.namelist())
@@ -190,9 +188,8 @@ def test_real_backup_under_load_restores_everything(
         printed = samtal.samtal("subscriber", "add", "archive", "--events", LOGGED)
         subscriber = dict(line.split("=", 1) for line in printed.splitlines() if "=" in line)
         add_webhook(samtal, site)
-        with samtal.delivering_webhooks():
-            check = back_up_under_load(samtal, system, path)
-            eventually(lambda: site.events, "the webhook receives")
+        check = back_up_under_load(samtal, system, path)
+        eventually(lambda: site.events, "the webhook receives")
         lost = site.events[-1]
         assert system.call("POST", "membership", f"/prospects/{prospect}/erase", {}).ok
     eventually(lambda: "has data" in samtal.samtal("restore", path, ok=False), "it is stopped")
@@ -210,7 +207,7 @@ def test_real_backup_under_load_restores_everything(
         check(system)
         manage(broker, "DELETE", "users/archive")
         samtal.samtal("restore", "--subscribers-only", path)
-        event = check_webhook_continues(samtal, system, site)
+        event = check_webhook_continues(system, site)
         assert receive(subscriber["AMQP_URI"], event["id"])["epoch"] == event["epoch"]
         feed = system.call("GET", "campaign", "/events?after=0", token=subscriber["FEED_TOKEN"])
         assert feed.json()["epoch"] == event["epoch"]

@@ -17,8 +17,8 @@ from infra.config import SERVICES
 from infra.formats import json
 from samtal.doctor.finding import NAME_WIDTH
 from samtal.doctor.sign_in import PASSKEY_ORIGIN
+from tests.access.webhooks.test_deliverer import certificate
 from tests.samtal import in_process
-from tests.samtal.webhook.test_deliverer import certificate
 from tests.servers import free_ports
 from tests.support import process
 from tests.support.gateway import gateway

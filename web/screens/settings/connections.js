@@ -2,7 +2,7 @@
 
 /** @import { Unit } from "../../types.js" */
 /** @import { Fields } from "../../parts/fields.js" */
-import { getAll, patch, post, remove } from "../../api/client.js";
+import { get, getAll, patch, post, remove } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
 import { addressOf } from "../../parts/address.js";
 import { openDialog } from "../../parts/dialog.js";
@@ -16,6 +16,7 @@ import { pickUnit } from "../../parts/pickers.js";
 import { copyable } from "../../parts/share.js";
 import { t } from "../../texts/app/index.js";
 import { formatDay, formatInstant } from "../../texts/formats.js";
+import { webhookPart } from "./webhooks.js";
 
 /** @typedef {Access["ConnectionResponse"]} Connection */
 /** @typedef {Connection["scopes"][number]} Scope */
@@ -177,8 +178,9 @@ function revoke({ name }) {
 /**
  * @param {Connection} connection
  * @param {Unit} party
+ * @param {Access["WebhookResponse"] | undefined} webhook
  */
-function connectionCard(connection, party) {
+function connectionCard(connection, party, webhook) {
   const { name, scopes, last_used_at } = connection;
   const isOperators = scopes.some((scope) => !SCOPES.includes(scope));
   const look = /** @type {const} */ ({ variant: "tertiary", about: name });
@@ -196,19 +198,26 @@ function connectionCard(connection, party) {
       [t("connections.last_used"), last_used_at ? formatInstant(last_used_at) : t("connections.never_used")],
       [t("connections.created_at"), formatDay(connection.created_at)],
     ])}
-    ${isOperators ? html`<p class="soft">${t("connections.operators")}</p>` : nothing}`,
+    ${isOperators ? html`<p class="soft">${t("connections.operators")}</p>` : nothing}
+    ${webhook || connection.unit === PARTY ? webhookPart(name, webhook) : nothing}`,
   );
 }
 
 /** Starts to load the connections, and returns the function that draws their cards. @param {Unit} party */
 export function connectionCards(party) {
-  const connections = load(() => getAll("/access/connections", {}));
+  const connections = load(() => Promise.all([getAll("/access/connections", {}), get("/access/webhooks", {})]));
   const add = button(t("connections.connect"), () => connect(party), { variant: "primary", icon: "plus" });
   const about = html`<p class="soft">${t("connections.about")}
     <a href=${addressOf("/posts/log")}>${t("connections.log")}</a></p>`;
-  /** @param {Connection[]} all */
-  const view = (all) => html`
+  /** @param {[Connection[], Access["WebhookList"]]} loaded */
+  const view = ([all, webhooks]) => html`
     ${card({ title: t("connections.title"), actions: add }, html`${about}${all.length ? nothing : empty(t("connections.none"))}`)}
-    ${all.map((each) => connectionCard(each, party))}`;
+    ${all.map((each) =>
+      connectionCard(
+        each,
+        party,
+        webhooks.items.find(({ name }) => name === each.name),
+      ),
+    )}`;
   return () => part(connections, view);
 }

@@ -172,3 +172,32 @@ def upgrade() -> None:
         sa.Column("created_at", INSTANT, nullable=False),
         sa.Column("last_used_at", INSTANT),
     )
+    op.create_table(
+        "webhook",
+        sa.Column(
+            "name",
+            sa.String(64),
+            sa.ForeignKey("connection.name", ondelete="CASCADE"),
+            primary_key=True,
+        ),
+        sa.Column("url", sa.String(500), nullable=False),
+        sa.Column("secret", sa.LargeBinary, nullable=False),
+        sa.Column("events", sa.JSON, nullable=False),
+    )
+    op.create_table(
+        "webhook_position",
+        sa.Column(
+            "webhook",
+            sa.String(64),
+            sa.ForeignKey("webhook.name", ondelete="CASCADE"),
+            primary_key=True,
+        ),
+        sa.Column("source", sa.String(20), primary_key=True),
+        sa.Column("epoch", sa.String(36), nullable=False),
+        sa.Column("position", sa.BigInteger, nullable=False),
+        sa.Column("failures", sa.Integer, nullable=False),
+        sa.Column("retry_at", INSTANT),
+        sa.Column("error", sa.String(200)),
+        sa.Column("delivered_at", INSTANT),
+        sa.Column("leased_until", INSTANT),
+    )

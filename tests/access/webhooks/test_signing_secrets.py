@@ -5,17 +5,19 @@ from datetime import timedelta
 from pathlib import Path
 
 import pytest
-from cryptography.fernet import Fernet
+from cryptography.fernet import Fernet, InvalidToken
 
 from infra import clock
 from infra.database import Database
+from infra.errors import Unavailable
+from infra.security.caller import Caller
 from infra.security.encryption import Cipher
-from samtal.webhook import signing_secrets
-from samtal.webhook.deliverer import Deliverer
-from samtal.webhook.store import Webhook
+from infra.security.secrets import derive_webhook_keys
+from services.access.webhooks import signing_secrets
+from services.access.webhooks.use_cases import rotate_secret
+from tests.access.webhooks.sample_site import SECRET, Site, site, with_atlas
+from tests.access.webhooks.test_deliverer import FEED, deliverer_of, event, replay
 from tests.samtal import in_process
-from tests.samtal.webhook.sample_site import SECRET, Site, site, with_atlas
-from tests.samtal.webhook.test_deliverer import FEED, HERE, Feed, event
 from tests.support.databases import copy_empty_file
 from tests.support.process import DATA_KEY
 
@@ -25,31 +27,33 @@ __all__ = ["site"]
 
 @pytest.fixture
 def database(tmp_path: Path, site: Site) -> Iterator[Database]:
-    opened = with_atlas(f"sqlite:///{tmp_path}/webhooks.db", Cipher([DATA_KEY]), site.url)
+    opened = with_atlas(f"sqlite:///{tmp_path}/access.db", cipher_of(DATA_KEY), site.url)
     yield opened
     opened.close()
 
 
-def rotate(home: Path, *options: str) -> str:
-    result = in_process.samtal(["webhook", "rotate-secret", "atlas", *options], home, {})
-    assert "The old one stops signing at" in result.stderr
-    return result.stdout.strip()
+def cipher_of(data_key: str) -> Cipher:
+    return Cipher(derive_webhook_keys([data_key]))
+
+
+def rotate(database: Database, overlap_seconds: int = 3600) -> str:
+    operator = Caller("samtal-cli", frozenset({"ops"}), "SE", 0)
+    with database.transaction() as session:
+        return rotate_secret(session, operator, cipher_of(DATA_KEY), "atlas", overlap_seconds)
 
 
 def accepts(site: Site, database: Database, secret: str, key: str = DATA_KEY) -> bool:
     """Whether a receiver that knows only this secret accepts the next event."""
     site.secret = secret
-    feed = Feed([event(len(site.events) + 1)])
-    return Deliverer(database, Cipher([key]), feed.read, HERE).deliver(FEED)
+    replay(database)
+    return deliverer_of(database, event(len(site.events) + 1), cipher=cipher_of(key)).deliver(FEED)
 
 
-def test_both_secrets_verify_until_overlap_is_ended(
-    site: Site, database: Database, tmp_path: Path
-) -> None:
-    second = rotate(tmp_path)
+def test_both_secrets_verify_until_overlap_is_ended(site: Site, database: Database) -> None:
+    second = rotate(database)
     assert second != SECRET
     assert [accepts(site, database, each) for each in (SECRET, second)] == [True, True]
-    third = rotate(tmp_path, "--overlap", "0s")
+    third = rotate(database, 0)
     verified = [accepts(site, database, each) for each in (SECRET, second, third)]
     assert verified == [False, False, True]
 
@@ -57,24 +61,22 @@ def test_both_secrets_verify_until_overlap_is_ended(
 def test_overlap_survives_rotation_of_data_key(
     site: Site, database: Database, tmp_path: Path
 ) -> None:
-    second, key = rotate(tmp_path), Fernet.generate_key().decode()
+    second, key = rotate(database), Fernet.generate_key().decode()
     copy_empty_file("membership", tmp_path / "membership.db")
     in_process.samtal(["rotate-keys"], tmp_path, {"SAMTAL_DATA_KEY": f"{key},{DATA_KEY}"})
     assert [accepts(site, database, each, key) for each in (SECRET, second)] == [True, True]
-    refused = in_process.samtal(["webhook", "rotate-secret", "atlas"], tmp_path, {}, ok=False)
-    assert "Add its key to SAMTAL_DATA_KEY" in refused.stderr
+    with pytest.raises(Unavailable, match="Add its key to SAMTAL_DATA_KEY"):
+        rotate(database)
 
 
 def test_rotation_applies_to_page_already_read(site: Site, database: Database) -> None:
-    cipher, stored = Cipher([DATA_KEY]), signing_secrets.generate()
+    site.on_request = lambda: setattr(site, "secret", rotate(database, 0))
+    assert deliverer_of(database, event(1), event(2), cipher=cipher_of(DATA_KEY)).deliver(FEED)
 
-    def read(*_: object) -> dict[str, object]:
-        with database.transaction() as session:
-            session.get_one(Webhook, "atlas").secret = cipher.encrypt(stored)
-        return {"items": [event(1)]}
 
-    site.secret = stored["secret"]
-    assert Deliverer(database, cipher, read, HERE).deliver(FEED)
+def test_webhook_key_cannot_decrypt_personal_data() -> None:
+    with pytest.raises(InvalidToken):
+        cipher_of(DATA_KEY).decrypt(Cipher([DATA_KEY]).encrypt({"name": "Kim"}))
 
 
 def test_each_old_secret_expires_at_its_own_time() -> None:

@@ -1,7 +1,7 @@
 """A fake external system that receives webhooks."""
 
 import json
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from threading import Thread
 from typing import Any
@@ -9,9 +9,12 @@ from typing import Any
 import pytest
 import standardwebhooks
 
-from infra.database import Base, Database
+from infra import clock
+from infra.database import Database
 from infra.security.encryption import Cipher
-from samtal.webhook.store import FeedPosition, Webhook
+from services.access.connections.models import Connection
+from services.access.webhooks.models import FeedPosition, Webhook
+from tests.support.databases import new_database
 
 SECRET = "whsec_c2FtdGFsIHRlc3RzIGFsb25lIHVzZSB0aGlzIQ=="
 LOGGED = "campaign.conversation_logged.v1"
@@ -19,10 +22,12 @@ LOGGED = "campaign.conversation_logged.v1"
 
 def with_atlas(database_url: str, cipher: Cipher, url: str = "https://atlas.example/") -> Database:
     """Create a database with one webhook, named "atlas", that has delivered no events yet."""
-    database = Database(database_url, "webhooks")
-    Base.metadata.create_all(database.engine, tables=[Webhook.__table__, FeedPosition.__table__])  # type: ignore[list-item]
+    database = new_database(database_url, "access")
     encrypted = cipher.encrypt({"secret": SECRET})
     with database.transaction() as session:
+        about = {"scopes": "", "unit": "SE", "secret_digest": b"", "created_at": clock.now()}
+        session.add(Connection(name="atlas", **about))
+        session.flush()
         session.add(Webhook(name="atlas", url=url, secret=encrypted, events=[LOGGED]))
         session.flush()
         session.add(FeedPosition(webhook="atlas", source="campaign", epoch="one", position=0))
@@ -36,6 +41,7 @@ class Site(ThreadingHTTPServer):
         super().__init__(("127.0.0.1", 0), Handler)
         self.events: list[dict[str, Any]] = []
         self.status, self.host, self.secret = 204, "", SECRET
+        self.on_request: Callable[[], object] = lambda: None
         self.url = f"http://127.0.0.1:{self.server_port}/hooks?from=samtal"
 
 
@@ -52,6 +58,7 @@ class Handler(BaseHTTPRequestHandler):
         except standardwebhooks.WebhookVerificationError:
             self.send_error(401)
             return
+        self.server.on_request()
         self.server.host = self.headers["Host"]
         if self.server.status < 300:
             self.server.events.append(event)

@@ -3,49 +3,22 @@
 import hmac
 import ssl
 from base64 import b64decode, b64encode
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Sequence
 from datetime import datetime
-from socket import SHUT_RDWR
-from threading import Timer
-from typing import Any
+from functools import cache
 
 import certifi
-import orjson
+import eventlet
 from urllib3 import HTTPConnectionPool, HTTPSConnectionPool, Timeout
-from urllib3.connection import HTTPConnection, HTTPSConnection
 
 from infra import clock
-from samtal.webhook.signing_secrets import PREFIX
-from samtal.webhook.url_policy import Network, UrlRefused, parse, resolve
+from infra.events.feed_table import Entry
+from services.access.webhooks.signing_secrets import PREFIX
+from services.access.webhooks.url_policy import Network, UrlRefused, parse, resolve
 
 TIMEOUT = Timeout(connect=5, read=15)
-RESPONSE_SECONDS = 15.0
-"""The total time limit for receiving the response headers.
-
-The read timeout restarts whenever data arrives, so it does not limit the total time.
-"""
-
-
-class _TimedConnection:
-    """Connection mixin that shuts down the socket if the response takes too long."""
-
-    sock: Any
-
-    def getresponse(self) -> Any:
-        timer = Timer(RESPONSE_SECONDS, self.sock.shutdown, [SHUT_RDWR])
-        timer.start()
-        try:
-            return super().getresponse()  # type: ignore[misc]
-        finally:
-            timer.cancel()
-
-
-class _Connection(_TimedConnection, HTTPConnection):
-    pass
-
-
-class _TlsConnection(_TimedConnection, HTTPSConnection):
-    pass
+TOTAL_SECONDS = 25.0
+"""The limit for a whole attempt. The read timeout restarts whenever data arrives."""
 
 
 class SendFailed(Exception):
@@ -56,19 +29,18 @@ class SendFailed(Exception):
         self.gone = gone
 
 
-def send(
-    url: str, secrets: Sequence[str], event: Mapping[str, Any], allowed: Collection[Network]
-) -> None:
+def send(url: str, secrets: Sequence[str], event: Entry, allowed: Collection[Network]) -> None:
     """Send the event. Raises SendFailed unless the response status is 2xx.
 
     Redirects count as failures, because following them would bypass the URL policy.
     """
-    body = orjson.dumps(event)
     try:
-        status = _post(url, body, sign(secrets, event["id"], clock.now(), body), allowed)
+        headers = sign(secrets, str(event.event_id), clock.now(), event.body)
+        with eventlet.Timeout(TOTAL_SECONDS):
+            status = _post(url, event.body, headers, allowed)
     except UrlRefused as error:
         raise SendFailed(str(error)) from error
-    except Exception as error:
+    except (Exception, eventlet.Timeout) as error:
         # Leave out the error message, because it may contain a URL with a secret.
         raise SendFailed(type(error).__name__) from error
     if not 200 <= status < 300:
@@ -93,22 +65,27 @@ def sign(secrets: Sequence[str], event_id: str, instant: datetime, body: bytes) 
     }
 
 
+@cache
+def tls_context() -> ssl.SSLContext:
+    # Loading the certificates blocks the process, so it happens once.
+    context = ssl.create_default_context()
+    context.load_verify_locations(certifi.where())
+    return context
+
+
 def _post(url: str, body: bytes, headers: dict[str, str], allowed: Collection[Network]) -> int:
     parts = parse(url, allowed)
     address = resolve(parts, allowed)
     pool = HTTPConnectionPool(address, parts.port or 80)
     if parts.scheme == "https":
         # Connect to the checked IP address, but verify the certificate against the host name.
-        context = ssl.create_default_context()
-        context.load_verify_locations(certifi.where())
         pool = HTTPSConnectionPool(
             address,
             parts.port or 443,
-            ssl_context=context,
+            ssl_context=tls_context(),
             server_hostname=parts.hostname,
             assert_hostname=parts.hostname,
         )
-    pool.ConnectionCls = _TlsConnection if parts.scheme == "https" else _Connection
     with pool:
         response = pool.urlopen(
             "POST",

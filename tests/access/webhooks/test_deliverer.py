@@ -1,40 +1,45 @@
 """Tests webhook delivery: signing, ordering, retries and blocking of private networks."""
 
+import json
 import socket
 import ssl
-from collections.abc import Iterator
-from contextlib import contextmanager
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager, suppress
 from datetime import UTC, datetime, timedelta
 from ipaddress import ip_network
 from pathlib import Path
-from threading import Event, Thread, get_ident
+from threading import Barrier, Event, Thread, get_ident
 from typing import Any
-from unittest.mock import Mock
+from unittest.mock import Mock, patch
 from urllib.parse import urlsplit
+from uuid import UUID
 
 import pytest
-import requests
-import structlog
+import time_machine
+import urllib3
 from cryptography import x509
 from cryptography.fernet import Fernet
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import NameOID
+from eventlet.green import socket as green_socket
 from structlog.testing import capture_logs
 
+from infra import clock
 from infra.database import Database
-from infra.observability import outages
-from infra.observability.logging import DEDUPLICATOR
+from infra.events.event import routing_key
+from infra.events.feed_table import Entry, Page
 from infra.security.encryption import Cipher
-from samtal.client import Unreachable
-from samtal.webhook import deliverer as module
-from samtal.webhook import sender
-from samtal.webhook.deliverer import RETRY_DELAYS_SECONDS, Deliverer, Key
-from samtal.webhook.sender import SendFailed, send, sign
-from samtal.webhook.store import FeedPosition, Webhook
-from samtal.webhook.url_policy import UrlRefused, parse, resolve
+from services.access.connections.models import Connection
+from services.access.webhooks import deliverer as module
+from services.access.webhooks import sender, use_cases
+from services.access.webhooks.deliverer import LEASE, RETRY_DELAYS_SECONDS, Deliverer, Key
+from services.access.webhooks.models import FeedPosition, Webhook
+from services.access.webhooks.schemas import ReplayRequest
+from services.access.webhooks.sender import SendFailed, send, sign
+from services.access.webhooks.url_policy import UrlRefused, parse, resolve
+from tests.access.webhooks.sample_site import LOGGED, SECRET, Site, site, with_atlas
 from tests.fixed_clock.sitecustomize import offset_seconds
-from tests.samtal.webhook.sample_site import LOGGED, SECRET, Site, site, with_atlas
 from tests.support.process import eventually
 
 __all__ = ["site"]
@@ -46,26 +51,35 @@ HOOKS = urlsplit("https://hooks.example/")
 FEED = Key("atlas", "campaign")
 
 
-def event(position: int, kind: str = LOGGED) -> dict[str, Any]:
-    return {"id": f"e-{position}", "type": kind, "position": position, "epoch": "one", "data": {}}
+def event(position: int, kind: str = LOGGED) -> Entry:
+    event_id = UUID(int=position)
+    body = {"id": str(event_id), "type": kind, "position": position, "epoch": "one", "data": {}}
+    return Entry(position, event_id, routing_key(kind), json.dumps(body).encode(), "one")
 
 
-class Feed(list[dict[str, Any]]):
+class Feed(list[Entry]):
     """An in-memory campaign event feed with three events per page."""
 
-    def read(self, source: str, after: int, epoch: str) -> dict[str, Any]:
-        assert (source, epoch) == ("campaign", "one")
-        return {"items": [each for each in self if each["position"] > after][:3]}
+    def read(
+        self, after: int, limit: int, names: Collection[str] | None = None, epoch: str | None = None
+    ) -> Page:
+        assert epoch == "one"
+        entries = [each for each in self if each.position > after][:3]
+        return Page(entries, after + len(entries), len(self), "one", 0)
+
+
+CIPHER = Cipher([Fernet.generate_key().decode()])
+
+
+def deliverer_of(database: Database, *events: Entry, cipher: Cipher = CIPHER) -> Deliverer:
+    return Deliverer(database, cipher, {"campaign": Feed(events)}, HERE)
 
 
 @pytest.fixture
 def database(tmp_path: Path, site: Site) -> Iterator[Database]:
-    found = with_atlas(f"sqlite:///{tmp_path}/webhooks.db", CIPHER, site.url)
-    yield found
-    found.close()
-
-
-CIPHER = Cipher([Fernet.generate_key().decode()])
+    opened = with_atlas(f"sqlite:///{tmp_path}/access.db", CIPHER, site.url)
+    yield opened
+    opened.close()
 
 
 def test_signature_matches_standard_webhooks_example() -> None:
@@ -82,11 +96,11 @@ def place(database: Database) -> FeedPosition:
 
 def test_subscribed_events_are_delivered_once_in_order(site: Site, database: Database) -> None:
     feed = Feed([event(1), event(2, "campaign.area_assigned.v1"), event(3), event(4), event(5)])
-    deliverer = Deliverer(database, CIPHER, feed.read, HERE)
+    deliverer = deliverer_of(database, *feed)
     while deliverer.deliver(FEED):
         pass
     assert [each["position"] for each in site.events] == [1, 3, 4, 5]
-    assert site.events[0] == feed[0]
+    assert site.events[0] == json.loads(feed[0].body)
     assert site.host == f"127.0.0.1:{site.server_port}"
     assert place(database).position == 5
 
@@ -94,49 +108,117 @@ def test_subscribed_events_are_delivered_once_in_order(site: Site, database: Dat
 def test_failed_delivery_is_retried_with_backoff_then_stopped(
     site: Site, database: Database
 ) -> None:
-    deliverer, site.status = Deliverer(database, CIPHER, Feed([event(1)]).read, HERE), 500
-    times = []
-    for _ in RETRY_DELAYS_SECONDS:
-        assert not deliverer.deliver(FEED)
-        times.append(place(database).retry_at)
-    assert None not in times
-    assert times == sorted(times, key=str)
-    deliverer.deliver(FEED)
+    deliverer, site.status = deliverer_of(database, event(1)), 500
+    with time_machine.travel(clock.now(), tick=False) as traveller:
+        for attempt, seconds in enumerate(RETRY_DELAYS_SECONDS, 1):
+            assert not deliverer.deliver(FEED)
+            traveller.shift(seconds - 1)
+            assert not deliverer.deliver(FEED)
+            assert place(database).failures == attempt
+            traveller.shift(1)
+        deliverer.deliver(FEED)
     stopped = place(database)
     assert (stopped.position, stopped.retry_at, stopped.error) == (0, None, "answered 500")
     assert stopped.failures == len(RETRY_DELAYS_SECONDS) + 1
     site.status = 200
-    assert deliverer.deliver(FEED), "it goes on when somebody says so"
+    assert not deliverer.deliver(FEED)
+    replay(database)
+    assert deliverer.deliver(FEED)
     assert (place(database).failures, len(site.events)) == (0, 1)
 
 
+def replay(database: Database, after: int | None = None) -> None:
+    with database.transaction() as session:
+        use_cases.replay(session, session.get_one(Webhook, "atlas"), ReplayRequest(after=after))
+
+
+def test_position_advances_past_unsubscribed_events(site: Site, database: Database) -> None:
+    deliverer = deliverer_of(
+        database, *(event(n, "campaign.area_assigned.v1") for n in range(1, 7))
+    )
+    assert [deliverer.deliver(FEED) for _ in range(3)] == [True, True, False]
+    assert (place(database).position, place(database).delivered_at, site.events) == (6, None, [])
+
+
+def test_second_replica_waits_while_first_one_sends(site: Site, database: Database) -> None:
+    first, second = (deliverer_of(database, event(1), event(2)) for _ in range(2))
+    results = []
+    site.on_request = lambda: results.append(second.deliver(FEED))
+    assert first.deliver(FEED)
+    assert (results, [each["position"] for each in site.events]) == ([False, False], [1, 2])
+
+
+def test_replica_with_stale_page_sends_nothing(site: Site, database: Database) -> None:
+    def read(*_: object, **__: object) -> Page:
+        assert deliverer_of(database, event(1)).deliver(FEED)
+        return Page([event(1)], 1, 1, "one", 0)
+
+    assert not Deliverer(database, CIPHER, {"campaign": Mock(read=read)}, HERE).deliver(FEED)
+    assert len(site.events) == 1
+
+
+def test_lease_of_dead_replica_expires(site: Site, database: Database) -> None:
+    deliverer = deliverer_of(database, event(1))
+    with patch.object(module, "send", side_effect=SystemExit), pytest.raises(SystemExit):
+        deliverer.deliver(FEED)
+    assert not deliverer.deliver(FEED)
+    with time_machine.travel(clock.now() + LEASE):
+        assert deliverer.deliver(FEED)
+    assert len(site.events) == 1
+
+
+def test_replay_during_delivery_is_not_overwritten(site: Site, database: Database) -> None:
+    site.on_request = lambda: replay(database, after=7)
+    assert not deliverer_of(database, event(1), event(2)).deliver(FEED)
+    assert (place(database).position, place(database).leased_until) == (7, None)
+
+
+def test_revoking_connection_ends_delivery_within_page(site: Site, database: Database) -> None:
+    def revoke() -> None:
+        with database.transaction() as session:
+            session.delete(session.get_one(Connection, "atlas"))
+
+    site.on_request = revoke
+    assert not deliverer_of(database, event(1), event(2)).deliver(FEED)
+    assert len(site.events) == 1
+
+
+def test_stopping_finishes_only_the_current_event(site: Site, database: Database) -> None:
+    deliverer = deliverer_of(database, event(1), event(2))
+    site.on_request = deliverer.stopping.set
+    assert not deliverer.deliver(FEED)
+    assert (place(database).position, len(site.events)) == (1, 1)
+
+
 def test_response_sent_byte_by_byte_times_out(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(sender, "RESPONSE_SECONDS", 0.5)
+    monkeypatch.setattr(sender, "TOTAL_SECONDS", 0.5)
+    # A service runs with green sockets, which the timeout can interrupt.
+    monkeypatch.setattr(urllib3.util.connection, "socket", green_socket)
     is_over = Event()
 
     def drip(listener: socket.socket) -> None:
         connection, _ = listener.accept()
-        with connection:
+        with connection, suppress(ConnectionError):
             while not is_over.wait(0.05):
                 connection.send(b"H")
 
     with socket.create_server((HOST, 0)) as listener:
         thread = Thread(target=drip, args=(listener,), daemon=True)
         thread.start()
-        with pytest.raises(SendFailed):
+        with pytest.raises(SendFailed, match="Timeout"):
             send(f"http://{HOST}:{listener.getsockname()[1]}/", [SECRET], event(1), HERE)
         is_over.set()
 
 
 def test_410_response_stops_delivery_immediately(site: Site, database: Database) -> None:
     site.status = 410
-    Deliverer(database, CIPHER, Feed([event(1)]).read, HERE).deliver(FEED)
+    deliverer_of(database, event(1)).deliver(FEED)
     assert (place(database).failures, place(database).retry_at) == (1, None)
 
 
 def test_undecryptable_secret_counts_as_failure(database: Database) -> None:
     other = Cipher([Fernet.generate_key().decode()])
-    assert not Deliverer(database, other, Feed([event(1)]).read, HERE).deliver(FEED)
+    assert not deliverer_of(database, event(1), cipher=other).deliver(FEED)
     assert (place(database).failures, place(database).error) == (
         1,
         "no data key decrypts its secret",
@@ -148,7 +230,7 @@ def test_unexpected_send_error_counts_as_failure(database: Database) -> None:
     with database.transaction() as session:
         session.get_one(Webhook, "atlas").secret = CIPHER.encrypt({"secret": "whsec_a"})
     with capture_logs() as lines:
-        assert not Deliverer(database, CIPHER, Feed([event(1)]).read, HERE).deliver(FEED)
+        assert not deliverer_of(database, event(1)).deliver(FEED)
     assert (place(database).failures, place(database).error) == (1, "Error")
     assert [line["event"] for line in lines] == ["webhook_failed"]
 
@@ -156,13 +238,12 @@ def test_unexpected_send_error_counts_as_failure(database: Database) -> None:
 @contextmanager
 def run(deliverer: Deliverer) -> Iterator[None]:
     """Run the deliverer in a background thread for the duration of the block."""
-    stop = Event()
-    thread = Thread(target=deliverer.run, args=[stop])
+    thread = Thread(target=deliverer.run)
     thread.start()
     try:
         yield
     finally:
-        stop.set()
+        deliverer.stopping.set()
         thread.join()
 
 
@@ -171,7 +252,7 @@ class Watched(Deliverer):
 
     rounds = 0
 
-    def _due(self) -> list[Key]:
+    def _due(self) -> set[Key]:
         self.rounds += 1
         return super()._due()
 
@@ -182,11 +263,11 @@ def test_delivery_is_paused_when_feed_cannot_be_read(
     monkeypatch.setattr(module, "POLL_SECONDS", 0.01)
     tried = []
 
-    def read(*_: object) -> dict[str, Any]:
+    def read(*_: object, **__: object) -> Page:
         tried.append(1)
         raise ZeroDivisionError("hidden")
 
-    deliverer = Watched(database, CIPHER, read, HERE)
+    deliverer = Watched(database, CIPHER, {"campaign": Mock(read=read)}, HERE)
     with capture_logs() as lines, run(deliverer):
         eventually(lambda: lines, "it is said")
         before = deliverer.rounds
@@ -196,89 +277,21 @@ def test_delivery_is_paused_when_feed_cannot_be_read(
     assert lines == [{"event": "webhook_paused", "log_level": "warning", **about}]
 
 
-def test_feed_outage_is_logged_with_start_and_end(
-    database: Database, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(module, "POLL_SECONDS", 0.01)
-    monkeypatch.setattr(module, "ERROR_PAUSE_SECONDS", 0)
-    monkeypatch.setattr(outages, "SETTLE_SECONDS", 0)
-    errors = [Unreachable("campaign", HOST, requests.ConnectionError())] * 3
-
-    def read(*_: object) -> dict[str, Any]:
-        if errors:
-            raise errors.pop()
-        return {"items": []}
-
-    with capture_logs() as lines, run(Deliverer(database, CIPHER, read, HERE)):
-        eventually(lambda: len(lines) >= 2, "the outage ends")
-    assert [line["event"] for line in lines] == ["outage_started", "outage_ended"]
-    assert {(line["service"], line["down"]) for line in lines} == {("webhooks", "campaign feed")}
-
-
-def test_feed_outage_ends_when_its_last_webhook_is_removed(
-    database: Database, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(module, "POLL_SECONDS", 0.01)
-    monkeypatch.setattr(outages, "SETTLE_SECONDS", 0)
-
-    def read(*_: object) -> dict[str, Any]:
-        raise Unreachable("campaign", HOST, requests.ConnectionError())
-
-    with capture_logs() as lines, run(Deliverer(database, CIPHER, read, HERE)):
-        eventually(lambda: lines, "the outage starts")
-        with database.transaction() as session:
-            session.delete(session.get(FeedPosition, FEED))
-        eventually(lambda: len(lines) >= 2, "the outage ends")
-    assert [line["event"] for line in lines] == ["outage_started", "outage_ended"]
-
-
-def test_repeated_failures_are_summarised_in_log(
+def test_slow_webhook_does_not_delay_other_feeds(
     site: Site, database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    for name, value in {
-        "POLL_SECONDS": 0.01,
-        "LOG_SUMMARY_SECONDS": 0.1,
-        "RETRY_DELAYS_SECONDS": (0,) * 10_000,
-    }.items():
-        monkeypatch.setattr(module, name, value)
-    site.status, lines = 500, []
-
-    def write(_logger: Any, _method: str, line: Any) -> Any:
-        lines.append(line)
-        raise structlog.DropEvent
-
-    previous = structlog.get_config()
-    structlog.configure([DEDUPLICATOR, write], cache_logger_on_first_use=False)
-    try:
-        with run(Deliverer(database, CIPHER, Feed([event(1)]).read, HERE)):
-            eventually(lambda: any("times" in line for line in lines), "it is counted")
-    finally:
-        structlog.configure(**previous)
-    assert {line["event"] for line in lines} == {"webhook_failed"}
-
-
-def test_log_is_summarised_every_minute_and_at_stop(
-    database: Database, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    now, summaries = 1000, []
-
-    def wait(_seconds: float) -> bool:
-        nonlocal now
-        now += 10
-        return now == 1150
-
-    monkeypatch.setattr(module, "time", Mock(monotonic=lambda: now))
-    monkeypatch.setattr(DEDUPLICATOR, "log_repeats", lambda: summaries.append(now))
+    monkeypatch.setattr(module, "POLL_SECONDS", 0.01)
     with database.transaction() as session:
-        session.delete(session.get(FeedPosition, FEED))
-
-    Deliverer(database, CIPHER, Feed().read, HERE).run(Mock(wait=wait))
-
-    assert summaries == [1060, 1120, 1150]
+        session.get_one(Webhook, "atlas").events = ["campaign", "training"]
+        session.add(FeedPosition(webhook="atlas", source="training", epoch="one", position=0))
+    site.on_request = Barrier(2, timeout=10).wait
+    feeds = {"campaign": Feed([event(1)]), "training": Feed([event(2)])}
+    with run(Deliverer(database, CIPHER, feeds, HERE)):
+        eventually(lambda: len(site.events) == 2, "both requests are open at once", 20)
 
 
 def test_delivering_to_removed_webhook_returns_false(database: Database) -> None:
-    assert not Deliverer(database, CIPHER, Feed([event(1)]).read, HERE).deliver(Key("gone", "x"))
+    assert not deliverer_of(database, event(1)).deliver(Key("gone", "x"))
 
 
 def test_redirect_is_not_followed(site: Site) -> None:
@@ -384,23 +397,24 @@ def certificate(folder: Path, name: str) -> Path:
     return path
 
 
-@pytest.mark.parametrize(("name", "taken"), [("hooks.example", 1), ("other.example", 0)])
+@pytest.mark.parametrize(("name", "accepted"), [("hooks.example", 1), ("other.example", 0)])
 def test_certificate_is_verified_against_host_name(
-    site: Site, monkeypatch: pytest.MonkeyPatch, tmp_path: Path, name: str, taken: int
+    site: Site, monkeypatch: pytest.MonkeyPatch, tmp_path: Path, name: str, accepted: int
 ) -> None:
     path, find = certificate(tmp_path, name), socket.getaddrinfo
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(path)
     site.socket = context.wrap_socket(site.socket, server_side=True)
     monkeypatch.setenv("SSL_CERT_FILE", str(path))
+    sender.tls_context.cache_clear()
     monkeypatch.setattr(socket, "getaddrinfo", lambda _, *more, **named: find(HOST, *more, **named))
     url = f"https://hooks.example:{site.server_port}/"
-    if taken:
+    if accepted:
         send(url, [SECRET], event(1), HERE)
     else:
         with pytest.raises(SendFailed, match="SSLError"):
             send(url, [SECRET], event(1), HERE)
-    assert len(site.events) == taken
+    assert len(site.events) == accepted
 
 
 @pytest.mark.parametrize(
@@ -423,5 +437,5 @@ def test_unsafe_or_malformed_url_is_refused(url: str) -> None:
 def test_nothing_is_sent_while_webhook_is_being_removed(site: Site, database: Database) -> None:
     with database.transaction() as session:
         session.delete(session.get_one(FeedPosition, FEED))
-    assert not Deliverer(database, CIPHER, Feed([event(1)]).read, HERE).deliver(FEED)
+    assert not deliverer_of(database, event(1)).deliver(FEED)
     assert site.events == []

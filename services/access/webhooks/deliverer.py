@@ -1,0 +1,171 @@
+"""Delivers events to webhooks in order, and retries failures with backoff."""
+
+from collections.abc import Collection, Mapping
+from contextvars import copy_context
+from datetime import timedelta
+from threading import Event, Thread
+from typing import Any, NamedTuple
+
+import structlog
+from cryptography.fernet import InvalidToken
+from sqlalchemy import ColumnElement, and_, or_, select, update
+
+from infra import clock
+from infra.database import DATABASE_ERRORS, Database
+from infra.events.event import type_of
+from infra.events.feed import Feed
+from infra.events.feed_table import Entry, Page
+from infra.observability import outages
+from infra.security.encryption import Cipher
+from services.access.webhooks import signing_secrets
+from services.access.webhooks.models import NO_FAILURE, FeedPosition, Webhook
+from services.access.webhooks.sender import TOTAL_SECONDS, SendFailed, send
+from services.access.webhooks.url_policy import Network
+
+RETRY_DELAYS_SECONDS = (5, 60, 300, 1800, 7200, 18_000, 36_000, 72_000, 86_400)
+"""The retry delays, nearly three days in total. After the last, delivery waits for a replay."""
+
+PAGE_SIZE = 100
+POLL_SECONDS = 1.0
+ERROR_PAUSE_SECONDS = 5.0
+"""The pause after an error in reading a feed or using the database."""
+
+LEASE = timedelta(seconds=2 * TOTAL_SECONDS)
+"""If a replica dies while it sends an event, another one repeats the event after this time."""
+
+log = structlog.get_logger(__name__)
+
+
+class Key(NamedTuple):
+    webhook: str
+    source: str
+
+
+class Deliverer:
+    """Delivers feed events to all webhooks. Each replica of access runs one."""
+
+    def __init__(
+        self,
+        database: Database,
+        cipher: Cipher,
+        feeds: Mapping[str, Feed],
+        allowed: Collection[Network],
+    ) -> None:
+        self._database, self.cipher, self._feeds, self.allowed = database, cipher, feeds, allowed
+        self.stopping = Event()
+
+    def run(self) -> None:
+        """Deliver until `stopping` is set. A slow webhook does not delay the others."""
+        threads: dict[Key, Thread] = {}
+        while not self.stopping.wait(POLL_SECONDS):
+            threads = {key: thread for key, thread in threads.items() if thread.is_alive()}
+            for key in self._due() - threads.keys():
+                arguments = (self._deliver_all, key)
+                threads[key] = Thread(target=copy_context().run, args=arguments, daemon=True)
+                threads[key].start()
+        for thread in threads.values():
+            thread.join()
+
+    def deliver(self, key: Key) -> bool:
+        """Deliver the next page of events to one webhook.
+
+        Returns False if there were no new events, or if the page was not delivered completely.
+        """
+        with self._database.read_only() as session:
+            feed, webhook = session.get(FeedPosition, key), session.get(Webhook, key.webhook)
+        if feed is None or webhook is None:
+            # The webhook was removed concurrently.
+            return False
+        entries = self.read(key.source, feed.position, feed.epoch).entries
+        for entry in entries:
+            if webhook.subscribes_to(type_of(key.source, entry.name)) or entry is entries[-1]:
+                if self.stopping.is_set() or not self._advance(feed, entry):
+                    return False
+                feed.position = entry.position
+        return bool(entries)
+
+    def read(self, source: str, after: int, epoch: str | None = None) -> Page:
+        """Return a page of the source's feed. Raises OSError if the source is down."""
+        if source not in self._feeds:
+            raise ConnectionError(f"{source} does not run in this process")
+        return self._feeds[source].read(after, PAGE_SIZE, epoch=epoch)
+
+    def _due(self) -> set[Key]:
+        query = select(FeedPosition.webhook, FeedPosition.source).where(_is_due())
+        try:
+            with self._database.read_only() as session:
+                return {Key(*row) for row in session.execute(query)}
+        except DATABASE_ERRORS as error:
+            outages.database(self._database.service).failed(error)
+            return set()
+
+    def _deliver_all(self, key: Key) -> None:
+        try:
+            while self.deliver(key):
+                pass
+        except Exception as error:
+            if isinstance(error, DATABASE_ERRORS):
+                outages.database(self._database.service).failed(error)
+            elif not isinstance(error, OSError):  # A feed logs its own outage.
+                log.warning("webhook_paused", **key._asdict(), error=type(error).__name__)
+            self.stopping.wait(ERROR_PAUSE_SECONDS)
+
+    def _advance(self, feed: FeedPosition, entry: Entry) -> bool:
+        """Move the position to `entry`, after sending it if it is subscribed to.
+
+        Returns False if sending failed, or if another replica or a replay has moved the position.
+        """
+        lease = clock.now() + LEASE
+        row = update(FeedPosition).filter_by(webhook=feed.webhook, source=feed.source)
+        leasing = row.filter_by(position=feed.position).where(_is_due()).values(leased_until=lease)
+        with self._database.transaction() as session:
+            failures = session.scalar(leasing.returning(FeedPosition.failures))
+            if failures is None:
+                return False
+            # The webhook can change in the middle of a page.
+            webhook = session.get_one(Webhook, feed.webhook)
+        values: dict[str, Any] = {"position": entry.position, "epoch": entry.epoch, **NO_FAILURE}
+        try:
+            if webhook.subscribes_to(type_of(feed.source, entry.name)):
+                send(webhook.url, self._secrets(webhook), entry, self.allowed)
+                values["delivered_at"] = clock.now()
+        except SendFailed as error:
+            values = _record_failure(feed, failures + 1, error)
+        leased = row.filter_by(leased_until=lease)
+        with self._database.transaction() as session:
+            session.execute(leased.filter_by(position=feed.position).values(**values))
+            session.execute(leased.values(leased_until=None))
+        return not values["failures"]
+
+    def _secrets(self, webhook: Webhook) -> list[str]:
+        try:
+            return signing_secrets.valid_at(self.cipher.decrypt(webhook.secret), clock.now())
+        except InvalidToken as error:
+            raise SendFailed("no data key decrypts its secret") from error
+
+
+def _is_due() -> ColumnElement[bool]:
+    now = clock.now()
+    return and_(
+        or_(FeedPosition.failures == 0, FeedPosition.retry_at <= now),
+        or_(FeedPosition.leased_until.is_(None), FeedPosition.leased_until <= now),
+    )
+
+
+def _record_failure(feed: FeedPosition, failures: int, error: SendFailed) -> dict[str, Any]:
+    """Log the failure, and return the values that schedule the retry."""
+    is_stopped = error.gone or failures > len(RETRY_DELAYS_SECONDS)
+    retry_at = None
+    if not is_stopped:
+        retry_at = clock.now() + timedelta(seconds=RETRY_DELAYS_SECONDS[failures - 1])
+    log.warning(
+        "webhook_failed",
+        webhook=feed.webhook,
+        source=feed.source,
+        position=feed.position,
+        failures=failures,
+        set_aside=is_stopped,
+        error=str(error),
+    )
+    # Truncate the error to fit the column, because it can contain a long host name.
+    return {"failures": failures, "retry_at": retry_at, "error": str(error)[:200]}

@@ -1,0 +1,127 @@
+from dataclasses import replace
+from ipaddress import ip_network
+from typing import Any
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.errors import ConfigError, Unavailable, invalid
+from infra.events.feed import END_OF_FEED
+from infra.events.feed_table import Page
+from infra.http import route
+from infra.security.encryption import Cipher
+from infra.security.secrets import derive_webhook_keys
+from infra.service import Service
+from infra.service.dependencies import Provider
+from infra.service.subscribe import SubscriptionRunner
+from infra.workers import spawn_thread
+from services.access.connections.use_cases import check_manager
+from services.access.sessions.browsers import EmptyRequest
+from services.access.webhooks import schemas, use_cases
+from services.access.webhooks.deliverer import Deliverer
+from services.access.webhooks.models import Webhook
+from services.access.webhooks.url_policy import HostNotFound, UrlRefused, parse, resolve
+
+
+class DelivererProvider(Provider):
+    """Runs the deliverer for as long as the service runs."""
+
+    runner = SubscriptionRunner()
+
+    def setup(self) -> None:
+        secrets = self.resources.settings.secrets
+        keys = secrets.webhook_keys or derive_webhook_keys(secrets.data_keys)
+        if not keys:
+            raise ConfigError("SAMTAL_WEBHOOK_KEY is missing: set it, or SAMTAL_DATA_KEY")
+        allowed = [ip_network(each) for each in self.resources.settings.webhook_networks]
+        feeds = self.runner.feeds()
+        self._deliverer = Deliverer(self.resources.database, Cipher(keys), feeds, allowed)
+
+    def start(self) -> None:
+        self._thread = spawn_thread(self.container, self._deliverer.run)
+
+    def get_dependency(self, worker_ctx: Any) -> Deliverer:
+        return self._deliverer
+
+    def stop(self) -> None:
+        """Finish the events that are being sent."""
+        self._deliverer.stopping.set()
+        self._thread.wait()
+
+
+class WebhookEntrypoints(Service):
+    deliverer = DelivererProvider()
+
+    @route("GET", "/webhooks", "access:settings")
+    def list_webhooks(self, session: Session) -> schemas.WebhookList:
+        """List the connections' webhooks, and how their deliveries go."""
+        check_manager(session, self.caller)
+        webhooks = session.scalars(select(Webhook).order_by(Webhook.name))
+        return schemas.WebhookList(items=[use_cases.describe(session, each) for each in webhooks])
+
+    @route("POST", "/connections/<name>/webhook", "access:settings")
+    def create_webhook(self, name: str, body: schemas.WebhookRequest) -> schemas.WebhookSecret:
+        """Send a connected system new events over HTTP. Needs a confirmation."""
+        starts = self._check_webhook(body)
+        if body.from_start:
+            starts = {source: replace(page, head=0) for source, page in starts.items()}
+        with self.database.transaction() as session:
+            webhook, secret = use_cases.create(session, self.caller, self.deliverer.cipher, name)
+            use_cases.configure(session, self.caller, webhook, body, starts)
+        return schemas.WebhookSecret(secret=secret)
+
+    @route("PUT", "/connections/<name>/webhook", "access:settings")
+    def change_webhook(self, name: str, body: schemas.WebhookChange) -> schemas.WebhookResponse:
+        """Change the address or the events. Waiting events are kept. Needs a confirmation."""
+        starts = self._check_webhook(body)
+        with self.database.transaction() as session:
+            webhook = use_cases.lock(session, self.caller, name)
+            use_cases.check_may_follow(self.caller, webhook.events)
+            use_cases.configure(session, self.caller, webhook, body, starts)
+            return use_cases.describe(session, webhook)
+
+    @route("DELETE", "/connections/<name>/webhook", "access:settings")
+    def remove_webhook(self, session: Session, name: str) -> EmptyRequest:
+        """Stop sending events to a system, which stays connected. Needs a confirmation."""
+        use_cases.remove(session, self.caller, name)
+        return EmptyRequest()
+
+    @route("POST", "/connections/<name>/webhook/secret", "access:settings")
+    def rotate_webhook_secret(
+        self, session: Session, name: str, body: schemas.RotationRequest
+    ) -> schemas.WebhookSecret:
+        """Make a new secret. Earlier ones also sign during the overlap. Needs a confirmation."""
+        cipher, overlap = self.deliverer.cipher, body.overlap_seconds
+        secret = use_cases.rotate_secret(session, self.caller, cipher, name, overlap)
+        return schemas.WebhookSecret(secret=secret)
+
+    @route("POST", "/connections/<name>/webhook/replay", "access:settings")
+    def replay_webhook(
+        self, session: Session, name: str, body: schemas.ReplayRequest
+    ) -> schemas.WebhookResponse:
+        """Continue a failed or stopped delivery now. Needs a confirmation."""
+        webhook = use_cases.lock(session, self.caller, name)
+        if body.after is not None:
+            use_cases.check_may_follow(self.caller, webhook.events)
+        use_cases.replay(session, webhook, body)
+        return use_cases.describe(session, webhook)
+
+    def _check_webhook(self, request: schemas.WebhookChange) -> dict[str, Page]:
+        """Check the request outside a transaction, and return the end of each source's feed."""
+        with self.database.read_only() as session:
+            check_manager(session, self.caller)
+        use_cases.check_may_follow(self.caller, request.events)
+        self.caller.require_confirmation()
+        try:
+            resolve(parse(request.url, self.deliverer.allowed), self.deliverer.allowed)
+        except HostNotFound:
+            pass  # The DNS record may be added later, and deliveries are retried for days.
+        except UrlRefused as error:
+            raise invalid("url", f"The address is refused: {error}.") from error
+        pages = {}
+        for source in sorted({event.partition(".")[0] for event in request.events}):
+            try:
+                pages[source] = self.deliverer.read(source, END_OF_FEED)
+            except OSError:
+                raise Unavailable(f"{source} does not answer. Try again in a moment.") from None
+        return pages

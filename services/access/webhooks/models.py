@@ -1,0 +1,69 @@
+from collections.abc import Sequence
+from datetime import datetime
+
+from sqlalchemy import JSON, BigInteger, ForeignKey, LargeBinary, String
+from sqlalchemy.orm import Mapped, mapped_column
+
+from infra.database import Base, Instant
+from services.access.connections.models import Connection
+
+OPERATOR_EVENTS = (
+    "membership.recipient_",
+    "membership.member_left.",
+    "membership.member_merged.",
+    "membership.membership_voided.",
+)
+"""How the event types begin that show who has harassment reports to read, or why a member left.
+
+Only the operator can subscribe to them, and only by their full names.
+"""
+
+NO_FAILURE = {"failures": 0, "retry_at": None, "error": None}
+
+
+class Webhook(Base):
+    """The address to which a connection's events are sent, until the connection is revoked.
+
+    `events` lists event types and names of services. `secret` holds the signing secrets, encrypted.
+    """
+
+    __tablename__ = "webhook"
+
+    name: Mapped[str] = mapped_column(
+        ForeignKey(Connection.name, ondelete="CASCADE"), primary_key=True
+    )
+    url: Mapped[str] = mapped_column(String(500))
+    secret: Mapped[bytes] = mapped_column(LargeBinary)
+    events: Mapped[Sequence[str]] = mapped_column(JSON)
+
+    def subscribes_to(self, event_type: str) -> bool:
+        has_source = event_type.partition(".")[0] in self.events
+        return event_type in self.events or (
+            has_source and not event_type.startswith(OPERATOR_EVENTS)
+        )
+
+
+class FeedPosition(Base):
+    """How far a webhook has read one event feed, and when to retry a failure.
+
+    While a replica sends the next event, `leased_until` keeps the other replicas from doing so.
+    """
+
+    __tablename__ = "webhook_position"
+
+    webhook: Mapped[str] = mapped_column(
+        ForeignKey(Webhook.name, ondelete="CASCADE"), primary_key=True
+    )
+    source: Mapped[str] = mapped_column(String(20), primary_key=True)
+    epoch: Mapped[str] = mapped_column(String(36))
+    position: Mapped[int] = mapped_column(BigInteger)
+    failures: Mapped[int] = mapped_column(default=0)
+    retry_at: Mapped[datetime | None] = mapped_column(Instant)
+    error: Mapped[str | None] = mapped_column(String(200))
+    delivered_at: Mapped[datetime | None] = mapped_column(Instant)
+    leased_until: Mapped[datetime | None] = mapped_column(Instant)
+
+    @property
+    def is_stopped(self) -> bool:
+        """Whether delivery has stopped until a replay."""
+        return self.failures > 0 and self.retry_at is None

@@ -1,0 +1,127 @@
+from collections.abc import Collection, Iterable, Mapping
+
+from cryptography.fernet import InvalidToken
+from sqlalchemy import select, update
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.errors import Conflict, Forbidden, NotFound, Unavailable, invalid
+from infra.events.feed_table import Page
+from infra.organisation.tree import ROOT
+from infra.security.caller import Caller
+from infra.security.encryption import Cipher
+from infra.validation.schema import from_attributes
+from services.access.connections.use_cases import (
+    check_may_change,
+    get_connection,
+    is_operator,
+    record_change,
+)
+from services.access.webhooks import schemas, signing_secrets
+from services.access.webhooks.models import NO_FAILURE, OPERATOR_EVENTS, FeedPosition, Webhook
+
+
+def check_may_follow(caller: Caller, events: Iterable[str]) -> None:
+    if _has_operator_events(events) and not is_operator(caller):
+        raise Forbidden(
+            "Only the operator manages a webhook for events on leaving or harassment. Ask them."
+        )
+
+
+def create(session: Session, caller: Caller, cipher: Cipher, name: str) -> tuple[Webhook, str]:
+    """Return a webhook that `configure` must complete, and its signing secret."""
+    check_may_change(session, caller, ())
+    get_connection(session, name)
+    if session.get(Webhook, name) is not None:
+        raise Conflict("The webhook exists already. Change it, or rotate its secret.")
+    stored = signing_secrets.generate()
+    return Webhook(name=name, secret=cipher.encrypt(stored)), stored["secret"]
+
+
+def configure(
+    session: Session,
+    caller: Caller,
+    webhook: Webhook,
+    request: schemas.WebhookChange,
+    starts: Mapping[str, Page],
+) -> None:
+    """Set the address and the events, and retry failures now.
+
+    `starts` has each source's feed, whose head is the first position unless it has one already.
+    """
+    if get_connection(session, webhook.name).unit != ROOT:
+        raise Conflict("Events are party-wide. Use a connection for the whole organisation.")
+    events = sorted(set(request.events))
+    if (webhook.url, webhook.events) != (request.url, events):
+        webhook.url, webhook.events = request.url, events
+        session.add(webhook)
+        session.flush()
+        record_change(session, caller, webhook.name, "changed")
+    feeds = {feed.source: feed for feed in _feeds_of(session, webhook.name)}
+    for source in feeds.keys() - starts.keys():
+        session.delete(feeds[source])
+    for source in starts.keys() - feeds.keys():
+        epoch, head = starts[source].epoch, starts[source].head
+        session.add(FeedPosition(webhook=webhook.name, source=source, epoch=epoch, position=head))
+    session.flush()
+    replay(session, webhook, schemas.ReplayRequest())
+
+
+def lock(session: Session, caller: Caller, name: str) -> Webhook:
+    """Return the webhook, if the caller may change connections."""
+    check_may_change(session, caller, ())
+    webhook = session.get(Webhook, name, with_for_update=True)
+    if webhook is None:
+        raise NotFound("There is no webhook with this name. List the webhooks.")
+    return webhook
+
+
+def rotate_secret(
+    session: Session, caller: Caller, cipher: Cipher, name: str, overlap_seconds: int
+) -> str:
+    webhook = lock(session, caller, name)
+    check_may_follow(caller, webhook.events)
+    try:
+        stored = cipher.decrypt(webhook.secret)
+    except InvalidToken as error:
+        raise Unavailable(
+            "No key decrypts the webhook's secret. Add its key to SAMTAL_DATA_KEY."
+        ) from error
+    stored = signing_secrets.rotate(stored, clock.now(), overlap_seconds)
+    webhook.secret = cipher.encrypt(stored)
+    record_change(session, caller, name, "secret_replaced")
+    return str(stored["secret"])
+
+
+def replay(session: Session, webhook: Webhook, request: schemas.ReplayRequest) -> None:
+    statement = update(FeedPosition).filter_by(webhook=webhook.name).values(NO_FAILURE)
+    if request.source is not None:
+        statement = statement.filter_by(source=request.source)
+    if request.after is not None:
+        statement = statement.values(position=request.after)
+    if not session.scalars(statement.returning(FeedPosition.source)).all():
+        raise invalid("source", "The webhook gets no events from this service. Name another.")
+
+
+def remove(session: Session, caller: Caller, name: str) -> None:
+    session.delete(lock(session, caller, name))
+    record_change(session, caller, name, "changed")
+
+
+def describe(session: Session, webhook: Webhook) -> schemas.WebhookResponse:
+    feeds = [
+        from_attributes(schemas.FeedDelivery, each) for each in _feeds_of(session, webhook.name)
+    ]
+    is_reserved = _has_operator_events(webhook.events)
+    return from_attributes(
+        schemas.WebhookResponse, webhook, feeds=feeds, has_operator_events=is_reserved
+    )
+
+
+def _has_operator_events(events: Iterable[str]) -> bool:
+    return any(event.startswith(OPERATOR_EVENTS) for event in events)
+
+
+def _feeds_of(session: Session, name: str) -> Collection[FeedPosition]:
+    query = select(FeedPosition).filter_by(webhook=name).order_by(FeedPosition.source)
+    return session.scalars(query).all()

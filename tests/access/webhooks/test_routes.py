@@ -1,0 +1,106 @@
+"""Tests who may manage a webhook, and which events a chair's webhook gets."""
+
+import json
+from collections.abc import Iterator
+from datetime import timedelta
+from uuid import uuid4
+
+import pytest
+
+from infra import clock
+from infra.security.caller import Person
+from services.access.webhooks.models import Webhook
+from tests.access.client import Member, ok, signed_in
+from tests.conftest import System
+from tests.contract.given.access import person_of
+from tests.support.process import PROJECT
+
+HOOK = {"url": "https://atlas.invalid/hooks", "events": ["training"]}
+LEFT = "membership.member_left.v1"
+WRITES = [
+    ("POST", "", HOOK),
+    ("PUT", "", HOOK),
+    ("POST", "/secret", {"overlap_seconds": 0}),
+    ("POST", "/replay", {"after": 0}),
+    ("DELETE", "", None),
+]
+
+
+@pytest.fixture(scope="module")
+def chair(embedded: System) -> Member:
+    return signed_in(embedded, "chair", "SE")
+
+
+@pytest.fixture
+def path(embedded: System) -> Iterator[str]:
+    """The path of a new connection's webhook."""
+    body = {"name": f"hook_{uuid4().hex}", "scopes": [], "unit": "SE", "secret": uuid4().hex}
+    ok(embedded.call("POST", "access", "/connections", body))
+    yield f"/connections/{body['name']}/webhook"
+    embedded.call("DELETE", "access", f"/connections/{body['name']}")
+
+
+def test_service_name_excludes_leaving_reasons_and_harassment() -> None:
+    webhook = Webhook(events=["membership"])
+    schemas = {
+        file.stem: json.dumps(json.loads(file.read_text("utf-8")))
+        for file in (PROJECT / "docs/events").glob("membership.*.json")
+    }
+    sensitive = {name for name, text in schemas.items() if "exclusion" in text or "harass" in text}
+    assert LEFT in sensitive
+    assert not any(map(webhook.subscribes_to, sensitive))
+    assert webhook.subscribes_to("membership.member_joined.v1")
+    assert Webhook(events=[LEFT]).subscribes_to(LEFT)
+
+
+def test_chair_cannot_get_or_redirect_operator_events(
+    embedded: System, chair: Member, path: str
+) -> None:
+    reserved = {**HOOK, "events": [LEFT]}
+    assert chair.call("POST", "access", path, reserved).status_code == 403
+    ok(chair.call("POST", "access", path, HOOK))
+    assert chair.call("PUT", "access", path, reserved).status_code == 403
+    assert ok(embedded.call("PUT", "access", path, reserved))["has_operator_events"]
+    for method, end, body in WRITES[1:4]:
+        assert chair.call(method, "access", path + end, body).status_code == 403
+    ok(chair.call("POST", "access", f"{path}/replay", {}))
+    ok(chair.call("DELETE", "access", path))
+
+
+def test_changes_need_passkey_and_party_wide_token(
+    embedded: System, chair: Member, path: str
+) -> None:
+    ok(embedded.call("POST", "access", path, HOOK))
+    person, long_ago = person_of(chair), clock.now() - timedelta(hours=1)
+    stale = Person(person.member_id, person.session_id, person.posts, person.reach, long_ago)
+    unconfirmed = embedded.token("access:settings", subject=chair.member_id, person=stale)
+    of_district = embedded.token(unit="skane")
+    for method, end, body in WRITES:
+        refusal = embedded.call(method, "access", path + end, body, unconfirmed)
+        assert (refusal.status_code, refusal.json()["needs"]) == (403, "confirmation")
+        assert embedded.call(method, "access", path + end, body, of_district).status_code == 403
+    assert embedded.call("GET", "access", "/webhooks", token=of_district).status_code == 403
+
+
+def test_change_keeps_positions_and_never_shows_secret(embedded: System, path: str) -> None:
+    body = {**HOOK, "events": ["membership", "training"], "from_start": True}
+    secret = ok(embedded.call("POST", "access", path, body))["secret"]
+    changed = embedded.call("PUT", "access", path, {**HOOK, "events": ["membership", "campaign"]})
+    head = ok(embedded.call("GET", "campaign", "/events?limit=1"))["head"]
+    positions = {feed["source"]: feed["position"] for feed in ok(changed)["feeds"]}
+    assert positions == {"membership": 0, "campaign": head}
+    assert secret not in changed.text + embedded.call("GET", "access", "/webhooks").text
+
+
+def test_revoked_connection_leaves_no_webhook(embedded: System, path: str) -> None:
+    ok(embedded.call("POST", "access", path, HOOK))
+    ok(embedded.call("DELETE", "access", path.removesuffix("/webhook")))
+    names = [each["name"] for each in ok(embedded.call("GET", "access", "/webhooks"))["items"]]
+    assert path.split("/")[2] not in names
+
+
+def test_connection_for_one_district_gets_no_webhook(embedded: System) -> None:
+    body = {"name": f"hook_{uuid4().hex}", "scopes": [], "unit": "skane", "secret": uuid4().hex}
+    ok(embedded.call("POST", "access", "/connections", body))
+    refusal = embedded.call("POST", "access", f"/connections/{body['name']}/webhook", HOOK)
+    assert refusal.status_code == 409

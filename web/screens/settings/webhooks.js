@@ -1,0 +1,146 @@
+/** A connected system's webhook: where its events go, and whether they arrive. */
+
+import { post, put, remove } from "../../api/client.js";
+import { openDialog } from "../../parts/dialog.js";
+import { Invalid } from "../../parts/errors.js";
+import { openForm } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, facts, rows, tag } from "../../parts/layout.js";
+import { act, askAndAct } from "../../parts/notice.js";
+import { copyable } from "../../parts/share.js";
+import { t } from "../../texts/app/index.js";
+import { formatInstant } from "../../texts/formats.js";
+
+/** @typedef {Access["WebhookResponse"]} Webhook */
+/** @typedef {Access["FeedDelivery"]} Feed */
+
+/** @type {Feed["source"][]} */
+const SOURCES = ["membership", "campaign", "training", "metrics", "mail", "access"];
+const OVERLAP_SECONDS = 7 * 86400;
+
+/**
+ * The operator can subscribe to single event types. Returns those, or the source's name if it has all.
+ * @param {Webhook | undefined} webhook
+ * @param {string} source
+ */
+const eventsOf = (webhook, source) => webhook?.events.filter((event) => event.split(".")[0] === source) ?? [];
+
+/**
+ * @param {string} name
+ * @param {string} secret
+ */
+function showSecret(name, secret) {
+  return openDialog(
+    t("webhook.secret_of", { name }),
+    (close) => html`
+      <p>${t("webhook.secret_about")}</p>
+      ${copyable(secret, t("webhook.secret"), t("connections.copy"))}
+      <p class="soft">${t("webhook.for_developer")}</p>
+      <div class="buttons">${button(t("webhook.copied"), () => close(), { variant: "primary" })}</div>`,
+  );
+}
+
+/**
+ * @param {string} name
+ * @param {Webhook} [webhook]
+ */
+async function edit(name, webhook) {
+  const choices = SOURCES.map((source) => ({ value: source, label: t(`webhook.source.${source}`) }));
+  const ticked = webhook?.feeds.map((feed) => feed.source) ?? [];
+  let secret = "";
+  await openForm({
+    title: t("webhook.of", { name }),
+    fields: (fields) => html`
+      ${fields.input("url", t("webhook.url"), { type: "url", value: webhook?.url, maxLength: 500, hint: t("webhook.url_hint"), invalid: t("webhook.url_invalid") })}
+      ${fields.choices("events", t("webhook.events"), choices, { values: ticked, hint: t("webhook.events_hint") })}`,
+    save: async (values) => {
+      const events = values.all("events").flatMap((source) => {
+        const chosen = eventsOf(webhook, source);
+        return chosen.length ? chosen : [source];
+      });
+      if (!events.length) throw new Invalid({ events: t("webhook.events_missing") });
+      const request = { path: { name }, body: { url: values.text("url"), events } };
+      if (webhook) await put("/access/connections/{name}/webhook", request);
+      else ({ secret } = await post("/access/connections/{name}/webhook", request));
+      return { done: t("webhook.saved") };
+    },
+  });
+  if (secret) await showSecret(name, secret);
+}
+
+/** @param {string} name */
+function rotateSecret(name) {
+  const action = t("webhook.new_secret");
+  const question = { title: `${action}: ${name}`, consequence: t("webhook.new_secret_about"), action };
+  return askAndAct({ ...question, isDestructive: false }, async () => {
+    const body = { overlap_seconds: OVERLAP_SECONDS };
+    const { secret } = await post("/access/connections/{name}/webhook/secret", { path: { name }, body });
+    showSecret(name, secret);
+  });
+}
+
+/** @param {string} name */
+function removeWebhook(name) {
+  const action = t("webhook.remove");
+  return askAndAct({ title: `${action}: ${name}`, consequence: t("webhook.remove_about"), action }, async () => {
+    await remove("/access/connections/{name}/webhook", { path: { name } });
+    return { done: t("webhook.removed") };
+  });
+}
+
+/** @param {string} name */
+const retry = (name) =>
+  act(async () => {
+    await post("/access/connections/{name}/webhook/replay", { path: { name }, body: {} });
+    return { done: t("webhook.retrying") };
+  });
+
+/** @param {Feed} feed */
+function describeDelivery({ failures, error, retry_at, delivered_at }) {
+  if (!failures)
+    return delivered_at ? t("webhook.delivered", { time: formatInstant(delivered_at) }) : t("webhook.none_sent");
+  const status = error?.match(/^answered (\d+)$/)?.[1];
+  const cause = status ? t("webhook.answered", { status }) : t("webhook.unreachable");
+  const next = retry_at ? t("webhook.next_try", { time: formatInstant(retry_at) }) : t("webhook.stopped_about");
+  return html`${cause} ${t("webhook.failures", { failures })} ${next}
+    ${status ? nothing : html`<small class="detail" lang="en">${error}</small>`}`;
+}
+
+/**
+ * @param {Webhook} webhook
+ * @param {Feed} feed
+ */
+function feedRow(webhook, feed) {
+  const events = eventsOf(webhook, feed.source);
+  const label = t(`webhook.source.${feed.source}`);
+  const failing = feed.is_stopped ? tag(t("webhook.stopped"), "danger") : tag(t("webhook.failing"), "warning");
+  return {
+    title: html`${events.includes(feed.source) ? label : t("webhook.selected", { label })} ${feed.failures ? failing : nothing}`,
+    about: describeDelivery(feed),
+  };
+}
+
+/**
+ * The part of a connection's card that shows its webhook, or offers one.
+ * @param {string} name
+ * @param {Webhook | undefined} webhook
+ */
+export function webhookPart(name, webhook) {
+  const look = /** @type {const} */ ({ variant: "tertiary", about: name });
+  if (!webhook)
+    return html`<div class="buttons">${button(t("webhook.add"), () => edit(name), { ...look, icon: "plus" })}</div>`;
+  const isFailing = webhook.feeds.some((feed) => feed.failures);
+  const changes = html`${button(t("webhook.change"), () => edit(name, webhook), look)}
+    ${button(t("webhook.new_secret"), () => rotateSecret(name), look)}`;
+  return html`<div class="webhook">
+    <h3>${t("webhook.title")}</h3>
+    ${facts([[t("webhook.url"), webhook.url]])}
+    ${rows(SOURCES.flatMap((source) => webhook.feeds.filter((feed) => feed.source === source).map((feed) => feedRow(webhook, feed))))}
+    ${webhook.has_operator_events ? html`<p class="soft">${t("webhook.operators")}</p>` : nothing}
+    <div class="buttons">
+      ${isFailing ? button(t("webhook.retry"), () => retry(name), { about: name }) : nothing}
+      ${webhook.has_operator_events ? nothing : changes}
+      ${button(t("webhook.remove"), () => removeWebhook(name), { ...look, isDestructive: true })}
+    </div>
+  </div>`;
+}

@@ -21,6 +21,7 @@ from infra.organisation.units import load_tree
 from infra.security.encryption import Cipher
 from samtal.backup.archive import move
 from samtal.migrate import open_database
+from services.access.connections.models import Connection
 from services.access.links.evenings import Link, gives_access
 from services.access.links.revocations import revoke_keys
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
@@ -54,6 +55,7 @@ class Removals(TypedDict):
     indexes: list[tuple[str, str, str, str, str | None, bool]]
     prospects: list[str]
     valid_keys: list[str]
+    connections: dict[str, tuple[str, str, str]]
 
 
 def save(settings: Config) -> None:
@@ -77,6 +79,10 @@ def _read(settings: Config) -> Removals:
         keys = session.scalars(
             select(Passkey.id).union(select(Link.id).where(gives_access()))
         ).all()
+        connections = {
+            each.name: (each.scopes, each.unit, each.secret_digest.hex())
+            for each in session.scalars(select(Connection))
+        }
     erased = select(Member.id, Member.left_on, Member.leave_reason).filter_by(status="erased")
     became_erased = (Prospect.status == "joined") & Prospect.member_id.is_(None)
     prospects = select(Prospect.id).where(Prospect.status.in_((DELETED, WITHDRAWN)) | became_erased)
@@ -104,6 +110,7 @@ def _read(settings: Config) -> Removals:
             ],
             prospects=[str(each) for each in session.scalars(prospects)],
             valid_keys=[str(each) for each in keys],
+            connections=connections,
         )
 
 
@@ -123,6 +130,7 @@ def repeat(settings: Config, taken_at: datetime) -> str:
     known_until = datetime.fromisoformat(removals["backed_up_at"] or removals["created_at"])
     with open_database(settings, "access") as database, database.transaction() as session:
         ended = _end_keys(session, set(map(UUID, removals["valid_keys"])), known_until)
+        _update_connections(session, removals, known_until)
     report = f"People erased again: {erased}. Passkeys and links ended again: {ended}."
     unbroken_since = datetime.fromisoformat(removals["restored_at"] or removals["created_at"])
     if unbroken_since <= taken_at <= known_until:
@@ -205,3 +213,12 @@ def _end_keys(session: Session, valid: set[UUID], known_until: datetime) -> int:
     for member_id in owners - set(session.scalars(select(Passkey.member_id))):
         revoke_keys(session, load_tree(session), member_id, "account")
     return len(removed) + len(ended)
+
+
+def _update_connections(session: Session, removals: Removals, known_until: datetime) -> None:
+    """Bring back neither a revoked connection nor a replaced secret."""
+    for each in session.scalars(select(Connection).where(Connection.created_at <= known_until)):
+        if newer := removals["connections"].get(each.name):
+            each.scopes, each.unit, each.secret_digest = *newer[:2], bytes.fromhex(newer[2])
+        else:
+            session.delete(each)

@@ -10,6 +10,7 @@ from infra.config import SERVICES
 from infra.http.openapi import list_routes
 from samtal.run import service_class
 from tests.conftest import System
+from tests.samtal.in_process import operate
 from tests.support.calling_guide import examples
 from tests.support.process import PROJECT
 
@@ -96,7 +97,9 @@ def test_examples_for_other_systems_print_documented_output(
     member = {"unit": unit, "joined_on": "2024-05-06", "source": "digital", "name": "Eva Exempel"}
     assert embedded.call("POST", "membership", "/members", member).ok
     scopes = "membership:prospect membership:read membership:write"
-    monkeypatch.setenv("TOKEN", embedded.token(scopes, unit))
+    add = ("connection", "add", "examples", "--scope", scopes, "--unit", unit)
+    for line in operate(embedded.running["access"], *add).stdout.splitlines():
+        monkeypatch.setenv(*line.split("=", 1))
     monkeypatch.setenv("GATEWAY_URL", embedded.url("access"))
     script, output = (text.replace("1280", unit) for text in examples("python", "requests"))
 

@@ -17,6 +17,7 @@ from infra.config import SERVICES
 from infra.database import Database
 from infra.events.outbox import OutboxRow
 from samtal.backup import restore
+from services.access.connections.models import Connection
 from services.access.links.evenings import Link
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
 from services.membership.joining.applications.forms import submit_form
@@ -112,6 +113,21 @@ def test_restore_without_newer_data_names_the_day(samtal: Installation, tmp_path
     assert f"{since} may be missing" in samtal.samtal("restore", "--replace", tmp_path / "later")
     with transaction(samtal, "access") as session:
         assert set(session.scalars(select(Passkey.member_id))) == {STAYS, later}
+
+
+def test_revoked_connection_and_replaced_secret_stay_ended(
+    samtal: Installation, tmp_path: Path
+) -> None:
+    with transaction(samtal, "access") as session:
+        values = {"scopes": "", "unit": BRANCH, "secret_digest": b"old", "created_at": clock.now()}
+        session.add_all(Connection(name=name, **values) for name in ("fees", "website"))
+    samtal.samtal("backup", tmp_path / "later")
+    with transaction(samtal, "access") as session:
+        session.get_one(Connection, "fees").secret_digest = b"new"
+        session.delete(session.get_one(Connection, "website"))
+    samtal.samtal("restore", "--replace", tmp_path / "later")
+    with transaction(samtal, "access") as session:
+        assert session.scalars(select(Connection.secret_digest)).all() == [b"new"]
 
 
 def test_unreadable_register_is_not_replaced(samtal: Installation, tmp_path: Path) -> None:

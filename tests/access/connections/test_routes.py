@@ -1,0 +1,71 @@
+"""A chair connects a system, which calls Samtal with a stock OAuth 2 client."""
+
+from typing import Any
+from uuid import uuid4
+
+import pytest
+from authlib.integrations.requests_client import OAuth2Session, OAuthError
+
+from infra.config import SERVICES
+from infra.http.openapi import list_routes
+from infra.security.scopes import CONNECTION_SCOPES, INCLUDED_SCOPES
+from samtal.run import service_class
+from tests.access.client import ok, signed_in
+from tests.conftest import System
+from tests.web.sessions import age_sessions
+
+
+def new_connection() -> dict[str, Any]:
+    rights = {"scopes": ["membership:read"], "unit": "1280"}
+    return {"name": f"fees_{uuid4().hex}", "secret": uuid4().hex, **rights}
+
+
+@pytest.mark.parametrize("method", ["client_secret_basic", "client_secret_post"])
+def test_stock_client_calls_public_operations_until_revoked(system: System, method: str) -> None:
+    connection = new_connection()
+    ok(system.call("POST", "access", "/connections", connection))
+    with OAuth2Session(
+        connection["name"],
+        connection["secret"],
+        token_endpoint=f"{system.url('access')}/oauth/token",
+        token_endpoint_auth_method=method,
+    ) as client:
+        client.fetch_token()
+        statuses = [
+            client.get(f"{system.url('membership')}{path}").status_code
+            for path in ("/members", "/members?unit=1281", "/harassment-contacts")
+        ]
+        assert statuses == [200, 403, 403]
+        ok(system.call("DELETE", "access", f"/connections/{connection['name']}"))
+        with pytest.raises(OAuthError, match="invalid_client"):
+            client.fetch_token()
+
+
+def test_changes_need_a_passkey_and_reach_the_audit(embedded: System) -> None:
+    chair, connection = signed_in(embedded, "chair", "SE", name="Olga Ord"), new_connection()
+    path = f"/connections/{connection['name']}"
+    requests = [
+        ("POST", "/connections", connection),
+        ("PATCH", path, {"secret": uuid4().hex}),
+        ("DELETE", path, None),
+    ]
+    for method, url, body in requests:
+        age_sessions(embedded, chair)
+        assert chair.call(method, "access", url, body).json()["needs"] == "confirmation"
+        ok(chair.use_passkey())
+        ok(chair.call(method, "access", url, body))
+    embedded.settle()
+
+    entries = ok(embedded.call("GET", "membership", "/audit?unit=SE"))["items"]
+    own = [each for each in entries if each["connection"] == connection["name"]]
+    assert sorted((each["kind"], each["actor"]["name"]) for each in own) == [
+        ("connection_created", "Olga Ord"),
+        ("connection_revoked", "Olga Ord"),
+        ("connection_secret_replaced", "Olga Ord"),
+    ]
+
+
+def test_connection_scopes_open_every_public_operation() -> None:
+    routes = [route for name in SERVICES for _, route in list_routes(service_class(name))]
+    included = {each for scope in CONNECTION_SCOPES for each in INCLUDED_SCOPES.get(scope, ())}
+    assert {route.scope for route in routes if route.public} <= {*CONNECTION_SCOPES, *included}

@@ -1,0 +1,140 @@
+"""Who may manage connections, and what the token endpoint answers."""
+
+import json
+import time
+from base64 import b64encode
+from dataclasses import replace
+from typing import Any
+
+import pytest
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.errors import Conflict, Forbidden, Invalid, NotFound, Unauthorized
+from infra.events.outbox import OutboxRow
+from infra.security.auth import Tokens
+from infra.security.caller import Caller
+from infra.security.scopes import OPERATOR_SCOPES
+from infra.security.secrets import Secrets
+from infra.validation.schema import load
+from services.access.connections.models import Connection
+from services.access.connections.oauth import grant_token
+from services.access.connections.schemas import ConnectionPatch, ConnectionRequest
+from services.access.connections.use_cases import (
+    change_connection,
+    create_connection,
+    revoke_connection,
+)
+from tests.support.process import TOKEN_KEY
+
+TOKENS = Tokens(Secrets(token_key=TOKEN_KEY))
+MANAGER = Caller("manager", frozenset({"access:settings"}), "SE", 0)
+OPERATOR = replace(MANAGER, scopes=MANAGER.scopes | {"ops"})
+SECRET, OTHER_SECRET = "a" * 32, "b" * 32
+FEES = ConnectionRequest(
+    name="fees", scopes=["membership:read", "membership:write"], unit="1280", secret=SECRET
+)
+FORM = {"grant_type": "client_credentials", "client_id": "fees", "client_secret": SECRET}
+
+
+def ask(session: Session, header: str = "", **changes: str) -> dict[str, Any]:
+    response = grant_token(session, TOKENS, header, FORM | changes)
+    assert isinstance(response.body, bytes)
+    return {"status": response.status, **json.loads(response.body)}
+
+
+def caller_of(response: dict[str, Any]) -> Caller:
+    return TOKENS.caller(f"Bearer {response['access_token']}")
+
+
+def test_token_has_the_rights_and_ends_within_a_minute(
+    session: Session, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    create_connection(session, MANAGER, FEES)
+    response = ask(session)
+    caller = caller_of(response)
+    assert (caller.subject, caller.unit) == ("fees", "1280")
+    assert response["scope"] == "membership:read membership:write"
+    later = time.time() + 60
+    monkeypatch.setattr(time, "time", lambda: later)
+    with pytest.raises(Unauthorized, match="expired"):
+        caller_of(response)
+
+
+def test_client_can_ask_for_fewer_scopes(session: Session) -> None:
+    create_connection(session, MANAGER, FEES)
+    assert "membership:write" not in caller_of(ask(session, scope="membership:read")).scopes
+
+
+@pytest.mark.parametrize(
+    ("header", "changes", "status", "error"),
+    [
+        ("", {"client_secret": OTHER_SECRET}, 401, "invalid_client"),
+        ("", {"client_id": "other"}, 401, "invalid_client"),
+        ("", {"client_id": "fe\0es"}, 401, "invalid_client"),
+        (f"Basic {b64encode(b'fees:wrong').decode()}", {}, 401, "invalid_client"),
+        ("Basic åäö", {"client_secret": ""}, 401, "invalid_client"),
+        ("", {"grant_type": "password"}, 400, "unsupported_grant_type"),
+        ("", {"scope": "membership:read ops"}, 400, "invalid_scope"),
+    ],
+)
+def test_refusal_is_an_oauth_error(
+    session: Session, header: str, changes: dict[str, str], status: int, error: str
+) -> None:
+    create_connection(session, MANAGER, FEES)
+    response = ask(session, header, **changes)
+    assert (response["status"], response["error"]) == (status, error)
+
+
+def test_wrong_secret_does_not_count_as_use(session: Session) -> None:
+    create_connection(session, MANAGER, FEES)
+    ask(session, client_secret=OTHER_SECRET)
+    assert session.scalar(select(Connection.last_used_at)) is None
+    ask(session)
+    assert session.scalar(select(Connection.last_used_at)) is not None
+
+
+def test_each_change_takes_effect_and_is_published_once(session: Session) -> None:
+    assert [create_connection(session, MANAGER, FEES)[1] for _ in range(2)] == [True, False]
+    with pytest.raises(Conflict):
+        create_connection(session, MANAGER, replace(FEES, secret=OTHER_SECRET))
+    for patch in (ConnectionPatch(scopes=["metrics:read"]), ConnectionPatch(secret=OTHER_SECRET)):
+        change_connection(session, MANAGER, "fees", patch)
+        change_connection(session, MANAGER, "fees", patch)
+    assert ask(session)["status"] == 401
+    assert ask(session, client_secret=OTHER_SECRET)["scope"] == "metrics:read"
+    revoke_connection(session, MANAGER, "fees")
+    assert ask(session, client_secret=OTHER_SECRET)["status"] == 401
+    with pytest.raises(NotFound):
+        revoke_connection(session, MANAGER, "fees")
+    bodies = session.scalars(select(OutboxRow.body).order_by(OutboxRow.id))
+    changes = [json.loads(each)["data"]["change"] for each in bodies]
+    assert changes == ["created", "changed", "secret_replaced", "revoked"]
+
+
+@pytest.mark.parametrize("scope", OPERATOR_SCOPES)
+def test_chair_cannot_grant_or_take_over_operator_scopes(session: Session, scope: str) -> None:
+    with pytest.raises(Forbidden, match="operator"):
+        create_connection(session, MANAGER, replace(FEES, scopes=[scope]))
+    create_connection(session, MANAGER, FEES)
+    with pytest.raises(Forbidden, match="operator"):
+        change_connection(session, MANAGER, "fees", ConnectionPatch(scopes=[scope]))
+    change_connection(session, OPERATOR, "fees", ConnectionPatch(scopes=[scope]))
+    with pytest.raises(Forbidden, match="operator"):
+        change_connection(session, MANAGER, "fees", ConnectionPatch(secret=OTHER_SECRET))
+    revoke_connection(session, MANAGER, "fees")
+    assert ask(session)["status"] == 401
+
+
+@pytest.mark.parametrize(
+    ("field", "value"),
+    [
+        *(("name", name) for name in ("service:mail", "samtal-cli", "mail", "forgotten", "Fees")),
+        *(("scopes", [scope]) for scope in ("ops", "me", "access:settings", "mail:secrets")),
+        ("secret", "short"),
+    ],
+)
+def test_internal_names_and_scopes_are_refused(field: str, value: object) -> None:
+    with pytest.raises(Invalid) as refusal:
+        load(ConnectionRequest, vars(FEES) | {field: value})
+    assert [name.partition(".")[0] for name in refusal.value.errors] == [field]

@@ -1,0 +1,70 @@
+"""The party's chair connects the fee system, sees it work, and revokes it."""
+
+import pytest
+from authlib.integrations.requests_client import OAuth2Session, OAuthError
+from playwright.sync_api import Page, expect
+
+from tests.access.client import Member, ok
+from tests.conftest import System
+from tests.web.conftest import check, sign_in
+from tests.web.test_doors import click
+
+BRANCH = "1982"
+"""Fagersta."""
+
+
+def read_credentials(page: Page) -> OAuth2Session:
+    dialog = page.get_by_role("dialog", name="Inloggningsuppgifter")
+    url, client_id, secret = (
+        dialog.get_by_label(label).input_value() for label in ("token URL", "client ID", "secret")
+    )
+    check(page)
+    click(dialog, "Jag har sparat dem")
+    expect(dialog).to_have_count(0)
+    return OAuth2Session(client_id, secret, token_endpoint=url)
+
+
+def test_chair_connects_the_fee_system_and_revokes_it(page: Page, embedded: System) -> None:
+    joiner = Member(embedded, BRANCH, name="Nora Ny")
+    sign_in(page, embedded, unit="SE")
+    page.goto("/settings?tab=connections")
+    click(page, "Anslut ett system")
+    dialog = page.get_by_role("dialog").last
+    dialog.get_by_label("Namn", exact=True).fill("Vårt avgiftssystem")
+    check(page)
+    click(dialog, "Anslut")
+    fees = read_credentials(page)
+    card = page.locator(".card", has=page.get_by_role("heading", name="vart_avgiftssystem"))
+    expect(card).to_contain_text("Inte än")
+
+    fees.fetch_token()
+    fees.headers["X-Purpose"] = "Avgifter"
+    membership = embedded.url("membership")
+    changes = ok(fees.get(f"{membership}/fee-system/changes?unit={BRANCH}"))["items"]
+    assert [each["id"] for each in changes] == [joiner.member_id]
+    payment = {"member_number": "1982001", "paid_until": "2031"}
+    ok(fees.patch(f"{membership}/members/{joiner.member_id}", json=payment))
+    page.reload()
+    expect(card).to_contain_text("Exportera nya medlemmar")
+    expect(card).not_to_contain_text("Inte än")
+    check(page)
+
+    click(card, "Ändra: vart_avgiftssystem")
+    dialog.get_by_label("Exportera nya medlemmar").uncheck()
+    click(dialog, "Spara")
+    expect(card).not_to_contain_text("Exportera nya medlemmar")
+    click(card, "Ny hemlighet: vart_avgiftssystem")
+    click(dialog, "Ny hemlighet")
+    renewed = read_credentials(page)
+    with pytest.raises(OAuthError):
+        fees.fetch_token()
+    assert "membership:export" not in renewed.fetch_token()["scope"]
+
+    click(card, "Återkalla: vart_avgiftssystem")
+    click(dialog, "Återkalla")
+    expect(card).to_have_count(0)
+    with pytest.raises(OAuthError):
+        renewed.fetch_token()
+    embedded.settle()
+    page.get_by_role("link", name="Loggen visar").click()
+    expect(page.get_by_text("Systemet vart_avgiftssystem anslöts.")).to_be_visible()

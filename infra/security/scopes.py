@@ -86,15 +86,16 @@ CONNECTION_SCOPES = {
     "metrics:read": "read goals and targets",
     "metrics:targets": "set targets",
     "membership:appoint": "register and change units, and change the records of officers",
+    "membership:erase": "erase former members",
     "events:read": "read the feeds of events",
 }
 """The scopes that another system can get, and what each lets it do."""
 
-OPERATOR_SCOPES = ("membership:appoint", "events:read")
+OPERATOR_SCOPES = ("membership:appoint", "membership:erase", "events:read")
 """A chair cannot grant these.
 
-One could take over officers' accounts without a passkey. The other shows who has harassment reports
-to read, and why members left.
+A connection needs no passkey to take over an officer's account, or to erase. The feeds show who has
+harassment reports to read, and why members left.
 """
 
 PUBLIC_ONLY = "connection"

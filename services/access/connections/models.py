@@ -1,12 +1,13 @@
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Literal
+from typing import Annotated, Literal
 from uuid import UUID
 
 from sqlalchemy import LargeBinary, String, Text
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base, Instant
+from infra.validation import fields
 from services.access.events import AccessFact
 
 Change = Literal["created", "changed", "secret_replaced", "revoked"]
@@ -30,6 +31,6 @@ class ConnectionChanged(AccessFact, subject="connection/{name}"):
     """Another system's access was given, changed or ended. `actor_id` is null for the operator."""
 
     change_id: UUID
-    name: str
+    name: Annotated[str, fields.Text(1, 64)]
     change: Change
     actor_id: UUID | None = None

@@ -123,7 +123,7 @@ async function connect(party) {
     title: t("connections.connect"),
     submit: t("connections.create"),
     fields: (fields) => html`
-      ${fields.inpatch("name", t("connections.name"), { maxLength: 40, hint: t("connections.name_hint"), invalid: t("connections.name_invalid") })}
+      ${fields.input("name", t("connections.name"), { maxLength: 40, hint: t("connections.name_hint"), invalid: t("connections.name_invalid") })}
       ${fields.select("kind", t("connections.kind"), kinds, { value: kind, onChange: chooseKind })}
       ${keyed(kind, scopeField(fields, KINDS[kind]))} ${unitField(place, party)}`,
     explain: ({ status }) => (status === 409 ? t("connections.name_in_use") : undefined),

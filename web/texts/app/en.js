@@ -2724,7 +2724,7 @@ export default {
   "connections.about":
     "These systems can use Samtal without signing in. A member can see when one has read their details.",
   "connections.log": "The log shows who connected them.",
-  "connections.none": "No system is connected. Most parties begin with the fee system.",
+  "connections.none": "No system is connected. The fee system is often the first.",
   "connections.connect": "Connect a system",
   "connections.create": "Connect",
   "connections.created": "{name} is connected.",
@@ -2747,6 +2747,7 @@ export default {
   "connections.scope.membership:join": "Register new members",
   "connections.scope.membership:prospect": "Register people who want to be contacted",
   "connections.scope.membership:appoint": "Change units, and officers' records",
+  "connections.scope.membership:erase": "Erase former members",
   "connections.scope.campaign:read": "Read conversations, meetings and attendance",
   "connections.scope.campaign:write": "Report conversations, meetings and attendance",
   "connections.scope.training:read": "Read courses, and who is owed education",

@@ -31,6 +31,6 @@ class ConnectionChanged(AccessFact, subject="connection/{name}"):
     """Another system's access was given, changed or ended. `actor_id` is null for the operator."""
 
     change_id: UUID
-    name: Annotated[str, fields.Text(1, 64)]
+    name: Annotated[str, fields.Text(1, 64, metadata={"examples": ["fee_system"]})]
     change: Change
     actor_id: UUID | None = None

@@ -1,6 +1,7 @@
 # Samtal for real: a broker, a database server, the services and one door to them.
 #
-#   docker compose up
+#   docker compose up    # on this machine only
+#   scripts/install      # for everybody, with https and mail
 #
 # The first start makes secrets/samtal.env. Keep a copy of that file: a backup cannot be read without it.
 # Settings go into .env: docs/operating/configure.md. Apply them with `docker compose up --detach`.
@@ -69,6 +70,7 @@ x-operator: &operator
     - &backups ${SAMTAL_BACKUP_FOLDER:-./backups}:/backups
     # On disk, since a restore unpacks its backup here. Every user may write to it.
     - operator:/var/tmp
+    - certificate:/var/lib/certificate
   environment:
     <<: *settings
     SAMTAL_HOME: /var/tmp
@@ -105,6 +107,7 @@ services:
       - *programmes
       - *backups
       - ./secrets:/clone/secrets
+      - certificate:/var/lib/certificate
       - secrets-membership:/volumes/membership
       - secrets-campaign:/volumes/campaign
       - secrets-training:/volumes/training
@@ -128,6 +131,7 @@ services:
       - ./infra/deploy/rabbitmq/rabbitmq.conf:/etc/rabbitmq/conf.d/30-samtal.conf:ro
       - ./infra/deploy/rabbitmq/enabled_plugins:/etc/rabbitmq/enabled_plugins:ro
       - secrets-rabbitmq:/run/secrets:ro
+      - certificate:/var/lib/certificate:ro
       - type: bind
         source: ./infra/deploy/rabbitmq/tls-${SAMTAL_TLS:-off}.conf
         target: /etc/rabbitmq/conf.d/35-listeners.conf
@@ -174,7 +178,7 @@ services:
     # It waits for the database itself: sooner ready than after a health check, and Compose gives up
     # when it fails once. It refuses a programme that does not fit the data, and then no service starts.
     command: [samtal, migrate, --wait, "300"]
-    # The operator's other commands run here too: docker compose run --rm --no-deps migrate samtal …
+    # The operator's other commands run here too, by scripts/samtal.
     restart: on-failure:5
     depends_on:
       <<: *after-secrets
@@ -188,7 +192,7 @@ services:
       - -c
       - >-
         echo "Samtal is ready at $$SAMTAL_PUBLIC_ADDRESS. To appoint the first chair, run:"
-        && echo "docker compose run --rm --no-deps migrate samtal setup"
+        && echo "scripts/samtal setup"
     environment: *settings
     restart: "no"
     depends_on:
@@ -271,6 +275,7 @@ services:
     volumes:
       # On disk, so that unfinished uploads cost no memory.
       - uploads:/tmp
+      - certificate:/var/lib/certificate:ro
       - ./infra/deploy/gateway/nginx.conf:/etc/samtal/nginx.conf:ro
       - type: bind
         source: ./infra/deploy/gateway/tls-${SAMTAL_TLS:-off}.conf
@@ -278,7 +283,9 @@ services:
         read_only: true
         bind: {create_host_path: false}
     ports:
-      - "${SAMTAL_PUBLISH_ADDRESS:-127.0.0.1}:8080:8080"
+      # scripts/install sets these to 443 and 80.
+      - "${SAMTAL_HTTPS_PORT:-127.0.0.1:8080}:8080"
+      - "${SAMTAL_HTTP_PORT:-127.0.0.1:}:8081"
     stop_signal: SIGQUIT
     healthcheck:
       <<: *health
@@ -291,6 +298,7 @@ volumes:
   rabbitmq:
   postgres:
   uploads:
+  certificate:
   mailbox:
   operator:
   secrets-membership:

@@ -74,6 +74,7 @@ class Config:
     webhook_networks: tuple[str, ...]
     public_address: str | None
     gateway_address: str | None
+    acme_directory: str | None
     openid_client: OpenIdClient | None
     account_field: str
     """What a party account is matched on. Only membership reads it, and so guards that field."""
@@ -156,6 +157,7 @@ def _read(env: Env, decrypts: bool) -> Config:
         webhook_networks=_read_networks(env.list("SAMTAL_WEBHOOK_NETWORKS", [])),
         public_address=env.str("SAMTAL_PUBLIC_ADDRESS", "").rstrip("/") or None,
         gateway_address=env.str("SAMTAL_GATEWAY_ADDRESS", None, validate=ADDRESS),
+        acme_directory=env.str("SAMTAL_ACME_DIRECTORY", "") or None,
         openid_client=_read_openid_client(env),
         account_field=env.str("SAMTAL_OIDC_MEMBER_FIELD", "id", validate=OneOf(ACCOUNT_FIELDS)),
         map_tiles=read_map_tiles(

@@ -11,7 +11,7 @@ def command(address: str | None, limit: int) -> None:
     """Print the newest messages of the local mailbox, the newest last.
 
     Without a mail server, invitations and sign-in codes stay there. Give each only to its
-    recipient. With Compose, run: docker compose exec mail samtal mailbox
+    recipient.
     """
     folder = config.load().home / "mailbox"
     try:
@@ -23,7 +23,7 @@ def command(address: str | None, limit: int) -> None:
     if not messages:
         raise click.ClickException(
             f"{folder} has no {'such message' if address else 'messages'} yet. If mail runs "
-            "elsewhere, run this there; with Compose: docker compose exec mail samtal mailbox"
+            "elsewhere, run this there."
         )
     for message in reversed(messages):
         sent_at = message.sent_at.astimezone(clock.TIME_ZONE)

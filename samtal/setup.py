@@ -54,7 +54,10 @@ def _email(value: str) -> str:
 @click.option("--email", help="An address that only the leader reads.")
 @click.option("--branch", help="Name or code of the leader's branch, if they are not registered.")
 @click.option("--yes", is_flag=True, help="Do not ask before ending a member's passkeys.")
-def command(name: str | None, email: str | None, branch: str | None, *, yes: bool) -> None:
+@click.option("--first", is_flag=True, help="Do nothing if the party has a leader.")
+def command(
+    name: str | None, email: str | None, branch: str | None, *, yes: bool, first: bool
+) -> None:
     """Make a person the organisation's leader, and print the link with which they create a passkey.
 
     The command asks for what the options leave out. It finds the member, or registers them. If the
@@ -65,9 +68,15 @@ def command(name: str | None, email: str | None, branch: str | None, *, yes: boo
     client = Client(settings, SCOPES)
     check_not_demo(settings, client, "setup")
     site = check_address(client)
+    post = _named("{party.the}'s {post.leadership}")
+    if first and client.get("access", "/sign-in")["has_chair"]:
+        _say(f"Somebody is {post} already. If they cannot sign in, run: samtal setup")
+        return
     transport = client.get("mail", "/transport")
     if warning := exposure(settings):
         _say(f"Warning: {warning}")
+    if not name:
+        _say(f"Who is {post}?")
     name = _name(name) if name else click.prompt("Name", value_proc=_name, err=True)
     email = _email(email) if email else click.prompt("E-mail address", value_proc=_email, err=True)
     member_id = _choose_member(client, name, email, branch, yes=yes)
@@ -79,13 +88,7 @@ def command(name: str | None, email: str | None, branch: str | None, *, yes: boo
         _say(
             "There is no mail server, so invitations and sign-in codes stay in the local mailbox. "
             "Read them with: samtal mailbox"
-            + (
-                ""
-                if settings.embedded
-                else " (with Compose: docker compose exec mail samtal mailbox)"
-            )
         )
-    post = _named("{party.the}'s {post.leadership}")
     _say(f"{name} is {post}. Only they should open this link, within an hour:")
     click.echo(f"{site}/start#i={invitation['key']}")
 

@@ -9,7 +9,9 @@ services:
     ports: !override ["127.0.0.1:${BROKER_PORT}:5670"]
   gateway:
     <<: *patient
-    ports: !override ["127.0.0.1:${GATEWAY_PORT}:8080"]
+    ports: !override
+      - "${SAMTAL_HTTPS_PORT:-127.0.0.1:${GATEWAY_PORT}}:8080"
+      - "${SAMTAL_HTTP_PORT:-127.0.0.1:}:8081"
   postgres: *patient
   membership: *patient
   campaign: *patient

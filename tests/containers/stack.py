@@ -97,9 +97,13 @@ class Stack:
         compose.write_text(text, "utf-8")
 
     def compose(self, *arguments: str) -> str:
-        """Run `docker compose` and return its stdout. Raise Failed with the output on an error."""
+        return self.run("docker", "compose", *arguments)
+
+    def run(self, *arguments: str) -> str:
+        """Run a command in the clone and return its stdout. Raise Failed with all its output."""
         result = subprocess.run(
-            ["docker", "compose", *arguments],
+            arguments,
+            stdin=subprocess.DEVNULL,
             cwd=self.folder,
             env=self.env,
             capture_output=True,
@@ -136,8 +140,8 @@ class Stack:
         self.http.headers["Authorization"] = f"Bearer {token}"
 
     def samtal(self, *arguments: str) -> str:
-        """Run a `samtal` command in the `migrate` container, which has all the keys."""
-        return self.compose("run", "--rm", "--no-deps", "-T", "migrate", "samtal", *arguments)
+        """Run a `samtal` command as the operator does."""
+        return self.run("scripts/samtal", *arguments)
 
     def config(self) -> dict[str, Any]:
         """Return the merged Compose configuration."""

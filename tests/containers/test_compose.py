@@ -20,7 +20,7 @@ pytestmark = pytest.mark.timeout(1800)
 def test_first_start_prints_address_and_setup_command(stack: Stack) -> None:
     output = stack.compose("logs", "--no-color", "--no-log-prefix", "ready")
     assert "Samtal is ready at http://localhost:8080" in output
-    command = output.strip().splitlines()[-1].partition(" samtal ")[2].split()
+    command = output.strip().splitlines()[-1].partition("scripts/samtal ")[2].split()
     chair = ("--name", "Åsa Öberg", "--email", "asa.oberg@example.org", "--branch", "Lund")
     address, _, key = stack.samtal(*command, *chair).strip().partition("/start#i=")
     assert address == "http://localhost:8080"

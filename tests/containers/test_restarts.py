@@ -2,10 +2,8 @@
 
 import os
 import shutil
-import ssl
 import subprocess
 
-import pika
 import pytest
 
 from tests.containers.stack import BRANCH, DAY, NAME, Caller, Stack, report
@@ -115,22 +113,3 @@ def test_code_change_rebuilds_only_one_image_layer(stack: Stack) -> None:
         code.write("# Changed.\n")
     stack.compose("build")
     assert len(before - set(layers())) == 1
-
-
-def test_gateway_and_broker_are_encrypted_when_tls_is_on(stack: Stack) -> None:
-    """This test must be the last in the file, because it leaves TLS enabled."""
-    (stack.folder / ".env").write_text("SAMTAL_TLS=on\n", encoding="utf-8")
-    stack.up("--no-deps", "gateway", "rabbitmq")
-    trusted = str(stack.folder / "secrets/tls_certificate")
-    goals = f"{stack.url()}/metrics/goals?unit=SE"
-    assert stack.http.get(goals, timeout=60).status_code == 400
-    assert stack.http.get(goals.replace("http:", "https:"), verify=trusted, timeout=60).ok
-
-    broker = pika.URLParameters(stack.secret("operator", "amqp_uri"))
-    broker.host, broker.port = "127.0.0.1", stack.ports["broker"]
-    with pytest.raises(pika.exceptions.AMQPConnectionError):
-        pika.BlockingConnection(broker)
-    broker.ssl_options = pika.SSLOptions(ssl.create_default_context(cafile=trusted))
-    broker.connection_attempts = 30
-    with pika.BlockingConnection(broker) as connection:
-        connection.channel().exchange_declare("campaign.events", passive=True)

@@ -1,9 +1,7 @@
 """Tests the gateway's configuration in a local nginx, without real services behind it."""
 
 import re
-import shutil
 import socket
-import subprocess
 from contextlib import ExitStack
 from pathlib import Path
 from select import select
@@ -16,7 +14,9 @@ from werkzeug.wrappers import Request, Response
 from infra.config import SERVICES
 from services.mail.mailings.schemas import MAX_BODY
 from tests.samtal.doctor.test_cli import serve
-from tests.support.gateway import GATEWAY, gateway
+from tests.servers import free_ports
+from tests.servers.pebble import self_signed
+from tests.support.gateway import gateway
 from tests.support.process import PROJECT, eventually
 from tests.support.slow_clients import crowd
 
@@ -100,30 +100,39 @@ def test_each_path_reaches_its_service_without_the_prefix(tmp_path: Path) -> Non
         assert {path: requests.get(url + path, timeout=60).text for path in expected} == expected
 
 
-@pytest.mark.parametrize(("is_proxied", "client"), [(False, "127.0.0.1"), (True, "10.1.2.3")])
-def test_client_cannot_choose_its_forwarded_address(
-    tmp_path: Path, is_proxied: bool, client: str
-) -> None:
-    if is_proxied:
-        shutil.copy(GATEWAY / "proxies.conf", tmp_path)
+@pytest.mark.parametrize(("tls", "client"), [("off", "127.0.0.1"), ("proxy", "10.1.2.3")])
+def test_client_cannot_choose_its_forwarded_address(tmp_path: Path, tls: str, client: str) -> None:
     echo = Request.application(lambda request: Response(request.headers["X-Forwarded-For"]))
     with serve(echo) as address:
         ports = dict.fromkeys(SERVICES, int(address.partition(":")[2]))
-        with gateway(tmp_path, services=ports) as (url, _):
+        with gateway(tmp_path, tls=tls, services=ports) as (url, _):
             headers = {"X-Forwarded-For": "192.0.2.1, 10.1.2.3"}
             assert requests.get(f"{url}/access/sign-in", headers=headers, timeout=60).text == client
 
 
 def test_https_is_enforced_when_tls_is_on(tmp_path: Path) -> None:
-    subprocess.run([PROJECT / "scripts/secrets", tmp_path / "secrets"], check=True)
+    trusted = str(self_signed(tmp_path / "site.pem", "IP:127.0.0.1"))
     with gateway(tmp_path, tls="on") as (url, _):
-        goals, trusted = f"{url}/metrics/goals", str(tmp_path / "secrets/tls_certificate")
+        goals = f"{url}/metrics/goals"
         refused = requests.get(goals, timeout=60)
         forwarded = requests.get(goals.replace("http:", "https:"), verify=trusted, timeout=60)
     assert refused.status_code == 400
     assert "https://" in refused.json()["detail"]
     assert forwarded.status_code == 503
     assert forwarded.headers["Strict-Transport-Security"] == "max-age=31536000"
+
+
+def test_port_80_redirects_people_but_not_programs(tmp_path: Path) -> None:
+    [port] = free_ports(1)
+    url = f"http://localhost:{port}/join?unit=1280"
+    key = self_signed(tmp_path / "site.pem", "DNS:localhost")
+    with gateway(tmp_path, tls="on", http_port=port):
+        person = requests.get(url, allow_redirects=False, timeout=60)
+        programs = [requests.get(url, auth=("a", "b"), timeout=60), requests.post(url, timeout=60)]
+        escape = f"http://localhost:{port}/.well-known/acme-challenge/..%2f..%2f{key.name}"
+        assert "KEY" not in requests.get(escape, allow_redirects=False, timeout=60).text
+    assert person.headers["Location"] == "https://localhost/join?unit=1280"
+    assert [each.status_code for each in programs] == [400, 400]
 
 
 def test_responses_generated_by_gateway_have_security_headers(tmp_path: Path) -> None:

@@ -128,3 +128,11 @@ def test_namesake_with_another_address_is_chair_only_if_confirmed(embedded: Syst
     ok(member.accept(key_in(result.stdout)))
     assert ok(member.call("GET", "membership", "/me"))["email"] == f"a{member.email}"
     assert posts_of(embedded, member) == ["chair"]
+
+
+def test_first_option_leaves_existing_chair_alone(embedded: System) -> None:
+    chair = ("--first", "--name", "Åsa Öberg", "--email", "asa@example.org", "--branch", "Lund")
+    assert key_in(samtal(embedded, "setup", *chair).stdout)
+    second = samtal(embedded, "setup", *chair)
+    assert second.stdout == ""
+    assert "run: samtal setup" in second.stderr

@@ -63,6 +63,7 @@ class SmtpServer:
     port: int
     tls: str | None = None
     utf8: bool = True
+    host: str = "127.0.0.1"
     process: subprocess.Popen[bytes] | None = None
     _received: list[Received] = field(default_factory=list)
     _offset: int = 0
@@ -80,7 +81,7 @@ class SmtpServer:
             "smtps": f"smtps://{LOGIN}@",
         }
         return {
-            "SAMTAL_SMTP_URL": f"{scheme[self.tls]}127.0.0.1:{self.port}",
+            "SAMTAL_SMTP_URL": f"{scheme[self.tls]}{self.host}:{self.port}",
             "SAMTAL_MAIL_FROM": "Exempelpartiet <hej@party.example>",
             "SAMTAL_PUBLIC_ADDRESS": "https://samtal.party.example",
             **({"SSL_CERT_FILE": str(self.certificate)} if self.tls else {}),
@@ -90,8 +91,8 @@ class SmtpServer:
         self.folder.mkdir(parents=True, exist_ok=True)
         (self.folder / "received").touch()
         if self.tls and not self.certificate.exists():
-            create_certificate(self.folder)
-        options = json.dumps([str(self.folder), self.port, self.tls, self.utf8])
+            create_certificate(self.folder, self.host)
+        options = json.dumps([str(self.folder), self.port, self.tls, self.utf8, self.host])
         # With -P, the modules beside this file do not hide the standard library's.
         command = [sys.executable, "-P", __file__, options]
         self.process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
@@ -122,9 +123,9 @@ class SmtpServer:
         self.stop()
 
 
-def create_certificate(folder: Path) -> None:
+def create_certificate(folder: Path, host: str = "127.0.0.1") -> None:
     key = ("-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-keyout", "key.pem")
-    names = ("-subj", "/CN=mail", "-addext", "subjectAltName=IP:127.0.0.1")
+    names = ("-subj", "/CN=mail", "-addext", f"subjectAltName=IP:{host}")
     command = ["openssl", "req", "-x509", *key, *names, "-out", "certificate.pem"]
     subprocess.run(command, cwd=folder, check=True, capture_output=True)
 
@@ -154,7 +155,7 @@ class Handler:
         return ACCEPTED
 
 
-async def _serve(folder: Path, port: int, tls: str | None, utf8: bool) -> None:
+async def _serve(folder: Path, port: int, tls: str | None, utf8: bool, host: str) -> None:
     from aiosmtpd.smtp import SMTP, AuthResult  # noqa: PLC0415
 
     def authenticate(*arguments: Any) -> AuthResult:
@@ -170,7 +171,7 @@ async def _serve(folder: Path, port: int, tls: str | None, utf8: bool) -> None:
     handler, loop = Handler(folder), asyncio.get_running_loop()
     await loop.create_server(
         lambda: SMTP(handler, **options),
-        sock=socket.create_server(("127.0.0.1", port)),
+        sock=socket.create_server((host, port)),
         ssl=context if tls == "smtps" else None,
     )
     print("ready", flush=True)

@@ -24,19 +24,21 @@ def gateway(
     change: Callable[[str], str] = lambda text: text,
     tls: str = "off",
     services: Mapping[str, int] | None = None,
+    http_port: int | None = None,
 ) -> Iterator[tuple[str, Path]]:
     """Run the gateway and yield its URL and log path.
 
-    `services` maps each running service to its port.
+    `services` maps each running service to its port. The certificate is `site.pem` in `folder`.
     """
-    port, closed = free_ports(2)
+    port, closed, spare = free_ports(3)
     text = change(CONFIGURATION).replace("/tmp/", f"{folder}/")
     listen = (GATEWAY / f"tls-{tls}.conf").read_text(encoding="utf-8")
-    text = text.replace("include /etc/samtal/listen.conf;", listen.replace("/run/", f"{folder}/"))
-    text = text.replace("/etc/samtal/", f"{folder}/")
+    text = text.replace("include /etc/samtal/listen.conf;", listen)
+    text = text.replace("/var/lib/certificate", str(folder))
     for name, upstream in (services or dict.fromkeys(SERVICES, closed)).items():
         text = re.sub(rf"http://{name}:\d+", f"http://127.0.0.1:{upstream}", text)
-    text = text.replace("listen 8080", f"listen 127.0.0.1:{port}")
+    for old, new in (("8080", port), ("8081", http_port or spare)):
+        text = text.replace(f"listen {old}", f"listen 127.0.0.1:{new}")
     path, log = folder / "nginx.conf", folder / "log"
     path.write_text(text, encoding="utf-8")
     # If started as root, nginx would otherwise switch to a user that cannot write to `folder`.

@@ -2,4 +2,4 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 configMapGenerator:
-  - {name: gateway, files: [nginx.conf, listen.conf=tls-off.conf, proxies.conf]}
+  - {name: gateway, files: [nginx.conf, listen.conf=tls-proxy.conf]}

@@ -120,9 +120,7 @@ def test_public_address_must_reach_the_services(running: Running) -> None:
 @pytest.mark.long
 def test_certificate_is_verified_only_at_public_address(running: Running, tmp_path: Path) -> None:
     pem = certificate(tmp_path, "localhost")
-    (tmp_path / "secrets").mkdir()
-    for name in ("tls_certificate", "tls_key"):
-        shutil.copy(pem, tmp_path / "secrets" / name)
+    shutil.copy(pem, tmp_path / "site.pem")
     with gateway(tmp_path, tls="on", services=running.ports) as (url, _):
         local = url.removeprefix("http://")
         public = {"SAMTAL_PUBLIC_ADDRESS": url.replace("http://127.0.0.1", "https://localhost")}

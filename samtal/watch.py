@@ -10,6 +10,7 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from email import policy, utils
 from email.message import EmailMessage
+from functools import partial
 from pathlib import Path
 from threading import Thread
 
@@ -19,12 +20,14 @@ import structlog
 from infra import clock, config
 from infra.config import Config
 from infra.observability import logging
+from samtal import certificate
 from samtal.backup.nightly import back_up_if_due
 from samtal.client import Client, Json
 from samtal.doctor.checks import Examination
 from samtal.doctor.finding import (
     NIGHTLY_BACKUP,
     OPERATOR_MAIL,
+    RENEWAL,
     Finding,
     list_causes,
     state_of,
@@ -42,6 +45,7 @@ DETAILS_INTERVAL_SECONDS = 120
 START_SECONDS = 300
 """How long Samtal may take to start before the operator is told."""
 
+RENEWAL_INTERVAL_SECONDS = 3600
 MAX_RETRY_SECONDS = 300
 MAX_UNSENT = 10
 
@@ -95,6 +99,8 @@ class Watcher:
         self._settings, self._client = settings, Client(settings, ["ops"])
         self._notifier = Notifier(settings)
         self._mail = Chore(OPERATOR_MAIL, "mail", self._notifier.send_unsent)
+        renew = partial(certificate.renew, settings)
+        self._renewal = Chore(RENEWAL, "certificate", renew, RENEWAL_INTERVAL_SECONDS)
         self._backup = Chore(
             NIGHTLY_BACKUP, "backup", lambda: back_up_if_due(settings, folder) if folder else None
         )
@@ -127,6 +133,10 @@ class Watcher:
         elif time.monotonic() >= self._details_due_at or self._notifier.is_in_doubt:
             self._details, self._quiet_until = list(examination.check_details()), 0
             self._details_due_at = time.monotonic() + DETAILS_INTERVAL_SECONDS
+        self._renewal.start_if_due()
+        # A renewal may fail for days before it matters.
+        if state_of("certificate", findings) == "failing":
+            findings += self._renewal.failures
         if "failing" not in (state_of("database", findings), state_of("broker", findings)):
             self._backup.start_if_due()
             findings += self._backup.failures

@@ -17,7 +17,7 @@ const COLOURS = /** @type {const} */ ({ well: "success", failing: "danger", unus
 /** The report is in the database. If access answers but cannot read it, the database is the problem. */
 async function readStatus() {
   try {
-    return await get("/access/status");
+    return await get("/access/status", {});
   } catch (error) {
     if (!(error instanceof Unreachable)) throw error;
     await send("/access/health/live");

@@ -52,7 +52,7 @@ class DelivererProvider(Provider):
 class WebhookEntrypoints(Service):
     deliverer = DelivererProvider()
 
-    @route("GET", "/webhooks", "access:settings")
+    @route("GET", "/webhooks", "access:settings", polled=True)
     def list_webhooks(self, session: Session) -> schemas.WebhookList:
         """List the connections' webhooks, and how their deliveries go."""
         check_manager(session, self.caller)

@@ -46,7 +46,8 @@ function describe({ name, state, time }, isDemo = false) {
 /** @param {PartStatus} status */
 const remedies = ({ problems }) =>
   problems.map(
-    ({ check, text }) => html`<span class="remedy">${t("status.for_operator")} <code lang="en">${check}: ${text}</code></span>`,
+    ({ check, text }) =>
+      html`<span class="remedy">${t("status.for_operator")} <code lang="en">${check}: ${text}</code></span>`,
   );
 
 /** @param {Status} status */

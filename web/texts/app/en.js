@@ -2783,8 +2783,10 @@ export default {
   "settings.tab.status": "Status",
   "status.summary.well": "All is well.",
   "status.summary.failing": "Something needs attention. Tell the person who runs Samtal for you.",
-  "status.summary.silent": "Nothing is watching Samtal, so backups and alerts may have stopped. Ask the person who runs Samtal for you to start the watcher (samtal watch).",
-  "status.summary.demo": "This is the demo, which runs on one computer. A real installation checks all of this around the clock.",
+  "status.summary.silent":
+    "Nothing is watching Samtal, so backups and alerts may have stopped. Ask the person who runs Samtal for you to start the watcher (samtal watch).",
+  "status.summary.demo":
+    "This is the demo, which runs on one computer. A real installation checks all of this around the clock.",
   "status.state.well": "Well",
   "status.state.failing": "Problem",
   "status.state.unused": "Not in use",

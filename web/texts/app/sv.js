@@ -2764,8 +2764,10 @@ export default {
   "settings.tab.status": "Status",
   "status.summary.well": "Allt fungerar.",
   "status.summary.failing": "Något behöver åtgärdas. Säg till den som sköter driften av Samtal.",
-  "status.summary.silent": "Inget övervakar Samtal, så säkerhetskopior och larm kan ha upphört. Be den som sköter driften att starta övervakningen (samtal watch).",
-  "status.summary.demo": "Det här är demon, som körs på en dator. En riktig installation kontrollerar allt detta dygnet runt.",
+  "status.summary.silent":
+    "Inget övervakar Samtal, så säkerhetskopior och larm kan ha upphört. Be den som sköter driften att starta övervakningen (samtal watch).",
+  "status.summary.demo":
+    "Det här är demon, som körs på en dator. En riktig installation kontrollerar allt detta dygnet runt.",
   "status.state.well": "Fungerar",
   "status.state.failing": "Problem",
   "status.state.unused": "Används inte",

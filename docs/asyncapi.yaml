@@ -38,6 +38,23 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  access.connection_changed.v1:
+    address: connection_changed
+    title: access.connection_changed.v1
+    description: Exchange `access.events`, routing key `connection_changed`.
+    messages:
+      event:
+        $ref: '#/components/messages/access.connection_changed.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: access.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   access.invitation_issued.v1:
     address: invitation_issued
     title: access.invitation_issued.v1
@@ -1531,6 +1548,19 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  access.publishes.access.connection_changed.v1:
+    action: send
+    channel:
+      $ref: '#/channels/access.connection_changed.v1'
+    messages:
+    - $ref: '#/channels/access.connection_changed.v1/messages/event'
+    tags:
+    - name: access
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   access.publishes.access.invitation_issued.v1:
     action: send
     channel:
@@ -2671,6 +2701,15 @@ operations:
     tags:
     - name: membership
     description: Reads `member_id`, `address_id`.
+  membership.follow_connections.access.connection_changed.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/access.connection_changed.v1'
+    messages:
+    - $ref: '#/channels/access.connection_changed.v1/messages/event'
+    tags:
+    - name: membership
+    description: Reads `change_id`, `name`, `change`, `actor_id`.
   membership.follow_invitations.access.invitation_issued.v1:
     action: receive
     channel:
@@ -3946,6 +3985,44 @@ components:
           data:
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             address_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    access.connection_changed.v1:
+      name: access.connection_changed.v1
+      title: connection_changed
+      summary: Another system's access was given, changed or ended. `actor_id` is null for the operator.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /access
+            type:
+              const: access.connection_changed.v1
+            dataschema:
+              const: urn:samtal:access.connection_changed.v1
+            data:
+              $ref: '#/components/schemas/access.connection_changed.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /access
+          type: access.connection_changed.v1
+          subject: connection/fee_system
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:access.connection_changed.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            change_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            name: fee_system
+            change: created
+            actor_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     access.invitation_issued.v1:
@@ -7461,6 +7538,36 @@ components:
       required:
       - member_id
       - address_id
+    access.connection_changed.v1:
+      title: access.connection_changed.v1
+      description: Another system's access was given, changed or ended. `actor_id` is null for the operator.
+      x-subject: connection/{name}
+      type: object
+      properties:
+        change_id:
+          type: string
+          format: uuid
+        name:
+          type: string
+          minLength: 1
+          maxLength: 64
+          examples:
+          - fee_system
+        change:
+          type: string
+          enum:
+          - created
+          - changed
+          - secret_replaced
+          - revoked
+          description: This list may grow within the version. Accept values that you do not know.
+        actor_id:
+          type: string
+          format: uuid
+      required:
+      - change_id
+      - name
+      - change
     access.invitation_issued.v1:
       title: access.invitation_issued.v1
       description: A member was invited to register a passkey for their posts in `unit` and below. A `reset`

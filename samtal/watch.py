@@ -164,7 +164,10 @@ class Notifier:
         if self.is_in_doubt and self._observed == previous:
             self._reported = self._observed
             problems = [f"{cause.name}: {cause.text}" for cause in causes]
-            (log.warning if causes else log.info)("status_changed", problems=problems)
+            if causes:
+                log.warning("status_changed", problems=problems)
+            else:
+                log.info("status_changed", problems=problems)
             if len(self._unsent) == MAX_UNSENT:
                 self._unsent.pop()
             self._unsent.append(self._compose(causes))

@@ -58,7 +58,7 @@ def add_passkey(session: Session, member_id: UUID) -> None:
 @pytest.fixture
 def samtal(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Installation:
     """An installation with an erasure and a reset that its backup `night` lacks."""
-    monkeypatch.setattr(restore, "_catch_up_and_examine", lambda _: True)
+    monkeypatch.setattr(restore, "_catch_up", lambda _: None)
     samtal = Installation(tmp_path / "var", {})
     samtal.home.mkdir()
     for service in SERVICES:

@@ -22,10 +22,12 @@ def describe_findings(findings: Sequence[Json]) -> list[str]:
         if finding["more_examples"]:
             examples.append(f"and {finding['more_examples']} more")
         title = finding["title"] + (f": {'; '.join(examples)}" if examples else "")
-        lines.append(f"{finding['kind'].capitalize()}: {title}. {finding['about']}".rstrip())
+        title += "" if title.endswith("?") else "."
+        lines.append(f"{finding['kind'].capitalize()}: {title} {finding['about']}".rstrip())
         if labels := {each["value"]: each["label"] for each in finding["choices"]}:
             chosen = labels.pop(finding["answer"])
-            lines.append(f"  {chosen}. Otherwise: --answer '{finding['key']}={'|'.join(labels)}'")
+            otherwise = f" Otherwise: --answer '{finding['key']}={'|'.join(labels)}'"
+            lines.append(f"  {chosen}.{otherwise if labels else ''}")
         if finding["is_wrong_column"]:
             lines.append(WRONG_COLUMN)
     return lines

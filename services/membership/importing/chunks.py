@@ -47,7 +47,7 @@ WEIGHTS = {"created": 1, "changed": 4, "ended": 4}
 CAUSES = {Erased: "removed", Ambiguous: "several_members", Duplicate: "several_members"}
 """The causes of the rejections that do not name their own."""
 
-READINGS = ("similar_unit", "paid_year")
+READINGS = ("similar_unit", "related_unit", "paid_year")
 """These are not asked again about a row that, read in this way, equals the register."""
 
 WRONG_FEES = ("older_fee", "distant_fee")

@@ -76,9 +76,18 @@ def explain(rejection: Finding, language: str) -> str:
 
 
 def describe_finding(
-    vault: Vault, tree: Tree, total: Total, columns: dict[str, str], rows: int, language: str
+    vault: Vault,
+    tree: Tree,
+    total: Total,
+    columns: dict[str, str],
+    planned: dict[str, str],
+    rows: int,
+    language: str,
 ) -> schemas.ImportFinding:
-    """`rows` is the number of rows in the file, and `columns` has each field's header."""
+    """`rows` is the number of rows in the file, and `columns` has each field's header.
+
+    `planned` has the names of the associations that the import will create, by code.
+    """
     finding, catalogue = Finding(**total["first"]), CATALOGUES[language]["import"]
     texts = catalogue.get(f"{finding.cause}_{finding.field}") or catalogue[finding.cause]
     details = +Counter(total["details"] if finding.field or finding.choices else ())
@@ -100,7 +109,9 @@ def describe_finding(
         more_examples=max(len(details) - MAX_EXAMPLES, 0),
         is_wrong_column=is_most and finding.cause in WRONG_COLUMN,
         choices=[
-            schemas.ImportChoice(value=each, label=_label(tree, texts, each, language))
+            schemas.ImportChoice(
+                value=each, label=_label(tree, texts, planned.get(each, each), language)
+            )
             for each in finding.choices
         ],
         answer=finding.answer,

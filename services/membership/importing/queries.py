@@ -107,8 +107,10 @@ def list_findings(
     ]
     causes = list(TEXTS["import"])
     totals.sort(key=lambda each: causes.index(each["first"]["cause"]))
+    planned = {code: unit["name"] for code, unit in details.get("new_units", {}).items()}
     findings = [
-        describe_finding(vault, tree, each, headers, upload.rows, language) for each in totals
+        describe_finding(vault, tree, each, headers, planned, upload.rows, language)
+        for each in totals
     ]
     return schemas.ImportFindingsResponse(findings=findings)
 

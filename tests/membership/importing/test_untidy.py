@@ -241,6 +241,21 @@ def test_spellings_make_one_unit_and_are_not_asked_again(database: Database, upl
     assert (homes(database), upload(*lines).preview().findings) == (expected, {})
 
 
+@pytest.mark.parametrize("is_one", [True, False])
+def test_short_name_of_new_association_is_asked(database: Database, upload, is_one: bool) -> None:
+    cells = "Bräkne-Hoby;", "Bräkne-Hoby Social Democrats;", "Hoby;ordförande"
+    lines = HEADER, *(f"{n};Bo Ek{n};Lund;{each}" for n, each in enumerate(cells, 1))
+    done = upload(*lines).preview()
+    question = done.findings["related_unit:Hoby, Lund"]
+    assert (question.answer, question.choices[1].label) == ("create", "Read as Bräkne-Hoby")
+
+    done.preview({question.key: question.choices[1].value} if is_one else {}).apply()
+
+    assert homes(database) == ({"Bräkne-Hoby": 3} if is_one else {"Bräkne-Hoby": 2, "Hoby": 1})
+    assert posts(database) == ([] if is_one else ["Hoby: chair"])
+    assert "related_unit:Hoby, Lund" not in upload(*lines).preview().findings
+
+
 def test_spreadsheets_error_moves_nobody(database: Database, upload) -> None:
     upload(HEADER, "1;Bo Ek;Lund;Dalby;").preview().apply()
     done = upload(HEADER, "1;Bo Ek;Lund;#REF!;").preview()

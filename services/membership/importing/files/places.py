@@ -17,6 +17,7 @@ from services.membership.importing.files.unit_names import (
     UnitNames,
     has_initial,
     is_misspelling,
+    is_part,
     may_mean,
     names_association,
     stem_of,
@@ -139,15 +140,22 @@ class Places:
                 return self._create(code)
         known = self.names.local_names(branch) | planned
         alike = [code for code, name in known.items() if may_mean(text, name)]
-        if not alike:
+        # These may be other associations, and two are easier to merge than one is to split.
+        related = [code for code, name in known.items() if is_part(text, name)]
+        if not alike and not (related and self._may_create):
             return self._create(self._plan_association(text, branch))
         subject = f"{text}, {self.names.name_of(branch)}"
-        choices = [*alike, *([CREATE] if self._may_create else []), SKIP]
-        place = self._choose(Finding("similar_unit", "association", "", subject, choices))
+        choices = [
+            *dict.fromkeys([*alike, *([CREATE] if self._may_create else []), *related, SKIP])
+        ]
+        cause = "similar_unit" if alike else "related_unit"
+        place = self._choose(Finding(cause, "association", "", subject, choices))
         chosen = self._plan_association(text, branch) if place.unit == CREATE else place.unit
         if place.unit == CREATE or chosen in self.new:
             new = self._create(chosen)
-            return new._replace(findings=place.findings + new.findings, is_guess=True)
+            return new._replace(
+                findings=place.findings + new.findings, is_guess=place.unit != CREATE
+            )
         return place
 
     def _choose(self, question: Finding) -> Place:

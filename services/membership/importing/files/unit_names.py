@@ -186,6 +186,12 @@ def may_mean(text: str, name: str) -> bool:
     return is_short or is_misspelling(REMARK.sub("", text), REMARK.sub("", name), edits=1)
 
 
+def is_part(text: str, name: str) -> bool:
+    """Return whether one name has all the other's words, as a short form or a neighbour has."""
+    one, other = set(stem_of(text).split()), set(stem_of(name).split())
+    return one < other or other < one
+
+
 def is_misspelling(text: str, name: str, edits: int) -> bool:
     """Return whether so few slips turn one name into the other. "North" is not "South"."""
     if re.findall(r"\d+", text) != re.findall(r"\d+", name):

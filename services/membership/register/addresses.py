@@ -28,7 +28,7 @@ from services.membership.member_details.contact_marks import is_marked
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.member_details.views import Names
-from services.membership.posts.holders import APPOINT_SCOPE, is_shared
+from services.membership.posts.holders import APPOINT_SCOPE, IS_HOLDER, is_shared
 from services.membership.posts.report_recipients import close_reports
 from services.membership.register.duplicates import merged_ids_of
 
@@ -38,6 +38,9 @@ NumberWay = Literal["number_added", "number_changed"]
 
 QuietWay = Literal["registration", "joining", "details"]
 """These open nobody's account, but can make a record pass for somebody else's."""
+
+UNSHARED = "unshared"
+"""The way of a row which says that another member left this member's address."""
 
 AUDIT_KIND_OF_WAY = {
     "merge": "member_merged",
@@ -101,6 +104,7 @@ class AddressResponse:
     """A member's e-mail address, and who last set it. Merged records count too.
 
     `is_shared` says that another current member whom the caller can see has the address too.
+    `was_shared` says that a member of a post holder's unit has changed from it, and may read it.
 
     `set_in` is `registration` if the address has never changed, and `set_at` is then null.
     `set_by` is the `member` themselves, another `person`, or a `system`, which includes the
@@ -109,6 +113,7 @@ class AddressResponse:
 
     email: str | None
     is_shared: bool
+    was_shared: bool
     has_bounced: bool
     set_in: Annotated[str, Word("registration", *get_args(Way))]
     set_at: datetime | None
@@ -167,6 +172,18 @@ def record_change(
     outbox.append(
         session,
         AddressChanged(change_id=change.id, member_id=member.id, had_address=bool(email), way=way),
+    )
+
+
+def record_unsharing(session: Session, vault: Vault, member: Member, former: str) -> None:
+    """Mark the post holders who keep the former address, since it may be the family's mailbox.
+
+    Only the same unit counts. Otherwise an invented member could reveal whose an address is.
+    """
+    query = select(Member.id).filter_by(unit=member.unit, email_mark=vault.index("email", former))
+    session.add_all(
+        AddressChange(id=new_id(), member_id=each, at=clock.now(), way=UNSHARED)
+        for each in session.scalars(query.where(IS_HOLDER)).all()
     )
 
 
@@ -256,6 +273,7 @@ def read_address(session: Session, vault: Vault, member: Member, who: str) -> Ad
     query = select(AddressChange).where(is_theirs).order_by(AddressChange.at, AddressChange.id)
     changes = session.scalars(query).all()
     change = next((each for each in reversed(changes) if each.way in get_args(Way)), None)
+    since = changes[changes.index(change) :] if change else changes
     subject = (change.who if change else member.registered_by) or ""
     author = session.get(Member, UUID(subject)) if HEX_ID.match(subject) else None
     read, name = {member.id}, None
@@ -266,12 +284,13 @@ def read_address(session: Session, vault: Vault, member: Member, who: str) -> Ad
     return AddressResponse(
         email=vault.decrypt(member.personal).get("email"),
         is_shared=is_shared(session, member.id),
+        was_shared=any(each.way == UNSHARED for each in since),
         has_bounced=is_marked(session, member),
         set_in=change.way if change else "registration",
         set_at=change.at if change else None,
         set_by="system" if author is None else "member" if author.id == member.id else "person",
         set_by_name=name,
-        warnings=_warnings(session, vault, changes),
+        warnings=_warnings(session, vault, [each for each in changes if each.way != UNSHARED]),
     )
 
 

@@ -28,7 +28,13 @@ from services.membership.member_details.schemas import (
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.member_details.vocabulary import check_words
 from services.membership.posts.holders import check_may_change
-from services.membership.register.addresses import Way, address_of, record_change, record_quietly
+from services.membership.register.addresses import (
+    Way,
+    address_of,
+    record_change,
+    record_quietly,
+    record_unsharing,
+)
 from services.membership.register.fee_system.changes import note_update
 from services.membership.register.party_accounts import record_number_change
 
@@ -83,6 +89,7 @@ def _update(session: Session, member: Member, changes: MemberPatch, vault: Vault
         record_number_change(session, vault, member, stored, personal)
         if address_of(stored) != address_of(personal):
             record_change(session, vault, member, stored, way)
+            record_unsharing(session, vault, member, address_of(stored))
         changed = {name for name, value in personal.items() if value != stored.get(name)}
         if "name" in changed or (
             changed - {"email"} and context.current().caller != str(member.id)

@@ -11,6 +11,7 @@ from tests.membership.factories.assignments import assignment_request, create_as
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.members import published_events
 from tests.membership.factories.officers import acting, officer
+from tests.membership.register.test_addresses import address
 
 HOME = "hemma@example.se"
 
@@ -62,3 +63,16 @@ def test_record_from_unrelated_unit_stops_no_invitation(do: Changes) -> None:
     create_assignment(do.database, assignment_request(member_id, role="chair"))
 
     assert uninvited(do) == [False]
+
+
+def test_address_that_spouse_left_is_warned_of_until_replaced(do: Changes) -> None:
+    chair = officer(do.database, do.vault, "chair", "1280", email=HOME)
+    spouse = do.join(email=HOME.upper())
+    stranger = officer(do.database, do.vault, "chair", "1281", home="1281", email=HOME)
+
+    do.edit(spouse, email="egen@example.se")
+
+    warned = [address(do, each).was_shared for each in (chair, spouse, stranger)]
+    assert (warned, address(do, chair).warnings) == ([True, False, False], [])
+    do.edit(chair, email="ordf@example.se")
+    assert not address(do, chair).was_shared

@@ -49,5 +49,6 @@ export function addressFacts(address) {
   return html`<p>${lead} <b class="anywhere">${address.email}</b></p>
     ${lower}${isCovered ? nothing : origin(address)}
     ${address.is_shared ? warning(t("posts.address.shared")) : nothing}
+    ${address.was_shared && !address.is_shared ? warning(t("posts.address.was_shared")) : nothing}
     ${address.has_bounced ? warning(t("posts.address.bounced")) : nothing}`;
 }

@@ -2373,6 +2373,8 @@ export default {
   "posts.address.shared":
     "Another member has the same address, so no invitation is sent there. Signing in for a post needs an address of their own.",
   "posts.address.unchanged": "The address has not changed since the member was registered.",
+  "posts.address.was_shared":
+    "Another member had this address too, and may still read it. Check that it is the member's own before you go on.",
   "posts.appoint": "Appoint",
   "posts.appoint_somebody": "Appoint somebody",
   "posts.appoint_title": "Appoint {name}",

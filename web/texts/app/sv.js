@@ -2357,6 +2357,8 @@ export default {
   "posts.address.shared":
     "En annan medlem har samma adress, så ingen inbjudan skickas dit. För att logga in i ett uppdrag behövs en egen adress.",
   "posts.address.unchanged": "Adressen har inte ändrats sedan medlemmen registrerades.",
+  "posts.address.was_shared":
+    "En annan medlem har haft samma adress, och kanske läser den än. Stäm av att den är medlemmens egen innan du går vidare.",
   "posts.appoint": "Utse",
   "posts.appoint_somebody": "Utse någon",
   "posts.appoint_title": "Utse {name}",

@@ -217,6 +217,7 @@ export default {
 
   "word.number_added": "Number for signing in entered",
   "word.number_changed": "Number for signing in changed",
+  "word.unshared": "Another member stopped using the address",
   "word.true": "Yes",
   "word.false": "No",
   "word.unconfirmed": "Unconfirmed",

@@ -217,6 +217,7 @@ export default {
 
   "word.number_added": "Nummer för inloggning lades in",
   "word.number_changed": "Nummer för inloggning ändrades",
+  "word.unshared": "En annan medlem slutade använda adressen",
   "word.true": "Ja",
   "word.false": "Nej",
   "word.unconfirmed": "Obekräftad",

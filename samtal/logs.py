@@ -1,10 +1,14 @@
+import os
 import sys
 from collections.abc import Iterable, Iterator
+from datetime import datetime, timedelta
+from select import select
 from typing import Any
 
 import click
 import orjson
 
+from infra import clock
 from samtal.log_events import LOG_EVENTS
 from samtal.terminal import progress
 
@@ -13,6 +17,9 @@ HIDDEN_FIELDS = {
     *("correlation_id", "correlation_ids", "causation_id", "exception"),
 }
 COLOURS = {"warning": "yellow", "error": "red"}
+
+PAUSE_SECONDS = 2.0
+CHUNK_BYTES = 2**16
 
 Line = dict[str, Any]
 
@@ -25,19 +32,19 @@ def command() -> None:
 @command.command("follow")
 @click.argument("request_id", metavar="ID")
 @click.argument("files", nargs=-1, type=click.Path(exists=True, dir_okay=False))
-def follow(request_id: str, files: tuple[str, ...]) -> None:
+@click.option("--text", "as_text", is_flag=True, help="Print text, as on a terminal.")
+def follow(request_id: str, files: tuple[str, ...], *, as_text: bool) -> None:
     """Show the log lines for one request from all services.
 
-    ID is the X-Request-Id of the response. The lines of all FILES are sorted by time. Without
-    FILES, the command follows standard input. It prints JSON unless the output is a terminal.
+    ID is the X-Request-Id of the response, or a correlation id from the log. Without FILES, the
+    command reads standard input. Each line has the time when its work began, and they come in
+    that order. The command prints JSON unless the output is a terminal.
     """
-    lines: Iterable[Line] = _matching(sys.stdin.buffer, request_id)
-    if files:
-        lines = _sorted_lines(files, request_id)
+    lines = _read_files(files, request_id) if files else _read_input(request_id)
     has_matches = False
     for line in lines:
         has_matches = True
-        if sys.stdout.isatty():
+        if as_text or sys.stdout.isatty():
             click.secho(format_line(line), fg=COLOURS.get(line.get("level", "")))
         else:
             click.echo(orjson.dumps(line))
@@ -45,13 +52,26 @@ def follow(request_id: str, files: tuple[str, ...]) -> None:
         raise click.ClickException(f"No log line belongs to {request_id}.")
 
 
-def _sorted_lines(files: Iterable[str], request_id: str) -> list[Line]:
+def _read_files(files: Iterable[str], request_id: str) -> list[Line]:
     matches: list[Line] = []
     with progress() as bars:
         for name in files:
-            with bars.open(name, "rb", description=name) as lines:
-                matches += _matching(lines, request_id)
-    return sorted(matches, key=lambda line: str(line.get("timestamp")))
+            with bars.open(name, "rb", description=name) as texts:
+                matches += _matching(texts, request_id)
+    return _by_time(matches)
+
+
+def _read_input(request_id: str) -> Iterator[Line]:
+    """Yield the matches at the end of the input, and whenever it pauses, as with `--follow`."""
+    matches: list[Line] = []
+    rest = b""
+    while chunk := os.read(sys.stdin.fileno(), CHUNK_BYTES):
+        *texts, rest = (rest + chunk).split(b"\n")
+        matches += _matching(texts, request_id)
+        if matches and not select([sys.stdin], [], [], PAUSE_SECONDS)[0]:
+            yield from _by_time(matches)
+            matches = []
+    yield from _by_time([*matches, *_matching([rest], request_id)])
 
 
 def _matching(lines: Iterable[bytes], request_id: str) -> Iterator[Line]:
@@ -66,6 +86,15 @@ def _matching(lines: Iterable[bytes], request_id: str) -> Iterator[Line]:
         ids = [line.get("correlation_id"), line.get("causation_id")]
         if request_id in ids + line.get("correlation_ids", []):
             yield line
+
+
+def _by_time(lines: list[Line]) -> list[Line]:
+    # A request is logged when it ends, which is after its events.
+    for line in lines:
+        if "ms" in line:
+            ended_at = datetime.fromisoformat(line["timestamp"])
+            line["timestamp"] = clock.rfc3339(ended_at - timedelta(milliseconds=line["ms"]))
+    return sorted(lines, key=lambda line: str(line.get("timestamp")))
 
 
 def format_line(line: Line) -> str:

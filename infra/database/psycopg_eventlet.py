@@ -1,19 +1,25 @@
 """Makes psycopg2 wait through eventlet's loop, with a time limit.
 
 eventlet's own wait callback has no limit, so an unreachable server would block a thread, and the
-locks that it holds, for ever.
+locks that it holds, for ever. libpq's own lookup of a host name would block the whole process.
 """
 
+import socket
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from contextvars import ContextVar
+from itertools import cycle
+from typing import Any
 
 import eventlet.hubs
 import psycopg2
 from psycopg2 import extensions
+from sqlalchemy import Engine, event
 
 SILENCE_TIMEOUT_SECONDS = 15.0
 """How long to wait for the database server to respond."""
+
+LOOKUP_TIMEOUT_SECONDS = 3.0
 
 _timeout: ContextVar[float | None] = ContextVar("timeout", default=None)
 
@@ -31,6 +37,30 @@ def statement_timeout(seconds: float) -> Iterator[None]:
 def install() -> None:
     """Use `wait` for all psycopg2 connections of this process. Call it after `monkey_patch`."""
     extensions.set_wait_callback(wait)
+    event.listen(Engine, "do_connect", resolve_hosts)
+
+
+def resolve_hosts(_dialect: object, _record: object, _args: object, params: dict[str, Any]) -> None:
+    """Give libpq the addresses of the hosts. It still checks certificates against their names."""
+    if not params.get("host") or "hostaddr" in params:
+        return
+    ports = cycle(str(params.get("port", "")).split(","))
+    targets = [
+        (host, address, port)
+        for host, port in zip(params["host"].split(","), ports, strict=False)
+        for address in _look_up(host)
+    ]
+    if not targets:
+        raise psycopg2.OperationalError(f"the host {params['host']} is stopped or unknown")
+    params["host"], params["hostaddr"], params["port"] = map(",".join, zip(*targets, strict=True))
+
+
+def _look_up(host: str) -> list[str]:
+    if host.startswith(("/", "@")):  # A Unix socket.
+        return [""]
+    with suppress(OSError), eventlet.Timeout(LOOKUP_TIMEOUT_SECONDS, False):
+        return [str(each[4][0]) for each in socket.getaddrinfo(host, 0, type=socket.SOCK_STREAM)]
+    return []
 
 
 def wait(connection: "psycopg2.extensions.connection") -> None:

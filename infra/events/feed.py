@@ -68,11 +68,14 @@ class RemoteFeed:
             response = self._http.get(
                 self._url, params=query, headers=headers, timeout=TIMEOUT_SECONDS
             )
-            response.raise_for_status()
+            # With this status, the service runs, and logs by itself what it lacks.
+            if response.status_code != requests.codes.service_unavailable:
+                response.raise_for_status()
         except OSError as error:
             self._dependency.failed(error)
             raise
         self._dependency.succeeded()
+        response.raise_for_status()
         return parse(response.content)
 
     def probe(self) -> None:

@@ -5,13 +5,15 @@ events to the feed and assigns their positions. Nothing else assigns positions, 
 gaps.
 """
 
+from collections import defaultdict
 from collections.abc import Iterable
 from datetime import datetime
 from typing import cast
 from uuid import UUID, uuid4
 
-from sqlalchemy import String, Table, Text, delete, func, insert, select, text, update
-from sqlalchemy.orm import Mapped, Session, mapped_column
+import structlog
+from sqlalchemy import String, Table, Text, delete, event, func, insert, select, text, update
+from sqlalchemy.orm import Mapped, Session, SessionTransaction, mapped_column
 
 from infra import clock, context
 from infra.context import NOTHING, Context
@@ -21,6 +23,9 @@ from infra.events.event import Event, Fact
 from infra.events.feed_table import FEED, HEAD
 from infra.formats import json
 from infra.ids import new_id
+from infra.observability.correlation_ids import split_ids
+
+log = structlog.get_logger(__name__)
 
 APPENDED = "facts_appended"
 SEQUENCED = "positions_given"
@@ -69,9 +74,32 @@ def append(session: Session, *facts: Fact, cause: Event[object] | None = None) -
 def append_all(session: Session, facts: Iterable[tuple[Fact, Event[object] | None]]) -> None:
     """Like `append`, but takes (event, cause) pairs."""
     now = clock.now()
-    if rows := [_row(fact, cause, now) for fact, cause in facts]:
-        insert_all(session, OutboxRow, rows)
-        session.info[APPENDED] = True
+    if traced := [(fact, _origin(cause)) for fact, cause in facts]:
+        insert_all(session, OutboxRow, [_row(fact, origin, now) for fact, origin in traced])
+        session.info.setdefault(APPENDED, []).append((session.get_nested_transaction(), traced))
+
+
+@event.listens_for(Session, "after_soft_rollback")
+def _drop_rolled_back(session: Session, rolled_back: SessionTransaction) -> None:
+    def is_undone(savepoint: SessionTransaction | None) -> bool:
+        return savepoint is not None and (savepoint is rolled_back or is_undone(savepoint.parent))
+
+    if appended := session.info.get(APPENDED):
+        appended[:] = [each for each in appended if not is_undone(each[0])]
+
+
+@event.listens_for(Session, "after_commit")
+def _log_published(session: Session) -> None:
+    if APPENDED not in session.info or session.in_nested_transaction():
+        return
+    by_class: dict[type[Fact], list[str | None]] = defaultdict(list)
+    for _, traced in session.info[APPENDED]:
+        for fact, origin in traced:
+            if not fact.event_anonymous:
+                by_class[type(fact)].append(origin.correlation_id)
+    for cls, all_ids in by_class.items():
+        for ids in split_ids(all_ids):
+            log.info("events_published", type=cls.type(), count=len(all_ids), correlation_ids=ids)
 
 
 def sequence(session: Session, limit: int = 1000) -> int:
@@ -103,11 +131,13 @@ def _move_on_sqlite(session: Session, head: int, limit: int) -> int:
     return len(ids)
 
 
-def _row(fact: Fact, cause: Event[object] | None, now: datetime) -> dict[str, object]:
-    origin = context.current()
-    if cause is not None:
-        correlation_id = cause.correlation_id or str(cause.id)
-        origin = Context(correlation_id, str(cause.id), cause.traceparent)
+def _origin(cause: Event[object] | None) -> Context:
+    if cause is None:
+        return context.current()
+    return Context(cause.correlation_id or str(cause.id), str(cause.id), cause.traceparent)
+
+
+def _row(fact: Fact, origin: Context, now: datetime) -> dict[str, object]:
     event_id, time = new_id(), now
     if fact.event_anonymous:
         event_id, time = uuid4(), clock.start_of(clock.day_of(now))

@@ -27,6 +27,7 @@ from infra.events.event import Event, decode, routing_key, type_of
 from infra.events.fast_validation import loader_of
 from infra.events.feed_table import Entry
 from infra.observability import telemetry, tracing
+from infra.observability.correlation_ids import split_ids
 
 log = structlog.get_logger(__name__)
 
@@ -36,11 +37,10 @@ BATCH_SIZE = 12_000
 MAX_LOGGED_AGE = timedelta(days=1)
 """Older events mostly arrive during a catch-up, so their correlation ids are not logged."""
 
-CORRELATIONS_PER_LINE = 100
-
 FOREIGN = "the event did not come from the service that publishes its type"
 
 Handle = Callable[[Session, list[Event[Any]]], None]
+ByType = dict[str, list[Event[Any]]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -160,13 +160,13 @@ class Subscription:
             self._handle_or_split(events[:half])
             self._handle_or_split(events[half:])
         else:
-            self._log_handled(new, len(events) - len(new), time.perf_counter() - started)
+            self._log_handled(new, len(events), time.perf_counter() - started)
 
-    def _handle_new(self, session: Session, events: list[Event[Any]]) -> list[Event[Any]]:
+    def _handle_new(self, session: Session, events: list[Event[Any]]) -> ByType:
         """Handle the events that are not duplicates, and return them."""
         new = inbox.mark_handled(session, self.name, events)
         # Group by type first, which is faster than hashing a handler for each event.
-        by_type: dict[str, list[Event[Any]]] = {}
+        by_type: ByType = {}
         for event in new:
             by_type.setdefault(event.type, []).append(event)
         by_handle: dict[Handle, list[Event[Any]]] = {}
@@ -176,25 +176,23 @@ class Subscription:
             handle(session, group)
         telemetry.HANDLED.labels(self.name, "fresh").inc(len(new))
         telemetry.HANDLED.labels(self.name, "duplicate").inc(len(events) - len(new))
-        return new
+        return by_type
 
-    def _log_handled(self, new: list[Event[Any]], duplicates: int, seconds: float) -> None:
-        """Log the batch with the correlation ids of its events, so that a request can be traced."""
+    def _log_handled(self, new: ByType, batch_size: int, seconds: float) -> None:
+        """Log each type with the correlation ids of its events, so that a request can be traced."""
         if not log.is_enabled_for(INFO):
             return
         since = clock.rfc3339(clock.now() - MAX_LOGGED_AGE)
-        ids = [event.correlation_id for event in new if event.time >= since]
-        # Another system may have published a correlation id that is not a string.
-        unique_ids = list(dict.fromkeys(each for each in ids if type(each) is str))
-        for start in range(0, len(unique_ids) or 1, CORRELATIONS_PER_LINE):
-            log.info(
-                "events_handled",
-                subscription=self.name,
-                count=len(new),
-                duplicates=duplicates,
-                ms=round(seconds * 1000, 2),
-                correlation_ids=unique_ids[start : start + CORRELATIONS_PER_LINE],
-            )
+        batch = {"subscription": self.name, "ms": round(seconds * 1000, 2)}
+        if duplicates := batch_size - sum(map(len, new.values())):
+            log.info("duplicates_skipped", count=duplicates, **batch)
+        for event_type, events in new.items():
+            # An anonymous event has no correlation id, and the log must not say when it came.
+            name = event_type if events[0].correlation_id else None
+            for ids in split_ids([each.correlation_id for each in events if each.time >= since]):
+                log.info(
+                    "events_handled", type=name, count=len(events), **batch, correlation_ids=ids
+                )
 
     def _store_letter(self, body: bytes, error: Exception, event_type: str | None) -> None:
         valid_type = dead_letters.valid_type(event_type)

@@ -1,7 +1,7 @@
 """Logs each outage of a service's dependency: its start, a line every minute, and its end."""
 
 import time
-from collections.abc import Hashable
+from collections.abc import Hashable, Sequence
 from functools import cache
 from threading import Lock
 
@@ -9,6 +9,7 @@ import structlog
 from amqp import AMQPError
 
 from infra.database import DATABASE_ERRORS
+from infra.observability.remedies import is_compose, start_command
 
 log = structlog.get_logger(__name__)
 
@@ -22,9 +23,15 @@ Under overload, failures and successes alternate. They must count as one outage.
 
 
 class Dependency:
-    """One thing that a service needs. All parts of the service report to the same object."""
+    """One thing that a service needs. All parts of the service report to the same object.
 
-    def __init__(self, service: str, name: str, remedy: str) -> None:
+    Its failures are ignored while one of the `causes` is down, which would explain them.
+    """
+
+    def __init__(
+        self, service: str, name: str, remedy: str, causes: Sequence["Dependency"] = ()
+    ) -> None:
+        self._causes = causes
         self._fields = {"service": service, "down": name, "remedy": remedy}
         self._lock = Lock()
         self._reporters: set[Hashable] = set()
@@ -41,6 +48,8 @@ class Dependency:
 
         A loop that retries passes itself as `reporter`. The outage then lasts until it succeeds.
         """
+        if any(cause.is_down for cause in self._causes):
+            return
         with self._lock:
             now = time.monotonic()
             self._error, self._back_at = _describe(error), None
@@ -80,25 +89,22 @@ _down: set[Dependency] = set()
 
 @cache
 def database(service: str) -> Dependency:
-    remedy = "Start the database. If it is running, run `samtal doctor`."
-    return Dependency(service, "database", remedy)
+    return Dependency(service, "database", _remedy("the database", "postgres"))
 
 
 @cache
 def broker(service: str) -> Dependency:
-    return Dependency(service, "broker", "Start RabbitMQ. If it is running, run `samtal doctor`.")
+    return Dependency(service, "broker", _remedy("RabbitMQ", "rabbitmq"))
 
 
 @cache
 def feed(service: str, source: str) -> Dependency:
-    remedy = f"Start {source}. If it is running, check its log and SAMTAL_{source.upper()}_ADDRESS."
-    return Dependency(service, f"{source} feed", remedy)
+    return Dependency(service, f"{source} feed", _remedy(source, source), [database(service)])
 
 
 @cache
 def calls(service: str, other: str) -> Dependency:
-    remedy = f"Start {other} and RabbitMQ. If they are running, run `samtal doctor`."
-    return Dependency(service, other, remedy)
+    return Dependency(service, other, _remedy(other, other), [database(service), broker(service)])
 
 
 @cache
@@ -113,10 +119,19 @@ def bounce_mailbox() -> Dependency:
     return Dependency("mail", "bounce mailbox", remedy)
 
 
+def is_any_down() -> bool:
+    return bool(_down)
+
+
 def log_reminders() -> None:
     """Log the outages whose last line is a minute old. Call this about once a second."""
     for dependency in list(_down):
         dependency.remind()
+
+
+def _remedy(name: str, container: str) -> str:
+    how = f" with `{start_command(container)}`" if is_compose() else ""
+    return f"Start {name}{how}. If it is running, run `samtal doctor`."
 
 
 def _describe(error: Exception) -> str:

@@ -9,8 +9,9 @@ import eventlet
 from nameko.exceptions import deserialize
 from nameko.extensions import DependencyProvider
 
-from infra.errors import PROBLEMS, Problem, Unavailable
+from infra.errors import PROBLEMS, Problem, Unauthorized, Unavailable
 from infra.formats import json
+from infra.observability import outages
 from infra.rabbitmq.connections import AMQP_ERRORS, ChannelPool
 from infra.rabbitmq.topology import RPC_EXCHANGE
 from infra.rpc.server import embedded_servers, json_message
@@ -50,13 +51,23 @@ class RpcClient(DependencyProvider):
         headers = {f"nameko.{key}": value for key, value in data.items() if value is not None}
         payload = json.dumps({"args": [], "kwargs": arguments})
         unavailable = Unavailable(f"{self._service} does not answer. Try again in a few seconds.")
+        caller = self.container.service_name
+        outage = outages.calls(caller, self._service)
         try:
             with eventlet.Timeout(self._timeout_seconds, unavailable):
                 reply = json.loads(self._send(method, payload, headers))
-        except AMQP_ERRORS as error:
-            raise unavailable from error
-        if reply["error"] is not None:
-            raise _error_of(reply["error"])
+        except (Unavailable, *AMQP_ERRORS) as error:
+            is_broker = self._channels is not None and isinstance(error, OSError)
+            (outages.broker(caller) if is_broker else outage).failed(error)
+            raise unavailable from None
+        refusal = reply["error"] and _error_of(reply["error"])
+        # A service that answers with any other error logs the cause itself.
+        if isinstance(refusal, Unauthorized):
+            outage.failed(refusal)
+        else:
+            outage.succeeded()
+        if refusal:
+            raise refusal
         return reply["result"]
 
     def _send(self, method: str, payload: bytes, headers: Mapping[str, Any]) -> bytes:

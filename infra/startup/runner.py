@@ -20,6 +20,7 @@ import time  # noqa: E402
 from collections.abc import Sequence  # noqa: E402
 
 import structlog  # noqa: E402
+from eventlet.support import greendns  # noqa: E402
 from nameko.containers import ServiceContainer  # noqa: E402
 
 from infra.config import Config  # noqa: E402
@@ -83,7 +84,7 @@ class Runner:
         gc.freeze()
         gc.set_threshold(*GARBAGE_THRESHOLDS)
         threads = [
-            eventlet.spawn(loop) for loop in (_log_repeats, _log_outages, _measure_loop_delay)
+            eventlet.spawn(loop) for loop in (_log_repeats, _watch_outages, _measure_loop_delay)
         ]
         self._stop.wait()
         self._shut_down()
@@ -159,10 +160,14 @@ def _log_repeats() -> None:
         logging.DEDUPLICATOR.log_repeats()
 
 
-def _log_outages() -> None:
+def _watch_outages() -> None:
     while True:
         eventlet.sleep(1)
         outages.log_reminders()
+        if outages.is_any_down():
+            # A restarted container may have a new address. Docker lets us cache the old one for
+            # ten minutes.
+            greendns.resolver.clear()
 
 
 def _measure_loop_delay() -> None:

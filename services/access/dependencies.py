@@ -20,7 +20,6 @@ from infra.correspondence.sign_in import (
     SecretMessage,
 )
 from infra.errors import Forbidden, Unauthorized, Unavailable
-from infra.observability import outages
 from infra.rpc.client import RpcClient
 from infra.service import Service
 from infra.validation.schema import dump, schema_of
@@ -67,12 +66,10 @@ class AccessBase(Service):
 
     def _call(self, service: str, method: str, request: object, result: type[Result]) -> Result:
         client: Callable[..., Any] = self.call_mail if service == "mail" else self.call_membership
-        outage, token = outages.calls(self.name, service), self.tokens.for_service(self.name)
+        token = self.tokens.for_service(self.name)
         try:
             reply = client(f"internal_{method}", token, body=dump(type(request), request))
-        except (Unavailable, Unauthorized, Forbidden) as error:
-            outage.failed(error)
+        except (Unavailable, Unauthorized, Forbidden):
             raise Unavailable(f"{service} does not answer. Try again in a few seconds.") from None
-        outage.succeeded()
         loaded: Result = schema_of(result, ignore_unknown=True).load(reply)
         return loaded

@@ -31,7 +31,6 @@ from infra.correspondence.recipients import (
     RecipientsResponse,
 )
 from infra.errors import Invalid, NotFound, Problem, Unavailable
-from infra.observability import outages
 from infra.validation.schema import dump, schema_of
 
 Result = TypeVar("Result")
@@ -162,7 +161,7 @@ class Lookups:
         result: type[Result],
         refusal: type[Problem] = NotFound,
     ) -> Result:
-        outage, started = outages.calls("mail", service), time.monotonic()
+        started = time.monotonic()
         unavailable = Unavailable(f"{service} does not answer. Try again in a few seconds.")
         if started < self.backoff_until.get(service, 0):
             raise unavailable
@@ -172,11 +171,9 @@ class Lookups:
         except refusal:
             raise
         except (Problem, RemoteError) as error:
-            outage.failed(error)
             if isinstance(error, Unavailable):
                 now = time.monotonic()
                 self.backoff_until[service] = now + (now - started)
             raise unavailable from None
-        outage.succeeded()
         loaded: Result = schema_of(result, ignore_unknown=True).load(reply)
         return loaded

@@ -13,7 +13,6 @@ from infra import context
 from infra.config import Config
 from infra.errors import Problem, Unavailable
 from infra.http import Route
-from infra.observability import outages
 from infra.organisation.tree import Tree
 from infra.organisation.units import VersionCache, load_tree
 from infra.programme.current import PROGRAMME
@@ -148,14 +147,10 @@ class EntrypointsBase(Service):
         token, body = self.tokens.for_service(self.name), dump(type(request), request)
 
         def ask(service: str) -> Any:
-            outage = outages.calls(self.name, service)
             try:
-                reply = getattr(self, f"call_{service}")(f"internal_{method}", token, body=body)
-            except (Problem, RemoteError) as error:
-                outage.failed(error)
+                return getattr(self, f"call_{service}")(f"internal_{method}", token, body=body)
+            except (Problem, RemoteError):
                 return None
-            outage.succeeded()
-            return reply
 
         schema = schema_of(cls, ignore_unknown=True)
         replies = zip(services, GreenPool().imap(ask, services), strict=True)

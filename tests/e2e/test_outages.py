@@ -13,7 +13,6 @@ from tests.servers import free_ports
 from tests.support.process import eventually
 
 REQUESTS = 60
-FEED = "campaign feed"
 
 
 def test_database_outage_neither_floods_log_nor_fails_scrape(
@@ -44,48 +43,44 @@ def test_database_outage_neither_floods_log_nor_fails_scrape(
     platform.counts(before)
 
 
-def outage_lines(platform: Platform, service: str, down: str) -> list[str]:
-    """Return the starts and ends of the outages of `down` that the service has logged."""
+def outages(platform: Platform, service: str) -> list[tuple[str, str]]:
+    """Return the starts and ends of the outages that the service has logged, and what was down."""
     text = platform.running[service].log.read_text(encoding="utf-8")
     lines = [json.loads(line) for line in text.split("\n")[:-1]]
-    events = [line["event"] for line in lines if line.get("down") == down]
-    return [event for event in events if event != "outage_continued"]
+    changes = ("outage_started", "outage_ended")
+    return [(line["event"], line["down"]) for line in lines if line["event"] in changes]
 
 
 def wait_until_logged(platform: Platform, down: str, event: str) -> None:
     """Wait until `event` is every service's last line about `down`, if it has any."""
 
     def is_logged(service: str) -> bool:
-        return ["outage_ended", *outage_lines(platform, service, down)][-1] == event
+        events = [name for name, what in outages(platform, service) if what == down]
+        return ["outage_ended", *events][-1] == event
 
     eventually(lambda: all(map(is_logged, platform.running)), f"{event}: {down}")
 
 
-def test_every_service_logs_start_and_end_of_outages(platform: Platform, before: int) -> None:
+def test_every_service_logs_only_the_cause_of_outages(platform: Platform, before: int) -> None:
     for down, begin, end in (
         ("database", platform.database.kill, platform.database.start),
         ("broker", platform.to_broker.cut, platform.to_broker.heal),
     ):
         wait_until_logged(platform, down, "outage_ended")
-        earlier = {name: len(outage_lines(platform, name, down)) for name in platform.running}
+        earlier = {name: len(outages(platform, name)) for name in platform.running}
         begin()
         try:
+            # At once, before the services have noticed by themselves. These ask other services.
+            lag = platform.running["metrics"].call("GET", "metrics", "/freshness")
+            assert lag.status_code == (503 if down == "database" else 200)
+            assert platform.get("access", "/mail-status")["is_stopped"]
             wait_until_logged(platform, down, "outage_started")
-            # The lag check reads the feeds, which need their databases.
-            if down == "database":
-                assert (
-                    platform.running["metrics"].call("GET", "metrics", "/freshness").status_code
-                    == 503
-                )
-                eventually(
-                    lambda: outage_lines(platform, "metrics", FEED)[-1:] == ["outage_started"], FEED
-                )
         finally:
             end()
         wait_until_logged(platform, down, "outage_ended")
+        expected = [("outage_started", down), ("outage_ended", down)]
         for name, count in earlier.items():
-            assert outage_lines(platform, name, down)[count:] == ["outage_started", "outage_ended"]
-    wait_until_logged(platform, FEED, "outage_ended")
+            assert outages(platform, name)[count:] == expected
     platform.counts(before)
 
 

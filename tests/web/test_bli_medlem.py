@@ -15,6 +15,7 @@ from infra.clock import today
 from tests.access.client import ok
 from tests.conftest import System
 from tests.membership.client import PURPOSE, Client
+from tests.samtal.test_logs import followed
 from tests.support.process import eventually
 from tests.support.secret_mail import code_sent_to, joining_code_sent_to, other_than, texts_sent_to
 from tests.web.conftest import check, expect_on_board, new_page, sign_in
@@ -23,7 +24,7 @@ from tests.web.test_meetings import click, field, save
 from tests.web.test_mot_oss import plan_meeting, prospects, send
 from tests.web.test_sign_in import ask_for_code, enter
 
-EDA, TORSBY, KIL = "1730", "1737", "1715"
+EDA, TORSBY, KIL, MUNKFORS = "1730", "1737", "1715", "1762"
 """Branches that no other test uses."""
 
 
@@ -247,3 +248,23 @@ def test_joiner_ends_signed_in_with_all_signups_and_registrar_decides(
         page.get_by_role("dialog").get_by_role("button", name=action).click()
         expect(page.get_by_text("Namn och arbetarekommun")).to_have_count(left)
     assert goal(embedded, KIL)["value"] == 0
+
+
+def test_one_id_follows_a_join_from_form_to_welcome(visitor: Page, embedded: System) -> None:
+    address = f"{uuid4().hex[:8]}@example.se"
+    visitor.goto(f"/bli-medlem/{MUNKFORS}")
+    with visitor.expect_response("**/membership/joining") as form:
+        send_details(visitor, "Siv Loggsson", address)
+    enter_code(visitor, joining_code_sent_to(embedded, address))
+
+    def steps() -> list[str]:
+        lines = followed(embedded, form.value.headers["x-request-id"])
+        own = [line for line in lines if line["event"] != "events_handled"]
+        return [line.get("route") or line.get("type") or line.get("kind", "") for line in own]
+
+    eventually(lambda: "welcome" in steps(), "the welcome is logged")
+    expected = [
+        *("/joining", "membership.application_submitted.v1", "joining"),
+        *("/joining/confirm", "membership.member_joined.v1", "welcome"),
+    ]
+    assert [step for step in steps() if step in expected] == expected

@@ -40,10 +40,11 @@ async function addressOf(template, options) {
  * @param {string} address
  * @param {AnyOptions} options
  */
-async function fetchResponse(method, address, { body, purpose, token }) {
+async function fetchResponse(method, address, { body, purpose, token, requestId }) {
   /** @type {Record<string, string>} */
   const headers = {};
   if (purpose) headers["X-Purpose"] = purpose;
+  if (requestId) headers["X-Request-Id"] = requestId;
   if (token) headers.Authorization = `Bearer ${token}`;
   if (token !== undefined) return request(address, body, headers, method);
   try {

@@ -20,6 +20,8 @@ export interface Extras {
   purpose?: string;
   /** A token to use instead of the session's. Null sends none. */
   token?: string | null;
+  /** Requests with the same id can be followed together in the log. */
+  requestId?: string;
 }
 
 export type Options<M extends Method, P extends keyof Paths> = Values<Operation<M, P>> & Body<Operation<M, P>> & Extras;

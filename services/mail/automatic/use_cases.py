@@ -57,7 +57,7 @@ def queue_welcomes(session: Session, events: Sequence[Event[JoinedData]]) -> Non
         is_recent = isinstance(day, date) and day >= clock.today() - WELCOME_PERIOD
         if may_be_new and is_recent and not join.imported:
             message_id = automatic_id(join.member_id, f"welcome {join.previous_left_on}")
-            _queue(session, new_message(id=message_id, kind="welcome"), join.member_id)
+            _queue(session, _message_for(event, id=message_id, kind="welcome"), join.member_id)
 
 
 def notify_participant(
@@ -88,8 +88,8 @@ def _occasion_message(event: Event[OccasionData], kind: str) -> Message | None:
         about_id, about_ids = data.activity_id, [str(each) for each in data.activity_ids or ()]
     if about_ids and about_ids[0] != str(about_id):
         return None
-    return new_message(
-        id=event.id, kind=kind, source=event.source, about_id=about_id, about_ids=about_ids or None
+    return _message_for(
+        event, kind=kind, source=event.source, about_id=about_id, about_ids=about_ids or None
     )
 
 
@@ -98,7 +98,7 @@ def queue_notice(
 ) -> None:
     """Queue a message to members or applicants, dated at the time of the event."""
     happened_at = datetime.fromisoformat(event.time)
-    message = new_message(id=event.id, kind=kind, created_at=happened_at, **columns)
+    message = _message_for(event, kind=kind, created_at=happened_at, **columns)
     _queue(session, message, *person_ids)
 
 
@@ -107,6 +107,7 @@ def invite_panel(session: Session, event: Event[DrawData]) -> None:
     message = new_message(
         AudienceRequest(units=[ROOT], draw_id=draw.draw_id),
         id=draw.draw_id,
+        correlation_id=event.correlation_id,
         kind="panel",
         source=event.source,
         about_id=draw.wave_id,
@@ -148,6 +149,10 @@ def queue_monday_mail(session: Session, officers: Sequence[Officer]) -> None:
     for unit, ids in sorted(member_ids.items()):
         message_id = automatic_id(WEEKS, f"{unit} {clock.today()}")
         _queue(session, new_message(id=message_id, kind="week", unit=unit), *ids)
+
+
+def _message_for(event: Event[object], **columns: Any) -> Message:
+    return new_message(correlation_id=event.correlation_id, **{"id": event.id} | columns)
 
 
 def _queue(session: Session, message: Message, *person_ids: UUID) -> None:

@@ -6,7 +6,7 @@ import orjson
 from sqlalchemy import JSON, LargeBinary, String, Text, false, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock
+from infra import clock, context
 from infra.correspondence.recipients import AudienceRequest
 from infra.database import Instant
 from infra.database.idempotent_create import Replayable
@@ -28,7 +28,7 @@ class Message(Replayable):
     `creator` is the officer's member id. A board's message to itself is `board_only`.
 
     `send_at` is the time that the officer chose. `files` has the name and size of each file, and
-    `encoded_files` their MIME parts.
+    `encoded_files` their MIME parts. `correlation_id` names the request behind it in the log.
     """
 
     __tablename__ = "message"
@@ -51,6 +51,7 @@ class Message(Replayable):
     board_only: Mapped[bool] = mapped_column(default=False, server_default=false())
     send_at: Mapped[datetime | None] = mapped_column(Instant)
     files: Mapped[list[dict[str, Any]] | None] = mapped_column(JSON(none_as_null=True))
+    correlation_id: Mapped[str | None] = mapped_column(String(64))
     encoded_files: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
 
     @property
@@ -68,7 +69,7 @@ def new_message(audience: AudienceRequest | None = None, **values: Any) -> Messa
     now = clock.now()
     request = orjson.loads(orjson.dumps(audience)) if audience else None
     defaults = {"audience": request, "is_prepared": False, "created_at": now, "due_at": now}
-    return Message(**defaults | values)
+    return Message(**defaults | {"correlation_id": context.current().correlation_id} | values)
 
 
 def automatic_id(about_id: UUID, cause: str) -> UUID:

@@ -2,6 +2,7 @@
 
 import math
 import time
+from collections import Counter
 from collections.abc import Collection, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -83,12 +84,16 @@ Unsent deliveries are released and screened again. Twice this must fit in a grac
 
 @dataclass
 class Batch:
-    """`use_id` is its reservation in the quota. `used` counts the messages that may have left."""
+    """`use_id` is its reservation in the quota. `used` counts the messages that may have left.
+
+    `outcomes` counts the deliveries of the current message, for the log.
+    """
 
     has_run: bool = False
     is_paused: bool = False
     use_id: UUID | None = None
     used: int = 0
+    outcomes: Counter[Outcome] = field(default_factory=Counter)
 
 
 @dataclass
@@ -155,9 +160,20 @@ class Sender:
         return has_progressed
 
     def _send_message(self, transport: Transport, message_id: UUID, batch: list[Delivery]) -> None:
-        ids = {each.person_id: each.id for each in batch if each.person_id}
         with self.database.read_only() as session:
             message = session.get_one(Message, message_id)
+        try:
+            self._screen_and_send(transport, message, batch)
+        finally:
+            _log_outcomes(message, self._batch.outcomes)
+            self._batch.outcomes.clear()
+
+    def _screen_and_send(
+        self, transport: Transport, message: Message, batch: list[Delivery]
+    ) -> None:
+        ids = {each.person_id: each.id for each in batch if each.person_id}
+        with self.database.read_only() as session:
+            session.add(message)
             outcome = outcome_for_all(message, restored_at(session))
             opted_out = unsubscribed(session, KINDS[message.kind].choice, ids)
             composers = {each: self._composer(session, message, each) for each in LANGUAGES}
@@ -223,6 +239,7 @@ class Sender:
         if isinstance(outcome, Refusal):
             self._batch.used -= has_begun
         elif outcome and outcome.state == "sent":
+            self._batch.outcomes[outcome] += 1
             self._record_sent(delivery_id, outcome.reason, content)
             self._end_run(composer.kind, delivery_id)
             return
@@ -264,6 +281,7 @@ class Sender:
                 self._batch.has_run = True
             else:
                 deliveries.settle(session, delivery, *outcome)
+            self._batch.outcomes[Outcome(delivery.state, delivery.reason)] += 1
 
     def _release(self, ids: Collection[UUID]) -> None:
         if ids:
@@ -274,6 +292,19 @@ class Sender:
         if ids:
             with self.database.transaction() as session:
                 deliveries.settle_waiting(session, Delivery.id.in_(ids), *outcome)
+            self._batch.outcomes[outcome] += len(ids)
+
+
+def _log_outcomes(message: Message, outcomes: Counter[Outcome]) -> None:
+    # A line about a sign-in code would reveal that the typed address is a member's.
+    if KINDS[message.kind].priority == CODE:
+        return
+    about = {"kind": message.kind, "correlation_id": message.correlation_id}
+    for (state, reason), count in outcomes.items():
+        if state == "sent":
+            log.info("mail_sent", **about, count=count, reason=reason)
+        else:
+            log.info("mail_not_sent", **about, count=count, state=state, reason=reason)
 
 
 def _composing_failure(error: Exception, kind: str) -> Outcome:

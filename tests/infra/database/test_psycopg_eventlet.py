@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from tests.servers import postgres
+from tests.servers import PostgresServer, postgres
 
 SCRIPT = Path(__file__).parent / "green_silence.py"
 
@@ -34,3 +34,15 @@ def test_query_to_frozen_database_times_out() -> None:
             finally:
                 server.thaw()
     assert result == {"on an old connection": "away", "on a new connection": "away"}
+
+
+@pytest.mark.long
+def test_host_lookup_is_green_and_has_time_limit(databases: PostgresServer) -> None:
+    url = databases.url("postgres").replace("postgresql://", "postgresql+psycopg2://")
+    script = SCRIPT.with_name("green_lookup.py")
+    command = [sys.executable, str(script), url, "known", "silent", "unknown,known"]
+    assert subprocess.check_output(command, text=True, timeout=90).splitlines() == [
+        "answered",
+        "the host silent.invalid is stopped or unknown",
+        "answered",
+    ]

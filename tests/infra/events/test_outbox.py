@@ -7,6 +7,7 @@ from uuid import uuid4
 
 import pytest
 from sqlalchemy import func, select, update
+from structlog.testing import capture_logs
 
 from infra import clock
 from infra.context import Context, working_on
@@ -28,6 +29,20 @@ def test_event_of_rolled_back_transaction_is_not_published(database: Database) -
     with pytest.raises(RuntimeError):
         fail()
     assert published(database) == []
+
+
+def test_only_committed_traceable_events_are_logged(database: Database) -> None:
+    with capture_logs() as lines, working_on(Context("request")), database.transaction() as session:
+        outbox.append(session, ThingHappened(1), ThingUntold(2))
+        with session.begin_nested():
+            outbox.append(session, ThingHappened(3))
+        with session.begin_nested() as preview:
+            with session.begin_nested():
+                outbox.append(session, ThingHappened(4))
+            preview.rollback()
+        assert lines == []
+    logged = [(line["type"], line["count"], line["correlation_ids"]) for line in lines]
+    assert logged == [("sample.thing_happened.v1", 2, ["request"])]
 
 
 def test_positions_are_consecutive_in_commit_order(database: Database) -> None:

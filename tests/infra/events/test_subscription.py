@@ -2,10 +2,13 @@
 
 import pytest
 from sqlalchemy.exc import OperationalError
+from structlog.testing import capture_logs
 
 from infra.database import Database
-from infra.events import dead_letters
-from tests.infra.takes import Takes, bodies, letters, make_due, process
+from infra.events import dead_letters, outbox
+from infra.events.subscription import Handler
+from tests.infra.samples import ThingUntold
+from tests.infra.takes import TYPE, Takes, ThingData, bodies, letters, make_due, process
 
 
 def test_redelivered_batch_is_handled_once(database: Database, takes: Takes) -> None:
@@ -13,6 +16,20 @@ def test_redelivered_batch_is_handled_once(database: Database, takes: Takes) -> 
     process(takes.subscription, batch)
     process(takes.subscription, batch)
     assert takes.taken == [1, 2, 3]
+
+
+def test_batch_is_logged_by_type_unless_anonymous(database: Database, takes: Takes) -> None:
+    takes.subscription.add(Handler(ThingUntold.type(), ThingData, takes.handle))
+    with database.transaction() as session:
+        outbox.append(session, ThingUntold(0))
+    batch = bodies(database, *range(1, 103))
+    process(takes.subscription, batch[-1:])
+    with capture_logs() as lines:
+        process(takes.subscription, batch)
+    duplicates, *handled = lines
+    assert (duplicates["event"], duplicates["count"]) == ("duplicates_skipped", 1)
+    logged = [(line["type"], line["count"], len(line["correlation_ids"])) for line in handled]
+    assert logged == [(None, 1, 0), (TYPE, 101, 100), (TYPE, 101, 1)]
 
 
 def test_poison_event_does_not_block_the_rest_of_its_batch(

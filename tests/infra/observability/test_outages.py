@@ -1,6 +1,6 @@
 """Tests that an outage is logged at its start, once a minute, and at its end."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import Any
 from unittest.mock import Mock
 
@@ -98,3 +98,21 @@ def test_outage_line_quotes_no_data(
 ) -> None:
     dependency.failed(error)
     assert lines[0]["error"] == logged
+
+
+@pytest.mark.parametrize("cause", [outages.database, outages.broker])
+def test_failed_call_is_no_outage_while_its_cause_lasts(
+    cause: Callable[[str], Dependency], lines: Lines
+) -> None:
+    cause("mail").failed(REFUSED, "relay")
+    outages.calls("mail", "membership").failed(REFUSED)
+    cause("mail").succeeded("relay")
+    assert "membership" not in [line["down"] for line in lines]
+    outages.calls("mail", "membership").failed(REFUSED)
+    assert lines[-1]["down"] == "membership"
+
+
+def test_remedy_in_compose_has_the_command(monkeypatch: pytest.MonkeyPatch, lines: Lines) -> None:
+    monkeypatch.setenv("SAMTAL_INSTALLATION", "compose")
+    outages.database("mail").failed(REFUSED)
+    assert "`docker compose up --detach postgres`" in lines[0]["remedy"]

@@ -117,6 +117,7 @@ def test_call_to_absent_service_fails_and_never_runs(callee: Callee, by_broker: 
     try:
         eventually(lambda: "rpc-membership\t0" in queues(callee, "consumers"), "membership is away")
         assert fails_in_time(by_broker)
+        assert '"down":"membership"' in by_broker.log.read_text()
         eventually(lambda: "rpc-membership\t0" in queues(callee, "messages"), "the call expires")
     finally:
         callee.proxy.heal()

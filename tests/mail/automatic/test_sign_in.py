@@ -10,6 +10,7 @@ import pytest
 from cryptography.fernet import Fernet
 from prometheus_client import generate_latest
 from sqlalchemy import select
+from structlog.testing import capture_logs
 
 from infra import clock
 from infra.config import SERVICES
@@ -58,7 +59,9 @@ def test_code_is_sent_once_and_then_deleted(office: Office, smtp: SmtpServer) ->
         queue_sign_in_mail(office, person, id=message_id)
     [stored] = secrets(office)
     assert b"48151623" not in stored
-    office.send()
+    with capture_logs() as lines:
+        office.send()
+    assert lines == []
     [mail] = smtp.received(person.email)
     assert CODE.findall(mail.text) == ["48151623"]
     assert "48151623" not in mail.subject

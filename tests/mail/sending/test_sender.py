@@ -10,6 +10,7 @@ import pytest
 from structlog.testing import capture_logs
 
 from infra import clock
+from infra.context import Context, working_on
 from infra.errors import Unavailable
 from samtal.begin_epoch import begin_epoch
 from services.mail.choices.preferences import Choice
@@ -34,6 +35,18 @@ def test_temporary_refusal_is_retried_after_a_pause(office: Office, smtp, travel
     office.send()
     assert office.state_of(deferred) == SENT
     assert [len(smtp.received(each.email)) for each in (deferred, other)] == [1, 1]
+
+
+def test_outcomes_are_logged_with_kind_and_request(office: Office, smtp) -> None:
+    for prefix in ("later", "", ""):
+        office.person(prefix)
+    with working_on(Context("request")):
+        office.write()
+    with capture_logs() as lines:
+        office.send()
+    assert {(line["kind"], line["correlation_id"]) for line in lines} == {("mailing", "request")}
+    logged = sorted((line["event"], line["count"], line["reason"]) for line in lines)
+    assert logged == [("mail_not_sent", 1, "deferred"), ("mail_sent", 2, None)]
 
 
 def test_unanswered_message_is_unknown_and_never_repeated(
@@ -224,7 +237,7 @@ def test_broken_stored_template_falls_back_to_built_in(office: Office, smtp) -> 
     with capture_logs() as lines:
         office.send()
     assert smtp.received(person.email)[0].subject == "Nytt"
-    assert [line["event"] for line in lines] == ["template_ignored"]
+    assert [line["event"] for line in lines] == ["template_ignored", "mail_sent"]
 
 
 def test_non_ascii_address_needs_smtputf8(office: Office, smtp, tmp_path: Path) -> None:

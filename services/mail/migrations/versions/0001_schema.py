@@ -70,6 +70,7 @@ def upgrade() -> None:
         sa.Column("digest", sa.LargeBinary),
         sa.Column("send_at", INSTANT),
         sa.Column("files", sa.JSON),
+        sa.Column("correlation_id", sa.String(64)),
         # Last, since SQLite reads through a large value to reach the columns after it.
         sa.Column("encoded_files", sa.LargeBinary),
     )

@@ -34,7 +34,7 @@ async function signIn(key) {
 
 /**
  * Returns the function that draws the step.
- * @param {() => {key: string, email?: string}} readForm Without `email`, the form was sent elsewhere.
+ * @param {() => {key: string, email?: string, requestId?: string}} readForm Without `email`, the form was sent elsewhere.
  * @param {(result: Membership["ApplicationStatus"], isSignedIn: boolean) => void} onConfirmed
  * @param {() => void} goBack
  */
@@ -46,10 +46,10 @@ export function codeForm(readForm, onConfirmed, goBack) {
       submit: t("join.title"),
       fields: (fields) => html`${readForm().email ? nothing : addressField(fields)}${codeField(fields)}`,
       save: async (values) => {
-        const { key, email = values.text("email") } = readForm();
+        const { key, requestId, email = values.text("email") } = readForm();
         const body = { key, email, code: values.text("code").replace(/\D/g, "") };
         if (body.code.length !== 12) throw new Invalid({ code: t("join.all_digits") });
-        const result = await post("/membership/joining/confirm", { body, token: null });
+        const result = await post("/membership/joining/confirm", { body, token: null, requestId });
         onConfirmed(result, result.status === "joined" && (await signIn(key)));
       },
     });

@@ -27,7 +27,7 @@ export class Details {
    * @param {Resource<Access["Branch"][]>} branches
    * @param {Resource<Membership["JoiningFee"]>} fee
    * @param {string | undefined} unit
-   * @param {(form: Membership["JoiningRequest"], isOverLimit: boolean) => void} onSent
+   * @param {(form: Membership["JoiningRequest"], isOverLimit: boolean, requestId: string) => void} onSent
    */
   constructor(branches, fee, unit, onSent) {
     this.branches = branches;
@@ -114,10 +114,11 @@ export class Details {
     const content = JSON.stringify(request);
     if (this.#unanswered?.content !== content) this.#unanswered = { key: newId(), content };
     const body = { ...request, key: this.#unanswered.key };
-    const { is_over_limit } = await post("/membership/joining", { body, token: null }).catch(explainLimit);
+    const requestId = newId();
+    const { is_over_limit } = await post("/membership/joining", { body, token: null, requestId }).catch(explainLimit);
     this.#unanswered = null;
     this.sent = body;
-    this.onSent(body, is_over_limit);
+    this.onSent(body, is_over_limit, requestId);
   }
 
   async #askForCall() {

@@ -24,6 +24,7 @@ await loadStyles(new URL("join.css", import.meta.url));
 /**
  * @typedef {object} Progress
  * @property {string} key
+ * @property {string} [requestId] The id of the form's request, which the confirmation repeats for the log.
  * @property {"sent" | Membership["ApplicationStatus"]["status"]} status
  * @property {string} [email] Only while the code is awaited, in the tab that sent the form.
  * @property {boolean} [isOverLimit]
@@ -101,8 +102,8 @@ export default function join({ path }) {
   const code = path.unit && branchCodeIn(path.unit);
   const branches = load(() => readBranches(code));
   const fee = load(() => get("/membership/joining/fee", { token: null }));
-  const details = new Details(branches, fee, code, ({ key, email }, isOverLimit) => {
-    goTo({ key, email, isOverLimit, status: "sent" });
+  const details = new Details(branches, fee, code, ({ key, email }, isOverLimit, requestId) => {
+    goTo({ key, email, isOverLimit, requestId, status: "sent" });
     watchMail(redraw);
   });
   const readForm = () => /** @type {Progress} */ (readProgress());

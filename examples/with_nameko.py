@@ -7,6 +7,7 @@ eventlet.monkey_patch()
 import json
 import os
 import sqlite3
+from urllib.parse import urlencode
 from urllib.request import Request, urlopen
 
 from kombu import Queue
@@ -30,10 +31,16 @@ class Conversations:
 
 (place,) = db.execute("SELECT place FROM feed").fetchone() or ["after=0"]
 url = f"{os.environ['CAMPAIGN_URL']}/events.jsonl?{place}"
-token = {"Authorization": f"Bearer {os.environ['FEED_TOKEN']}"}
+client = {"client_id": os.environ["CLIENT_ID"], "client_secret": os.environ["CLIENT_SECRET"]}
+grant = urlencode({"grant_type": "client_credentials", **client}).encode()
+access_token = json.load(urlopen(os.environ["TOKEN_URL"], grant, timeout=60))["access_token"]
+token = {"Authorization": f"Bearer {access_token}"}
 db.execute("BEGIN")  # The queue may lack older events, so read the feed first.
 for line in urlopen(Request(url, headers=token), timeout=60):
     place = Conversations().keep(json.loads(line))
 db.execute("REPLACE INTO feed VALUES (1, ?)", [place])
 db.execute("COMMIT")
-run([Conversations], {"AMQP_URI": os.environ["AMQP_URI"]})
+uri = os.environ["AMQP_URI"]
+# With this, nameko checks that the broker's certificate has the host name of the URI.
+ssl = {"server_hostname": None} if uri.startswith("amqps:") else False
+run([Conversations], {"AMQP_URI": uri, "AMQP_SSL": ssl})

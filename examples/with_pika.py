@@ -3,6 +3,7 @@
 import json
 import os
 import sqlite3
+from urllib.parse import urlencode
 from urllib.request import Request, urlopen
 
 import pika
@@ -21,7 +22,10 @@ def keep(event):  # A duplicate has the same id, and changes nothing.
 # The queue may lack older events, so read the feed first, from the stored position.
 (place,) = db.execute("SELECT place FROM feed").fetchone() or ["after=0"]
 url = f"{os.environ['CAMPAIGN_URL']}/events.jsonl?{place}"
-token = {"Authorization": f"Bearer {os.environ['FEED_TOKEN']}"}
+client = {"client_id": os.environ["CLIENT_ID"], "client_secret": os.environ["CLIENT_SECRET"]}
+grant = urlencode({"grant_type": "client_credentials", **client}).encode()
+access_token = json.load(urlopen(os.environ["TOKEN_URL"], grant, timeout=60))["access_token"]
+token = {"Authorization": f"Bearer {access_token}"}
 db.execute("BEGIN")
 for line in urlopen(Request(url, headers=token), timeout=60):
     place = keep(json.loads(line))

@@ -4,6 +4,7 @@ import re
 from dataclasses import dataclass, field
 from ipaddress import ip_network
 from pathlib import Path
+from urllib.parse import urlsplit
 
 from environs import Env, EnvError
 from marshmallow.validate import OneOf, Range, Regexp
@@ -73,6 +74,9 @@ class Config:
     traces: str | None
     webhook_networks: tuple[str, ...]
     public_address: str | None
+    public_broker: str | None
+    """The address at which Compose publishes the broker."""
+    broker_bind: str
     gateway_address: str | None
     acme_directory: str | None
     openid_client: OpenIdClient | None
@@ -110,6 +114,10 @@ class Config:
     def url(self, service: str) -> str:
         """The URL at which other services and clients reach the service."""
         return f"http://{self.addresses[service]}"
+
+    def public_url(self, service: str) -> str:
+        """The URL at which other systems reach the service, through the gateway if any."""
+        return f"{self.public_address}/{service}" if self.public_address else self.url(service)
 
 
 def load(*, decrypts: bool = False) -> Config:
@@ -156,6 +164,8 @@ def _read(env: Env, decrypts: bool) -> Config:
         young_age=env.int("SAMTAL_YOUNG_AGE", 30, validate=Range(1, 120)),
         webhook_networks=_read_networks(env.list("SAMTAL_WEBHOOK_NETWORKS", [])),
         public_address=env.str("SAMTAL_PUBLIC_ADDRESS", "").rstrip("/") or None,
+        public_broker=_read_public_broker(env),
+        broker_bind=env.str("SAMTAL_BROKER_BIND", "") or "127.0.0.1",
         gateway_address=env.str("SAMTAL_GATEWAY_ADDRESS", None, validate=ADDRESS),
         acme_directory=env.str("SAMTAL_ACME_DIRECTORY", "") or None,
         openid_client=_read_openid_client(env),
@@ -173,6 +183,13 @@ def _read_address(env: Env, service: str) -> str:
     host = env.str("SAMTAL_DEFAULT_HOST", "127.0.0.1", validate=HOST).replace("{service}", service)
     default = f"{host}:{DEFAULT_PORTS[service]}"
     return env.str(f"SAMTAL_{service.upper()}_ADDRESS", default, validate=ADDRESS)
+
+
+def _read_public_broker(env: Env) -> str | None:
+    host = urlsplit(env.str("SAMTAL_PUBLIC_ADDRESS", "")).hostname
+    port = env.int("SAMTAL_BROKER_PORT", None)
+    scheme = "amqps" if env.str("SAMTAL_TLS", "off") == "on" else "amqp"
+    return f"{scheme}://{host}:{port}" if host and port else None
 
 
 def _read_openid_client(env: Env) -> OpenIdClient | None:

@@ -1,5 +1,6 @@
 import secrets
 from collections.abc import Sequence
+from http import HTTPStatus
 
 import click
 from rich.table import Table
@@ -8,7 +9,7 @@ from infra import config
 from infra.config import Config
 from infra.organisation.tree import ROOT
 from infra.security.scopes import CONNECTION_SCOPES
-from samtal.client import Client, Json
+from samtal.client import Client, Json, Refused
 from samtal.terminal import stdout_console
 
 SCOPE = click.option(
@@ -90,6 +91,22 @@ def save(settings: Config, name: str, scopes: Sequence[str], unit: str, secret: 
         client.post("access", "/connections", {"name": name, **body})
 
 
+def find(settings: Config, name: str) -> Json | None:
+    return _load_all(settings).get(name)
+
+
+def has_secret(settings: Config, stored: Json, secret: str) -> bool:
+    """Whether the secret is the connection's. Only then is creating it again a replay."""
+    body = {field: stored[field] for field in ("name", "scopes", "unit")}
+    try:
+        _client(settings).post("access", "/connections", body | {"secret": secret})
+    except Refused as error:
+        if error.status != HTTPStatus.CONFLICT:
+            raise
+        return False
+    return True
+
+
 def revoke(settings: Config, name: str) -> bool:
     """Returns False if there is no such connection."""
     if name not in _load_all(settings):
@@ -99,7 +116,7 @@ def revoke(settings: Config, name: str) -> bool:
 
 
 def print_credentials(settings: Config, name: str, secret: str) -> None:
-    click.echo(f"TOKEN_URL={settings.site}/access/oauth/token")
+    click.echo(f"TOKEN_URL={settings.public_url('access')}/oauth/token")
     click.echo(f"CLIENT_ID={name}")
     click.echo(f"CLIENT_SECRET={secret}")
 

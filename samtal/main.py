@@ -39,7 +39,7 @@ COMMANDS = {
     "rotate-keys": "Encrypt stored personal data with the newest key.",
     "training": "Open training obligations for existing members.",
     "broker-definitions": "Print RabbitMQ users, permissions and exchanges.",
-    "subscriber": "Give other systems a queue on the broker.",
+    "subscriber": "Give other systems a user on the broker.",
     "webhook": "Send events to other systems over HTTP.",
     "watch": "Check Samtal, back it up, and mail the operator.",
     "doctor": "Find problems, and say how to solve them.",

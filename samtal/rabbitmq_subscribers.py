@@ -1,5 +1,10 @@
-"""Manages external event subscribers. Each has a RabbitMQ user and one queue."""
+"""Manages what external systems have on the broker.
 
+Each has a user, two exchanges, any number of queues, and a policy that limits those queues. The
+policy also marks the user as a subscriber.
+"""
+
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
@@ -11,9 +16,12 @@ from infra.rabbitmq import topology, users
 from samtal.amqp import queue_counts
 from samtal.management_api import ManagementApi
 
+POLICY_PREFIX = "subscriber-"
+
 
 @dataclass(frozen=True)
-class Subscriber:
+class SubscriberQueue:
+    subscriber: str
     name: str
     events: list[str]
     waiting: int
@@ -26,136 +34,93 @@ class Subscriber:
         return self.waiting >= self.max_events
 
 
-def check_creatable(management: ManagementApi, name: str, max_events: int) -> None:
-    """Raise ClickException if the subscriber cannot be created or updated.
-
-    The name must not belong to a RabbitMQ user that is not a subscriber. If the queue already
-    exists, its length limit must equal `max_events`.
-    """
-    _check_kind(management, name)
-    existing = management.get("queues", management.vhost, name)
-    limit = max_events if existing is None else existing["arguments"].get("x-max-length")
-    if limit != max_events:
-        remedy = f"Use --max-events {limit}, or remove" if limit else "Remove"
-        raise click.ClickException(
-            f"The queue {name} has another limit, which cannot change. {remedy} {name} first."
-        )
-
-
-def create(
-    management: ManagementApi,
-    name: str,
-    events: Sequence[type[Fact]],
-    max_events: int,
-    password: str | None,
-    *,
-    rpc: bool,
-) -> None:
-    """Create the subscriber's user, queue and bindings if they do not exist.
-
-    An existing user keeps its password if `password` is None. It also keeps its permission to call
-    RPC methods.
-    """
-    vhost, queue = management.vhost, topology.subscriber_queue(name, max_events)
-    passwords = {} if password is None else {name: password}
-    user, caller = users.reader(name), users.with_rpc(users.reader(name))
-    if rpc or management.get("permissions", vhost, name) == users.permissions(caller, vhost):
-        user = caller
-    definitions = users.definitions(vhost, [user], passwords)
-    definitions["queues"] = [
-        {
-            "name": name,
-            "vhost": vhost,
-            "durable": True,
-            "auto_delete": False,
-            "arguments": queue.declared(),
-        }
-    ]
-    definitions["bindings"] = [_binding(vhost, name, event) for event in events]
-    management.load(definitions)
-
-
-def _binding(vhost: str, queue: str, event: type[Fact]) -> dict[str, object]:
+def load_limits(management: ManagementApi) -> dict[str, int]:
+    """Return the limit of each subscriber's queues, by the subscriber's name."""
     return {
-        "source": topology.exchange_of(event.event_source),
-        "vhost": vhost,
-        "destination": queue,
-        "destination_type": "queue",
-        "routing_key": event.routing_key(),
-        "arguments": {},
+        policy["name"].removeprefix(POLICY_PREFIX): policy["definition"]["max-length"]
+        for policy in management.get("policies", management.vhost) or []
+        if policy["name"].startswith(POLICY_PREFIX)
     }
 
 
-def sources(management: ManagementApi, name: str) -> list[str]:
-    """Return the services whose events the subscriber's queue receives."""
-    bindings = management.get("queues", management.vhost, name, "bindings") or []
-    return sorted({each["source"].removesuffix(".events") for each in bindings if each["source"]})
+def find_user(management: ManagementApi, name: str) -> dict[str, Any] | None:
+    """Return the broker's user, or None. Raises ClickException if it is not a subscriber."""
+    # The exported definitions are sure to have the password's hash.
+    everyone: list[dict[str, Any]] = management.get("definitions")["users"]
+    user = next((each for each in everyone if each["name"] == name), None)
+    if user and name not in load_limits(management):
+        raise click.ClickException(f"{name} is a user with other permissions. Use another name.")
+    return user
 
 
-def exists(management: ManagementApi, name: str) -> bool:
-    return management.get("users", name) is not None
-
-
-def check_removable(management: ManagementApi, name: str) -> None:
-    """Raise ClickException unless the user is a subscriber."""
-    if not exists(management, name):
-        raise click.ClickException(f"There is no subscriber {name}.")
-    _check_kind(management, name)
+def save(
+    management: ManagementApi,
+    name: str,
+    password_hash: str,
+    events: Sequence[type[Fact]],
+    max_events: int,
+) -> None:
+    """Create or update the subscriber. With `events`, the queue with its name collects them."""
+    vhost = management.vhost
+    definitions = users.definitions(vhost, [users.subscriber(name)], {})
+    definitions["users"] = [users.account(users.subscriber(name), password_hash)]
+    definitions["policies"] = [
+        {
+            "name": POLICY_PREFIX + name,
+            "vhost": vhost,
+            "pattern": users.owned_by(name),
+            "apply-to": "queues",
+            "priority": 0,
+            # Rejecting new events would block the producer. Dropped ones remain in the feed.
+            "definition": {"max-length": max_events, "overflow": "drop-head"},
+        }
+    ]
+    if events:
+        queue = {"name": name, "vhost": vhost, "durable": True, "auto_delete": False}
+        definitions["queues"] = [queue | {"arguments": topology.subscriber_queue(name).declared()}]
+    for event in events:
+        exchange = topology.exchange_of(event.event_source)
+        definitions["bindings"] += [
+            users.binding(vhost, exchange, event.routing_key(), name, "queue")
+        ]
+    management.load(definitions)
 
 
 def remove(management: ManagementApi, name: str) -> None:
-    """Delete the user and its queue."""
-    # Delete the user last, because subscribers are listed by user and a leftover queue would be
-    # invisible.
-    management.delete("queues", management.vhost, name)
+    """Delete the user, which closes its connections, and then everything that it owns."""
     management.delete("users", name)
+    for kind in ("queues", "exchanges"):
+        for owned in _list_owned(management, kind, name):
+            management.delete(kind, management.vhost, owned)
+    # The policy goes last, so that an interrupted removal can be repeated.
+    management.delete("policies", management.vhost, POLICY_PREFIX + name)
 
 
-def load_all(management: ManagementApi, connection: Any) -> list[Subscriber]:
-    """Return all subscribers, sorted by name.
+def load_queues(management: ManagementApi, connection: Any) -> list[SubscriberQueue]:
+    """Return the subscribers' queues that receive events.
 
     Queue counts are read over AMQP, because RabbitMQ is removing them from the management API.
     """
-    permissions = management.get("vhosts", management.vhost, "permissions") or []
-    queues = {queue["name"]: queue for queue in management.get("queues", management.vhost) or []}
-    subscribers = []
-    for name in sorted(each["user"] for each in permissions if _is_subscriber(each)):
-        if name not in queues:
-            continue
-        queue = queues[name]
-        bindings = management.get("queues", management.vhost, name, "bindings") or []
-        events = [
-            f"{binding['source'].removesuffix('.events')}.{binding['routing_key']}"
-            for binding in bindings
-            if binding["source"]
-        ]
-        waiting, consumers = queue_counts(connection, name) or (0, 0)
-        max_events = queue["arguments"]["x-max-length"]
-        subscribers.append(Subscriber(name, sorted(events), waiting, consumers, max_events))
-    return subscribers
+    queues = []
+    for subscriber, limit in sorted(load_limits(management).items()):
+        for name in _list_owned(management, "queues", subscriber):
+            events = sorted(
+                f"{binding['source'].removesuffix('.events')}.{binding['routing_key']}"
+                for binding in management.get("queues", management.vhost, name, "bindings") or []
+                if binding["source"].endswith(".events")
+            )
+            if events and (counts := queue_counts(connection, name)):
+                queues.append(SubscriberQueue(subscriber, name, events, *counts, limit))
+    return queues
 
 
-def list_without_queue(management: ManagementApi) -> list[str]:
-    """Return the names of the subscribers whose queue is missing. They cannot declare it."""
-    permissions = management.get("vhosts", management.vhost, "permissions") or []
-    queues = {queue["name"] for queue in management.get("queues", management.vhost) or []}
-    return sorted({each["user"] for each in permissions if _is_subscriber(each)} - queues)
+def _list_owned(management: ManagementApi, kind: str, subscriber: str) -> list[str]:
+    """Return the names of the subscriber's queues or exchanges.
 
-
-def _check_kind(management: ManagementApi, name: str) -> None:
-    permissions = management.get("users", name, "permissions") or []
-    own = [each for each in permissions if each["vhost"] == management.vhost]
-    if not all(map(_is_subscriber, own)):
-        raise click.ClickException(
-            f"{name} is a user with other permissions. Use another name. If it declares its own "
-            f"queues, manage it with: samtal broker-definitions --subscriber {name}"
-        )
-
-
-def _is_subscriber(permissions: dict[str, Any]) -> bool:
-    try:
-        reader = users.reader(permissions["user"])
-    except ValueError:
-        return False
-    kinds = (reader, users.with_rpc(reader))
-    return permissions in [users.permissions(user, permissions["vhost"]) for user in kinds]
+    Exclusive queues are left out: only their connection can use them, and they end with it.
+    """
+    return sorted(
+        each["name"]
+        for each in management.get(kind, management.vhost) or []
+        if re.search(users.owned_by(subscriber), each["name"]) and not each.get("exclusive")
+    )

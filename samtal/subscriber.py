@@ -1,8 +1,10 @@
-import secrets
+import hmac
+import os
 import sys
+from base64 import b64decode
 from collections.abc import Sequence
-from datetime import UTC, datetime
-from urllib.parse import quote, urlsplit
+from typing import Any
+from urllib.parse import urlsplit
 
 import click
 from rich.table import Table
@@ -11,15 +13,14 @@ from infra import config
 from infra.config import Config
 from infra.events.event import Fact
 from infra.organisation.tree import ROOT
-from infra.rabbitmq import users
-from infra.security.auth import Tokens
-from samtal import rabbitmq_subscribers
+from infra.rabbitmq import topology, users
+from samtal import connection, rabbitmq_subscribers
 from samtal.amqp import connect
 from samtal.catalogue import facts
-from samtal.client import Client
 from samtal.management_api import ManagementApi
 from samtal.terminal import stdout_console
-from samtal.token import parse_duration
+
+LOOPBACK = ("localhost", "127.0.0.1")
 
 MAX_EVENTS = 500_000
 """The default queue limit. At a few hundred bytes per event, it stays under 0.5 GB."""
@@ -27,7 +28,7 @@ MAX_EVENTS = 500_000
 
 def _check_name(ctx: click.Context, parameter: click.Parameter, value: str) -> str:
     try:
-        return users.reader(value).name
+        return users.subscriber(value).name
     except ValueError as error:
         raise click.BadParameter(str(error)) from error
 
@@ -68,7 +69,7 @@ EVENTS = click.option(
 
 @click.group("subscriber")
 def command() -> None:
-    """Manage external systems that consume events from their own queue, or call over RPC."""
+    """Manage the systems that use the broker, for events or RPC."""
 
 
 @command.command("add")
@@ -77,128 +78,119 @@ def command() -> None:
     "--events",
     multiple=True,
     callback=_find_events,
-    help="Events, such as campaign.conversation_logged, or all events of a service: campaign.",
+    help="Prepare a queue for events such as campaign.conversation_logged, or all of: campaign.",
 )
-@click.option("--rpc", is_flag=True, help="Let the system call RPC methods, with a token.")
+@connection.SCOPE
+@click.option("--unit", help="Limit calls to this unit and below. Feeds are then closed.")
 @click.option(
-    "--max-events",
-    default=MAX_EVENTS,
-    type=click.IntRange(1),
-    help="Queue limit, in events.",
+    "--max-events", type=click.IntRange(1), help=f"Limit of each queue. [default: {MAX_EVENTS}]"
 )
-@click.option("--new-password", is_flag=True, help="Replace the password and the token.")
-@click.option("--ttl", default="365d", callback=parse_duration, help="Lifetime of the token.")
+@click.option("--new-password", is_flag=True, help="Replace the password and the client secret.")
 @click.option(
     "--broker",
-    metavar="amqp://HOST:5672",
+    metavar="amqps://HOST:5671",
     callback=_check_url,
-    help="Broker address for the other system. [default: as in SAMTAL_AMQP_URI]",
-)
-@click.option(
-    "--gateway",
-    metavar="http://HOST:8080",
-    callback=_check_url,
-    help="Gateway address for the other system. [default: the services' own addresses]",
+    help="Print this address of the broker, if the system reaches it by another way.",
 )
 def add(
     name: str,
     events: list[type[Fact]],
-    rpc: bool,
-    max_events: int,
+    scopes: list[str],
+    unit: str | None,
+    max_events: int | None,
     new_password: bool,
-    ttl: int,
     broker: str | None,
-    gateway: str | None,
 ) -> None:
-    """Create a RabbitMQ user and queue for an external system, and print its settings.
+    """Give a system a broker user and a connection, and print its settings.
 
-    Run the command again to subscribe to more events. A full queue drops its oldest events, but the
-    external system can still read them from the feeds.
-
-    The user cannot declare queues. To allow that, use `samtal broker-definitions --subscriber`.
+    The user may read all events, and have queues, events and RPC methods with its name. Run the
+    command again to print the same settings, or to change some. What you leave out stays.
     """
-    if not events and not rpc:
-        raise click.UsageError("Use --events, --rpc or both.")
     settings, management = _connect()
-    password = None
-    if new_password or not rabbitmq_subscribers.exists(management, name):
-        password = secrets.token_urlsafe(24)
-    if name in settings.secrets.revoked_subjects:
-        raise click.ClickException(f"{name} is in SAMTAL_REVOKED_SUBJECTS. Use another name.")
-    rabbitmq_subscribers.check_creatable(management, name, max_events)
-    if new_password:
-        _revoke_tokens(settings, name)
-    rabbitmq_subscribers.create(management, name, events, max_events, password, rpc=rpc)
-    if password is None:
-        click.echo(
-            f"{name} keeps its password and its token. To replace them, or to let it read the "
-            "feed of another service, use --new-password.",
-            err=True,
+    user = rabbitmq_subscribers.find_user(management, name)
+    limits, stored = rabbitmq_subscribers.load_limits(management), connection.find(settings, name)
+    if stored and name not in limits:
+        raise click.ClickException(
+            f"{name} is a connection without a broker user. Use another name, or first run: "
+            f"samtal connection revoke {name}"
         )
-        return
+    current_salt = None if new_password else _find_salt(settings, user, stored)
+    salt = current_salt or os.urandom(users.SALT_BYTES)
+    password, secret = _derive_credentials(settings, name, salt)
+    stored = stored or {"scopes": [], "unit": ROOT}
+    scopes = [*(scopes or stored["scopes"]), "events:read"]
+    connection.save(settings, name, scopes, unit or stored["unit"], secret)
+    max_events = max_events or limits.get(name, MAX_EVENTS)
+    rabbitmq_subscribers.save(management, name, users.hashed(password, salt), events, max_events)
+    if user and not current_salt:
+        management.delete("connections", "username", name)
+        click.echo(f"The earlier settings of {name} no longer work. Give it these.", err=True)
     click.echo(f"AMQP_URI={_amqp_uri(settings, name, password, broker)}")
-    click.echo(f"AMQP_QUEUE={name}")
-    sources = rabbitmq_subscribers.sources(management, name)
-    _print_feeds(settings, name, sources, gateway, ttl)
-
-
-def _print_feeds(
-    settings: Config, name: str, sources: list[str], gateway: str | None, ttl: int
-) -> None:
-    for source in sources:
-        # The gateway serves each service under a path with the service's name.
-        url = f"{gateway.rstrip('/')}/{source}" if gateway else settings.url(source)
-        click.echo(f"{source.upper()}_URL={url}")
-    if sources and settings.secrets.can_sign:
-        token = Tokens(settings.secrets).sign(name, "events:read", ROOT, ttl, sources)
-        click.echo(f"FEED_TOKEN={token}")
+    if management.get("queues", management.vhost, name):
+        click.echo(f"AMQP_QUEUE={name}")
+    click.echo(f"RPC_EXCHANGE={topology.rpc_exchange_of(name)}")
+    connection.print_credentials(settings, name, secret)
+    for service in config.SERVICES:
+        click.echo(f"{service.upper()}_URL={settings.public_url(service)}")
 
 
 @command.command("remove")
 @NAME
 @click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
 def remove(name: str, yes: bool) -> None:
-    """Revoke the token, and delete the user and its queue. The events remain in the feeds."""
+    """Revoke a system's connection, and delete its broker user, queues and exchanges."""
     settings, management = _connect()
+    rabbitmq_subscribers.find_user(management, name)
+    if name not in rabbitmq_subscribers.load_limits(management):
+        click.echo(f"There is no subscriber {name}, so nothing was removed.")
+        return
     if not yes and sys.stdin.isatty():
-        click.confirm(f"Delete {name} and its queue?", abort=True)
-    rabbitmq_subscribers.check_removable(management, name)
-    # Revoke the tokens first, so that the command can be rerun if a service is unreachable.
-    _revoke_tokens(settings, name)
+        click.confirm(f"Delete {name} and its queues?", abort=True)
+    # Revoke first, so that the command can be rerun if access is unreachable.
+    connection.revoke(settings, name)
     rabbitmq_subscribers.remove(management, name)
-    click.echo(f"{name} was removed.")
+    click.echo(f"{name} was removed. Its tokens end within a minute.")
 
 
 @command.command("list")
 def list_subscribers() -> None:
-    """List the subscribers and their queues."""
+    """List the subscribers and their queues of events."""
     settings, management = _connect()
     table = Table()
     for column in ("Subscriber", "Waiting", "Consumers", "Events"):
         table.add_column(column, overflow="fold")
-    with connect(settings) as connection:
-        subscribers = rabbitmq_subscribers.load_all(management, connection)
-    for each in subscribers:
+    with connect(settings) as broker:
+        queues = rabbitmq_subscribers.load_queues(management, broker)
+    for each in queues:
         waiting = f"{each.waiting} of {each.max_events}"
         if each.is_full:
             waiting += ": full, drops the oldest"
-        table.add_row(each.name, waiting, str(each.consumers), "\n".join(each.events))
+        table.add_row(each.subscriber, waiting, str(each.consumers), "\n".join(each.events))
+    names = rabbitmq_subscribers.load_limits(management).keys()
+    for name in sorted(names - {each.subscriber for each in queues}):
+        table.add_row(name, "no queue")
     stdout_console().print(table)
 
 
-def _revoke_tokens(settings: Config, name: str) -> None:
-    """Revoke the subscriber's feed tokens in every service.
+def _derive_credentials(settings: Config, name: str, salt: bytes) -> tuple[str, str]:
+    """Return the broker password and the client secret.
 
-    This includes services that the subscriber no longer reads from. An old token may still grant
-    access to their feeds.
+    Both are stored only as hashes. Deriving them lets a repeated command print them again.
     """
-    if not settings.secrets.can_sign:
-        click.echo(f"If {name} has a token from another issuer, revoke it there.", err=True)
-        return
-    client = Client(settings, ["ops"])
-    tokens = {"subscriber": name, "issued_before": datetime.now(UTC)}
-    for service in config.SERVICES:
-        client.post(service, "/events/revoke", tokens)
+    key = str(settings.secrets.signing_key or settings.secrets.token_key).encode()
+    digest = hmac.new(key, b"subscriber %s %s" % (name.encode(), salt), "sha512").hexdigest()
+    return digest[:40], digest[-40:]
+
+
+def _find_salt(
+    settings: Config, user: dict[str, Any] | None, stored: dict[str, Any] | None
+) -> bytes | None:
+    """Return the salt of the current credentials. A revoked or replaced secret never comes back."""
+    if user is None or stored is None:
+        return None
+    salt = b64decode(user["password_hash"])[: users.SALT_BYTES]
+    _, secret = _derive_credentials(settings, user["name"], salt)
+    return salt if connection.has_secret(settings, stored, secret) else None
 
 
 def _connect() -> tuple[Config, ManagementApi]:
@@ -209,7 +201,14 @@ def _connect() -> tuple[Config, ManagementApi]:
 
 
 def _amqp_uri(settings: Config, name: str, password: str, broker: str | None) -> str:
-    own = urlsplit((settings.amqp_uri or "").split(";")[0])
-    address = urlsplit(broker) if broker else own
+    own = (settings.amqp_uri or "").split(";")[0]
+    address = urlsplit(broker or settings.public_broker or own)
+    is_closed = settings.public_broker and settings.broker_bind in LOOPBACK
+    if is_closed and not broker and address.hostname not in LOOPBACK:
+        click.echo(
+            "The broker's port is closed to the network. To open it, add "
+            "SAMTAL_BROKER_BIND=0.0.0.0 to .env, and run: docker compose up --detach",
+            err=True,
+        )
     host = address.netloc.rpartition("@")[2]
-    return f"{address.scheme}://{name}:{quote(password, '')}@{host}{own.path}"
+    return f"{address.scheme}://{name}:{password}@{host}{urlsplit(own).path}"

@@ -4,7 +4,7 @@ const readline = require("node:readline");
 const { Readable } = require("node:stream");
 const amqp = require("amqplib");
 
-const { AMQP_URI, AMQP_QUEUE, CAMPAIGN_URL, FEED_TOKEN } = process.env;
+const { AMQP_URI, AMQP_QUEUE, CAMPAIGN_URL, TOKEN_URL, CLIENT_ID, CLIENT_SECRET } = process.env;
 const FILE = "conversations.jsonl"; // In place of a database; each line is a commit.
 const write = (line) => fs.appendFileSync(FILE, JSON.stringify(line) + "\n");
 const lines = fs.existsSync(FILE) ? fs.readFileSync(FILE, "utf8").trim().split("\n") : [];
@@ -22,7 +22,10 @@ function keep({ type, data, position, epoch }) {
 async function main() {
   // The queue may lack older events, so read the feed first, from the stored position.
   let place = written.findLast((line) => line.place)?.place ?? "after=0";
-  const headers = { Authorization: `Bearer ${FEED_TOKEN}` };
+  const client = { client_id: CLIENT_ID, client_secret: CLIENT_SECRET };
+  const body = new URLSearchParams({ grant_type: "client_credentials", ...client });
+  const { access_token } = await (await fetch(TOKEN_URL, { method: "POST", body })).json();
+  const headers = { Authorization: `Bearer ${access_token}` };
   const feed = await fetch(`${CAMPAIGN_URL}/events.jsonl?${place}`, { headers });
   if (!feed.ok) throw new Error(await feed.text());
   for await (const line of readline.createInterface(Readable.fromWeb(feed.body))) {

@@ -12,6 +12,10 @@ from dataclasses import dataclass, field
 from infra.events.event import type_of
 
 RPC_EXCHANGE = "nameko-rpc"
+"""Carries the calls between Samtal's services. No other system has any permission on it."""
+
+SUBSCRIBER_NAME = "[a-z][a-z0-9_]{0,62}"
+SUBSCRIBER_RPC_EXCHANGE = rf"{SUBSCRIBER_NAME}\.rpc"
 
 INTERNAL_PREFIX = "internal_"
 """How the names of RPC methods begin that the broker lets only Samtal's own services call."""
@@ -37,6 +41,15 @@ class Queue:
 def exchange_of(service: str) -> str:
     """The name of the topic exchange that only `service` publishes to."""
     return f"{service}.events"
+
+
+def rpc_exchange_of(subscriber: str) -> str:
+    """The name of the exchange for an external system's calls and replies.
+
+    nameko declares its RPC exchange, and a user who may declare an exchange may also replace it
+    with one that copies every call. So each system has its own.
+    """
+    return f"{subscriber}.rpc"
 
 
 def event_type_of(exchange: str, key: str) -> str | None:
@@ -70,15 +83,6 @@ def queues(subscription: str) -> tuple[Queue, Queue]:
     return dead, Queue(queue_of(subscription), arguments)
 
 
-def subscriber_queue(name: str, max_length: int) -> Queue:
-    """Define an external subscriber's queue, which holds at most `max_length` events.
-
-    A full queue drops its oldest events, because rejecting new ones would block the producer.
-    Dropped events can still be read from the feed.
-    """
-    arguments = {
-        "x-delivery-limit": DELIVERY_LIMIT,
-        "x-max-length": max_length,
-        "x-overflow": "drop-head",
-    }
-    return Queue(name, arguments)
+def subscriber_queue(name: str) -> Queue:
+    """Define the queue that the operator prepares for an external system. A policy limits it."""
+    return Queue(name, {"x-delivery-limit": DELIVERY_LIMIT})

@@ -17,9 +17,12 @@ from infra.config import SERVICES
 from infra.rabbitmq.topology import (
     INTERNAL_PREFIX,
     RPC_EXCHANGE,
+    SUBSCRIBER_NAME,
+    SUBSCRIBER_RPC_EXCHANGE,
     dead_letter_queue_of,
     exchange_of,
     queue_of,
+    rpc_exchange_of,
 )
 
 REPLY_KEY = "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
@@ -32,8 +35,23 @@ CALLING_SERVICES = {
 }
 """The services that may call others, each with the pattern of the methods. The rest work alone."""
 
-NAME = re.compile(r"[a-z][a-z0-9_]{0,62}")
-RESERVED_NAMES = {*SERVICES, "rpc", "amq", "samtal", "guest", "evt", "nameko", "anonymous"}
+SALT_BYTES = 4
+
+NAME = re.compile(SUBSCRIBER_NAME)
+STANDALONE = "standalone_rpc_proxy"
+"""The name that nameko's `ClusterRpcProxy` gives itself."""
+
+RESERVED_NAMES = {
+    *SERVICES,
+    "rpc",
+    "amq",
+    "samtal",
+    "guest",
+    "evt",
+    "nameko",
+    "anonymous",
+    STANDALONE,
+}
 """Names whose patterns would match the queues or exchanges of others."""
 
 
@@ -67,58 +85,54 @@ def service(name: str) -> User:
 
     The user owns the service's exchange and queues, and can bind to other services' exchanges. On
     the RPC exchange, the user can receive calls to this service and send replies. Only
-    CALLING_SERVICES can also send calls.
+    CALLING_SERVICES can also send calls. It replies to external systems on their own exchanges.
     """
     queues = (queue_of(name), dead_letter_queue_of(name), f"rpc-{name}", RPC_EXCHANGE)
     others = [exchange_of(other) for other in SERVICES if other != name]
     owned = _names(exchange_of(name), *queues)
     read = _names(*queues, *others)
+    write = f"{owned}|^{SUBSCRIBER_RPC_EXCHANGE}$"
     no_call = rf"^(?!({_any_of(SERVICES)})\.)"
     if name not in CALLING_SERVICES:
         topics = Topics(RPC_EXCHANGE, write=no_call, read=rf"^{name}\.")
-        return User(name, owned, owned, read, topics)
+        return User(name, owned, write, read, topics)
     replies = rf"|^rpc\.reply-{name}-"
-    write = rf"{no_call}|^[a-z]+\.{CALLING_SERVICES[name]}$"
-    topics = Topics(RPC_EXCHANGE, write=write, read=rf"^{name}\.|^{REPLY_KEY}$")
-    return User(name, owned + replies, owned + replies, read + replies, topics)
+    calls = rf"{no_call}|^[a-z]+\.{CALLING_SERVICES[name]}$"
+    topics = Topics(RPC_EXCHANGE, write=calls, read=rf"^{name}\.|^{REPLY_KEY}$")
+    return User(name, owned + replies, write + replies, read + replies, topics)
 
 
 def subscriber(name: str) -> User:
-    """Define the broker user of an external system that declares its own queues.
+    """Define the broker user of an external system. Raises ValueError for an invalid name.
 
-    A queue's name must be the user name, optionally followed by `.`, `-` or `:` and a suffix. It
-    may have the prefix that nameko or Spring Cloud Stream adds. User names contain none of these
-    separators, so no name belongs to two users.
-
+    The user owns the queues and exchanges with its name, and can bind to the services' events.
     Server-named queues are refused: a pattern for `amq.gen-…` would match those of all users.
     """
-    _check(name)
-    exchanges = _any_of(map(exchange_of, SERVICES))
-    nameko, spring = "evt-[a-z]+-[a-z0-9_.*#]+--", rf"({exchanges})\."
-    own = f"({nameko}|{spring})?{name}([.:-].*)?"
-    return User(name, f"^({own})$", f"^({own})$", f"^({own}|{exchanges})$")
+    if not NAME.fullmatch(name) or name in RESERVED_NAMES:
+        raise ValueError(
+            f"{name!r} can't be a user. Use small letters, digits and _, but none of "
+            f"{', '.join(sorted(RESERVED_NAMES))}."
+        )
+    # All users share the last pattern. The UUID, which only its owner knows, keeps a queue private.
+    own = rf"{owned_by(name)}|^rpc\.reply-{STANDALONE}-{REPLY_KEY}$"
+    topics = Topics(
+        rpc_exchange_of(name),
+        write=rf"^(?!({_any_of(SERVICES)})\.{INTERNAL_PREFIX})",
+        read=rf"^{name}[.:-]|^{REPLY_KEY}$",
+    )
+    return User(name, own, own, f"{own}|{_names(*map(exchange_of, SERVICES))}", topics)
 
 
-def reader(name: str) -> User:
-    """Define the broker user for an external system with read-only access to queue `name`."""
-    _check(name)
-    return User(name, "^$", "^$", f"^{name}$")
+def owned_by(name: str) -> str:
+    """Return the pattern of an external system's queues and exchanges.
 
-
-def caller(name: str) -> User:
-    """Define the broker user of an external RPC client, with access to reply queues."""
-    _check(name)
-    return with_rpc(User(name, "^$", "^$", "^$"))
-
-
-def with_rpc(user: User) -> User:
-    """Return the user with the added permissions to call operations and read the replies."""
-    rpc = rf"^(rpc\.reply-(?!({_any_of(SERVICES)})-).*|{RPC_EXCHANGE})$"
-    patterns = (user.configure, user.write, user.read)
-    configure, write, read = (rpc if each == "^$" else f"{each}|{rpc}" for each in patterns)
-    methods = rf"^({_any_of(SERVICES)})\.(?!{INTERNAL_PREFIX})"
-    topics = Topics(RPC_EXCHANGE, methods, f"^{REPLY_KEY}$")
-    return User(user.name, configure, write, read, topics)
+    They have its name, optionally followed by `.`, `-` or `:` and a suffix. They may have a prefix
+    that nameko or Spring Cloud Stream adds. User names contain none of these separators, and
+    nameko's prefix ends at the first `--`, so no name belongs to two users.
+    """
+    nameko = r"evt-((?!--).)+--|rpc-|rpc\.reply-"
+    spring = rf"({_any_of(map(exchange_of, SERVICES))})\."
+    return f"^({nameko}|{spring})?{name}([.:-].*)?$"
 
 
 def definitions(vhost: str, users: Sequence[User], passwords: Mapping[str, str]) -> dict[str, Any]:
@@ -127,20 +141,14 @@ def definitions(vhost: str, users: Sequence[User], passwords: Mapping[str, str])
     A user is created only if it has an entry in `passwords`. Other users must already exist on the
     broker.
 
-    The document includes exchanges, so that a subscriber can start before its producers. It
-    includes no queues.
+    The document includes exchanges, so that a subscriber can start before its producers, and the
+    bindings that bring external systems' calls to the services. It includes no queues.
     """
     created = [
-        {
-            "name": user.name,
-            "password_hash": hashed(passwords[user.name]),
-            "hashing_algorithm": "rabbit_password_hashing_sha256",
-            "tags": user.tags,
-        }
-        for user in users
-        if user.name in passwords
+        account(user, hashed(passwords[user.name])) for user in users if user.name in passwords
     ]
-    exchanges = [*map(exchange_of, SERVICES), RPC_EXCHANGE]
+    external = [user.name for user in users if user.name not in RESERVED_NAMES]
+    exchanges = [*map(exchange_of, [*SERVICES, *external]), *map(rpc_exchange_of, external)]
     return {
         **({"users": created} if created else {}),
         "vhosts": [{"name": vhost}],
@@ -160,8 +168,33 @@ def definitions(vhost: str, users: Sequence[User], passwords: Mapping[str, str])
                 "internal": False,
                 "arguments": {},
             }
-            for exchange in exchanges
+            for exchange in [*exchanges, RPC_EXCHANGE]
         ],
+        "bindings": [
+            binding(vhost, rpc_exchange_of(name), f"{callee}.*", RPC_EXCHANGE, "exchange")
+            for name in external
+            for callee in SERVICES
+        ],
+    }
+
+
+def account(user: User, password_hash: str) -> dict[str, str]:
+    return {
+        "name": user.name,
+        "password_hash": password_hash,
+        "hashing_algorithm": "rabbit_password_hashing_sha256",
+        "tags": user.tags,
+    }
+
+
+def binding(vhost: str, source: str, key: str, destination: str, kind: str) -> dict[str, Any]:
+    return {
+        "source": source,
+        "vhost": vhost,
+        "destination": destination,
+        "destination_type": kind,
+        "routing_key": key,
+        "arguments": {},
     }
 
 
@@ -170,9 +203,9 @@ def permissions(user: User, vhost: str) -> dict[str, Any]:
     return {"user": user.name, "vhost": vhost, **allowed}
 
 
-def hashed(password: str) -> str:
+def hashed(password: str, salt: bytes | None = None) -> str:
     """Hash a password as RabbitMQ does: base64(salt + SHA-256(salt + password))."""
-    salt = os.urandom(4)
+    salt = salt or os.urandom(SALT_BYTES)
     return b64encode(salt + sha256(salt + password.encode()).digest()).decode()
 
 
@@ -182,12 +215,3 @@ def _names(*names: str) -> str:
 
 def _any_of(names: Iterable[str]) -> str:
     return "|".join(name.replace(".", r"\.") for name in names)
-
-
-def _check(name: str) -> None:
-    if not NAME.fullmatch(name) or name in RESERVED_NAMES:
-        raise ValueError(
-            f"{name!r} can't be a user. Use small letters, digits and _, but none of "
-            f"{', '.join(sorted(RESERVED_NAMES))}. For queues such as atlas.doors or atlas-doors, "
-            "use: samtal broker-definitions --subscriber atlas"
-        )

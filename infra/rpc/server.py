@@ -5,6 +5,7 @@ crashes on a malformed call.
 """
 
 import errno
+import re
 import time
 from collections.abc import Mapping
 from contextlib import suppress
@@ -23,7 +24,7 @@ from infra.errors import PROBLEMS, Problem
 from infra.formats import json
 from infra.observability import outages
 from infra.rabbitmq.connections import AMQP_ERRORS, ChannelPool, Nodes, connect, time_limit
-from infra.rabbitmq.topology import RPC_EXCHANGE
+from infra.rabbitmq.topology import INTERNAL_PREFIX, RPC_EXCHANGE, SUBSCRIBER_RPC_EXCHANGE
 from infra.workers import Resources, spawn_thread
 
 log = structlog.get_logger(__name__)
@@ -141,25 +142,27 @@ class RpcServer(SharedExtension):
         reply_to = message.properties.get("reply_to")
         # A `reply_to` that names a service method would turn the reply into a call.
         is_method = str(reply_to).partition(".")[0] in SERVICES
-        if not reply_to or is_method:
+        exchange = str(message.delivery_info["exchange"])
+        is_rpc = exchange == RPC_EXCHANGE or re.fullmatch(SUBSCRIBER_RPC_EXCHANGE, exchange)
+        if not reply_to or is_method or not is_rpc:
             log.warning("call_dropped", reason="It has no valid reply address.")
         else:
             method = _method_of(message, self.container.service_name)
             body = self.answer(method, bytes(message.body or b""), message.headers or {})
             correlation = message.properties.get("correlation_id")
-            self._reply(reply_to, json_message(body, correlation_id=correlation))
+            self._reply(exchange, reply_to, json_message(body, correlation_id=correlation))
         # If the connection is lost, the message stays unacknowledged and is redelivered.
         if message.channel.connection is not None:
             with suppress(*AMQP_ERRORS):
                 message.channel.basic_ack(message.delivery_tag)
 
-    def _reply(self, reply_to: str, reply: amqp.Message) -> None:
+    def _reply(self, exchange: str, reply_to: str, reply: amqp.Message) -> None:
         deadline = time.monotonic() + REPLY_TIMEOUT_SECONDS
         while time.monotonic() < deadline:
             try:
                 with self._replying, self._channels.borrow() as channel, time_limit():
-                    channel.basic_publish_confirm(reply, RPC_EXCHANGE, reply_to)
-            except amqp.exceptions.MessageNacked:
+                    channel.basic_publish_confirm(reply, exchange, reply_to)
+            except (amqp.exceptions.MessageNacked, amqp.NotFound, amqp.AccessRefused):
                 break
             except AMQP_ERRORS:
                 if self._stopping:
@@ -174,9 +177,12 @@ def _method_of(message: amqp.Message, service: str) -> str:
     """Return the method that the broker has let the sender call, or "" if there is none.
 
     The broker checks only the routing key that is published. A `CC` header can bring a message with
-    any key here, and dead-lettering replaces the key unchecked.
+    any key here, and dead-lettering replaces the key unchecked. An external system controls its own
+    exchange, so the broker's check there cannot protect the internal methods.
     """
     addressee, _, method = str(message.delivery_info["routing_key"]).partition(".")
+    if method.startswith(INTERNAL_PREFIX) and message.delivery_info["exchange"] != RPC_EXCHANGE:
+        return ""
     return method if addressee == service and "x-death" not in (message.headers or {}) else ""
 
 

@@ -37,18 +37,11 @@ def findings(settings: Config) -> Iterator[Finding]:
 
 def _subscriber_findings(settings: Config, management: ManagementApi) -> Iterator[Finding]:
     try:
-        without_queue = rabbitmq_subscribers.list_without_queue(management)
         with connect(settings) as connection:
-            subscribers = rabbitmq_subscribers.load_all(management, connection)
+            subscribers = rabbitmq_subscribers.load_queues(management, connection)
     except click.ClickException as error:
         yield Finding(False, "subscribers", error.message)
         return
-    for name in without_queue:
-        text = (
-            "has a user but no queue, so it gets no events. Run: samtal subscriber add "
-            f"{name} --events … It keeps its password, and can read what it missed from the feeds"
-        )
-        yield Finding(False, f"subscriber {name}", text)
     for each in subscribers:
         text = f"{each.waiting} of {each.max_events} waiting, {each.consumers} consumers"
         ok = 2 * each.waiting < each.max_events

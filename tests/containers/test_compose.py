@@ -1,10 +1,10 @@
 """Starts docker-compose.yml and tests it through the gateway. No container is restarted."""
 
+import sys
 from base64 import b64encode
 from pathlib import Path
 from uuid import uuid4
 
-import pika
 import pytest
 import requests
 
@@ -13,6 +13,7 @@ from infra.config import SERVICES
 from tests.containers.stack import BRANCH, Caller, Failed, Stack, report
 from tests.support.process import eventually
 from tests.support.slow_clients import crowd, drip
+from tests.support.ticker import EXAMPLES, check_ticker, read_settings, request_token, running
 
 pytestmark = pytest.mark.timeout(1800)
 
@@ -188,21 +189,36 @@ def test_doctor_reports_no_problems(stack: Stack) -> None:
     eventually(lambda: not problems(), "the doctor finds nothing wrong", 180)
 
 
-def test_new_subscriber_can_read_events_from_queue_and_feed(stack: Stack, caller: Caller) -> None:
-    broker = stack.url("broker").replace("http", "amqp")
-    output = stack.samtal(
-        *("subscriber", "add", "atlas", "--events", "campaign"),
-        *("--broker", broker, "--gateway", caller.gateway),
-    )
-    settings = dict(line.split("=", 1) for line in output.splitlines())
-    caller.log(report())
-    with pika.BlockingConnection(pika.URLParameters(settings["AMQP_URI"])) as connection:
-        channel = connection.channel()
-        eventually(lambda: channel.basic_get(settings["AMQP_QUEUE"])[0], "the event arrives")
-    assert "of 500000" in stack.samtal("subscriber", "list")
-    headers = {"Authorization": f"Bearer {settings['FEED_TOKEN']}"}
-    feed = requests.get(f"{settings['CAMPAIGN_URL']}/events.jsonl", headers=headers, timeout=60)
-    assert feed.status_code == 200, feed.text
+def add_subscriber(stack: Stack, *arguments: str) -> dict[str, str]:
+    """Return the printed settings. The command learns the test's ports as it would from .env."""
+    ports = [f"SAMTAL_PUBLIC_ADDRESS={stack.url()}", f"SAMTAL_BROKER_PORT={stack.ports['broker']}"]
+    run = ["run", "--rm", "--no-deps", "-T", *(f"--env={each}" for each in ports), "migrate"]
+    return read_settings(stack.compose(*run, "samtal", "subscriber", "add", *arguments))
+
+
+def test_kombu_example_reads_feed_and_queue(stack: Stack, caller: Caller, tmp_path: Path) -> None:
+    earlier, later = report(), report()
+    caller.log(earlier)
+    settings = add_subscriber(stack, "atlas", "--events", "campaign.conversation_logged")
+    database = tmp_path / "conversations.db"
+    with running([sys.executable, EXAMPLES / "with_kombu.py"], tmp_path, settings) as read_output:
+
+        def is_stored(conversation: dict[str, object]) -> bool:
+            read_output()
+            return database.exists() and str(conversation["id"]).encode() in database.read_bytes()
+
+        eventually(lambda: is_stored(earlier), "it reads the feed")
+        caller.log(later)
+        eventually(lambda: is_stored(later), "it reads its queue")
+
+
+def test_stock_nameko_service_joins_and_is_removed(
+    stack: Stack, caller: Caller, tmp_path: Path
+) -> None:
+    settings = add_subscriber(stack, "ticker", "--scope", "membership:read")
+    check_ticker(tmp_path, settings, lambda: caller.log(report(3)))
+    stack.samtal("subscriber", "remove", "ticker")
+    assert request_token(settings).status_code == 401
 
 
 def test_each_service_has_its_own_broker_user(stack: Stack) -> None:

@@ -13,7 +13,7 @@ from tests.conftest import System
 from tests.samtal import in_process
 from tests.servers import RabbitServer
 from tests.support.calling_guide import examples
-from tests.support.process import PROJECT, eventually
+from tests.support.ticker import check_ticker, read_settings, request_token
 
 
 def output_of(command: list[str], folder: Path, env: dict[str, str]) -> str:
@@ -32,8 +32,7 @@ def ticker(real: System, broker: RabbitServer, tmp_path: Path) -> Iterator[dict[
     script, output = examples("sh")
     try:
         assert re.fullmatch(output, output_of(["bash", "-euc", script], tmp_path, operator))
-        lines = (tmp_path / "ticker.env").read_text("utf-8").splitlines()
-        yield dict(line.split("=", 1) for line in lines)
+        yield read_settings((tmp_path / "ticker.env").read_text("utf-8"))
     finally:
         in_process.samtal(["subscriber", "remove", "ticker", "--yes"], tmp_path, operator)
 
@@ -41,17 +40,13 @@ def ticker(real: System, broker: RabbitServer, tmp_path: Path) -> Iterator[dict[
 def test_guide_examples_print_documented_output(ticker: dict[str, str], tmp_path: Path) -> None:
     assert ticker["AMQP_URI"].startswith("amqp://ticker:")
     script, output = examples("python")
-    printed = output_of([sys.executable, "-c", script], tmp_path, ticker)
+    token = {"TOKEN": request_token(ticker).json()["access_token"]}
+    printed = output_of([sys.executable, "-c", script], tmp_path, ticker | token)
     assert re.fullmatch(output, printed), printed
 
-    log = tmp_path / "log"
-    with log.open("wb") as file:
-        command = [sys.executable, PROJECT / "examples" / "calling_back.py"]
-        service = subprocess.Popen(command, env=ticker, stdout=file, stderr=file)
-    try:
-        line = "3 conversations in Malmö\n"
-        eventually(lambda: line in log.read_text("utf-8") or service.poll(), "it called back")
-        assert line in log.read_text("utf-8")
-    finally:
-        service.kill()
-        service.wait()
+
+def test_stock_nameko_service_works_with_one_user(
+    ticker: dict[str, str], real: System, tmp_path: Path
+) -> None:
+    report = {"unit": "1280", "arena": "door", "held_on": "2026-05-01", "count": 3}
+    check_ticker(tmp_path, ticker, lambda: real.call("POST", "campaign", "/conversations", report))

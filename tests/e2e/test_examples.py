@@ -20,6 +20,7 @@ from tests.support.process import PROJECT, eventually
 EXAMPLES = PROJECT / "examples"
 COMMANDS = {
     "pika": [sys.executable, str(EXAMPLES / "with_pika.py")],
+    "kombu": [sys.executable, str(EXAMPLES / "with_kombu.py")],
     "nameko": [sys.executable, str(EXAMPLES / "with_nameko.py")],
     "faststream": [sys.executable, str(EXAMPLES / "with_faststream.py")],
     "amqplib": ["node", str(EXAMPLES / "nodejs" / "subscriber.js")],

@@ -15,7 +15,6 @@ from nameko.events import BROADCAST, SERVICE_POOL, SINGLETON, event_handler
 from pika.exceptions import ChannelClosedByBroker
 
 from infra.rabbitmq import users
-from samtal.broker_definitions import external_users
 from tests.servers import RabbitServer
 from tests.support.process import eventually
 
@@ -44,7 +43,7 @@ REFUSED = {
 
 @pytest.fixture(scope="module")
 def uris(broker: RabbitServer) -> Iterator[dict[str, str]]:
-    everyone = [*external_users([ATLAS, NEIGHBOUR], []), users.User(PRODUCER, ".*", ".*", ".*")]
+    everyone = [*map(users.subscriber, [ATLAS, NEIGHBOUR]), users.User(PRODUCER, ".*", ".*", ".*")]
     passwords = {user.name: "sesame" for user in everyone}
     definitions = users.definitions(VHOST, everyone, passwords)
     requests.post(f"{broker.api}/api/definitions", json=definitions, timeout=60).raise_for_status()

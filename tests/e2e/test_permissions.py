@@ -12,6 +12,7 @@ import pytest
 from pika.exceptions import ChannelClosedByBroker
 
 from infra.config import SERVICES
+from infra.rabbitmq import users
 from tests.conftest import System
 from tests.e2e.subscriber_process import Subscriber
 from tests.membership.client import PURPOSE, Client
@@ -26,16 +27,32 @@ from tests.support.rpc import PlainCaller, payload, stock_proxy
 VHOST = "guarded"
 SUBSCRIBERS = ("plain_nameko", "bare_pika", "with_faststream")
 CALLER = "ombud"
-USERS = ("samtal", *SERVICES, *SUBSCRIBERS, CALLER)
+OWN_RPC = f"{CALLER}.rpc"
+NEIGHBOUR = "ombud_2"
 LOGGED = "conversation_logged"
+SPY, KEY = f"{CALLER}.spy", "5f0a6d0c-6a54-4d0e-9a51-5f0a6d0c7f11"
 
 
 def publish(exchange: str, key: str = LOGGED) -> dict[str, Any]:
     return {"exchange": exchange, "routing_key": key, "body": b"{}"}
 
 
-def listen(key: str, queue: str = "membership.subscription") -> dict[str, Any]:
-    return {"queue": queue, "exchange": "nameko-rpc", "routing_key": key}
+def listen(
+    key: str, queue: str = "membership.subscription", exchange: str = "nameko-rpc"
+) -> dict[str, Any]:
+    return {"queue": queue, "exchange": exchange, "routing_key": key}
+
+
+def link(source: str, destination: str) -> dict[str, Any]:
+    return {"source": source, "destination": destination, "routing_key": "#"}
+
+
+def dead_letter(exchange: str) -> dict[str, Any]:
+    return {
+        "queue": f"{CALLER}.x",
+        "exclusive": True,
+        "arguments": {"x-dead-letter-exchange": exchange},
+    }
 
 
 def consume(queue: str) -> dict[str, Any]:
@@ -58,15 +75,20 @@ class RestrictedSystem:
         """Generate the broker definitions with `samtal broker-definitions` and import them."""
         passwords = self.home / "passwords"
         passwords.mkdir()
-        for user in USERS:
+        for user in ("samtal", *SERVICES):
             (passwords / user).write_text(f"of {user}\n", encoding="utf-8")
-        others = [f"--subscriber={name}" for name in SUBSCRIBERS] + [f"--caller={CALLER}"]
-        arguments = ["broker-definitions", "--vhost", VHOST, "--passwords", str(passwords), *others]
+        arguments = ["broker-definitions", "--vhost", VHOST, "--passwords", str(passwords)]
         file = self.home / "definitions.json"
         file.write_text(in_process.samtal(arguments, self.home, {}).stdout, encoding="utf-8")
         self.broker.ctl("import_definitions", str(file))
         # The import must be idempotent.
         manage(self.broker, "POST", "definitions", json.loads(file.read_text(encoding="utf-8")))
+        others = {name: f"of {name}" for name in (*SUBSCRIBERS, CALLER, NEIGHBOUR)}
+        definitions = users.definitions(VHOST, [*map(users.subscriber, others)], others)
+        manage(self.broker, "POST", "definitions", definitions)
+
+    def caller(self, name: str = CALLER) -> closing[PlainCaller]:
+        return closing(PlainCaller(self.uri(name), name, f"{name}.rpc"))
 
     def start(self, *names: str) -> None:
         for name in names:
@@ -178,7 +200,7 @@ def test_subscriber_with_restricted_permissions_receives_events(
 def test_every_service_answers_calls_with_restricted_permissions(
     restricted: RestrictedSystem,
 ) -> None:
-    with stock_proxy(restricted.uri(CALLER), restricted.system.token()) as rpc:
+    with stock_proxy(restricted.uri(CALLER), restricted.system.token(), OWN_RPC) as rpc:
         for name in SERVICES:
             assert "current" in rpc[name].get_lag()
 
@@ -200,7 +222,7 @@ def test_only_access_and_mail_reach_an_internal_method(restricted: RestrictedSys
     for name in ("access", "mail"):
         with closing(PlainCaller(restricted.uri(name), name)) as service:
             assert service.call(*call)["result"]["unreachable"][0]["obstacle"] == "not_member"
-    with closing(PlainCaller(restricted.uri(CALLER))) as other:
+    with restricted.caller() as other:
         other.channel.confirm_delivery()
         with pytest.raises(ChannelClosedByBroker, match=r"ACCESS_REFUSED.*internal_"):
             other.call(*call)
@@ -212,17 +234,17 @@ def test_detour_around_topic_permissions_reaches_no_internal_method(
 ) -> None:
     body = payload(body={"person_ids": [str(uuid4())], "purpose": "mail"})
     token = restricted.system.token()
-    with closing(PlainCaller(restricted.uri(CALLER))) as caller:
+    with restricted.caller() as caller:
         address, copy = "membership.x.internal_get_recipients", "membership.x"
         if detour == "dead letter":
-            address, copy, queue = "membership.x.x", str(uuid4()), f"rpc.reply-{uuid4()}"
+            address, copy, queue = "membership.x.x", str(uuid4()), f"{CALLER}.{uuid4()}"
             forward = {
                 "x-message-ttl": 0,
-                "x-dead-letter-exchange": "nameko-rpc",
+                "x-dead-letter-exchange": OWN_RPC,
                 "x-dead-letter-routing-key": "membership.internal_get_recipients",
             }
             caller.channel.queue_declare(queue, exclusive=True, arguments=forward)
-            caller.channel.queue_bind(queue, "nameko-rpc", copy)
+            caller.channel.queue_bind(queue, OWN_RPC, copy)
         try:
             caller.send(address, body, headers={"nameko.auth_token": token, "CC": [copy]})
             refusal = caller.reply()["error"]["exc_type"]
@@ -230,6 +252,48 @@ def test_detour_around_topic_permissions_reaches_no_internal_method(
             # Newer brokers check the keys in `CC` themselves.
             refusal = error.reply_code
         assert refusal in ("MethodNotFound", 403)
+
+
+def test_system_that_replaces_its_exchange_gains_nothing(restricted: RestrictedSystem) -> None:
+    """A fanout exchange has no topic permissions, so its owner can bind and publish any key."""
+    token, exchange = restricted.system.token(), f"{NEIGHBOUR}.rpc"
+    with restricted.caller(NEIGHBOUR) as attacker, restricted.caller() as victim:
+        channel, queue = attacker.channel, f"{NEIGHBOUR}.spy"
+        channel.exchange_delete(exchange)
+        channel.exchange_declare(exchange, "fanout")
+        channel.queue_declare(queue, exclusive=True)
+        channel.queue_bind(queue, exchange, "#")
+        assert "current" in victim.call("metrics.get_lag", token, {})["result"]
+        test_membership_collects_an_export_with_restricted_permissions(restricted)
+        assert channel.basic_get(queue) == (None, None, None)
+
+        # The operator repeats `subscriber add`, which binds the exchange again.
+        binding = users.binding(VHOST, exchange, "membership.*", "nameko-rpc", "exchange")
+        manage(restricted.broker, "POST", "definitions", {"bindings": [binding]})
+        with restricted.caller(NEIGHBOUR) as caller:
+            body = {"person_ids": [str(uuid4())], "purpose": "mail"}
+            # The fanout exchange first returns the call itself.
+            assert "kwargs" in caller.call(
+                "membership.internal_get_recipients", token, {"body": body}
+            )
+            assert caller.reply()["error"]["exc_type"] == "MethodNotFound"
+
+
+def test_known_reply_key_opens_no_replies_of_another(restricted: RestrictedSystem) -> None:
+    token = restricted.system.token()
+    with restricted.caller("bare_pika") as attacker, restricted.caller() as victim:
+        attacker.channel.confirm_delivery()
+        attacker.channel.queue_declare("bare_pika.spy", exclusive=True)
+        attacker.channel.queue_bind("bare_pika.spy", attacker.exchange, victim.key)
+        assert "current" in victim.call("metrics.get_lag", token, {})["result"]
+        assert attacker.channel.basic_get("bare_pika.spy") == (None, None, None)
+        attacker.send(victim.key, b'{"result": "forged"}')
+        # A service's reply does not reach the victim either.
+        attacker.send(
+            "metrics.unknown", payload(), reply_to=victim.key, headers={"CC": [victim.key]}
+        )
+        attacker.call("metrics.get_lag", token, {})
+        assert "current" in victim.call("metrics.get_lag", token, {})["result"]
 
 
 FORBIDDEN: dict[str, tuple[str, str, dict[str, Any]]] = {
@@ -264,8 +328,25 @@ FORBIDDEN: dict[str, tuple[str, str, dict[str, Any]]] = {
     "unbind our queue": ("bare_pika", "queue_unbind", unbind("metrics.subscription")),
     "read another subscriber's queue": ("bare_pika", "queue_declare", {"queue": "with_faststream"}),
     "call as a subscriber": ("bare_pika", "basic_publish", publish("nameko-rpc", "metrics.x")),
-    "listen as a caller": (CALLER, "queue_bind", listen("metrics.*", "rpc.reply-x")),
     "publish as a caller": (CALLER, "basic_publish", publish("campaign.events")),
+    "publish as another system": (CALLER, "basic_publish", publish(f"{NEIGHBOUR}.events")),
+    "forge our reply": (CALLER, "basic_publish", publish("nameko-rpc", KEY)),
+    "forge another's reply": (CALLER, "basic_publish", publish("bare_pika.rpc", KEY)),
+    "answer our calls": (CALLER, "basic_consume", consume("rpc-membership")),
+    "replace our RPC queue": (CALLER, "queue_delete", {"queue": "rpc-membership"}),
+    "replace our RPC exchange": (CALLER, "exchange_delete", {"exchange": "nameko-rpc"}),
+    "replace another's exchange": (CALLER, "exchange_delete", {"exchange": "bare_pika.rpc"}),
+    "listen to another's events": (CALLER, "queue_bind", listen("#", SPY, f"{NEIGHBOUR}.events")),
+    "copy our calls": (CALLER, "exchange_bind", link("nameko-rpc", f"{CALLER}.events")),
+    "copy into our calls": (CALLER, "exchange_bind", link(f"{CALLER}.events", "nameko-rpc")),
+    "copy into our events": (CALLER, "exchange_bind", link(f"{CALLER}.events", "campaign.events")),
+    "dead-letter into our calls": (CALLER, "queue_declare", dead_letter("nameko-rpc")),
+    "dead-letter to another": (CALLER, "queue_declare", dead_letter("bare_pika.rpc")),
+    **{
+        f"bind {key} on {exchange}": (CALLER, "queue_bind", listen(key, SPY, exchange))
+        for exchange in ("nameko-rpc", "bare_pika.rpc", OWN_RPC)
+        for key in ("#", "*", "*.*", "metrics.*", "#.get_lag")
+    },
 }
 
 
@@ -275,8 +356,8 @@ def test_broker_refuses_operations_outside_user_permissions(
 ) -> None:
     connection = pika.BlockingConnection(pika.URLParameters(restricted.uri(user)))
     try:
-        if arguments.get("queue") == "rpc.reply-x":
-            connection.channel().queue_declare("rpc.reply-x", durable=True, auto_delete=True)
+        if arguments.get("queue") == SPY:
+            connection.channel().queue_declare(SPY, durable=True)
         channel = connection.channel()
         channel.confirm_delivery()
         with pytest.raises(ChannelClosedByBroker) as refused:

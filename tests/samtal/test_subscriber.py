@@ -3,22 +3,20 @@
 import re
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Any
 
 import pika
 import pytest
 import requests
 from click.testing import CliRunner, Result
-from pika.exceptions import ChannelClosedByBroker
+from pika.exceptions import AMQPConnectionError
 
-from infra.errors import Forbidden
-from infra.security.auth import Tokens
-from infra.security.secrets import Secrets
+from samtal import connection as connections
 from samtal.subscriber import command
 from tests.conftest import System
 from tests.samtal.broker_admin import manage, virtual_host
 from tests.servers import RabbitServer, free_ports
 from tests.support.process import DATA_KEY, TOKEN_KEY, eventually
+from tests.support.ticker import read_settings, request_token
 
 pytestmark = pytest.mark.long
 LOGGED = "campaign.conversation_logged"
@@ -52,8 +50,12 @@ class Operator:
 
     def add(self, name: str, *options: str, events: str = LOGGED) -> dict[str, str]:
         """Add a subscriber and return the settings that the command prints."""
-        result = self.says("add", name, "--events", events, *options).stdout
-        return dict(line.split("=", 1) for line in result.splitlines())
+        return read_settings(self.says("add", name, "--events", events, *options).stdout)
+
+    def connection(self, *arguments: str) -> str:
+        result = CliRunner().invoke(connections.command, arguments, env=self._env)
+        assert result.exit_code == 0, result.output
+        return result.stdout
 
     def publish(self, key: str, count: int) -> None:
         """Publish `count` messages with publisher confirms. Raises if one is not confirmed."""
@@ -69,10 +71,13 @@ def operator(
     tmp_path_factory: pytest.TempPathFactory, broker: RabbitServer, real: System
 ) -> Iterator[Operator]:
     with virtual_host(broker, VHOST):
-        yield Operator(tmp_path_factory.mktemp("subscribers"), broker, real)
+        operator = Operator(tmp_path_factory.mktemp("subscribers"), broker, real)
+        yield operator
+        for policy in requests.get(f"{broker.api}/api/policies/{VHOST}", timeout=90).json():
+            operator.says("remove", policy["name"].removeprefix("subscriber-"))
 
 
-def taken(uri: str, queue: str, count: int) -> list[bytes]:
+def receive(uri: str, queue: str, count: int) -> list[bytes]:
     with pika.BlockingConnection(pika.URLParameters(uri)) as connection:
         channel = connection.channel()
         bodies = []
@@ -85,24 +90,39 @@ def taken(uri: str, queue: str, count: int) -> list[bytes]:
     raise AssertionError(bodies)
 
 
-def test_subscriber_can_only_consume_its_own_queue(operator: Operator) -> None:
+def connect(settings: dict[str, str]) -> pika.BlockingConnection:
+    return pika.BlockingConnection(pika.URLParameters(settings["AMQP_URI"]))
+
+
+def check_refused(settings: dict[str, str]) -> None:
+    assert request_token(settings).status_code == 401
+    with pytest.raises(AMQPConnectionError, match="ACCESS_REFUSED"):
+        connect(settings)
+
+
+def test_subscriber_reads_its_queue_and_the_feed(operator: Operator) -> None:
     settings = operator.add("atlas")
-    assert set(settings) == {"AMQP_URI", "AMQP_QUEUE", "CAMPAIGN_URL", "FEED_TOKEN"}
     operator.publish("conversation_logged", 2)
-    assert taken(settings["AMQP_URI"], settings["AMQP_QUEUE"], 2) == [b"0", b"1"]
-    refused: list[tuple[str, dict[str, Any]]] = [
-        ("queue_declare", {"queue": "atlas.more", "durable": True}),
-        ("basic_publish", {"exchange": "campaign.events", "routing_key": "x", "body": b""}),
-        ("basic_publish", {"exchange": "", "routing_key": "atlas", "body": b""}),
-        ("queue_delete", {"queue": "atlas"}),
-        ("queue_bind", {"queue": "atlas", "exchange": "campaign.events", "routing_key": "#"}),
-    ]
-    with pika.BlockingConnection(pika.URLParameters(settings["AMQP_URI"])) as connection:
-        for method, arguments in refused:
-            channel = connection.channel()
-            channel.confirm_delivery()
-            with pytest.raises(ChannelClosedByBroker, match="ACCESS_REFUSED"):
-                getattr(channel, method)(**arguments)
+    assert receive(settings["AMQP_URI"], settings["AMQP_QUEUE"], 2) == [b"0", b"1"]
+    token = request_token(settings).json()
+    assert token["scope"] == "events:read"
+    headers = {"Authorization": f"Bearer {token['access_token']}"}
+    assert requests.get(f"{settings['CAMPAIGN_URL']}/events", headers=headers, timeout=60).ok
+
+
+def test_limit_also_applies_to_queues_that_subscriber_declares(operator: Operator) -> None:
+    settings = read_settings(operator.says("add", "kompass", "--max-events", "2").stdout)
+    assert "AMQP_QUEUE" not in settings
+    assert re.search("kompass.*no queue", operator.says("list").stdout)
+    queue = "evt-campaign-area_released--kompass.handle"
+    with connect(settings) as connection:
+        connection.channel().queue_declare(queue, durable=True)
+        connection.channel().queue_bind(queue, "campaign.events", "area_released")
+        connection.channel().queue_declare("kompass.private", exclusive=True)
+        connection.channel().queue_bind("kompass.private", "campaign.events", "area_released")
+        operator.publish("area_released", 4)
+        assert re.search("kompass.*2 of 2", operator.says("list").stdout)
+    assert receive(settings["AMQP_URI"], queue, 2) == [b"2", b"3"]
 
 
 def test_full_queue_drops_oldest_events(
@@ -113,93 +133,103 @@ def test_full_queue_drops_oldest_events(
     )
     operator.publish("area_assigned", 5)
     eventually(lambda: "full, drops the oldest" in operator.says("list").stdout, "told of", 90)
-    assert taken(settings["AMQP_URI"], "sleeper", 3) == [b"2", b"3", b"4"]
+    assert receive(settings["AMQP_URI"], "sleeper", 3) == [b"2", b"3", b"4"]
 
 
-def test_adding_existing_subscriber_extends_its_subscriptions(operator: Operator) -> None:
-    settings = operator.add("beacon")
-    again = operator.says("add", "beacon", "--events", "campaign.area_assigned")
-    assert again.stdout == ""
-    assert "--new-password" in again.stderr
+def test_repeated_add_prints_the_same_working_settings(operator: Operator) -> None:
+    settings = operator.add("beacon", "--scope", "metrics:read", "--max-events", "9")
+    assert operator.add("beacon", events="campaign.area_assigned") == settings
+    assert read_settings(operator.says("add", "beacon").stdout) == settings
+    assert request_token(settings).json()["scope"] == "events:read metrics:read"
+    assert re.search("beacon.*0 of 9", operator.says("list").stdout)
     operator.publish("area_assigned", 1)
-    assert taken(settings["AMQP_URI"], "beacon", 1) == [b"0"]
-    renewed = operator.add("beacon", "--new-password")
-    assert renewed["AMQP_URI"] != settings["AMQP_URI"]
-    result = operator.says(
-        "add", "beacon", "--events", LOGGED, "--max-events", "9", ok=False
-    ).stderr
-    assert "has another limit" in result
+    operator.publish("conversation_logged", 1)
+    assert receive(settings["AMQP_URI"], "beacon", 2) == [b"0", b"0"]
 
 
-def test_printed_urls_use_given_broker_and_gateway(operator: Operator, real: System) -> None:
-    ours = operator.add("delta")
-    assert ours["CAMPAIGN_URL"] == real.url("campaign")
-    outside = ["--broker", "amqps://broker.example", "--gateway", "https://samtal.example/"]
-    settings = operator.add("delta", "--new-password", *outside)
-    assert re.fullmatch(rf"amqps://delta:[\w-]+@broker\.example/{VHOST}", settings["AMQP_URI"])
-    assert settings["CAMPAIGN_URL"] == "https://samtal.example/campaign"
-    wrong = ["--events", LOGGED, "--gateway", "samtal.example:8080"]
-    assert "is not a URL" in operator.says("add", "delta", *wrong, ok=False).stderr
+def test_new_password_ends_old_settings_and_open_connections(operator: Operator) -> None:
+    first = operator.add("gale")
+    connection = connect(first)
+    second = operator.add("gale", "--new-password")
+    check_refused(first)
+    with pytest.raises(AMQPConnectionError):
+        connection.sleep(30)
+    assert request_token(second).ok
+    connect(second).close()
 
 
-def test_feed_token_is_limited_to_subscribed_services(operator: Operator) -> None:
-    operator.add("ember", events="training")
-    header = f"Bearer {operator.add('ember', '--new-password')['FEED_TOKEN']}"
-    secrets = Secrets(token_key=TOKEN_KEY)
-    for service in ("campaign", "training"):
-        assert Tokens(secrets, service).caller(header).subject == "ember"
-    with pytest.raises(Forbidden):
-        Tokens(secrets, "membership").caller(header)
-
-
-def test_subscriber_cannot_have_excessive_ttl_or_revoked_name(operator: Operator) -> None:
-    add = ("add", "flare", "--events", LOGGED)
-    assert "at most 366d" in operator.says(*add, "--ttl", "367d", ok=False).stderr
-    revoked = operator.says(*add, ok=False, SAMTAL_REVOKED_SUBJECTS="ember, flare")
-    assert "Use another name" in revoked.stderr
-
-
-def test_replaced_or_removed_subscriber_token_stops_working(
-    operator: Operator, system: System, broker: RabbitServer, tmp_path: Path
+@pytest.mark.parametrize("change", [("revoke",), ("change", "--new-secret")])
+def test_repeated_add_never_restores_an_ended_secret(
+    operator: Operator, change: tuple[str, ...]
 ) -> None:
-    def status(settings: dict[str, str], path: str = "/events?limit=1") -> int:
-        return system.call("GET", "campaign", path, token=settings["FEED_TOKEN"]).status_code
-
-    operator, name = Operator(tmp_path, broker, system), f"gale_{system.mode}"
-    first, other = operator.add(name), operator.add(f"other_{name}")
-    assert status(first) == 200
-    second = operator.add(name, "--new-password")
-    assert (status(first), status(second)) == (401, 200)
-    operator.says("remove", name)
-    assert (status(second), status(second, "/events.jsonl"), status(other)) == (401, 401, 200)
-    assert (status(operator.add(name)), status(second)) == (200, 401)
+    first = operator.add("iris")
+    operator.connection(*change, "iris")
+    result = operator.says("add", "iris")
+    assert "no longer work" in result.stderr
+    check_refused(first)
+    assert request_token(read_settings(result.stdout)).ok
 
 
-def test_removing_subscriber_revokes_token_for_all_feeds(operator: Operator, real: System) -> None:
-    operator.add("iris")
-    token = real.token("events:read", subject="iris")
-    assert real.call("GET", "membership", "/events?limit=1", token=token).status_code == 200
-    operator.says("remove", "iris")
-    assert real.call("GET", "membership", "/events?limit=1", token=token).status_code == 401
+def test_add_does_not_take_over_another_connection(operator: Operator) -> None:
+    fees = read_settings(operator.connection("add", "flare", "--scope", "membership:read"))
+    assert "connection without a broker user" in operator.says("add", "flare", ok=False).stderr
+    assert "nothing was removed" in operator.says("remove", "flare").stdout
+    assert request_token(fees).ok
+    operator.connection("revoke", "flare")
 
 
-def test_subscriber_is_not_removed_if_token_revocation_fails(operator: Operator) -> None:
-    operator.add("haze")
+@pytest.mark.parametrize("wrong", [("--scope", "ops"), ("--unit", "nowhere")])
+def test_refused_scope_or_unit_creates_no_user(operator: Operator, wrong: tuple[str, str]) -> None:
+    assert wrong[0][2:] in operator.says("add", "ochre", *wrong, ok=False).stderr
+    assert "ochre" not in operator.says("list").stdout + operator.connection("list")
+
+
+def test_printed_addresses_are_the_public_ones(operator: Operator) -> None:
+    env = {
+        "SAMTAL_PUBLIC_ADDRESS": "https://samtal.example",
+        "SAMTAL_BROKER_PORT": "5671",
+        "SAMTAL_TLS": "on",
+    }
+    result = operator.says("add", "delta", ok=True, **env)
+    settings = read_settings(result.stdout)
+    assert re.fullmatch(rf"amqps://delta:\w+@samtal\.example:5671/{VHOST}", settings["AMQP_URI"])
+    assert settings["CAMPAIGN_URL"] == "https://samtal.example/campaign"
+    assert settings["TOKEN_URL"] == "https://samtal.example/access/oauth/token"
+    assert "SAMTAL_BROKER_BIND" in result.stderr
+    assert not operator.says("add", "delta", ok=True, SAMTAL_BROKER_BIND="192.0.2.1", **env).stderr
+    other = operator.add("delta", "--broker", "amqp://broker.example")["AMQP_URI"]
+    assert other.endswith(f"@broker.example/{VHOST}")
+    assert "is not a URL" in operator.says("add", "delta", "--broker", "x:1", ok=False).stderr
+
+
+def test_subscriber_is_not_removed_if_revocation_fails(operator: Operator) -> None:
+    settings = operator.add("haze")
     closed = f"127.0.0.1:{free_ports(1)[0]}"
-    refusal = operator.says("remove", "haze", ok=False, SAMTAL_CAMPAIGN_ADDRESS=closed)
-    assert "campaign does not answer" in refusal.stderr
+    refusal = operator.says("remove", "haze", ok=False, SAMTAL_ACCESS_ADDRESS=closed)
+    assert "access does not answer" in refusal.stderr
     operator.says("remove", "haze")
+    check_refused(settings)
 
 
-def test_removing_subscriber_deletes_broker_user_and_queue(
+def test_remove_deletes_all_of_one_subscriber_and_repeats(
     operator: Operator, broker: RabbitServer
 ) -> None:
-    operator.add("comet")
-    assert operator.says("remove", "comet").stdout == "comet was removed.\n"
-    assert "comet" not in operator.says("list").stdout
-    for path in ("users/comet", f"queues/{VHOST}/comet"):
-        assert requests.get(f"{broker.api}/api/{path}", timeout=90).status_code == 404
-    assert "There is no subscriber comet" in operator.says("remove", "comet", ok=False).stderr
+    def list_names() -> set[str]:
+        urls = [f"{broker.api}/api/{kind}/{VHOST}" for kind in ("queues", "exchanges", "policies")]
+        return {each["name"] for url in urls for each in requests.get(url, timeout=90).json()}
+
+    neighbour = operator.add("comet_2")
+    before = list_names()
+    settings = operator.add("comet")
+    with connect(settings) as connection:
+        for queue in ("rpc-comet", "evt-campaign-area_assigned--comet.handle"):
+            connection.channel().queue_declare(queue, durable=True)
+    assert "comet was removed" in operator.says("remove", "comet").stdout
+    assert list_names() == before
+    assert "nothing was removed" in operator.says("remove", "comet").stdout
+    assert request_token(operator.add("comet")).ok
+    check_refused(settings)
+    assert request_token(neighbour).ok
 
 
 @pytest.mark.parametrize(
@@ -224,22 +254,3 @@ def test_missing_broker_or_management_api_is_reported(operator: Operator) -> Non
     assert "SAMTAL_BROKER_API" in operator.says("list", ok=False, SAMTAL_BROKER_API="").stderr
     embedded = {"SAMTAL_AMQP_URI": "", "SAMTAL_DATABASE_URL": ""}
     assert "Embedded mode has no broker" in operator.says("list", ok=False, **embedded).stderr
-
-
-def test_rpc_permission_is_kept_and_allows_only_calls(operator: Operator) -> None:
-    operator.says("add", "kompass", ok=False)
-    printed = operator.says("add", "kompass", "--rpc").stdout
-    settings = dict(line.split("=", 1) for line in printed.splitlines())
-    assert set(settings) == {"AMQP_URI", "AMQP_QUEUE"}
-    operator.add("kompass")
-    assert "kompass" in operator.says("list").stdout
-    with pika.BlockingConnection(pika.URLParameters(settings["AMQP_URI"])) as connection:
-        channel = connection.channel()
-        channel.confirm_delivery()
-        channel.basic_publish("nameko-rpc", "metrics.get_goals", b"")
-        for exchange, key in [("nameko-rpc", "a-reply"), ("campaign.events", "x"), ("", "kompass")]:
-            channel = connection.channel()
-            channel.confirm_delivery()
-            with pytest.raises(ChannelClosedByBroker, match="ACCESS_REFUSED"):
-                channel.basic_publish(exchange, key, b"")
-    operator.says("remove", "kompass")

@@ -13,22 +13,24 @@ from tests.support.process import TIMEOUT_SECONDS
 EXCHANGE = "nameko-rpc"
 
 
-def stock_proxy(uri: str, token: str | None) -> Any:
+def stock_proxy(uri: str, token: str | None, exchange: str = EXCHANGE) -> Any:
     """Return nameko's own client, as a context manager."""
     data = {} if token is None else {"auth_token": token}
-    return ClusterRpcProxy({"AMQP_URI": uri}, context_data=data, timeout=TIMEOUT_SECONDS)
+    config = {"AMQP_URI": uri, "rpc_exchange": exchange}
+    return ClusterRpcProxy(config, context_data=data, timeout=TIMEOUT_SECONDS)
 
 
 class PlainCaller:
     """Speaks nameko's protocol, one call at a time."""
 
-    def __init__(self, uri: str, name: str = "test") -> None:
+    def __init__(self, uri: str, name: str = "test", exchange: str = EXCHANGE) -> None:
+        self.exchange = exchange
         self._connection = pika.BlockingConnection(pika.URLParameters(f"{uri}?heartbeat=0"))
         self.channel = self._connection.channel()
-        self._key = str(uuid4())
-        queue = f"rpc.reply-{name}-{self._key}"
+        self.key = str(uuid4())
+        queue = f"rpc.reply-{name}-{self.key}"
         self.channel.queue_declare(queue, exclusive=True)
-        self.channel.queue_bind(queue, EXCHANGE, self._key)
+        self.channel.queue_bind(queue, exchange, self.key)
         self._replies = self.channel.consume(queue, True, inactivity_timeout=TIMEOUT_SECONDS)
 
     def call(self, address: str, token: str, arguments: Mapping[str, Any]) -> dict[str, Any]:
@@ -38,9 +40,9 @@ class PlainCaller:
 
     def send(self, address: str | bytes, body: bytes, **properties: Any) -> None:
         """Publish a message without waiting for its reply."""
-        usual = {"content_type": "application/json", "reply_to": self._key}
+        usual = {"content_type": "application/json", "reply_to": self.key}
         self.channel.basic_publish(
-            EXCHANGE, address, body, pika.BasicProperties(**usual | properties)
+            self.exchange, address, body, pika.BasicProperties(**usual | properties)
         )
 
     def reply(self) -> dict[str, Any]:

@@ -4,14 +4,16 @@ import json
 import re
 from base64 import b64decode
 from hashlib import sha256
+from itertools import product
 from pathlib import Path
+from uuid import uuid4
 
 import pytest
 from click.testing import CliRunner, Result
 
 from infra.config import SERVICES
 from infra.rabbitmq import users
-from samtal.broker_definitions import command, external_users, own_users
+from samtal.broker_definitions import command, own_users
 
 
 def definitions(*arguments: str) -> Result:
@@ -47,26 +49,45 @@ def test_subscriber_can_access_only_its_own_queues() -> None:
 
 
 @pytest.mark.parametrize(
-    "name", ["metrics", "rpc", "amq", "samtal", "evt", "nameko", "a.b", "A", "", "a-b", ".*"]
+    "name",
+    [
+        "metrics",
+        "rpc",
+        "amq",
+        "samtal",
+        "evt",
+        "nameko",
+        "a.b",
+        "A",
+        "",
+        "a-b",
+        ".*",
+        "a\n",
+        users.STANDALONE,
+    ],
 )
 def test_reserved_or_malformed_user_name_is_rejected(name: str) -> None:
     with pytest.raises(ValueError, match="small letters"):
         users.subscriber(name)
-    with pytest.raises(ValueError, match="small letters"):
-        users.caller(name)
-    refused = definitions("--subscriber", name)
-    assert (refused.exit_code, refused.stdout) == (2, "")
 
 
-def test_subscribing_caller_has_exactly_the_permissions_of_both() -> None:
-    [user] = external_users(["atlas"], ["atlas"])
-    own = ["atlas.door", "nameko-rpc", "rpc.reply-atlas-1"]
-    others = ["", "amq.default", "rpc-metrics", "metrics.subscription", "campaign.events"]
-    others.append("rpc.reply-access-1")
-    assert reaches(user.configure, *own, *others) == own
-    assert reaches(user.write, *own, *others) == own
-    assert reaches(user.read, *own, *others) == [*own, "campaign.events"]
-    assert user.topics == users.caller("atlas").topics
+def test_subscriber_has_no_permission_on_our_rpc() -> None:
+    user, key = users.subscriber("atlas"), uuid4()
+    own = ["atlas.rpc", "atlas.events", "rpc-atlas", f"rpc.reply-atlas-{key}"]
+    others = ["nameko-rpc", "rpc-metrics", f"rpc.reply-access-{key}", "ticker.rpc", "ticker.events"]
+    for pattern in (user.configure, user.write, user.read):
+        assert reaches(pattern, *own, *others) == own
+
+
+def test_no_name_belongs_to_two_users() -> None:
+    names = ["a", "a_b", "b", "events", "reply", "subscription", "standalone"]
+    ours = "|".join(users.service(name).configure for name in SERVICES)
+    patterns = [ours, *(users.subscriber(name).configure for name in names)]
+    words = [*names, "rpc", "evt", "mail", "nameko"]
+    parts = [word + separator for word in words for separator in (".", "-", "--")]
+    for *beginning, end in product(["", "evt-a-", *parts], ["", *parts], parts, ["a", "rpc"]):
+        name = "".join(beginning) + end
+        assert sum(bool(re.search(pattern, name)) for pattern in patterns) <= 1, name
 
 
 def test_password_is_stored_as_salted_hash() -> None:
@@ -76,15 +97,13 @@ def test_password_is_stored_as_salted_hash() -> None:
 
 
 def test_user_without_password_is_not_created(tmp_path: Path) -> None:
-    (tmp_path / "atlas").write_text("open sesame\n", encoding="utf-8")
+    (tmp_path / "mail").write_text("open sesame\n", encoding="utf-8")
     arguments = ["--passwords", str(tmp_path)]
-    document = json.loads(definitions(*arguments, "--subscriber", "atlas").stdout)
+    document = json.loads(definitions(*arguments).stdout)
     (user,) = document["users"]
-    assert (user["name"], user["tags"]) == ("atlas", "")
-    assert [each["user"] for each in document["permissions"]] == ["samtal", *SERVICES, "atlas"]
-    alone = json.loads(definitions(*arguments, "--others-only", "--subscriber=atlas").stdout)
-    assert [each["user"] for each in alone["permissions"]] == ["atlas"]
-    assert alone["topic_permissions"] == []
+    assert (user["name"], user["tags"]) == ("mail", "")
+    assert [each["user"] for each in document["permissions"]] == ["samtal", *SERVICES]
+    (tmp_path / "atlas").write_text("open sesame\n", encoding="utf-8")
     unknown = definitions(*arguments)
     assert unknown.exit_code
     assert "a password for atlas, but there is no such user" in unknown.stderr
@@ -99,4 +118,4 @@ def test_empty_password_is_rejected(tmp_path: Path) -> None:
 
 def test_definitions_contain_no_queues() -> None:
     document = users.definitions("samtal", own_users(), {})
-    assert {"vhosts", "permissions", "topic_permissions", "exchanges"} == set(document)
+    assert {"vhosts", "permissions", "topic_permissions", "exchanges", "bindings"} == set(document)

@@ -20,6 +20,7 @@ from tests.support.process import Running, eventually
 from tests.support.rpc import PlainCaller
 
 VHOST = "calls"
+EXCHANGE = "ombud.rpc"
 
 
 @dataclass
@@ -53,7 +54,7 @@ def callee(
     tmp_path_factory: pytest.TempPathFactory, broker: RabbitServer, databases: PostgresServer
 ) -> Iterator[Callee]:
     passwords = {name: f"of {name}" for name in ("membership", "access", "ombud")}
-    allowed = [user for user in [*own_users(), users.caller("ombud")] if user.name in passwords]
+    allowed = [user for user in [*own_users(), users.subscriber("ombud")] if user.name in passwords]
     definitions = users.definitions(VHOST, allowed, passwords)
     requests.post(f"{broker.api}/api/definitions", json=definitions, timeout=60).raise_for_status()
     home, env = tmp_path_factory.mktemp("calls"), own_databases(databases, "calls")
@@ -77,5 +78,5 @@ def token(callee: Callee) -> str:
 
 @pytest.fixture
 def plain(callee: Callee) -> Iterator[PlainCaller]:
-    with closing(PlainCaller(callee.uri("ombud"))) as caller:
+    with closing(PlainCaller(callee.uri("ombud"), "ombud", EXCHANGE)) as caller:
         yield caller

@@ -10,7 +10,7 @@ import pytest
 from nameko.exceptions import IncorrectSignature, MethodNotFound, RemoteError
 
 from infra.security.caller import Person
-from tests.infra.rpc.conftest import Callee
+from tests.infra.rpc.conftest import EXCHANGE, Callee
 from tests.membership.client import Client
 from tests.support.rpc import stock_proxy
 
@@ -19,7 +19,7 @@ NAME = "Signe Hemlig"
 
 @pytest.fixture
 def membership(callee: Callee, token: str) -> Iterator[Any]:
-    with stock_proxy(callee.uri("ombud"), token) as rpc:
+    with stock_proxy(callee.uri("ombud"), token, EXCHANGE) as rpc:
         yield rpc.membership
 
 
@@ -49,7 +49,9 @@ def test_only_the_first_sender_gets_a_replay(callee: Callee, membership: Any) ->
     body = joining()
     member = callee.membership.call("POST", "membership", "/members", body).json()
     assert membership.join(body=body) == member
-    with stock_proxy(callee.uri("ombud"), callee.membership.token(subject="other")) as rpc:
+    with stock_proxy(
+        callee.uri("ombud"), callee.membership.token(subject="other"), EXCHANGE
+    ) as rpc:
         assert refusal(rpc.membership.join, body=body).exc_type == "Conflict"
 
 
@@ -116,7 +118,7 @@ def test_wrong_arguments_and_methods_raise_errors_of_nameko(membership: Any) -> 
 
 
 def test_call_without_token_is_told_where_it_goes(callee: Callee) -> None:
-    with stock_proxy(callee.uri("ombud"), None) as rpc:
+    with stock_proxy(callee.uri("ombud"), None, EXCHANGE) as rpc:
         error = refusal(rpc.membership.join, body=joining())
     assert (error.exc_type, "auth_token" in error.value) == ("Unauthorized", True)
     assert callee.logged("call_answered")[-1]["error"] == "Unauthorized"
@@ -130,7 +132,7 @@ def test_anonymous_method_leaves_no_log_line(callee: Callee, membership: Any) ->
     token = callee.membership.token(
         "me", "", subject=reporter, person=Person(UUID(reporter), uuid4())
     )
-    with stock_proxy(callee.uri("ombud"), token) as rpc:
+    with stock_proxy(callee.uri("ombud"), token, EXCHANGE) as rpc:
         assert rpc.membership.report_harassment(body={"unit": "skane", "text": "Det hände i går."})
         assert refusal(rpc.membership.report_harassment, body={}).exc_type == "Invalid"
     assert callee.logged("call_answered") == before

@@ -10,11 +10,11 @@ import pika
 import psycopg2
 import pytest
 
-from tests.infra.rpc.conftest import Callee
+from tests.infra.rpc.conftest import EXCHANGE, Callee
 from tests.infra.rpc.test_entrypoint import NAME, joining
 from tests.servers import PostgresServer
 from tests.support.process import eventually
-from tests.support.rpc import EXCHANGE, PlainCaller, payload
+from tests.support.rpc import PlainCaller, payload
 
 GET_UNIT, MALMO = "membership.get_unit", payload(code="1280")
 WAITING = "SELECT count(*) FROM pg_locks WHERE relation = 'member'::regclass AND NOT granted"
@@ -111,9 +111,22 @@ def test_reply_that_the_broker_refuses_is_given_up(
     callee: Callee, plain: PlainCaller, token: str
 ) -> None:
     key, full = str(uuid4()), {"x-max-length": 0, "x-overflow": "reject-publish"}
-    plain.channel.queue_declare(f"rpc.reply-{key}", exclusive=True, arguments=full)
-    plain.channel.queue_bind(f"rpc.reply-{key}", EXCHANGE, key)
+    plain.channel.queue_declare(f"rpc.reply-ombud-{key}", exclusive=True, arguments=full)
+    plain.channel.queue_bind(f"rpc.reply-ombud-{key}", EXCHANGE, key)
     plain.send(GET_UNIT, MALMO, reply_to=key)
+    assert is_answered(plain, token)
+    assert_nothing_is_left(callee)
+
+
+@pytest.mark.long
+def test_call_through_another_exchange_is_dropped(
+    callee: Callee, plain: PlainCaller, token: str
+) -> None:
+    dropped = len(callee.logged("call_dropped"))
+    plain.channel.exchange_declare("ombud.detour", "fanout", auto_delete=True)
+    plain.channel.exchange_bind(EXCHANGE, "ombud.detour")
+    plain.channel.basic_publish("ombud.detour", GET_UNIT, MALMO, pika.BasicProperties(reply_to="x"))
+    eventually(lambda: len(callee.logged("call_dropped")) > dropped, "the call is dropped")
     assert is_answered(plain, token)
     assert_nothing_is_left(callee)
 

@@ -33,6 +33,7 @@ from tests.servers import PostgresServer, RabbitServer, free_ports
 from tests.servers.postgres import install_clients
 from tests.servers.smtp import SmtpServer
 from tests.support.process import DATA_KEY, eventually
+from tests.support.ticker import request_token
 
 pytestmark = pytest.mark.long
 VHOST = "backup"
@@ -209,7 +210,8 @@ def test_real_backup_under_load_restores_everything(
         samtal.samtal("restore", "--subscribers-only", path)
         event = check_webhook_continues(system, site)
         assert receive(subscriber["AMQP_URI"], event["id"])["epoch"] == event["epoch"]
-        feed = system.call("GET", "campaign", "/events?after=0", token=subscriber["FEED_TOKEN"])
+        token = request_token(subscriber).json()["access_token"]
+        feed = system.call("GET", "campaign", "/events?after=0", token=token)
         assert feed.json()["epoch"] == event["epoch"]
 
 

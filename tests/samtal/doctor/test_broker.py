@@ -11,7 +11,6 @@ from pika.adapters.blocking_connection import BlockingChannel
 from infra.config import SERVICES
 from infra.database import Database
 from infra.events import outbox
-from infra.rabbitmq import users
 from samtal.doctor.finding import NAME_WIDTH
 from tests.infra.samples import ThingHappened
 from tests.samtal import in_process
@@ -142,19 +141,6 @@ def test_memory_alarm_is_labelled_as_memory(site: Site) -> None:
     site.says("broker memory", ok=True)
 
 
-def test_only_subscriber_that_needs_missing_queue_is_reported(site: Site) -> None:
-    everyone = [users.reader("cut_off"), users.subscriber("declaring"), users.caller("calling")]
-    passwords = {user.name: "secret" for user in everyone}
-    manage(site.broker, "POST", "definitions", users.definitions(VHOST, everyone, passwords))
-    env = {**site.addresses, **site.env, "SAMTAL_BROKER_API": site.api}
-    output = in_process.samtal(["doctor", "--all"], site.home, env, ok=False).stdout
-    for name in passwords:
-        manage(site.broker, "DELETE", f"users/{name}")
-    [line] = [line for line in output.splitlines() if "no queue," in line]
-    assert line.startswith("not ok  subscriber cut_off")
-    assert "samtal subscriber add cut_off --events" in line
-
-
 def test_unused_servers_get_one_line(site: Site, databases: PostgresServer) -> None:
     databases.create_databases([f"unused_{service}" for service in SERVICES])
     migrated = copied_for_all(databases, "unstarted")
@@ -230,7 +216,7 @@ def test_recent_dead_letters_are_reported(site: Site, channel: BlockingChannel) 
 
 
 def test_half_full_subscriber_queue_is_reported(site: Site, channel: BlockingChannel) -> None:
-    env = {**site.env, "SAMTAL_BROKER_API": site.api}
+    env = {**site.addresses, **site.env, "SAMTAL_BROKER_API": site.api}
     add = [
         "subscriber",
         "add",
@@ -247,8 +233,7 @@ def test_half_full_subscriber_queue_is_reported(site: Site, channel: BlockingCha
     assert "2 of 4 waiting, 0 consumers. Check that the subscriber is running" in site.says(
         "subscriber sleeper", ok=False
     )
-    channel.queue_delete("sleeper")
-    manage(site.broker, "DELETE", "users/sleeper")
+    in_process.samtal(["subscriber", "remove", "sleeper"], site.home, env)
 
 
 def test_exchange_check_is_skipped_without_permission(site: Site) -> None:

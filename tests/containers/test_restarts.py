@@ -46,11 +46,11 @@ def test_lost_key_file_is_put_back_unchanged(stack: Stack) -> None:
 def test_backup_replaces_later_data(stack: Stack, caller: Caller) -> None:
     total = caller.counted() + 7
     caller.log(report(7))
-    stack.samtal("backup", "/backups/night.backup")
+    stack.samtal("backup", "backups/night.backup")
     caller.log(report(5))
     stack.compose("down")
     stack.up("postgres", "rabbitmq")
-    output = stack.samtal("restore", "--replace", "/backups/night.backup")
+    output = stack.samtal("restore", "--replace", "backups/night.backup")
     assert "People erased again: 0." in output
     assert "The restore is complete" in output
     stack.up()
@@ -63,7 +63,7 @@ def test_new_machine_is_restored_from_backup_and_key_file(stack: Stack, caller: 
     assert joined.ok, joined.text
     total = caller.counted() + 7
     caller.log(report(7))
-    stack.samtal("backup", "/backups/last.backup")
+    stack.samtal("backup", "backups/last.backup")
     saved = {
         name: (stack.folder / name).read_bytes()
         for name in ("secrets/samtal.env", "backups/last.backup")
@@ -76,7 +76,7 @@ def test_new_machine_is_restored_from_backup_and_key_file(stack: Stack, caller: 
         (stack.folder / name).parent.mkdir()
         (stack.folder / name).write_bytes(content)
     stack.up("postgres", "rabbitmq")
-    stack.samtal("restore", "/backups/last.backup")
+    stack.samtal("restore", "backups/last.backup")
     stack.up()
     caller.await_count(total)
     address = f"{caller.gateway}/membership/members/{joined.json()['id']}/export"

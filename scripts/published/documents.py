@@ -7,15 +7,12 @@ from importlib import metadata
 from pathlib import Path
 from typing import Any
 
-from infra.rabbitmq import users
-from samtal.broker_definitions import own_users
 from samtal.catalogue import facts
 from samtal.subscriptions import subscriptions
 from scripts.published import asyncapi, events_markdown, log_events, metric_names, schema
 from scripts.published.schema import Schema
 
 SCHEMAS = Path("docs/events")
-DEFINITIONS = Path("infra/deploy/rabbitmq/definitions.json")
 OPERATING = Path("docs/operating/monitor.md")
 
 
@@ -40,7 +37,6 @@ def generate(root: Path, dump_yaml: Callable[[Any], str]) -> dict[Path, str]:
         Path("docs/events.md"): events_markdown.page(events, by_type, subscribed),
         Path("docs/asyncapi.yaml"): dump_yaml(document),
         OPERATING: operating,
-        DEFINITIONS: _to_json(users.definitions("samtal", own_users(), {})),
     }
 
 

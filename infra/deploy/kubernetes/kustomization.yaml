@@ -1,16 +1,18 @@
-# kubectl apply --kustomize infra/deploy/kubernetes; what it needs first: docs/operating/install.md.
+# Samtal's own services. You bring PostgreSQL, RabbitMQ and an Ingress: docs/operating/install.md.
+# Edit only this file, then: kubectl apply --kustomize infra/deploy/kubernetes
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: samtal
-resources:
-  - namespace.yaml
-  - rabbitmq.yaml
-  - postgres.yaml
-  - services.yaml
-  - gateway.yaml
-  - scaling.yaml
-  - network.yaml
-  - ../rabbitmq
-  - ../gateway
+resources: [namespace.yaml, services.yaml, gateway.yaml, ../gateway]
+
 images:
   - {name: samtal, newName: registry.example.org/samtal, newTag: 1.0.0}
+
+configMapGenerator:
+  # Any setting of docs/operating/configure.md, but no password. A change replaces the pods.
+  - name: settings
+    literals:
+      # The address of your Ingress. Passkeys are bound to its host name.
+      - SAMTAL_PUBLIC_ADDRESS=https://samtal.party.example
+      - SAMTAL_MAIL_FROM=samtal@party.example
+      - SAMTAL_OPERATOR_EMAIL=operator@party.example

@@ -2,4 +2,4 @@ apiVersion: v1
 kind: Namespace
 metadata:
   name: samtal
-  labels: {pod-security.kubernetes.io/enforce: baseline}
+  labels: {pod-security.kubernetes.io/enforce: restricted}

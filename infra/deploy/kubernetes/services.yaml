@@ -1,36 +1,36 @@
-# The services, each with its own secrets by its label. Membership alone also has the data key, access the
-# key that signs tokens, and mail the mail servers' passwords. Then webhooks.
+# Each pod has the Secret of its own name, made from a folder of `samtal secrets`.
 apiVersion: v1
 kind: List
 items:
   - apiVersion: v1
     kind: ConfigMap
-    metadata: {name: samtal}
+    metadata: {name: platform}
     data:
       SAMTAL_HOME: /tmp/samtal
-      # The name of a folder in the image's programmes/: docs/operating/configure.md#the-programme
-      SAMTAL_PROGRAMME: sweden
-      SAMTAL_DATABASE_URL_FILE: /run/secrets/database_url
-      SAMTAL_TOKEN_JWKS: /run/secrets/token_jwks.json
-      # The address of your Ingress. Passkeys are bound to its host name.
-      SAMTAL_PUBLIC_ADDRESS: ""
-      SAMTAL_REVOKED_SUBJECTS: ""
-      # What party accounts are matched on: docs/operating/configure.md#party-accounts
-      SAMTAL_OIDC_MEMBER_FIELD: id
-      SAMTAL_AMQP_URI_FILE: /run/secrets/amqp_uri
-      SAMTAL_SERVICE_KEY_FILE: /run/secrets/service_key
       SAMTAL_DEFAULT_HOST: "{service}"
-      SAMTAL_LISTEN_ADDRESS: 0.0.0.0:8000
       SAMTAL_LOG_FORMAT: json
+      SAMTAL_DATABASE_URL_FILE: /run/secrets/database_url
+      SAMTAL_AMQP_URI_FILE: /run/secrets/amqp_uri
+      SAMTAL_TOKEN_JWKS: /run/secrets/token_jwks.json
+
+  # Other namespaces reach the services only through the gateway, except to scrape them.
+  - apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: services}
+    spec:
+      podSelector: {matchLabels: {tier: service}}
+      ingress:
+        - ports: [{port: http}]
+          from:
+            - podSelector: {}
+            - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}
 
   - apiVersion: apps/v1
     kind: Deployment
     metadata: {name: membership}
     spec:
+      replicas: 2
       selector: {matchLabels: {app: membership}}
-      # scaling.yaml says how many there are; a new one is ready before an old one goes.
-      strategy: &strategy
-        rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
       template:
         metadata:
           labels: {app: membership, tier: service}
@@ -38,76 +38,61 @@ items:
             prometheus.io/scrape: "true"
             prometheus.io/path: /prometheus
             prometheus.io/port: "8000"
-        spec: &pod_with_key
-          automountServiceAccountToken: false
-          enableServiceLinks: false
-          # Longer than a service gives the requests it has in hand.
-          terminationGracePeriodSeconds: &grace 40
-          securityContext: &user
-            runAsNonRoot: true
-            runAsUser: 10001
-            runAsGroup: 10001
-            seccompProfile: {type: RuntimeDefault}
+        spec:
+          <<: &pod
+            automountServiceAccountToken: false
+            enableServiceLinks: false
+            # Longer than a service takes to finish its requests.
+            terminationGracePeriodSeconds: 40
+            securityContext:
+              runAsNonRoot: true
+              runAsUser: 10001
+              runAsGroup: 10001
+              fsGroup: 10001
+              seccompProfile: {type: RuntimeDefault}
+          # The old version runs meanwhile, since it works on the new schema.
           initContainers: &migrate
-            # The old version goes on meanwhile: it works on the new schema.
-            - name: migrate
-              image: samtal
+            - <<: &container
+                image: samtal
+                envFrom:
+                  - &settings {configMapRef: {name: settings}}
+                  - &platform {configMapRef: {name: platform}}
+                volumeMounts:
+                  - &tmp_mount {name: tmp, mountPath: /tmp}
+                  - &secrets_mount {name: secrets, mountPath: /run/secrets, readOnly: true}
+                securityContext:
+                  readOnlyRootFilesystem: true
+                  allowPrivilegeEscalation: false
+                  capabilities: {drop: [ALL]}
+                resources:
+                  requests: {cpu: 100m, memory: 256Mi}
+                  limits: {memory: 512Mi}
+              name: migrate
               args: [samtal, migrate, --service, $(SERVICE)]
-              envFrom: &settings
-                - configMapRef: {name: samtal}
-              env: &identity
-                - &service
-                  name: SERVICE
-                  valueFrom: {fieldRef: {fieldPath: "metadata.labels['app']"}}
-              volumeMounts: &files
-                - &tmp {name: tmp, mountPath: /tmp}
-                - &jwks {name: secrets, mountPath: /run/secrets/token_jwks.json, subPath: token_jwks.json}
-                - &broker {name: secrets, mountPath: /run/secrets/amqp_uri, subPathExpr: $(SERVICE)_amqp_uri}
-                - &database {name: secrets, mountPath: /run/secrets/database_url, subPathExpr: $(SERVICE)_database_url}
-                - &token {name: secrets, mountPath: /run/secrets/service_key, subPathExpr: $(SERVICE)_service_key}
-              securityContext: &careful
-                readOnlyRootFilesystem: true
-                allowPrivilegeEscalation: false
-                capabilities: {drop: [ALL]}
-              resources: &resources
-                requests: {cpu: 250m, memory: 256Mi}
-                limits: {memory: 512Mi}
-          containers:
-            - name: samtal
-              image: samtal
-              args: &run [samtal, run, $(SERVICE)]
-              envFrom: *settings
               env:
-                - *service
-                - &encrypts {name: SAMTAL_DATA_KEY_FILE, value: /run/secrets/data_key}
-              volumeMounts:
-                - *tmp
-                - *jwks
-                - *broker
-                - *database
-                - *token
-                - &key {name: secrets, mountPath: /run/secrets/data_key, subPath: data_key}
-              securityContext: *careful
-              resources: *resources
-              ports: &ports
-                - {name: http, containerPort: 8000}
-              startupProbe: &started
-                httpGet: {path: /health/live, port: http}
-                periodSeconds: 2
-                failureThreshold: 60
-              livenessProbe: &live
-                httpGet: {path: /health/live, port: http}
-                timeoutSeconds: 5
-              readinessProbe: &ready
-                httpGet: {path: /health/ready, port: http}
-                periodSeconds: 5
-                timeoutSeconds: 5
-              lifecycle: &lifecycle
-                # Until nobody is sent here any more.
-                preStop: {exec: {command: [sleep, "5"]}}
-          volumes: &volumes
-            - {name: tmp, emptyDir: {}}
-            - {name: secrets, secret: {secretName: samtal}}
+                - &name {name: SERVICE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['app']"}}}
+                - &service_key {name: SAMTAL_SERVICE_KEY_FILE, value: /run/secrets/service_key}
+          containers:
+            # kustomize overlooks a merge within a merge, so each container names both parts.
+            - <<:
+              - *container
+              - &service
+                name: samtal
+                args: [samtal, run, $(SERVICE)]
+                ports: [{name: http, containerPort: 8000}]
+                startupProbe: {httpGet: {path: /health/live, port: http}, periodSeconds: 2, failureThreshold: 60}
+                livenessProbe: {httpGet: {path: /health/live, port: http}, timeoutSeconds: 5}
+                readinessProbe: {httpGet: {path: /health/ready, port: http}, periodSeconds: 5, timeoutSeconds: 5}
+                # Until no request is sent here any more.
+                lifecycle: {preStop: {exec: {command: [sleep, "5"]}}}
+              env:
+                - *name
+                - &listen {name: SAMTAL_LISTEN_ADDRESS, value: "0.0.0.0:8000"}
+                - *service_key
+                - &data_key {name: SAMTAL_DATA_KEY_FILE, value: /run/secrets/data_key}
+          volumes:
+            - &tmp {name: tmp, emptyDir: {}}
+            - {name: secrets, secret: {secretName: membership}}
   - apiVersion: v1
     kind: Service
     metadata: {name: membership}
@@ -121,11 +106,15 @@ items:
     kind: Deployment
     metadata: {name: campaign}
     spec:
+      replicas: 2
       selector: {matchLabels: {app: campaign}}
-      strategy: *strategy
       template:
         metadata: {labels: {app: campaign, tier: service}, annotations: *scraped}
-        spec: *pod_with_key
+        spec:
+          <<: *pod
+          initContainers: *migrate
+          containers: [{<<: [*container, *service], env: [*name, *listen, *service_key, *data_key]}]
+          volumes: [*tmp, {name: secrets, secret: {secretName: campaign}}]
   - apiVersion: v1
     kind: Service
     metadata: {name: campaign}
@@ -139,31 +128,15 @@ items:
     kind: Deployment
     metadata: {name: training}
     spec:
+      replicas: 2
       selector: {matchLabels: {app: training}}
-      strategy: *strategy
       template:
         metadata: {labels: {app: training, tier: service}, annotations: *scraped}
-        spec: &pod
-          automountServiceAccountToken: false
-          enableServiceLinks: false
-          terminationGracePeriodSeconds: *grace
-          securityContext: *user
+        spec:
+          <<: *pod
           initContainers: *migrate
-          containers:
-            - name: samtal
-              image: samtal
-              args: *run
-              envFrom: *settings
-              env: *identity
-              volumeMounts: *files
-              securityContext: *careful
-              resources: *resources
-              ports: *ports
-              startupProbe: *started
-              livenessProbe: *live
-              readinessProbe: *ready
-              lifecycle: *lifecycle
-          volumes: *volumes
+          containers: [{<<: [*container, *service], env: [*name, *listen, *service_key]}]
+          volumes: [*tmp, {name: secrets, secret: {secretName: training}}]
   - apiVersion: v1
     kind: Service
     metadata: {name: training}
@@ -177,11 +150,15 @@ items:
     kind: Deployment
     metadata: {name: metrics}
     spec:
+      replicas: 2
       selector: {matchLabels: {app: metrics}}
-      strategy: *strategy
       template:
         metadata: {labels: {app: metrics, tier: service}, annotations: *scraped}
-        spec: *pod
+        spec:
+          <<: *pod
+          initContainers: *migrate
+          containers: [{<<: [*container, *service], env: [*name, *listen, *service_key]}]
+          volumes: [*tmp, {name: secrets, secret: {secretName: metrics}}]
   - apiVersion: v1
     kind: Service
     metadata: {name: metrics}
@@ -195,49 +172,19 @@ items:
     kind: Deployment
     metadata: {name: mail}
     spec:
+      replicas: 2
       selector: {matchLabels: {app: mail}}
-      strategy: *strategy
       template:
         metadata: {labels: {app: mail, tier: service}, annotations: *scraped}
         spec:
-          automountServiceAccountToken: false
-          enableServiceLinks: false
-          terminationGracePeriodSeconds: *grace
-          securityContext: *user
+          <<: *pod
           initContainers: *migrate
           containers:
-            - name: samtal
-              image: samtal
-              args: *run
-              envFrom: *settings
-              env:
-                - *service
-                - *encrypts
-                # docs/operating/mail.md. While smtp_url is empty, messages stay in the pod and go with it.
-                - {name: SAMTAL_HOME, value: /var/lib/samtal}
-                - {name: SAMTAL_SMTP_URL_FILE, value: /run/secrets/smtp_url}
-                - {name: SAMTAL_BOUNCE_URL_FILE, value: /run/secrets/bounce_url}
-                - {name: SAMTAL_MAIL_FROM, value: ""}
-                - {name: SAMTAL_MAIL_RATE, value: "100"}
-                - {name: SAMTAL_BOUNCE_ADDRESS, value: ""}
-              volumeMounts:
-                - *tmp
-                - *jwks
-                - *broker
-                - *database
-                - *token
-                - {name: tmp, mountPath: /var/lib/samtal, subPath: home}
-                - {name: secrets, mountPath: /run/secrets/data_key, subPath: mail_data_key}
-                - {name: secrets, mountPath: /run/secrets/smtp_url, subPath: smtp_url}
-                - {name: secrets, mountPath: /run/secrets/bounce_url, subPath: bounce_url}
-              securityContext: *careful
-              resources: *resources
-              ports: *ports
-              startupProbe: *started
-              livenessProbe: *live
-              readinessProbe: *ready
-              lifecycle: *lifecycle
-          volumes: *volumes
+            - <<: [*container, *service]
+              env: [*name, *listen, *service_key, *data_key]
+              # SAMTAL_SMTP_URL and the settings for bounces. Not optional, since a pod loses its mailbox.
+              envFrom: [*settings, *platform, &relay {secretRef: {name: relay}}]
+          volumes: [*tmp, {name: secrets, secret: {secretName: mail}}]
   - apiVersion: v1
     kind: Service
     metadata: {name: mail}
@@ -251,48 +198,24 @@ items:
     kind: Deployment
     metadata: {name: access}
     spec:
+      replicas: 2
       selector: {matchLabels: {app: access}}
-      strategy: *strategy
       template:
         metadata: {labels: {app: access, tier: service}, annotations: *scraped}
         spec:
-          automountServiceAccountToken: false
-          enableServiceLinks: false
-          terminationGracePeriodSeconds: *grace
-          securityContext: *user
+          <<: *pod
           initContainers: *migrate
           containers:
-            - name: samtal
-              image: samtal
-              args: *run
-              envFrom: *settings
+            - <<: [*container, *service]
               env:
-                - *service
-                - {name: SAMTAL_SIGNING_KEY_FILE, value: /run/secrets/signing_key}
-                # Party accounts: docs/operating/configure.md. Without an issuer, people sign in with passkeys.
-                - {name: SAMTAL_OIDC_ISSUER, value: ""}
-                - {name: SAMTAL_OIDC_CLIENT_ID, value: ""}
-                - {name: SAMTAL_OIDC_CLIENT_SECRET_FILE, value: /run/secrets/oidc_client_secret}
-                - {name: SAMTAL_OIDC_MEMBER_CLAIM, value: ""}
-                - {name: SAMTAL_OIDC_SECOND_FACTOR, value: ""}
-                - {name: SAMTAL_MAP_TILES, value: ""}
-                - {name: SAMTAL_MAP_ATTRIBUTION, value: ""}
-              volumeMounts:
-                - *tmp
-                - *jwks
-                - *broker
-                - *database
-                - *token
-                - {name: secrets, mountPath: /run/secrets/signing_key, subPath: signing_key}
-                - {name: secrets, mountPath: /run/secrets/oidc_client_secret, subPath: oidc_client_secret}
-              securityContext: *careful
-              resources: *resources
-              ports: *ports
-              startupProbe: *started
-              livenessProbe: *live
-              readinessProbe: *ready
-              lifecycle: *lifecycle
-          volumes: *volumes
+                - *name
+                - *listen
+                - *service_key
+                - &signing_key {name: SAMTAL_SIGNING_KEY_FILE, value: /run/secrets/signing_key}
+                - {name: SAMTAL_WEBHOOK_KEY_FILE, value: /run/secrets/webhook_key}
+              # SAMTAL_OIDC_ISSUER and SAMTAL_OIDC_CLIENT_SECRET.
+              envFrom: [*settings, *platform, {secretRef: {name: party-accounts, optional: true}}]
+          volumes: [*tmp, {name: secrets, secret: {secretName: access}}]
   - apiVersion: v1
     kind: Service
     metadata: {name: access}
@@ -302,32 +225,34 @@ items:
     metadata: {name: access}
     spec: {maxUnavailable: 1, selector: {matchLabels: {app: access}}}
 
+  # Takes the nightly backup, and mails the operator. The operator's commands run here too.
   - apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: webhooks}
+    metadata: {name: watch}
     spec:
-      selector: {matchLabels: {app: webhooks}}
-      # Never more than one: two would tell everything twice.
       replicas: 1
       strategy: {type: Recreate}
+      selector: {matchLabels: {app: watch}}
       template:
-        metadata: {labels: {app: webhooks, tier: service}}
+        metadata: {labels: {app: watch}}
         spec:
-          automountServiceAccountToken: false
-          enableServiceLinks: false
-          securityContext: *user
+          <<: *pod
           containers:
-            - name: samtal
-              image: samtal
-              args: [samtal, webhook, run]
-              envFrom: *settings
+            - <<: *container
+              name: samtal
+              args: [samtal, watch, /backups]
+              envFrom: [*settings, *platform, *relay]
               env:
-                - *service
-                - *encrypts
-                # It never speaks to the broker, so it has no password there.
-                - {name: SAMTAL_AMQP_URI_FILE, value: ""}
-                - {name: SAMTAL_AMQP_URI, value: "amqp://rabbitmq:5672"}
-              volumeMounts: [*tmp, *jwks, *database, *token, *key]
-              securityContext: *careful
-              resources: *resources
-          volumes: *volumes
+                - *data_key
+                - *signing_key
+                - {name: SAMTAL_BROKER_API_FILE, value: /run/secrets/broker_api}
+                - {name: SAMTAL_GATEWAY_ADDRESS, value: "gateway:8080"}
+              volumeMounts: [*tmp_mount, *secrets_mount, {name: backups, mountPath: /backups}]
+          volumes:
+            - *tmp
+            - {name: secrets, secret: {secretName: operator}}
+            - {name: backups, persistentVolumeClaim: {claimName: backups}}
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: backups}
+    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 20Gi}}}

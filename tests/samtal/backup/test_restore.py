@@ -153,7 +153,23 @@ def real_installation(
     manage(broker, "PUT", f"vhosts/{VHOST}")
     yield samtal
     manage(broker, "DELETE", f"vhosts/{VHOST}")
-    manage(broker, "DELETE", "users/archive")
+    databases.execute(*(f"DROP DATABASE IF EXISTS {name} WITH (FORCE)" for name in DATABASES))
+
+
+def test_embedded_backup_moves_to_postgresql(
+    real_installation: Installation, tmp_path: Path
+) -> None:
+    embedded, path = Installation(tmp_path / "embedded", {}), tmp_path / "move.backup"
+    with embedded.running() as system:
+        members = {join(system)}
+        report(system)
+        embedded.samtal("backup", path)
+    assert "The restore is complete" in real_installation.samtal("restore", path)
+    with real_installation.running() as system:
+        members.add(join(system))
+        report(system)
+        system.settle()
+        check_counters(real_installation, system, members, 2)
 
 
 def add_prospect(system: System) -> str:
@@ -178,10 +194,12 @@ def test_real_backup_under_load_restores_everything(
     real_installation: Installation,
     broker: RabbitServer,
     databases: PostgresServer,
+    request: pytest.FixtureRequest,
     tmp_path: Path,
     site: Site,  # noqa: F811
 ) -> None:
     samtal, path = real_installation, tmp_path / "night.backup"
+    request.addfinalizer(lambda: manage(broker, "DELETE", "users/archive"))
     samtal.samtal("migrate")
     with samtal.running() as system:
         system.settle()

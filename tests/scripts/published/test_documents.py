@@ -52,7 +52,7 @@ def resolved(document: Any, reference: str) -> Any:
 @pytest.fixture
 def tree(tmp_path: Path) -> Path:
     """A temporary copy of the generated documents."""
-    for folder in (documents.SCHEMAS, documents.OPERATING.parent, documents.DEFINITIONS.parent):
+    for folder in (documents.SCHEMAS, documents.OPERATING.parent):
         shutil.copytree(PROJECT / folder, tmp_path / folder)
     for name in ("docs/events.md", "docs/asyncapi.yaml"):
         shutil.copy(PROJECT / name, tmp_path / name)
@@ -84,7 +84,7 @@ def test_documents_are_not_regenerated_after_breaking_change(tree: Path) -> None
 @pytest.mark.long
 def test_new_field_and_manual_edits_require_regenerating_documents(tree: Path) -> None:
     change_fields(tree, lambda fields: fields.pop("on_time"))
-    edited = ["docs/events.md", "docs/asyncapi.yaml", str(documents.DEFINITIONS)]
+    edited = ["docs/events.md", "docs/asyncapi.yaml"]
     for name in edited:
         text = (tree / name).read_text("utf-8")
         (tree / name).write_text(text.replace("campaign", "campaigns", 1), "utf-8")

@@ -30,6 +30,7 @@ PLUMBING = {
     "returned",
     "handled",
     "cursor",
+    "webhook_position",
     # A daily job counts the segments, and it may run during a test.
     "segment_published",
     "counting",

@@ -116,6 +116,7 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
     lists = [op for op in api.operations if op.is_list and not op.in_path]
     assert lists
     given.access.device()
+    given.access.webhook()
     given.membership.follow_up()
     given.campaign.own_conversation()
     given.membership.application()

@@ -31,7 +31,7 @@ def test_chair_adds_webhook_and_retries_failed_delivery(
         installation.samtal("connection", "add", "atlas")
         sign_in(page, system, unit="SE")
         page.goto("/settings?tab=connections")
-        click(page, "Skicka händelser hit (webhook): atlas")
+        click(page, "Skicka händelser till systemet (webhook): atlas")
         dialog = page.get_by_role("dialog").last
         dialog.get_by_label("Skickas till").fill("https://10.1.2.3/")
         dialog.get_by_label("Samtal, möten och kampanjer").check()
@@ -62,4 +62,4 @@ def test_chair_adds_webhook_and_retries_failed_delivery(
         expect(card).to_contain_text("Inget har skickats än.")
         click(card, "Ta bort webhook: atlas")
         click(dialog, "Ta bort webhook")
-        expect(card).to_contain_text("Skicka händelser hit")
+        expect(card).to_contain_text("Skicka händelser till systemet")

@@ -11,6 +11,8 @@ from services.access.connections.models import Connection
 from services.access.connections.schemas import ConnectionResponse
 from services.access.sessions.browsers import EmptyRequest
 from services.access.sessions.tokens import check_can_sign
+from services.access.webhooks.models import Webhook
+from services.access.webhooks.use_cases import check_party_wide
 
 
 class ConnectionEntrypoints(Service):
@@ -34,7 +36,10 @@ class ConnectionEntrypoints(Service):
         self, session: Session, tree: Tree, name: str, body: schemas.ConnectionPatch
     ) -> ConnectionResponse:
         """Change what a system may do, or its secret, within a minute. Needs a confirmation."""
-        return _describe(tree, use_cases.change_connection(session, self.caller, name, body))
+        connection = use_cases.change_connection(session, self.caller, name, body)
+        if session.get(Webhook, name) is not None:
+            check_party_wide(connection)
+        return _describe(tree, connection)
 
     @route("DELETE", "/connections/<name>", "access:settings")
     def revoke_connection(self, session: Session, name: str) -> EmptyRequest:

@@ -11,6 +11,7 @@ from infra.organisation.tree import ROOT
 from infra.security.caller import Caller
 from infra.security.encryption import Cipher
 from infra.validation.schema import from_attributes
+from services.access.connections.models import Connection
 from services.access.connections.use_cases import (
     check_may_change,
     get_connection,
@@ -28,10 +29,15 @@ def check_may_follow(caller: Caller, events: Iterable[str]) -> None:
         )
 
 
+def check_party_wide(connection: Connection) -> None:
+    if connection.unit != ROOT:
+        raise Conflict("A webhook gets all units' events. Give its connection the whole party.")
+
+
 def create(session: Session, caller: Caller, cipher: Cipher, name: str) -> tuple[Webhook, str]:
     """Return a webhook that `configure` must complete, and its signing secret."""
     check_may_change(session, caller, ())
-    get_connection(session, name)
+    check_party_wide(get_connection(session, name))
     if session.get(Webhook, name) is not None:
         raise Conflict("The webhook exists already. Change it, or rotate its secret.")
     stored = signing_secrets.generate()
@@ -49,8 +55,6 @@ def configure(
 
     `starts` has each source's feed, whose head is the first position unless it has one already.
     """
-    if get_connection(session, webhook.name).unit != ROOT:
-        raise Conflict("Events are party-wide. Use a connection for the whole organisation.")
     events = sorted(set(request.events))
     if (webhook.url, webhook.events) != (request.url, events):
         webhook.url, webhook.events = request.url, events

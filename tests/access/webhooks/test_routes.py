@@ -104,3 +104,9 @@ def test_connection_for_one_district_gets_no_webhook(embedded: System) -> None:
     ok(embedded.call("POST", "access", "/connections", body))
     refusal = embedded.call("POST", "access", f"/connections/{body['name']}/webhook", HOOK)
     assert refusal.status_code == 409
+
+
+def test_connection_with_webhook_cannot_be_limited_to_district(embedded: System, path: str) -> None:
+    ok(embedded.call("POST", "access", path, HOOK))
+    refusal = embedded.call("PATCH", "access", path.removesuffix("/webhook"), {"unit": "skane"})
+    assert refusal.status_code == 409

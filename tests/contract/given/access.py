@@ -66,11 +66,16 @@ class AccessFactory(Factory):
         body = {**_connection(self.given), "unit": ROOT}
         return str(self.write("POST", "/connections", body)["name"])
 
+    @cached_property
+    def receiver(self) -> str:
+        return self.party_connection()
+
     def webhook(self) -> str:
-        """Connect a system with a webhook, and return its name."""
-        name = self.party_connection()
-        self.write("POST", f"/connections/{name}/webhook", _webhook(self.given))
-        return name
+        """Return the name of a connection with a webhook. It is shared, since each one polls."""
+        path = f"/connections/{self.receiver}/webhook"
+        response = self.api.system.call("POST", "access", path, _webhook(self.given))
+        assert response.status_code in (200, 409), response.text
+        return self.receiver
 
     def connection(self) -> str:
         """Connect a system, and return its name."""

@@ -148,6 +148,7 @@ function change({ name, scopes, unit, unit_name }, party) {
   return openForm({
     title: `${t("connections.change")}: ${name}`,
     fields: (fields) => html`${scopeField(fields, scopes)}${unitField(place, party)}`,
+    explain: ({ status }) => (status === 409 ? t("webhook.party_wide") : undefined),
     save: async (values) => {
       await store({ scopes: SCOPES.filter((scope) => values.all("scopes").includes(scope)), unit: place.code });
       return { done: t("connections.changed"), undo: () => store({ scopes, unit }) };

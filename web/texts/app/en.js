@@ -2681,6 +2681,7 @@ export default {
   "webhook.title": "Webhook",
   "webhook.add": "Send it events (webhook)",
   "webhook.of": "Webhook for {name}",
+  "webhook.party_wide": "A webhook gets events from all units. Remove it before you choose a unit.",
   "webhook.url": "Sent to",
   "webhook.url_hint": "The person who runs the system gives you the address. It begins with https://.",
   "webhook.url_invalid":

@@ -145,7 +145,6 @@ def _read(env: Env, decrypts: bool) -> Config:
         service_key=_read_secret(env, "SAMTAL_SERVICE_KEY"),
         webhook_keys=_split(_read_secret(env, "SAMTAL_WEBHOOK_KEY")),
         data_keys=_split(_read_secret(env, "SAMTAL_DATA_KEY")),
-        revoked_subjects=_split(env.str("SAMTAL_REVOKED_SUBJECTS", None)),
     )
     secrets = configured if amqp_uri else embedded_secrets(home, configured, decrypts=decrypts)
     return Config(

@@ -1,3 +1,4 @@
+import re
 from datetime import timedelta
 from urllib.parse import quote
 
@@ -10,7 +11,20 @@ from infra.events.event import Fact
 from samtal.client import Client, Json, Refused
 from samtal.subscriber import EVENTS
 from samtal.terminal import stdout_console
-from samtal.token import parse_duration
+
+SECONDS_PER_UNIT = {"s": 1, "m": 60, "h": 3600, "d": 86400}
+MAX_SECONDS = 366 * 86400
+
+
+def parse_duration(ctx: click.Context, parameter: click.Parameter, value: str) -> int:
+    """Parse a duration such as `90s`, `15m`, `1h` or `7d` into seconds, up to one year."""
+    match = re.fullmatch(r"(\d{1,6})([smhd])", value)
+    if match is None:
+        raise click.BadParameter("write it as 90s, 15m, 1h or 7d")
+    seconds = int(match[1]) * SECONDS_PER_UNIT[match[2]]
+    if seconds > MAX_SECONDS:
+        raise click.BadParameter("use at most 366d")
+    return seconds
 
 
 @click.group("webhook")

@@ -30,7 +30,7 @@ class Tokens:
     def caller(self, header: str | None) -> Caller:
         """Return the caller for an Authorization header.
 
-        Raises Unauthorized if the token is missing, invalid, expired or revoked. Raises Forbidden
+        Raises Unauthorized if the token is missing, invalid or expired. Raises Forbidden
         if the token is restricted to other services.
         """
         scheme, _, token = (header or "").partition(" ")
@@ -41,8 +41,6 @@ class Tokens:
         caller = self._decode(token.strip(), time.monotonic() // MAX_AGE_SECONDS)
         if caller.expires <= time.time():
             raise Unauthorized("The token has expired. Use a new one.")
-        if caller.subject in self._secrets.revoked_subjects:
-            raise Unauthorized("The token was revoked. Ask the operator for a new one.")
         if caller.sources is not None and self._service not in caller.sources:
             names = " and ".join(sorted(caller.sources))
             raise Forbidden(f"The token is valid for {names} only. Use another token.")

@@ -34,8 +34,6 @@ class Secrets:
     Only access and the operator have `signing_key`. The other services sign their own tokens with
     `service_key`. Only processes that read personal data or ballots have `data_keys`. Access has
     `webhook_keys` instead, which `derive_webhook_keys` makes from them.
-
-    A token is always rejected if its subject is listed in `revoked_subjects`.
     """
 
     token_key: str | None = None
@@ -44,7 +42,6 @@ class Secrets:
     service_key: str | None = None
     data_keys: tuple[str, ...] = ()
     webhook_keys: tuple[str, ...] = ()
-    revoked_subjects: tuple[str, ...] = ()
 
     @property
     def can_sign(self) -> bool:

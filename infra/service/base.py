@@ -30,7 +30,6 @@ from infra.service.dependencies import (
     TokensProvider,
     UnitsProvider,
 )
-from infra.service.feed_revocations import FeedRevocationRoutes, check_not_revoked
 from infra.service.schemas import FeedPage, Liveness, Readiness
 from infra.service.unit_access import UnitAccess
 from infra.validation.fields import QueryCount, QueryNames
@@ -67,7 +66,7 @@ class EventsQuery(FeedQuery):
     """Only events with these names, separated by commas."""
 
 
-class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
+class Service(DeadLetters, UnitAccess):
     """The routes and dependencies that all services share."""
 
     name: ClassVar[str]
@@ -198,7 +197,6 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
     def _start_position(self, query: FeedQuery) -> int:
         if self.caller.unit != ROOT:
             raise Forbidden("The feed needs a token whose unit is the whole organisation.")
-        check_not_revoked(self.database, self.caller)
         if query.epoch is None:
             return int(query.after)
         with self.database.read_only() as session:

@@ -130,7 +130,6 @@ FROM_THE_ROOT = {
     "GET /dead-letters/{letter_id}",
     "POST /dead-letters/retry",
     "POST /dead-letters/discard",
-    "POST /events/revoke",
     "GET /sign-in/provider",
     "GET /account-matching",
     "POST /invitations/setup",

@@ -105,6 +105,10 @@ def test_valid_request_returns_documented_response(given: Given, api: Api, servi
         if str(op) == "mail GET /unsubscribe":
             assert response.status_code == 303
             continue
+        if str(op) == "access POST /oauth/token":
+            # It takes a form. tests/access/connections sends valid ones.
+            assert response.json()["error"] == "invalid_request"
+            continue
         check(op, response)
         # Only JSON responses can be batch results.
         of_a_batch = response.headers["Content-Type"] == "application/json" and response.json()
@@ -118,6 +122,7 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
     given.access.device()
     given.access.webhook()
     given.membership.follow_up()
+    given.access.connection()
     given.campaign.own_conversation()
     given.membership.application()
     given.membership.new_import()
@@ -199,7 +204,7 @@ def test_repeating_idempotent_request_changes_nothing(
 def test_server_generates_id_when_request_omits_it(given: Given, api: Api, name: str) -> None:
     op = api.operation(name)
     body = {k: v for k, v in given.body(op).items() if k != "id"}
-    if {"code", "word"} & set(body):
+    if {"code", "word"} & set(body) or op.path == "/connections":
         # These resources are identified by a code or name that the caller chooses.
         assert "id" not in op.resolved(op.body or {})["properties"]
     else:

@@ -517,6 +517,7 @@ def drive(given: Given) -> None:
         ("membership POST /applications/{application_id}/decline", {}),
         ("membership POST /me/harassment-reports", {}),
         ("mail PATCH /choices", {}),
+        ("access POST /connections", {}),
         ("access POST /invitations", {}),
         (
             "membership POST /prospects/{prospect_id}/discard",

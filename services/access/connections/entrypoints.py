@@ -3,7 +3,7 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
 from infra.http import Created, Raw, route
-from infra.organisation.tree import Tree
+from infra.organisation.tree import KINDS, Tree, check_open_unit
 from infra.service import Service
 from infra.validation.schema import from_attributes
 from services.access.connections import oauth, schemas, use_cases
@@ -28,6 +28,7 @@ class ConnectionEntrypoints(Service):
         self, session: Session, tree: Tree, body: schemas.ConnectionRequest
     ) -> Created[ConnectionResponse]:
         """Let another system get tokens. Needs a confirmation."""
+        check_open_unit(tree, body.unit, KINDS)
         connection, is_new = use_cases.create_connection(session, self.caller, body)
         return Created(_describe(tree, connection), is_new)
 
@@ -36,6 +37,8 @@ class ConnectionEntrypoints(Service):
         self, session: Session, tree: Tree, name: str, body: schemas.ConnectionPatch
     ) -> ConnectionResponse:
         """Change what a system may do, or its secret, within a minute. Needs a confirmation."""
+        if body.unit is not None:
+            check_open_unit(tree, body.unit, KINDS)
         connection = use_cases.change_connection(session, self.caller, name, body)
         if session.get(Webhook, name) is not None:
             check_party_wide(connection)

@@ -2,7 +2,7 @@
 
 import time
 from base64 import b64decode
-from collections.abc import Callable, Collection, Generator, Iterator
+from collections.abc import Callable, Generator, Iterator
 from contextlib import closing, contextmanager
 from dataclasses import asdict, dataclass
 from typing import Any
@@ -42,7 +42,6 @@ class ImportRunner:
     database: Database
     vaults: Vaults
     tree: VersionCache[Tree]
-    revoked_subjects: Collection[str]
     run_reader: Callable[[Task, Iterator[bytes]], Generator[dict[str, Any] | None, None, None]] = (
         run_reader
     )
@@ -170,7 +169,7 @@ class ImportRunner:
                 check_still_holder(session, caller.person, caller.unit)
         except Forbidden:
             return False
-        return caller.subject not in self.revoked_subjects
+        return True
 
     @contextmanager
     def _fail_on_error(self, snapshot: Import) -> Iterator[None]:

@@ -229,5 +229,4 @@ class ImportingEntrypoints(EntrypointsBase):
         return self._runner().delete_step()
 
     def _runner(self) -> ImportRunner:
-        revoked = self.settings.secrets.revoked_subjects
-        return ImportRunner(self.database, self.vaults, self.tree, revoked)
+        return ImportRunner(self.database, self.vaults, self.tree)

@@ -17,14 +17,10 @@ from tests.contract.given.base import Example, PathValues
 from tests.contract.given.values import EARLIER, Body
 
 _LETTERS = Example(lambda _: {"ids": [str(uuid4())]}, replay="harmless")
-_REVOCATION = Example(
-    lambda _: {"subscriber": "former", "issued_before": "2024-05-06T10:00:00Z"}, replay="harmless"
-)
 
 EXAMPLES: dict[str, Example] = {
     **{f"{service} POST /dead-letters/retry": _LETTERS for service in SERVICES},
     **{f"{service} POST /dead-letters/discard": _LETTERS for service in SERVICES},
-    **{f"{service} POST /events/revoke": _REVOCATION for service in SERVICES},
     **access.EXAMPLES,
     **campaign.EXAMPLES,
     **mail.EXAMPLES,

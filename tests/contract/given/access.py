@@ -207,6 +207,7 @@ EXAMPLES = {
         extra_scope="membership:appoint",
         replay="differs",
     ),
+    "access POST /oauth/token": Example(replay="differs"),
     "access POST /leave": Example(empty, replay="harmless"),
     "access POST /links": Example(_link, extra_scope="campaign:report", replay="differs"),
     "access POST /links/preview": Example(

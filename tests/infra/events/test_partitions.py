@@ -188,4 +188,4 @@ def test_feed_is_not_partitioned_on_sqlite(database: Database) -> None:
     published(database, *range(1, 101))
     with database.read_only() as session:
         names = session.scalars(text("SELECT name FROM sqlite_master WHERE name LIKE 'feed%'"))
-        assert set(names) == {"feed", "feed_head", "feed_epoch", "feed_revocation"}
+        assert set(names) == {"feed", "feed_head", "feed_epoch"}

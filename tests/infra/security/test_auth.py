@@ -144,14 +144,6 @@ def test_token_is_rejected_by_services_outside_its_audience() -> None:
         Tokens(secrets, "membership").caller(f"Bearer {token}")
 
 
-def test_token_of_revoked_subject_is_rejected() -> None:
-    secrets = Secrets(token_key=TOKEN_KEY, revoked_subjects=("atlas",))
-    for subject in ("atlas2", "kim"):
-        Tokens(secrets).caller(f"Bearer {Tokens(secrets).sign(subject, 'ops', 'SE', 60)}")
-    with pytest.raises(Unauthorized, match="revoked"):
-        Tokens(secrets).caller(f"Bearer {Tokens(secrets).sign('atlas', 'ops', 'SE', 60)}")
-
-
 def test_service_token_expires_after_one_hour() -> None:
     tokens = Tokens(Secrets(token_key=TOKEN_KEY))
     expires = tokens.caller(f"Bearer {tokens.for_service('metrics')}").expires

@@ -54,7 +54,7 @@ class Upload:
         self.database, self.vault, self.caller = database, vault, caller
         vaults = Mock(open=lambda *_: vault)
         self.jobs = background.ImportRunner(
-            database, vaults, VersionCache(load_tree), (), read_in_process
+            database, vaults, VersionCache(load_tree), read_in_process
         )
         content = content or "\n".join([HEADER, *lines]).encode()
         request = schemas.ImportRequest(

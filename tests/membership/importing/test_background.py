@@ -155,7 +155,7 @@ def test_ending_half_the_memberships_asks_first(database: Database, vault: Vault
     assert upload.apply(1).statuses == ["ended"]
 
 
-@pytest.mark.parametrize("cause", ["post", "token", "cancel"])
+@pytest.mark.parametrize("cause", ["post", "cancel"])
 def test_stopped_import_lists_only_applied_rows(
     database: Database, vault: Vault, cause: str
 ) -> None:
@@ -166,10 +166,8 @@ def test_stopped_import_lists_only_applied_rows(
     with upload.open() as (session, stored):
         if cause == "post":
             end_assignment(session, locked(session, Assignment, assignment_id), clock.today())
-        elif cause == "cancel":
-            use_cases.cancel_import(session, stored)
         else:
-            upload.jobs = replace(upload.jobs, revoked_subjects={caller.subject})
+            use_cases.cancel_import(session, stored)
     while upload.jobs.apply_step():
         pass
 

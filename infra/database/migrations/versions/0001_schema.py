@@ -68,11 +68,6 @@ def upgrade() -> None:
     head = {"id": 1, "epoch": epoch, "head": 0, "created_at": clock.now()}
     op.bulk_insert(feed_head, [head | {"room": _create_partitions()}])
     op.create_table(
-        "feed_revocation",
-        sa.Column("subscriber", sa.String(64), primary_key=True),
-        sa.Column("issued_before", INSTANT, nullable=False),
-    )
-    op.create_table(
         "token_revocation",
         sa.Column("digest", sa.LargeBinary, primary_key=True),
         sa.Column("issued_before", INSTANT, primary_key=True),

@@ -24,7 +24,8 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
         cluster.up("--build")
         log(Caller(cluster), 10)
         cluster.files = CLUSTER
-        cluster.up()
+        # The services read the addresses of the new nodes only when they start.
+        cluster.up("--force-recreate")
         yield cluster
 
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from pathlib import Path
+from unittest.mock import Mock
 from urllib.parse import urlsplit
 
 import pika
@@ -11,7 +12,11 @@ from pika.adapters.blocking_connection import BlockingChannel
 from infra.config import SERVICES
 from infra.database import Database
 from infra.events import outbox
+from infra.rabbitmq import users
+from samtal import rabbitmq_subscribers
+from samtal.catalogue import facts
 from samtal.doctor.finding import NAME_WIDTH
+from samtal.management_api import ManagementApi
 from tests.infra.samples import ThingHappened
 from tests.samtal import in_process
 from tests.samtal.broker_admin import manage, virtual_host
@@ -216,24 +221,16 @@ def test_recent_dead_letters_are_reported(site: Site, channel: BlockingChannel) 
 
 
 def test_half_full_subscriber_queue_is_reported(site: Site, channel: BlockingChannel) -> None:
-    env = {**site.addresses, **site.env, "SAMTAL_BROKER_API": site.api}
-    add = [
-        "subscriber",
-        "add",
-        "sleeper",
-        "--events",
-        "campaign.area_assigned",
-        "--max-events",
-        "4",
-    ]
-    in_process.samtal(add, site.home, env)
+    management = ManagementApi(Mock(broker_api=site.api, amqp_uri=site.env["SAMTAL_AMQP_URI"]))
+    events = [fact for fact in facts() if fact.routing_key() == "area_assigned"]
+    rabbitmq_subscribers.save(management, "sleeper", users.hashed("secret"), events, 4)
     assert "0 of 4 waiting, 0 consumers" in site.says("subscriber sleeper", ok=True)
     for _ in range(2):
         channel.basic_publish("campaign.events", "area_assigned", b"{}")
     assert "2 of 4 waiting, 0 consumers. Check that the subscriber is running" in site.says(
         "subscriber sleeper", ok=False
     )
-    in_process.samtal(["subscriber", "remove", "sleeper"], site.home, env)
+    rabbitmq_subscribers.remove(management, "sleeper")
 
 
 def test_exchange_check_is_skipped_without_permission(site: Site) -> None:

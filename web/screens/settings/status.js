@@ -58,13 +58,19 @@ function summary({ watcher, parts }) {
   return html`<p class="ds-alert" data-color=${colour} role="status">${t(`status.summary.${key}`)}</p>`;
 }
 
+/** @param {PartStatus[]} parts */
+const failingFirst = (parts) => [
+  ...parts.filter(({ state }) => state === "failing"),
+  ...parts.filter(({ state }) => state !== "failing"),
+];
+
 /** @param {Status} status */
 const view = (status) =>
   card(
     { title: t("settings.tab.status") },
     html`${summary(status)}
       ${rows(
-        status.parts.map((each) => ({
+        failingFirst(status.parts).map((each) => ({
           title: t(`status.${each.name}`),
           about: each.state === "unknown" ? null : html`${describe(each, status.watcher === "demo")}${remedies(each)}`,
           end: tag(t(`status.state.${each.state}`), COLOURS[each.state]),

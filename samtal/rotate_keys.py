@@ -20,9 +20,9 @@ def command() -> None:
     """Encrypt personal data, ballots and webhook secrets with the first key of SAMTAL_DATA_KEY.
 
     \b
-    1. Set SAMTAL_DATA_KEY=new,old and restart membership, campaign and access.
+    1. Set SAMTAL_DATA_KEY=new,old (Compose: in secrets/samtal.env) and restart everything.
     2. Run this command with the same keys. The services keep running.
-    3. Remove the old key.
+    3. Remove the old key, when no backup needs it.
 
     If the command is interrupted, run it again.
     """

@@ -29,8 +29,8 @@ from tests.support import process
 from tests.support.process import PROJECT, Running, eventually
 
 NODES = 3
-# Make the cluster drop an unresponsive node within seconds, as docs/operating/configure.md
-# recommends.
+# Make the cluster drop an unresponsive node within seconds, as the cluster of tests/containers
+# does.
 CLUSTER = """\
 net_ticktime = 3
 cluster_partition_handling = pause_minority

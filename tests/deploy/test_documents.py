@@ -12,7 +12,6 @@ from uuid import UUID
 
 import click
 import pytest
-import yaml
 
 from samtal.main import cli
 from tests.support.process import PROJECT
@@ -93,15 +92,6 @@ def test_sentence_length_check_ignores_tables_code_and_links(problems: str) -> N
     assert "no_prose.md" not in problems
 
 
-def test_upgrade_guide_covers_every_samtal_container() -> None:
-    listing = (PROJECT / "docs/operating/upgrade.md").read_text("utf-8").split("```")[1]
-    compose = yaml.safe_load((PROJECT / "docker-compose.yml").read_text("utf-8"))
-    services = compose["services"].items()
-    ours = {name for name, each in services if each["image"].startswith("samtal:")}
-    # The `ready` container only prints the address.
-    assert {name for name in ours if name not in listing} == {"ready"}
-
-
 def test_documentation_site_builds_without_warnings(tmp_path: Path) -> None:
     # Build like `make docs`, but without --quiet, which would hide warnings.
     command = [sys.executable, "-m", "mkdocs", "build", "--site-dir", str(tmp_path)]
@@ -117,9 +107,7 @@ def test_documentation_site_builds_without_warnings(tmp_path: Path) -> None:
 
 
 # Matches a `samtal` command in a code block or inline, up to any pipe, redirect or comment.
-COMMAND = re.compile(
-    r"(?:^|[`(] ?|\| |(?:migrate|exec \w+) )samtal ([a-z-]+ ?[^#|>`\n\\]*)", re.MULTILINE
-)
+COMMAND = re.compile(r"(?:^|[`(] ?|\| |scripts/)samtal ([a-z-]+ ?[^#|>`\n\\]*)", re.MULTILINE)
 PLACEHOLDERS = {"ID": str(UUID(int=0)), "S": "metrics", "T": "campaign.conversation_logged.v1"}
 
 

@@ -1,4 +1,4 @@
-"""Tests the rolling upgrade in docs/operating/upgrade.md against a fake next release."""
+"""Tests a rolling upgrade, as Kubernetes does it, against a fake next release."""
 
 import shutil
 import subprocess

@@ -121,7 +121,7 @@ def commands() -> list[str]:
 def parse(line: str) -> None:
     """Parse a command line, raising UsageError for an unknown command or option."""
     plain = re.sub(r"[\[\]…]", "", line)
-    words = [PLACEHOLDERS.get(word, word) for word in shlex.split(plain)]
+    words = [PLACEHOLDERS.get(word, word) for word in shlex.split(plain) if word != "--help"]
     command, context = cli, click.Context(cli)
     while isinstance(command, click.Group) and words:
         name, match, words = command.resolve_command(context, words)

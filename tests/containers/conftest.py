@@ -9,6 +9,11 @@ from tests.containers.stack import Caller, Stack, engine_answers
 collect_ignore_glob = [] if engine_answers() else ["test_*.py"]
 
 
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    """The story turns on TLS, which the other tests of the shared stack do not speak."""
+    items.sort(key=lambda item: item.path.match("containers/test_story.py"))
+
+
 @pytest.fixture(scope="session")
 def stack(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
     """One start of docker-compose.yml.

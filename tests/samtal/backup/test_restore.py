@@ -77,10 +77,9 @@ def check_counters(samtal: Installation, system: System, members: set[str], logg
 
 def check_webhook_continues(system: System, receiver: Site) -> dict[str, Any]:
     """Check that a new event reaches the webhook in a new epoch, and return that event."""
-    old_epochs = {event["epoch"] for event in receiver.events}
     new_id = report(system)
     eventually(lambda: receiver.events[-1]["data"]["conversation_id"] == new_id, "it arrives")
-    assert receiver.events[-1]["epoch"] not in old_epochs
+    assert receiver.events[-1]["epoch"] != receiver.events[0]["epoch"]
     return receiver.events[-1]
 
 

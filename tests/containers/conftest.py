@@ -10,7 +10,9 @@ collect_ignore_glob = [] if engine_answers() else ["test_*.py"]
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """The story turns on TLS, which the other tests of the shared stack do not speak."""
+    # The guide removes its own stack before the shared one starts under the same project name.
+    items.sort(key=lambda item: not item.path.match("containers/test_guide.py"))
+    # The story turns on TLS, which the other tests of the shared stack do not speak.
     items.sort(key=lambda item: item.path.match("containers/test_story.py"))
 
 

@@ -1,0 +1,64 @@
+"""Follows docs/operating from a fresh clone, and types each block of commands as it is written."""
+
+import re
+from collections.abc import Iterator
+
+import pytest
+import requests
+
+from tests.containers.stack import Stack
+from tests.containers.test_story import OPERATOR, SENDER, Machine, machine
+from tests.servers.smtp import PASSWORD, USER
+from tests.support.operating_guide import FOLDER, shell_blocks
+from tests.support.process import eventually
+
+__all__ = ["machine"]
+
+pytestmark = pytest.mark.timeout(1800)
+
+BLOCKS = shell_blocks()
+CHAIR = ("Petra Partsson", "petra@example.org")
+
+
+@pytest.fixture(scope="module")
+def stack(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
+    """A clone that has never run, with a branch to pull from and the guide's example of a file."""
+    with Stack.cloned(tmp_path_factory.mktemp("guide")) as stack:
+        stack.run("git", "init")
+        author = ("-c", "user.name=Operator", "-c", f"user.email={OPERATOR}")
+        stack.run("git", *author, "commit", "--allow-empty", "--message", "Release")
+        stack.run("git", "branch", "releases")
+        stack.run("git", "branch", "--set-upstream-to", "releases")
+        [register] = re.findall(r"```csv\n([^`]*)", (FOLDER / "import.md").read_text("utf-8"))
+        (stack.folder / "register.csv").write_text(register, "utf-8")
+        yield stack
+
+
+def type_block(machine: Machine, block: str) -> str:
+    """Run the commands with what the guide leaves to the operator, and return their output."""
+    before = ["set -eo pipefail", f"cd {machine.stack.folder}"]
+    answers: tuple[str, ...] = ()
+    if "scripts/install" in block:
+        relay = (f"{machine.relay.host}:{machine.relay.port}", USER, PASSWORD, SENDER, OPERATOR)
+        answers = (machine.site, "", *relay, *CHAIR, "Stockholm")
+    if "samtal setup" in block:
+        answers = (*CHAIR, "yes")
+    if "samtal doctor" in block:
+        eventually(lambda: machine.health() == 200, "the watcher has reported", 300)
+    if "$ID" in block:
+        address, root = f"{machine.site}/metrics/goals", str(machine.authority.root)
+        request_id = requests.get(address, verify=root, timeout=60).headers["X-Request-Id"]
+        # The command fetches the logs itself only if its input is a terminal.
+        before += [f"ID={request_id}", "exec </dev/ptmx"]
+    result = machine.type("\n".join([*before, block]), *answers)
+    assert result.returncode == 0, result.stdout
+    return result.stdout
+
+
+@pytest.mark.parametrize("name", BLOCKS)
+def test_block_succeeds_as_written(machine: Machine, name: str) -> None:
+    type_block(machine, BLOCKS[name])
+
+
+def test_register_survives_rotation_upgrade_and_restore(machine: Machine) -> None:
+    assert "1 unchanged" in type_block(machine, BLOCKS["import-1"])

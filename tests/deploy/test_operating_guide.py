@@ -1,0 +1,34 @@
+"""The operating guide stays short, and tests/containers/test_guide.py runs its commands."""
+
+import re
+
+from tests.support.operating_guide import BLOCK, FOLDER, shell_blocks
+
+GUIDE = "\n".join(path.read_text("utf-8") for path in sorted(FOLDER.glob("*.md")))
+COMMAND = r"(?:samtal|docker|git|scripts/\w+)\b"
+RUN_ELSEWHERE = {
+    "docker compose down --volumes",  # tests/containers/test_restarts.py
+    "samtal begin-epoch",  # tests/deploy/test_restore.py
+    "samtal mailbox",  # tests/samtal/test_mailbox.py
+}
+
+
+def test_every_block_of_commands_is_run() -> None:
+    untested = [
+        (language, block)
+        for language, block in BLOCK.findall(GUIDE)
+        if block not in shell_blocks().values() and "kubectl" not in block
+    ]
+    assert {language for language, _ in untested} <= {"text", "csv"}
+    assert [block for _, block in untested if re.search(rf"(?m)^ *{COMMAND} ", block)] == []
+
+
+def test_every_command_in_a_sentence_is_run() -> None:
+    lines = [line for block in shell_blocks().values() for line in block.splitlines()]
+    commands = set(re.findall(rf"`({COMMAND}(?: [^`]*)?)`", BLOCK.sub("", GUIDE)))
+    untested = {each for each in commands if not any(line.startswith(each) for line in lines)}
+    assert untested == RUN_ELSEWHERE
+
+
+def test_guide_has_at_most_6500_words() -> None:
+    assert len(GUIDE.split()) <= 6500

@@ -180,12 +180,14 @@ EXAMPLES = {
         replay="harmless",
     ),
     "access POST /connections/{name}/webhook": Example(
-        _webhook, path={"name": lambda given: given.access.party_connection()}, replay="differs"
+        lambda given: {**_webhook(given), "from_start": False},
+        path={"name": lambda given: given.access.party_connection()},
+        replay="differs",
     ),
     "access PUT /connections/{name}/webhook": Example(_webhook, path=_WEBHOOK, replay="harmless"),
     "access DELETE /connections/{name}/webhook": Example(path=_WEBHOOK, replay="differs"),
     "access POST /connections/{name}/webhook/replay": Example(
-        empty, path=_WEBHOOK, replay="harmless"
+        lambda _: {"source": "training", "after": 0}, path=_WEBHOOK, replay="harmless"
     ),
     "access POST /connections/{name}/webhook/secret": Example(
         lambda _: {"overlap_seconds": 60}, path=_WEBHOOK, replay="differs"

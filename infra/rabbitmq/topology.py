@@ -10,12 +10,12 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 from infra.events.event import type_of
+from infra.security.system_names import NAME
 
 RPC_EXCHANGE = "nameko-rpc"
 """Carries the calls between Samtal's services. No other system has any permission on it."""
 
-SUBSCRIBER_NAME = "[a-z][a-z0-9_]{0,62}"
-SUBSCRIBER_RPC_EXCHANGE = rf"{SUBSCRIBER_NAME}\.rpc"
+SUBSCRIBER_RPC_EXCHANGE = rf"{NAME.pattern}\.rpc"
 
 INTERNAL_PREFIX = "internal_"
 """How the names of RPC methods begin that the broker lets only Samtal's own services call."""

@@ -6,7 +6,6 @@ declarations need no permission. Topic permissions further restrict the routing 
 """
 
 import os
-import re
 from base64 import b64encode
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass
@@ -17,13 +16,13 @@ from infra.config import SERVICES
 from infra.rabbitmq.topology import (
     INTERNAL_PREFIX,
     RPC_EXCHANGE,
-    SUBSCRIBER_NAME,
     SUBSCRIBER_RPC_EXCHANGE,
     dead_letter_queue_of,
     exchange_of,
     queue_of,
     rpc_exchange_of,
 )
+from infra.security.system_names import NAME, RESERVED_NAMES, STANDALONE
 
 REPLY_KEY = "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 """The pattern of the routing keys of nameko's RPC replies, which are UUIDs."""
@@ -36,23 +35,6 @@ CALLING_SERVICES = {
 """The services that may call others, each with the pattern of the methods. The rest work alone."""
 
 SALT_BYTES = 4
-
-NAME = re.compile(SUBSCRIBER_NAME)
-STANDALONE = "standalone_rpc_proxy"
-"""The name that nameko's `ClusterRpcProxy` gives itself."""
-
-RESERVED_NAMES = {
-    *SERVICES,
-    "rpc",
-    "amq",
-    "samtal",
-    "guest",
-    "evt",
-    "nameko",
-    "anonymous",
-    STANDALONE,
-}
-"""Names whose patterns would match the queues or exchanges of others."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -22,13 +22,13 @@ def open_snapshots(databases: Sequence[Database]) -> Iterator[dict[str, Connecti
     """Yield a connection per database. Writes pause only until all the snapshots have begun."""
     with ExitStack() as stack:
         readers = {each.service: stack.enter_context(each.engine.connect()) for each in databases}
-        with _lock_all(databases):
+        with _lock_all(list(databases)):
             for reader in readers.values():
                 _begin_snapshot(reader)
         yield readers
 
 
-def _lock_all(databases: Sequence[Database]) -> ExitStack:
+def _lock_all(databases: list[Database]) -> ExitStack:
     """Lock all the databases. If one is busy, release the others and begin with that one."""
     deadline = time.monotonic() + TIMEOUT_SECONDS
     while time.monotonic() < deadline:

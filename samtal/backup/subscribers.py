@@ -3,7 +3,8 @@
 from typing import Any
 
 from infra.config import SERVICES
-from infra.rabbitmq import topology, users
+from infra.rabbitmq import topology
+from infra.security.system_names import RESERVED_NAMES
 from samtal.management_api import ManagementApi
 
 Definitions = dict[str, list[dict[str, Any]]]
@@ -22,7 +23,7 @@ def export(management: ManagementApi) -> Definitions:
         kind: [each for each in everything.get(kind, []) if each["vhost"] == management.vhost]
         for kind in IN_VHOST
     }
-    names = {each["user"] for each in own["permissions"]} - users.RESERVED_NAMES
+    names = {each["user"] for each in own["permissions"]} - RESERVED_NAMES
     own["users"] = [
         user
         for user in everything["users"]

@@ -2,6 +2,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
+from infra.formats import json
 from infra.http import Created, Raw, route
 from infra.organisation.tree import KINDS, Tree, check_open_unit
 from infra.service import Service
@@ -56,7 +57,8 @@ class ConnectionEntrypoints(Service):
     ) -> Raw:
         """Sign a token for a connection's client id and secret."""
         check_can_sign(self.settings.secrets)
-        return oauth.grant_token(session, self.tokens, headers.authorization, parameters)
+        reply = oauth.grant_token(session, self.tokens, headers.authorization, parameters)
+        return Raw(json.dumps(reply.body), "application/json", reply.status, headers=reply.headers)
 
 
 def _describe(tree: Tree, connection: Connection) -> ConnectionResponse:

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from contextlib import suppress
+from dataclasses import dataclass, field
 
 import structlog
 from sqlalchemy import update
@@ -9,11 +10,9 @@ from sqlalchemy.orm import Session
 from werkzeug.datastructures import Authorization
 
 from infra import clock
-from infra.formats import json
-from infra.http import Raw
-from infra.rabbitmq.users import NAME
 from infra.security.auth import Tokens
 from infra.security.scopes import PUBLIC_ONLY
+from infra.security.system_names import NAME
 from infra.security.url_keys import digest
 from services.access.connections.models import Connection
 
@@ -23,7 +22,16 @@ CONNECTION_TOKEN_SECONDS = 60
 """No service is told of a revocation. The last token expires, also while the broker is down."""
 
 
-def grant_token(session: Session, tokens: Tokens, header: str, form: Mapping[str, str]) -> Raw:
+@dataclass(frozen=True)
+class TokenReply:
+    body: Mapping[str, str | int]
+    status: int = 200
+    headers: dict[str, str] = field(default_factory=dict)
+
+
+def grant_token(
+    session: Session, tokens: Tokens, header: str, form: Mapping[str, str]
+) -> TokenReply:
     """Return a token, or an error in the form that OAuth 2 clients expect."""
     if form.get("grant_type") != "client_credentials":
         error = "unsupported_grant_type" if "grant_type" in form else "invalid_request"
@@ -37,8 +45,9 @@ def grant_token(session: Session, tokens: Tokens, header: str, form: Mapping[str
         return _refuse("invalid_scope", f"Leave out scope, or choose from: {connection.scopes}")
     seconds = CONNECTION_TOKEN_SECONDS
     token = tokens.sign(connection.name, f"{scopes} {PUBLIC_ONLY}", connection.unit, seconds)
-    body = {"access_token": token, "token_type": "Bearer", "expires_in": seconds, "scope": scopes}
-    return Raw(json.dumps(body), "application/json")
+    return TokenReply(
+        {"access_token": token, "token_type": "Bearer", "expires_in": seconds, "scope": scopes}
+    )
 
 
 def _read_credentials(header: str, form: Mapping[str, str]) -> tuple[str, str]:
@@ -59,7 +68,6 @@ def _use_connection(session: Session, name: str, secret: str) -> Connection | No
     return connection
 
 
-def _refuse(error: str, description: str, status: int = 400) -> Raw:
-    body = json.dumps({"error": error, "error_description": description})
+def _refuse(error: str, description: str, status: int = 400) -> TokenReply:
     headers = {"WWW-Authenticate": 'Basic realm="samtal"'} if status == 401 else {}
-    return Raw(body, "application/json", status, headers=headers)
+    return TokenReply({"error": error, "error_description": description}, status, headers)

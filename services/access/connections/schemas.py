@@ -4,8 +4,8 @@ from typing import Annotated
 
 from marshmallow.validate import Length, NoneOf, Regexp
 
-from infra.rabbitmq.users import NAME, RESERVED_NAMES
 from infra.security.scopes import CONNECTION_SCOPES
+from infra.security.system_names import NAME, RESERVED_NAMES
 from infra.validation.fields import Text, UnitCode, Word
 
 IS_NAME = Regexp(

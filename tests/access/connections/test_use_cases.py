@@ -39,8 +39,7 @@ FORM = {"grant_type": "client_credentials", "client_id": "fees", "client_secret"
 
 def ask(session: Session, header: str = "", **changes: str) -> dict[str, Any]:
     response = grant_token(session, TOKENS, header, FORM | changes)
-    assert isinstance(response.body, bytes)
-    return {"status": response.status, **json.loads(response.body)}
+    return {"status": response.status, **response.body}
 
 
 def caller_of(response: dict[str, Any]) -> Caller:

@@ -1,0 +1,23 @@
+"""The names that other systems may have, as connections and as users of the broker."""
+
+import re
+
+from infra.config import SERVICES
+
+NAME = re.compile("[a-z][a-z0-9_]{0,62}")
+
+STANDALONE = "standalone_rpc_proxy"
+"""The name that nameko's `ClusterRpcProxy` gives itself."""
+
+RESERVED_NAMES = {
+    *SERVICES,
+    "rpc",
+    "amq",
+    "samtal",
+    "guest",
+    "evt",
+    "nameko",
+    "anonymous",
+    STANDALONE,
+}
+"""Names whose patterns would match the queues or exchanges of others."""

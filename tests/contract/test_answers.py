@@ -63,6 +63,8 @@ def without_progress(response: Answer) -> dict[str, Any]:
 
 def ask(given: Given, op: Operation) -> Answer:
     """Send a valid request with the least privileged token that should be accepted."""
+    if str(op) == "access GET /health":
+        given.access.report_all_well()
     body = None if op.body is None else given.body(op)
     unit = "SE" if is_party_wide(op) else "skane"
     scopes = f"{op.scope} {example_of(op).extra_scope}"

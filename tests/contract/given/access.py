@@ -70,6 +70,11 @@ class AccessFactory(Factory):
     def receiver(self) -> str:
         return self.party_connection()
 
+    def report_all_well(self) -> None:
+        """Report as `samtal watch` does. Without a recent report, the installation is not well."""
+        response = self.api.system.call("PUT", "access", "/status", {"parts": []})
+        assert response.ok, response.text
+
     def webhook(self) -> str:
         """Return the name of a connection with a webhook. It is shared, since each one polls."""
         path = f"/connections/{self.receiver}/webhook"

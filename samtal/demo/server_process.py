@@ -16,7 +16,7 @@ import click
 from infra.config import SERVICES, Config
 from samtal.client import Client, Refused, Unreachable
 
-START_TIMEOUT_SECONDS = 60.0
+START_TIMEOUT_SECONDS = 600.0
 STOP_TIMEOUT_SECONDS = 30.0
 POLL_SECONDS = 0.1
 SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
@@ -72,7 +72,7 @@ def wait_until_ready(process: Process, client: Client, log: Path) -> None:
                 f"The services did not start. {log} ends with:\n{last_lines}"
             )
         if time.monotonic() > deadline:
-            raise click.ClickException(f"The services were not ready within a minute. See {log}.")
+            raise click.ClickException(f"The services were not ready in time. See {log}.")
         time.sleep(POLL_SECONDS)
 
 

@@ -2,12 +2,16 @@
 
 import socket
 from collections.abc import Collection
+from contextlib import suppress
 from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network, ip_address
 from urllib.parse import SplitResult, urlsplit
+
+import eventlet
 
 Network = IPv4Network | IPv6Network
 GLOBAL_UNICAST = IPv6Network("2000::/3")
 SETTING = "SAMTAL_WEBHOOK_NETWORKS"
+LOOKUP_TIMEOUT_SECONDS = 8.0
 
 
 class UrlRefused(Exception):
@@ -46,11 +50,12 @@ def resolve(parts: SplitResult, allowed: Collection[Network]) -> str:
     The caller must connect to the returned address, not the host name. This prevents DNS rebinding.
     """
     host = str(parts.hostname)
-    try:
+    addresses: list[str] = []
+    with suppress(OSError, UnicodeError), eventlet.Timeout(LOOKUP_TIMEOUT_SECONDS, False):
         results = socket.getaddrinfo(host, None, type=socket.SOCK_STREAM)
-    except (OSError, UnicodeError) as error:
-        raise HostNotFound(f"the host {host} was not found") from error
-    addresses = [str(each[4][0]) for each in results]
+        addresses = [str(each[4][0]) for each in results]
+    if not addresses:
+        raise HostNotFound(f"the host {host} was not found")
     for address in (ip_address(each.partition("%")[0]) for each in addresses):
         if any(address in network for network in allowed):
             continue

@@ -14,6 +14,7 @@ from unittest.mock import Mock, patch
 from urllib.parse import urlsplit
 from uuid import UUID
 
+import eventlet
 import pytest
 import time_machine
 import urllib3
@@ -32,7 +33,7 @@ from infra.events.feed_table import Entry, Page
 from infra.security.encryption import Cipher
 from services.access.connections.models import Connection
 from services.access.webhooks import deliverer as module
-from services.access.webhooks import sender, use_cases
+from services.access.webhooks import sender, url_policy, use_cases
 from services.access.webhooks.deliverer import LEASE, RETRY_DELAYS_SECONDS, Deliverer, Key
 from services.access.webhooks.models import FeedPosition, Webhook
 from services.access.webhooks.schemas import ReplayRequest
@@ -331,6 +332,14 @@ def test_host_resolving_to_private_address_is_refused(
     answers = [(2, 1, 6, "", ("93.184.215.14", 443)), (2, 1, 6, "", (address, 443))]
     monkeypatch.setattr(socket, "getaddrinfo", lambda *_, **__: answers)
     with pytest.raises(UrlRefused, match=r"private network.*SAMTAL_WEBHOOK_NETWORKS"):
+        resolve(HOOKS, [])
+
+
+def test_hanging_lookup_counts_as_an_unknown_host(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(url_policy, "LOOKUP_TIMEOUT_SECONDS", 0.01)
+    answers = [(2, 1, 6, "", ("93.184.215.14", 443))]
+    monkeypatch.setattr(socket, "getaddrinfo", lambda *_, **__: eventlet.sleep(30) or answers)
+    with pytest.raises(url_policy.HostNotFound):
         resolve(HOOKS, [])
 
 

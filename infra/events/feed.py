@@ -109,13 +109,13 @@ def render(page: Page) -> bytes:
     return b'{"items":[' + items + b"]," + orjson.dumps(others)[1:]
 
 
-def lines(database: Database, after: int) -> tuple[bytes, int | None]:
-    """Return the next batch of events as JSON lines, and the position to resume after.
+def lines(database: Database, after: int, end: int) -> tuple[bytes, tuple[int, int] | None]:
+    """Return a batch of events as JSON lines, and the next `after` and `end`, or None at the end.
 
-    The position is None at the end of the feed.
+    The first batch fixes the end, so that a slow reader gets no new events after a revocation.
     """
     with database.read_only() as session:
-        entries = feed_table.read(session, after, STREAM_BATCH_SIZE, counting=False).entries
-    has_more = len(entries) == STREAM_BATCH_SIZE
-    position = entries[-1].position if has_more else None
-    return b"".join(entry.body + b"\n" for entry in entries), position
+        page = feed_table.read(session, after, min(STREAM_BATCH_SIZE, end - after), counting=False)
+    end = min(end, page.head)
+    rest = (page.next, end) if page.next < end else None
+    return b"".join(entry.body + b"\n" for entry in page.entries), rest

@@ -189,9 +189,9 @@ class Service(DeadLetters, UnitAccess):
     @route("GET", "/events.jsonl", "events:read", public=True)
     def export_event_lines(self, query: FeedQuery) -> Raw:
         """Stream all events after a position as JSON Lines."""
-        start = self._start_position(query)
+        start = self._start_position(query), feed.END_OF_FEED
         return Raw.streamed(
-            lambda last: feed.lines(self.database, last or start), "application/x-ndjson"
+            lambda rest: feed.lines(self.database, *(rest or start)), "application/x-ndjson"
         )
 
     def _start_position(self, query: FeedQuery) -> int:

@@ -1,7 +1,9 @@
 """Tests that feed pages do not overlap."""
 
+import pytest
+
 from infra.database import Database
-from infra.events import feed_table
+from infra.events import feed, feed_table
 from tests.infra.samples import published
 
 
@@ -14,3 +16,16 @@ def test_feed_pages_continue_without_gaps_or_overlap(database: Database) -> None
             pages.append([entry.position for entry in page.entries])
             after = page.next
     assert (pages, after) == ([[1, 2], [3, 4], [5]], 5)
+
+
+def test_stream_leaves_out_events_published_after_its_start(
+    database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(feed, "STREAM_BATCH_SIZE", 2)
+    published(database, 1, 2, 3)
+    first, rest = feed.lines(database, 0, feed.END_OF_FEED)
+    assert rest is not None
+    published(database, 4, 5, 6)
+    second, rest = feed.lines(database, *rest)
+    assert (first.count(b"\n"), second.count(b"\n"), rest) == (2, 1, None)
+    assert feed.lines(database, 9, feed.END_OF_FEED) == (b"", None)

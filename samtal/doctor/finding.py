@@ -15,7 +15,7 @@ CHORES = NIGHTLY_BACKUP, RENEWAL, OPERATOR_MAIL = "nightly backup", "renewal", "
 """The findings about the watcher's own work."""
 
 CAUSES = {
-    "publishing": {"broker disk", "broker memory"},
+    "publishing": {"broker disk", "broker memory", "broker queues"},
     "waiting": {"server"},
     OPERATOR_MAIL: {"server"},
     "backup": {NIGHTLY_BACKUP},

@@ -10,6 +10,7 @@ from infra.rabbitmq.topology import dead_letter_queue_of, exchange_of, queue_of
 from samtal import rabbitmq_subscribers
 from samtal.amqp import connect
 from samtal.catalogue import facts
+from samtal.client import Client
 from samtal.doctor.finding import Finding, check
 from samtal.doctor.machine import GB
 from samtal.management_api import ManagementApi
@@ -32,7 +33,41 @@ def findings(settings: Config) -> Iterator[Finding]:
         yield check("broker nodes", _check_cluster, management, hosts)
     yield check("broker disk", _check_disks, management)
     yield check("broker memory", _check_memory, management)
+    yield check("broker queues", check_overflow, management)
+    yield check("broker users", check_users, management, Client(settings, ["access:settings"]))
     yield from _subscriber_findings(settings, management)
+
+
+def check_overflow(management: ManagementApi) -> str:
+    """Find queues that refuse events when they are full. No policy can override that."""
+    ours = set(map(queue_of, SERVICES))
+    for queue in management.get("queues", management.vhost) or []:
+        name, overflow = queue["name"], queue.get("arguments", {}).get("x-overflow", "drop-head")
+        if overflow != "drop-head" and name not in ours and _bindings(management, name):
+            raise click.ClickException(
+                f"the queue {name!r} has x-overflow, and stops all events when it is full. Have "
+                "its system delete it, or use rabbitmqctl delete_queue"
+            )
+    return "none refuses events"
+
+
+def check_users(management: ManagementApi, client: Client) -> str:
+    """Find subscribers whose connection was revoked, which does not reach the broker."""
+    if not (subscribers := rabbitmq_subscribers.load_limits(management)):
+        return "no subscribers"
+    try:
+        connections = client.get_once("access", "/connections")["items"]
+    except click.ClickException:
+        return "not checked: access does not answer"
+    # A chair can use a revoked name again, but cannot grant this scope.
+    readers = {each["name"] for each in connections if "events:read" in each["scopes"]}
+    if revoked := sorted(subscribers.keys() - readers):
+        commands = "; ".join(f"samtal subscriber remove {name}" for name in revoked)
+        raise click.ClickException(
+            "a system that was revoked, or lost events:read, still gets all events. To keep it, "
+            f"add it again. Otherwise run: {commands}"
+        )
+    return "each has a connection"
 
 
 def _subscriber_findings(settings: Config, management: ManagementApi) -> Iterator[Finding]:

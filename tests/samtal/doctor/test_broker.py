@@ -233,6 +233,14 @@ def test_half_full_subscriber_queue_is_reported(site: Site, channel: BlockingCha
     rabbitmq_subscribers.remove(management, "sleeper")
 
 
+def test_queue_that_refuses_events_is_reported(site: Site, channel: BlockingChannel) -> None:
+    channel.queue_declare("stubborn", durable=True, arguments={"x-overflow": "reject-publish"})
+    channel.queue_bind("stubborn", "campaign.events", "area_assigned")
+    assert "'stubborn' has x-overflow" in site.says("broker queues", ok=False)
+    channel.queue_delete("stubborn")
+    site.says("broker queues", ok=True)
+
+
 def test_exchange_check_is_skipped_without_permission(site: Site) -> None:
     uri = site.user("onlooker")
     nothing = dict.fromkeys(("configure", "write", "read"), "^$")

@@ -168,11 +168,14 @@ function replaceSecret({ name }) {
 }
 
 /** @param {Connection} connection */
-function revoke({ name }) {
+function revoke({ name, scopes }) {
   const action = t("connections.revoke");
-  return askAndAct({ title: `${action}: ${name}`, consequence: t("connections.revoke_about"), action }, async () => {
+  // Every user of the broker has this scope, and only the operator can remove such a user.
+  const broker = scopes.includes("events:read") ? ` ${t("connections.broker_user", { name })}` : "";
+  const consequence = t("connections.revoke_about") + broker;
+  return askAndAct({ title: `${action}: ${name}`, consequence, action }, async () => {
     await remove("/access/connections/{name}", { path: { name } });
-    return { done: t("connections.revoked", { name }) };
+    return { done: t("connections.revoked", { name }) + broker };
   });
 }
 

@@ -2762,8 +2762,9 @@ export default {
   "connections.choose_unit": "Choose a unit",
   "connections.last_used": "Last used",
   "connections.never_used": "Not yet",
-  "connections.operators":
-    "Only the operator can change this system. If it also has a user on the broker, ask the operator to remove that when you revoke it.",
+  "connections.operators": "Only the operator can change this system.",
+  "connections.broker_user":
+    "If it has a user on the broker, it gets all events until the operator runs: samtal subscriber remove {name}",
   "connections.credentials": "Credentials for {name}",
   "connections.credentials_about":
     "Enter these in the other system, or give them to the person who runs it. The secret is shown only now. Treat it as a password.",

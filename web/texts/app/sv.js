@@ -2743,8 +2743,9 @@ export default {
   "connections.choose_unit": "Välj enhet",
   "connections.last_used": "Senast använt",
   "connections.never_used": "Inte än",
-  "connections.operators":
-    "Bara den som driftar Samtal kan ändra det här systemet. Om det också har en användare i meddelandekön måste driften ta bort den när du återkallar åtkomsten.",
+  "connections.operators": "Bara den som driftar Samtal kan ändra det här systemet.",
+  "connections.broker_user":
+    "Om det har en användare i meddelandekön får det alla händelser tills driften kör: samtal subscriber remove {name}",
   "connections.credentials": "Inloggningsuppgifter för {name}",
   "connections.credentials_about":
     "Ange dem i det andra systemet, eller lämna dem till den som sköter det. Hemligheten visas bara nu. Hantera den som ett lösenord.",

@@ -13,10 +13,20 @@ import click
 
 from infra.events.event import Fact
 from infra.rabbitmq import topology, users
+from infra.security.system_names import STANDALONE
 from samtal.amqp import queue_counts
 from samtal.management_api import ManagementApi
 
 POLICY_PREFIX = "subscriber-"
+
+STANDALONE_POLICY = {
+    "name": "standalone-replies",
+    "pattern": rf"^rpc\.reply-{STANDALONE}-",
+    "apply-to": "queues",
+    "priority": 0,
+    "definition": {"max-length": 10_000, "overflow": "drop-head", "expires": 300_000},
+}
+"""Any user can declare these queues, and no removal can tell whose they are. So they expire."""
 
 
 @dataclass(frozen=True)
@@ -73,7 +83,8 @@ def save(
             "priority": 0,
             # Rejecting new events would block the producer. Dropped ones remain in the feed.
             "definition": {"max-length": max_events, "overflow": "drop-head"},
-        }
+        },
+        {**STANDALONE_POLICY, "vhost": vhost},
     ]
     if events:
         queue = {"name": name, "vhost": vhost, "durable": True, "auto_delete": False}

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 from pathlib import Path
+from uuid import uuid4
 
 import pika
 import pytest
@@ -123,6 +124,15 @@ def test_limit_also_applies_to_queues_that_subscriber_declares(operator: Operato
         operator.publish("area_released", 4)
         assert re.search("kompass.*2 of 2", operator.says("list").stdout)
     assert receive(settings["AMQP_URI"], queue, 2) == [b"2", b"3"]
+
+
+def test_reply_queue_that_has_no_owner_is_limited(operator: Operator, broker: RabbitServer) -> None:
+    queue = f"rpc.reply-standalone_rpc_proxy-{uuid4()}"
+    with connect(operator.add("drift")) as connection:
+        connection.channel().queue_declare(queue, durable=True, auto_delete=False)
+    policies = requests.get(f"{broker.api}/api/policies/{VHOST}", timeout=90).json()
+    (policy,) = (each for each in policies if re.search(each["pattern"], queue))
+    assert {"max-length", "expires"} <= policy["definition"].keys()
 
 
 def test_full_queue_drops_oldest_events(

@@ -61,7 +61,7 @@ def resolve(parts: SplitResult, allowed: Collection[Network]) -> str:
             continue
         if not _is_public(address):
             raise UrlRefused(
-                f"{host} is in a private network: to allow it, add {address} to {SETTING}"
+                f"{host} is in a private network: to allow it, add that network to {SETTING}"
             )
         if parts.scheme != "https":
             raise UrlRefused(

@@ -26,7 +26,7 @@ pytestmark = pytest.mark.long
 EVENTS = ("--events", "campaign.conversation_logged")
 REFUSED = {
     "ftp://hooks.example/": "must begin with https://",
-    "https://10.1.2.3/": "private network: to allow it, add that network to SAMTAL_WEBHOOK_NETWORKS",
+    "https://10.1.2.3/": "to allow it, add that network to SAMTAL_WEBHOOK_NETWORKS",
     "http://93.184.215.14/": "is a public host",
 }
 

@@ -154,7 +154,10 @@ def test_python_client_counts_join_conversation_and_course(clients: Clients, uni
     membership, campaign, training = map(clients.models, ("membership", "campaign", "training"))
     today = clock.today()
     person = membership.MemberRequest(
-        name="Åsa Öberg", unit=unit, joined_on=today, source=membership.MemberRequestSource.DIGITAL
+        name="Åsa Öberg",
+        unit=unit,
+        joined_on=today.isoformat(),
+        source=membership.MemberRequestSource.DIGITAL,
     )
     member = clients.call("membership.members.join", body=person)
     door = campaign.ConversationRequestArena.DOOR

@@ -1,408 +1,487 @@
-/** Every screen: its address, who may open it, and its place in the menu. The menu has this order. */
+/** Every screen: its address, who may open it, and its place in the menu. */
 
 import { addresses, programme } from "./texts/programme.js";
 
-/** @import { Route } from "./types.js" */
+/** @import { Place, Route } from "./types.js" */
+
+/** @type {Place} */
+const OVERVIEW = {
+  title: "overview.title",
+  icon: "house",
+  rank: 1,
+  routes: [
+    {
+      path: "/",
+      title: "overview.title",
+      scope: "metrics:read",
+      tab: "overview.title",
+      screen: () => import("./screens/overview/page.js"),
+    },
+  ],
+};
+
+/** @type {Place} */
+const GOALS = {
+  title: "goals.title",
+  icon: "target",
+  rank: 9,
+  guide: "leadership",
+  keeps: ["year"],
+  routes: [
+    {
+      path: "/goals",
+      title: "goals.title",
+      scope: "metrics:read",
+      tab: "tab.goals",
+      screen: () => import("./screens/goals/page.js"),
+    },
+    {
+      path: "/goals/targets",
+      title: "targets.title",
+      scope: "metrics:read",
+      tab: "tab.targets",
+      screen: () => import("./screens/goals/targets/page.js"),
+    },
+    {
+      path: "/report",
+      title: "report.title",
+      scope: "metrics:targets",
+      tab: "report.title",
+      screen: () => import("./screens/goals/report/page.js"),
+    },
+    {
+      path: "/report/{id}",
+      title: "report.title",
+      scope: "metrics:read",
+      screen: () => import("./screens/goals/report/frozen.js"),
+    },
+  ],
+};
+
+/** @type {Place} */
+const CALLS = {
+  title: "calls.title",
+  icon: "phone",
+  rank: 2,
+  guide: "welcome",
+  routes: [
+    {
+      path: "/calls",
+      title: "calls.title",
+      scope: "membership:welcome",
+      tab: "tab.calls",
+      count: async (unit) => (await import("./screens/calls/counts.js")).count(unit),
+      screen: () => import("./screens/calls/page.js"),
+    },
+    {
+      path: "/applications",
+      title: "applications.title",
+      scope: "membership:write",
+      tab: "applications.title",
+      count: async (unit) => (await import("./screens/calls/applications/count.js")).count(unit),
+      screen: () => import("./screens/calls/applications/page.js"),
+    },
+    {
+      path: "/fees",
+      title: "fees.title",
+      scope: "membership:fees",
+      tab: "fees.title",
+      count: async (unit) => (await import("./screens/members/fee_count.js")).count(unit),
+      screen: () => import("./screens/members/fees.js"),
+    },
+  ],
+};
+
+/** @type {Place} */
+const MEMBERS = {
+  title: "members.title",
+  icon: "users",
+  rank: 3,
+  guide: "register",
+  routes: [
+    {
+      path: "/members",
+      title: "members.title",
+      scope: "membership:names",
+      tab: "members.title",
+      screen: () => import("./screens/members/page.js"),
+    },
+    {
+      path: "/members/duplicates",
+      title: "duplicates.title",
+      scope: "membership:personal",
+      tab: "duplicates.title",
+      screen: () => import("./screens/members/duplicates/page.js"),
+    },
+    {
+      path: "/doors/union",
+      title: "doors.section.union",
+      scope: "membership:union",
+      tab: "doors.section.union",
+      screen: () => import("./screens/campaign/workplaces/contacts.js"),
+    },
+    {
+      path: "/members/union-officials",
+      isAbsent: !programme.features.trade_unions,
+      title: "members.officials",
+      scope: "membership:personal",
+      screen: () => import("./screens/members/union_officials.js"),
+    },
+    {
+      path: "/members/import",
+      title: "import.title",
+      scope: "membership:fees",
+      screen: () => import("./screens/members/import/page.js"),
+    },
+    {
+      path: "/members/{id}",
+      title: "person.member",
+      scope: "membership:names",
+      screen: () => import("./screens/members/person/page.js"),
+    },
+    {
+      path: "/prospects/{id}",
+      title: "calls.status.prospect",
+      scope: "membership:names",
+      screen: () => import("./screens/members/person/prospect_page.js"),
+    },
+  ],
+};
+
+/** @type {Place} */
+const MAILINGS = {
+  title: "mailings.title",
+  icon: "mail",
+  rank: 6,
+  guide: "mailings",
+  routes: [
+    {
+      path: "/mailings",
+      title: "mailings.title",
+      scope: "mail:send",
+      tab: "tab.mailings",
+      screen: () => import("./screens/mailings/page.js"),
+    },
+    {
+      path: "/consultations",
+      title: "consultations.title",
+      scope: "membership:organise mail:send",
+      tab: "consultations.title",
+      screen: () => import("./screens/mailings/consultations/page.js"),
+    },
+    {
+      path: "/consultations/inputs",
+      title: "consultations.title",
+      scope: "membership:organise mail:send",
+      tab: "tab.inputs",
+      screen: () => import("./screens/mailings/consultations/inputs.js"),
+    },
+    {
+      path: "/consultations/panel",
+      title: "panel.title",
+      scope: "membership:organise",
+      isPartyWide: true,
+      tab: "tab.panel",
+      screen: () => import("./screens/mailings/consultations/panel.js"),
+    },
+    {
+      path: "/mailings/new",
+      title: "mailings.new",
+      scope: "mail:send",
+      screen: () => import("./screens/mailings/compose.js"),
+    },
+    {
+      path: "/mailings/{id}",
+      title: "mailings.title",
+      scope: "mail:send",
+      screen: () => import("./screens/mailings/mailing.js"),
+    },
+    {
+      path: "/mailings/{id}/letters",
+      title: "mailings.title",
+      scope: "membership:letters",
+      screen: () => import("./screens/mailings/letters.js"),
+    },
+    {
+      path: "/consultations/panel/{id}",
+      title: "panel.title",
+      scope: "membership:organise",
+      isPartyWide: true,
+      screen: () => import("./screens/mailings/consultations/wave.js"),
+    },
+    {
+      path: "/consultations/{id}",
+      title: "consultations.title",
+      scope: "membership:organise mail:send",
+      screen: () => import("./screens/mailings/consultations/consultation.js"),
+    },
+  ],
+};
+
+/** @type {Place} */
+const CALENDAR = {
+  title: "place.calendar",
+  icon: "calendar-days",
+  rank: 4,
+  guide: "meetings",
+  routes: [
+    {
+      path: "/meetings",
+      title: "meetings.title",
+      scope: "campaign:meetings",
+      tab: "meetings.title",
+      count: async (unit) => (await import("./screens/calendar/count.js")).count(unit),
+      screen: () => import("./screens/calendar/page.js"),
+    },
+    {
+      path: "/plan",
+      title: "plan.title",
+      scope: "membership:organise",
+      tab: "plan.title",
+      screen: () => import("./screens/calendar/plan/page.js"),
+    },
+    {
+      path: "/meetings/templates",
+      title: "meetings.templates",
+      scope: "campaign:meetings",
+      tab: "meetings.templates",
+      screen: () => import("./screens/calendar/templates/page.js"),
+    },
+    {
+      path: "/plan/conference",
+      isAbsent: !programme.features.conference,
+      title: "plan.title",
+      scope: "membership:organise",
+      tab: "tab.conference",
+      screen: () => import("./screens/calendar/plan/conference.js"),
+    },
+    {
+      path: "/meetings/templates/{id}",
+      title: "meetings.templates",
+      scope: "campaign:meetings",
+      screen: () => import("./screens/calendar/templates/template.js"),
+    },
+    {
+      path: "/meetings/{id}",
+      title: "meetings.title",
+      scope: "campaign:calendar",
+      screen: () => import("./screens/calendar/meeting.js"),
+    },
+    {
+      path: "/plan/wheel",
+      title: "plan.title",
+      scope: "membership:organise",
+      isPartyWide: true,
+      screen: () => import("./screens/calendar/plan/editor.js"),
+    },
+  ],
+};
+
+/** @type {Place} */
+const TRAINING = {
+  title: "courses.title",
+  icon: "graduation-cap",
+  rank: 5,
+  guide: "training",
+  routes: [
+    {
+      path: "/courses",
+      title: "courses.title",
+      scope: "training:write",
+      tab: "tab.owed",
+      count: async (unit) => (await import("./screens/training/count.js")).count(unit),
+      screen: () => import("./screens/training/page.js"),
+    },
+    {
+      path: "/courses/sessions",
+      title: "courses.title",
+      scope: "training:write",
+      tab: "tab.sessions",
+      screen: () => import("./screens/training/sessions.js"),
+    },
+    {
+      path: "/courses/catalogue",
+      title: "courses.title",
+      scope: "training:write",
+      tab: "tab.catalogue",
+      screen: () => import("./screens/training/catalogue.js"),
+    },
+    {
+      path: "/courses/plan",
+      title: "courses.title",
+      scope: "training:write",
+      tab: "tab.study_plan",
+      screen: () => import("./screens/training/plan.js"),
+    },
+    {
+      path: "/courses/sessions/{id}",
+      title: "courses.title",
+      scope: "training:write",
+      screen: () => import("./screens/training/session.js"),
+    },
+  ],
+};
+
+/** @type {Place} */
+const CAMPAIGN = {
+  title: "place.campaign",
+  icon: "door-open",
+  rank: 7,
+  guide: "door_knocking",
+  routes: [
+    {
+      path: "/doors",
+      title: "doors.title",
+      scope: "campaign:write",
+      tab: "tab.doors",
+      screen: () => import("./screens/campaign/page.js"),
+    },
+    {
+      path: "/doors/results",
+      title: "doors.section.results",
+      scope: "campaign:write",
+      tab: "doors.section.results",
+      screen: () => import("./screens/campaign/results/page.js"),
+    },
+    {
+      path: "/doors/campaigns",
+      title: "doors.section.campaigns",
+      scope: "campaign:write",
+      tab: "doors.section.campaigns",
+      screen: () => import("./screens/campaign/campaigns/page.js"),
+    },
+    {
+      path: "/doors/workplaces",
+      title: "doors.section.workplaces",
+      scope: "campaign:write",
+      tab: "doors.section.workplaces",
+      screen: () => import("./screens/campaign/workplaces/page.js"),
+    },
+    {
+      path: "/doors/import",
+      title: "districts.page",
+      scope: "campaign:write",
+      screen: () => import("./screens/campaign/import/page.js"),
+    },
+    {
+      path: "/doors/reports",
+      title: "reports.title",
+      scope: "campaign:write",
+      screen: () => import("./screens/campaign/results/reports.js"),
+    },
+    {
+      path: "/doors/topics",
+      title: "doors.section.topics",
+      scope: "campaign:write",
+      screen: () => import("./screens/campaign/results/topics.js"),
+    },
+    {
+      path: "/doors/campaigns/{id}",
+      title: "campaigns.campaign",
+      scope: "campaign:write",
+      screen: () => import("./screens/campaign/campaigns/campaign.js"),
+    },
+    {
+      path: "/doors/workplaces/{id}",
+      title: "workplaces.workplace",
+      scope: "campaign:write",
+      screen: () => import("./screens/campaign/workplaces/workplace.js"),
+    },
+    {
+      path: "/doors/phones",
+      title: "phones.title",
+      scope: "access:invite",
+      screen: () => import("./screens/campaign/phones.js"),
+    },
+    {
+      path: "/doors/areas/{id}",
+      title: "doors.title",
+      scope: "campaign:write",
+      screen: () => import("./screens/campaign/area.js"),
+    },
+  ],
+};
+
+/** @type {Place} */
+const BOARD = {
+  title: "place.board",
+  icon: "network",
+  rank: 8,
+  guide: "leadership",
+  routes: [
+    {
+      path: "/posts",
+      title: "posts.title",
+      scope: "membership:welcome",
+      tab: "tab.board",
+      screen: () => import("./screens/board/page.js"),
+    },
+    {
+      path: "/posts/tasks",
+      title: "posts.title",
+      scope: "membership:welcome",
+      tab: "tab.tasks",
+      screen: () => import("./screens/board/tasks.js"),
+    },
+    {
+      path: "/posts/nominations",
+      title: "nominations.title",
+      scope: "membership:nominations",
+      tab: "nominations.title",
+      count: async (unit) => (await import("./screens/board/nominee_count.js")).count(unit),
+      screen: () => import("./screens/board/nominations.js"),
+    },
+    {
+      path: "/units",
+      title: "units.title",
+      scope: "metrics:targets",
+      tab: "units.title",
+      screen: () => import("./screens/board/units/page.js"),
+    },
+    {
+      path: "/units/{code}",
+      title: "units.title",
+      scope: "metrics:targets",
+      screen: () => import("./screens/board/units/unit.js"),
+    },
+    {
+      path: "/posts/mentors",
+      title: "posts.title",
+      scope: "membership:welcome",
+      screen: () => import("./screens/board/mentors.js"),
+    },
+    {
+      path: "/posts/log",
+      title: "log.title",
+      scope: "membership:appoint",
+      screen: () => import("./screens/board/log.js"),
+    },
+  ],
+};
+
+/** The menu has this order. */
+export const PLACES = [OVERVIEW, GOALS, CALLS, MEMBERS, MAILINGS, CALENDAR, TRAINING, CAMPAIGN, BOARD];
 
 /** @type {Route[]} */
-const ALL_ROUTES = [
-  {
-    path: "/",
-    title: "overview.title",
-    scope: "metrics:read",
-    menu: { icon: "house", isShortcut: true },
-    screen: () => import("./screens/overview/page.js"),
-  },
-  {
-    path: "/goals",
-    title: "goals.title",
-    scope: "metrics:read",
-    menu: { icon: "target" },
-    screen: () => import("./screens/goals/page.js"),
-  },
-  {
-    path: "/goals/targets",
-    title: "targets.title",
-    scope: "metrics:read",
-    screen: () => import("./screens/goals/targets/page.js"),
-  },
-  {
-    path: "/calls",
-    title: "calls.title",
-    scope: "membership:welcome",
-    menu: {
-      icon: "phone",
-      group: "people",
-      isShortcut: true,
-      count: async (unit) => (await import("./screens/calls/counts.js")).count(unit),
-    },
-    screen: () => import("./screens/calls/page.js"),
-  },
-  {
-    path: "/members",
-    title: "members.title",
-    scope: "membership:names",
-    menu: { icon: "users", group: "people" },
-    screen: () => import("./screens/members/page.js"),
-  },
-  {
-    path: "/fees",
-    title: "fees.title",
-    scope: "membership:fees",
-    menu: {
-      icon: "check",
-      group: "people",
-      isShortcut: true,
-      unless: "membership:write",
-      count: async (unit) => (await import("./screens/members/fee_count.js")).count(unit),
-    },
-    screen: () => import("./screens/members/fees.js"),
-  },
-  {
-    path: "/members/duplicates",
-    title: "duplicates.title",
-    scope: "membership:personal",
-    screen: () => import("./screens/members/duplicates/page.js"),
-  },
-  {
-    path: "/members/union-officials",
-    isAbsent: !programme.features.trade_unions,
-    title: "members.officials",
-    scope: "membership:personal",
-    screen: () => import("./screens/members/union_officials.js"),
-  },
-  {
-    path: "/members/import",
-    title: "import.title",
-    scope: "membership:fees",
-    screen: () => import("./screens/members/import/page.js"),
-  },
-  {
-    path: "/applications",
-    title: "applications.title",
-    scope: "membership:write",
-    menu: {
-      icon: "user-plus",
-      group: "people",
-      count: async (unit) => (await import("./screens/calls/applications/count.js")).count(unit),
-    },
-    screen: () => import("./screens/calls/applications/page.js"),
-  },
-  {
-    path: "/mailings",
-    title: "mailings.title",
-    scope: "mail:send",
-    menu: { icon: "mail", group: "people" },
-    screen: () => import("./screens/mailings/page.js"),
-  },
-  {
-    path: "/members/{id}",
-    title: "person.member",
-    scope: "membership:names",
-    screen: () => import("./screens/members/person/page.js"),
-  },
-  {
-    path: "/prospects/{id}",
-    title: "calls.status.prospect",
-    scope: "membership:names",
-    screen: () => import("./screens/members/person/prospect_page.js"),
-  },
-  {
-    path: "/mailings/new",
-    title: "mailings.new",
-    scope: "mail:send",
-    screen: () => import("./screens/mailings/compose.js"),
-  },
-  {
-    path: "/mailings/{id}",
-    title: "mailings.title",
-    scope: "mail:send",
-    screen: () => import("./screens/mailings/mailing.js"),
-  },
-  {
-    path: "/mailings/{id}/letters",
-    title: "mailings.title",
-    scope: "membership:letters",
-    screen: () => import("./screens/mailings/letters.js"),
-  },
-  {
-    path: "/meetings",
-    title: "meetings.title",
-    scope: "campaign:meetings",
-    menu: {
-      icon: "calendar-days",
-      group: "activity",
-      isShortcut: true,
-      count: (unit) => import("./screens/calendar/count.js").then((module) => module.count(unit)),
-    },
-    screen: () => import("./screens/calendar/page.js"),
-  },
-  {
-    path: "/meetings/templates",
-    title: "meetings.templates",
-    scope: "campaign:meetings",
-    screen: () => import("./screens/calendar/templates/page.js"),
-  },
-  {
-    path: "/meetings/templates/{id}",
-    title: "meetings.templates",
-    scope: "campaign:meetings",
-    screen: () => import("./screens/calendar/templates/template.js"),
-  },
-  {
-    path: "/meetings/{id}",
-    title: "meetings.title",
-    scope: "campaign:calendar",
-    screen: () => import("./screens/calendar/meeting.js"),
-  },
-  {
-    path: "/doors",
-    title: "doors.title",
-    scope: "campaign:write",
-    menu: { icon: "door-open", group: "activity" },
-    screen: () => import("./screens/campaign/page.js"),
-  },
-  {
-    path: "/doors/import",
-    title: "districts.page",
-    scope: "campaign:write",
-    screen: () => import("./screens/campaign/import/page.js"),
-  },
-  {
-    path: "/doors/results",
-    title: "doors.section.results",
-    scope: "campaign:write",
-    screen: () => import("./screens/campaign/results/page.js"),
-  },
-  {
-    path: "/doors/reports",
-    title: "reports.title",
-    scope: "campaign:write",
-    screen: () => import("./screens/campaign/results/reports.js"),
-  },
-  {
-    path: "/doors/topics",
-    title: "doors.section.topics",
-    scope: "campaign:write",
-    screen: () => import("./screens/campaign/results/topics.js"),
-  },
-  {
-    path: "/doors/campaigns",
-    title: "doors.section.campaigns",
-    scope: "campaign:write",
-    screen: () => import("./screens/campaign/campaigns/page.js"),
-  },
-  {
-    path: "/doors/campaigns/{id}",
-    title: "campaigns.campaign",
-    scope: "campaign:write",
-    screen: () => import("./screens/campaign/campaigns/campaign.js"),
-  },
-  {
-    path: "/doors/workplaces",
-    title: "doors.section.workplaces",
-    scope: "campaign:write",
-    screen: () => import("./screens/campaign/workplaces/page.js"),
-  },
-  {
-    path: "/doors/workplaces/{id}",
-    title: "workplaces.workplace",
-    scope: "campaign:write",
-    screen: () => import("./screens/campaign/workplaces/workplace.js"),
-  },
-  {
-    path: "/doors/union",
-    title: "doors.section.union",
-    scope: "membership:union",
-    screen: () => import("./screens/campaign/workplaces/contacts.js"),
-  },
-  {
-    path: "/doors/phones",
-    title: "phones.title",
-    scope: "access:invite",
-    screen: () => import("./screens/campaign/phones.js"),
-  },
-  {
-    path: "/doors/areas/{id}",
-    title: "doors.title",
-    scope: "campaign:write",
-    screen: () => import("./screens/campaign/area.js"),
-  },
-  {
-    path: "/courses",
-    title: "courses.title",
-    scope: "training:write",
-    menu: {
-      icon: "graduation-cap",
-      group: "activity",
-      isShortcut: true,
-      count: (unit) => import("./screens/training/count.js").then((module) => module.count(unit)),
-    },
-    screen: () => import("./screens/training/page.js"),
-  },
-  {
-    path: "/courses/catalogue",
-    title: "courses.title",
-    scope: "training:write",
-    screen: () => import("./screens/training/catalogue.js"),
-  },
-  {
-    path: "/courses/plan",
-    title: "courses.title",
-    scope: "training:write",
-    screen: () => import("./screens/training/plan.js"),
-  },
-  {
-    path: "/courses/sessions",
-    title: "courses.title",
-    scope: "training:write",
-    screen: () => import("./screens/training/sessions.js"),
-  },
-  {
-    path: "/courses/sessions/{id}",
-    title: "courses.title",
-    scope: "training:write",
-    screen: () => import("./screens/training/session.js"),
-  },
-  {
-    path: "/consultations",
-    title: "consultations.title",
-    scope: "membership:organise mail:send",
-    menu: { icon: "messages-square", group: "activity" },
-    screen: () => import("./screens/mailings/consultations/page.js"),
-  },
-  {
-    path: "/consultations/inputs",
-    title: "consultations.title",
-    scope: "membership:organise mail:send",
-    screen: () => import("./screens/mailings/consultations/inputs.js"),
-  },
-  {
-    path: "/consultations/panel",
-    title: "panel.title",
-    scope: "membership:organise",
-    isPartyWide: true,
-    screen: () => import("./screens/mailings/consultations/panel.js"),
-  },
-  {
-    path: "/consultations/panel/{id}",
-    title: "panel.title",
-    scope: "membership:organise",
-    isPartyWide: true,
-    screen: () => import("./screens/mailings/consultations/wave.js"),
-  },
-  {
-    path: "/consultations/{id}",
-    title: "consultations.title",
-    scope: "membership:organise mail:send",
-    screen: () => import("./screens/mailings/consultations/consultation.js"),
-  },
-  {
-    path: "/plan",
-    title: "plan.title",
-    scope: "membership:organise",
-    menu: { icon: "list-checks", group: "activity" },
-    screen: () => import("./screens/calendar/plan/page.js"),
-  },
-  {
-    path: "/plan/wheel",
-    title: "plan.title",
-    scope: "membership:organise",
-    isPartyWide: true,
-    screen: () => import("./screens/calendar/plan/editor.js"),
-  },
-  {
-    path: "/plan/conference",
-    isAbsent: !programme.features.conference,
-    title: "plan.title",
-    scope: "membership:organise",
-    screen: () => import("./screens/calendar/plan/conference.js"),
-  },
+const OUTSIDE_PLACES = [
   {
     path: "/guides",
     isAbsent: !programme.has_guides,
     title: "guides.title",
     scope: "membership:names",
-    menu: { icon: "hand-helping", group: "activity" },
     screen: () => import("./screens/board/guides.js"),
-  },
-  {
-    path: "/units",
-    title: "units.title",
-    scope: "metrics:targets",
-    menu: { icon: "network", group: "organisation" },
-    screen: () => import("./screens/board/units/page.js"),
-  },
-  {
-    path: "/units/{code}",
-    title: "units.title",
-    scope: "metrics:targets",
-    screen: () => import("./screens/board/units/unit.js"),
-  },
-  {
-    path: "/report",
-    title: "report.title",
-    scope: "metrics:targets",
-    menu: { icon: "file-text", group: "organisation" },
-    screen: () => import("./screens/goals/report/page.js"),
-  },
-  {
-    path: "/report/{id}",
-    title: "report.title",
-    scope: "metrics:read",
-    screen: () => import("./screens/goals/report/frozen.js"),
-  },
-  {
-    path: "/posts",
-    title: "posts.title",
-    scope: "membership:welcome",
-    menu: { icon: "key-round", group: "organisation" },
-    screen: () => import("./screens/board/page.js"),
-  },
-  {
-    path: "/posts/tasks",
-    title: "posts.title",
-    scope: "membership:welcome",
-    screen: () => import("./screens/board/tasks.js"),
-  },
-  {
-    path: "/posts/mentors",
-    title: "posts.title",
-    scope: "membership:welcome",
-    screen: () => import("./screens/board/mentors.js"),
-  },
-  {
-    path: "/posts/nominations",
-    title: "nominations.title",
-    scope: "membership:nominations",
-    menu: {
-      icon: "list-checks",
-      group: "organisation",
-      isShortcut: true,
-      unless: "membership:welcome",
-      count: async (unit) => (await import("./screens/board/nominee_count.js")).count(unit),
-    },
-    screen: () => import("./screens/board/nominations.js"),
-  },
-  {
-    path: "/posts/log",
-    title: "log.title",
-    scope: "membership:appoint",
-    screen: () => import("./screens/board/log.js"),
   },
   {
     path: "/settings",
     title: "settings.title",
     scope: "access:settings",
     isPartyWide: true,
-    menu: { icon: "settings", group: "organisation" },
     screen: () => import("./screens/settings/page.js"),
   },
   {
     path: "/mailbox",
     title: "mailbox.title",
     scope: null,
-    menu: { icon: "inbox", group: "organisation" },
     screen: () => import("./screens/public/mailbox/page.js"),
   },
   { path: "/me", title: "me.home", scope: "me", ownIcon: "house", screen: () => import("./screens/me/page.js") },
@@ -468,4 +547,6 @@ const ALL_ROUTES = [
   },
 ];
 
-export const ROUTES = ALL_ROUTES.filter((route) => !route.isAbsent);
+export const ROUTES = [...PLACES.flatMap((place) => place.routes), ...OUTSIDE_PLACES].filter(
+  (route) => !route.isAbsent,
+);

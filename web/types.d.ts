@@ -53,24 +53,29 @@ export interface OfficerRoute extends Address {
   isPartyWide?: boolean;
   /** Puts the screen in the menu of a member's own pages. */
   ownIcon?: IconName;
-  menu?: {
-    icon: IconName;
-    group?: "people" | "activity" | "organisation";
-    /** Whether a phone has the entry in its bar, and not only under "More". */
-    isShortcut?: boolean;
-    /** A session with this scope gets there from another entry, and so does without this one. */
-    unless?: string;
-    /** Loads the number beside the entry. */
-    count?: (unit: Unit) => Promise<number>;
-  };
+  /** Makes the screen a tab of its place, with this label. A place has at most four. */
+  tab?: keyof typeof catalogue;
+  /** Loads the number beside the tab: the total of the list that the tab opens. */
+  count?: (unit: Unit) => Promise<number>;
   screen: () => Promise<{ default: Screen }>;
 }
 
 export interface PublicRoute extends Address {
   scope: null;
-  /** Only the demo has public screens in its menu. */
-  menu?: OfficerRoute["menu"];
   screen: () => Promise<{ default: Screen<PublicContext> }>;
+}
+
+/** An entry in an officer's menu. It leads to the first tab that the session opens. */
+export interface Place {
+  title: keyof typeof catalogue;
+  icon: IconName;
+  /** A phone's bar has the session's four places with the lowest ranks. */
+  rank: number;
+  /** The guide that its screens link to: a guide's key, or an area for the guide of its post. */
+  guide?: string;
+  /** The values in the query that follow from tab to tab. */
+  keeps?: string[];
+  routes: OfficerRoute[];
 }
 
 export type Route = OfficerRoute | PublicRoute;

@@ -1,14 +1,14 @@
 /** The person in the menu: their name and posts, and the way to other posts. */
 
 import { get } from "../api/client.js";
-import { openUnits, rememberPost, signOut } from "../api/session.js";
+import { IS_DEMO, openUnits, PARTY, rememberPost, signOut } from "../api/session.js";
 import { openDialog } from "../parts/dialog.js";
 import { html, nothing } from "../parts/html.js";
 import { icon } from "../parts/icon.js";
 import { button, rows, tag } from "../parts/layout.js";
 import { load } from "../parts/loading.js";
 import { act } from "../parts/notice.js";
-/** @import { Content, Post, Session } from "../types.js" */
+/** @import { Content, IconName, Post, Session } from "../types.js" */
 import { roleName } from "../subjects/posts/own_posts.js";
 import { t } from "../texts/common/index.js";
 import { nextLanguage, switchLanguage } from "../texts/language.js";
@@ -48,6 +48,10 @@ function choosePost(session) {
   return openDialog(t("frame.switch_post"), () => rows(entries));
 }
 
+/** @type {(path: string, name: IconName, label: string) => Content} */
+const link = (path, name, label) => html`
+  <a class="entry" href=${path} aria-current=${location.pathname === path ? "page" : nothing}>${icon(name)}${label}</a>`;
+
 /**
  * Returns the function that draws the foot of the menu. Without membership, it has no name.
  * @param {Session} session
@@ -64,9 +68,12 @@ export function accountMenu(session) {
     </a>`;
   const postSwitch = html`
     <button class="entry" @click=${() => choosePost(session)}>${icon("chevrons-up-down")}${t("frame.switch_post")}</button>`;
+  const hasSettings = session.unit.code === PARTY && session.scopes.includes("access:settings");
   return (close) => html`
     <div class="account">
       <hr>${me ? person() : nothing}${openUnits(session).length > 1 ? postSwitch : nothing}
+      ${hasSettings ? link("/settings", "settings", t("settings.title")) : nothing}
+      ${IS_DEMO ? link("/mailbox", "inbox", t("mailbox.title")) : nothing}
       <div class="session">${languageButton()}${signOutButton(close)}</div>
     </div>`;
 }

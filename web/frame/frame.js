@@ -1,13 +1,12 @@
 /** What surrounds a screen: the menu for officers or for members, or a plain header for everybody else. */
 
-import { canOpen, IS_DEMO } from "../api/session.js";
+import { IS_DEMO } from "../api/session.js";
 import { addressOf, isKept } from "../parts/address.js";
 /** @import { Content, OfficerRoute, Session, Unit } from "../types.js" */
 import { dialogs, openDialog } from "../parts/dialog.js";
 import { html, nothing } from "../parts/html.js";
 import { icon } from "../parts/icon.js";
-import { tabs } from "../parts/layout.js";
-import { load, whenLoaded } from "../parts/loading.js";
+import { setPlace, tabs } from "../parts/layout.js";
 import { notice } from "../parts/notice.js";
 import { mark, nameIn, organisation } from "../parts/organisation.js";
 import { pickUnit } from "../parts/pickers.js";
@@ -15,8 +14,10 @@ import { ROUTES } from "../routes.js";
 import { t } from "../texts/common/index.js";
 import { formatNumber } from "../texts/formats.js";
 import { accountMenu, languageButton, signOutButton } from "./account.js";
+/** @import { OpenPlace } from "./places.js" */
+import { openPlaces, placeTabs } from "./places.js";
 
-const GROUPS = /** @type {const} */ ([undefined, "people", "activity", "organisation"]);
+const SHORTCUTS = 4;
 
 const { demoBar } = IS_DEMO ? await import("../demo/bar.js") : { demoBar: () => nothing };
 
@@ -34,26 +35,6 @@ export const publicFrame = (view) => () =>
   </div>
   ${dialogs()}`;
 
-/**
- * Returns the session's menu entries. The counts of other screens load after this one's data, which they would delay.
- * @param {Session} session
- * @param {Unit} unit
- * @param {OfficerRoute} current
- */
-function menuEntries(session, unit, current) {
-  const screenLoaded = whenLoaded();
-  return ROUTES.flatMap((route) => {
-    if (!route.menu || !(route.scope === null ? IS_DEMO : canOpen(session, route))) return [];
-    const { count, unless, ...menu } = route.menu;
-    if (unless && session.scopes.includes(unless)) return [];
-    const isCurrent = current.path === route.path || current.path.startsWith(`${route.path}/`);
-    const badge = count && load(() => (isCurrent ? count(unit) : screenLoaded.then(() => count(unit))));
-    return [{ ...menu, path: route.path, title: t(route.title), isCurrent, count: badge }];
-  });
-}
-
-/** @typedef {ReturnType<typeof menuEntries>[number]} Entry */
-
 /** The entries of a member's own pages. @param {OfficerRoute} current */
 const ownEntries = (current) =>
   ROUTES.flatMap((route) =>
@@ -68,24 +49,18 @@ function ownTabs(current) {
   return current.scope === "me" ? tabs(t("me.title"), entries) : nothing;
 }
 
-/** @param {ReturnType<typeof ownEntries>[number] & Partial<Pick<Entry, "count">>} entry */
+/** @param {ReturnType<typeof ownEntries>[number] & Partial<Pick<OpenPlace, "count">>} entry */
 const link = (entry) => html`
-  <a class="entry" href=${addressOf(entry.path)} aria-current=${entry.isCurrent ? "page" : nothing}>
+  <a class="entry" href=${addressOf(entry.path)} aria-current=${entry.isCurrent ? "page" : nothing}
+    data-count=${entry.count?.value || nothing}>
     ${icon(entry.icon)}<span>${entry.title}</span>
     ${entry.count?.value ? html`<span class="count">${formatNumber(entry.count.value)}</span>` : nothing}
   </a>`;
 
-/** @param {Entry[]} entries */
-const groups = (entries) =>
-  GROUPS.map((group) => {
-    const members = entries.filter((entry) => entry.group === group);
-    return html`${group && members.length ? html`<p>${t(`frame.group.${group}`)}</p>` : nothing}${members.map(link)}`;
-  });
-
 /**
  * @param {Session} session
  * @param {Unit} unit
- * @param {Entry[]} entries
+ * @param {OpenPlace[]} entries
  */
 function unitSwitch(session, unit, entries) {
   const choose = async () => {
@@ -103,13 +78,13 @@ function unitSwitch(session, unit, entries) {
 
 /**
  * The bar at the bottom of a phone.
- * @param {Entry[]} entries
+ * @param {OpenPlace[]} entries
  * @param {ReturnType<typeof accountMenu>} account
  */
 function shortcuts(entries, account) {
-  const preferred = [...entries].sort((a, b) => Number(!a.isShortcut) - Number(!b.isShortcut)).slice(0, 3);
+  const preferred = [...entries].sort((a, b) => a.rank - b.rank).slice(0, SHORTCUTS);
   const all = (/** @type {() => Promise<unknown>} */ close) =>
-    html`<div class="menu">${groups(entries)}</div>${account(close)}`;
+    html`<div class="menu">${entries.map(link)}</div>${account(close)}`;
   return html`
     <nav class="shortcuts" aria-label=${t("frame.shortcuts")}>
       ${entries.filter((entry) => preferred.includes(entry)).map(link)}
@@ -130,16 +105,18 @@ const skipToContent = (/** @type {Event} */ event) => {
  * @param {() => Content} view
  */
 export function officerFrame(session, unit, route, view) {
-  const entries = menuEntries(session, isKept(unit.code) ? unit : session.unit, route);
+  const entries = openPlaces(session, isKept(unit.code) ? unit : session.unit, route);
+  const place = entries.find((entry) => entry.isCurrent);
+  if (place) setPlace({ guide: place.guide, tabs: () => placeTabs(place, route) });
   const account = accountMenu(session);
   return () =>
     html`
     <div class="office">
       <header class="side">
         <a class="ds-skip-link" href="#content" @click=${skipToContent}>${t("frame.skip")}</a>
-        <a class="brand" href=${addressOf("/")}>${mark()}<span>Samtal</span></a>
+        <a class="brand" href=${addressOf("/")}>${mark()}<span>${organisation.name ?? "Samtal"}</span></a>
         ${unitSwitch(session, unit, entries)}
-        <nav class="menu" aria-label=${t("frame.menu")}>${groups(entries)}</nav>
+        <nav class="menu" aria-label=${t("frame.menu")}>${entries.map(link)}</nav>
         ${account()}
       </header>
       <div class="column">

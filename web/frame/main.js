@@ -64,7 +64,7 @@ async function openSignedIn(route, context) {
   }
   const unit = await chooseUnit(session, code);
   const frame = (/** @type {() => Content} */ view) => officerFrame(session, unit ?? session.unit, route, view);
-  const needsReach = route.menu && route.scope !== "metrics:read";
+  const needsReach = route.tab && route.scope !== "metrics:read";
   if (!unit) show(frame(notFound));
   else if (!canOpen(session, route) || (needsReach && unit !== session.unit && !isKept(unit.code)))
     show(frame(noAccess));

@@ -3,22 +3,41 @@
 import { t } from "../texts/common/index.js";
 /** @import { Content, IconName } from "../types.js" */
 import { formatDate, formatNumber, formatPhone } from "../texts/formats.js";
+import { programme } from "../texts/programme.js";
+import { addressOf } from "./address.js";
 import { html, keyed, nothing } from "./html.js";
 import { icon } from "./icon.js";
+import { moreMenu } from "./menus.js";
+
+/** What the screens of the current place share. @type {{guide?: string | undefined, tabs?: () => Content}} */
+let place = {};
+
+/** @param {typeof place} current */
+export function setPlace(current) {
+  place = current;
+}
+
+/** @param {string} guide */
+const helpLink = (guide) =>
+  html`<a class="ds-button help" data-variant="tertiary" href=${addressOf("/guides", { guide })}>${icon("circle-help")}<span>${t("frame.help")}</span></a>`;
 
 /**
- * A screen. Its title is also the browser tab's, unless `tabTitle` is given: the history must not hold names.
- * @param {{title: string, tabTitle?: string, subtitle?: Content, back?: {label: string, address: string}, actions?: Content}} heading
+ * A screen, with its place's tabs unless it has a way `back`. `more` are the buttons for rare actions.
+ * Its title is also the browser tab's, unless `tabTitle` is given: the history must not hold names.
+ * @param {{title: string, tabTitle?: string, subtitle?: Content, back?: {label: string, address: string}, actions?: Content, more?: Content[], guide?: string | undefined}} heading
  * @param {Content} content
  */
-export function page({ title, tabTitle = title, subtitle, back, actions }, content) {
+export function page({ title, tabTitle = title, subtitle, back, actions, more = [], guide = place.guide }, content) {
   document.title = `${tabTitle} – Samtal`;
   return html`
     ${back ? html`<a class="back" href=${back.address}>${icon("chevron-left")}${back.label}</a>` : nothing}
     <div class="heading">
-      <div><h1>${title}</h1>${subtitle ? html`<p class="soft">${subtitle}</p>` : nothing}</div>
+      <div class="title"><h1>${title}</h1>${subtitle ? html`<p class="soft">${subtitle}</p>` : nothing}</div>
+      ${guide && programme.has_guides ? helpLink(guide) : nothing}
       ${actions ? html`<div class="buttons">${actions}</div>` : nothing}
+      ${moreMenu(more)}
     </div>
+    ${back ? nothing : place.tabs?.()}
     ${content}`;
 }
 
@@ -44,20 +63,20 @@ export const card = ({ title, actions }, content) => html`
 
 /**
  * A button, or a link that looks like one if `action` is an address. A screen has one primary button.
- * `about` tells a screen reader which row's button it is.
+ * `about` tells a screen reader which row's button it is. `count` is as for `countLink`.
  * The second click of a double click is ignored unless `isRepeatable`: by then, the button may do something else.
  * @param {string} label
  * @param {string | ((event: MouseEvent) => unknown)} action
- * @param {{variant?: "primary" | "secondary" | "tertiary", icon?: IconName, isIconOnly?: boolean, isDestructive?: boolean, about?: string, isRepeatable?: boolean}} look
+ * @param {{variant?: "primary" | "secondary" | "tertiary", icon?: IconName, isIconOnly?: boolean, isDestructive?: boolean, about?: string, isRepeatable?: boolean, count?: number | undefined}} look
  */
 export function button(label, action, look = {}) {
-  const { variant = "secondary", icon: name, isIconOnly, isDestructive, about, isRepeatable } = look;
+  const { variant = "secondary", icon: name, isIconOnly, isDestructive, about, isRepeatable, count } = look;
   const content = html`${name ? icon(name) : nothing}${isIconOnly ? nothing : label}`;
   const fullLabel = about ? `${label}: ${about}` : isIconOnly ? label : nothing;
   const colour = isDestructive ? "danger" : "accent";
   if (typeof action === "string") {
     return html`<a class="ds-button" href=${action} data-variant=${variant} data-color=${colour} ?data-icon=${isIconOnly}
-      aria-label=${fullLabel}>${content}</a>`;
+      aria-label=${fullLabel} data-count=${count ?? nothing}>${content}</a>`;
   }
   // When rows move, the focus must not stay on a button that is now another row's.
   return keyed(
@@ -74,6 +93,23 @@ export function button(label, action, look = {}) {
 export const tag = (text, colour = "neutral") => html`<span class="ds-tag" data-color=${colour}>${text}</span>`;
 
 /**
+ * A number that opens exactly the rows that it counted. A test compares it with the `total` at its address.
+ * @param {number} count
+ * @param {string} address
+ * @param {Content} text
+ */
+export const countLink = (count, address, text = formatNumber(count)) =>
+  html`<a href=${address} data-count=${count}>${text}</a>`;
+
+/**
+ * Says how many rows a list has. A table does so by itself.
+ * @param {number} count
+ * @param {Content} text
+ */
+export const total = (count, text = t("table.total", { count })) =>
+  html`<p class="soft" data-total=${count}>${text}</p>`;
+
+/**
  * Links to the lists of one screen.
  * @param {string} label
  * @param {{label: string, address: string, isCurrent: boolean, count?: number | undefined}[]} entries
@@ -81,7 +117,8 @@ export const tag = (text, colour = "neutral") => html`<span class="ds-tag" data-
 export const tabs = (label, entries) => html`
   <nav class="tabs" aria-label=${label}>
     ${entries.map(
-      (entry) => html`<a href=${entry.address} aria-current=${entry.isCurrent ? "page" : nothing}>${entry.label}
+      (entry) => html`<a href=${entry.address} aria-current=${entry.isCurrent ? "page" : nothing}
+        data-count=${entry.count ?? nothing}>${entry.label}
         ${entry.count === undefined ? nothing : html`<small>${formatNumber(entry.count)}</small>`}</a>`,
     )}
   </nav>`;

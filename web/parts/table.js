@@ -46,13 +46,13 @@ export class Table {
    */
   view(rows, { total, more } = {}) {
     const { label, key, columns, empty, selectAs } = this.options;
-    if (!rows.length && !more) return empty;
+    if (!rows.length && !more) return html`<div class="no-rows" data-total="0">${empty}</div>`;
     const shown = more ? rows : this.#sort(rows).slice(0, this.#length);
     if (more) this.#length = rows.length + PAGE_ROWS * 4;
     const sortable = more ? [] : columns.filter((column) => column.sortBy);
     return html`
       ${sortable.length && rows.length > 5 ? this.#sortMenu(sortable) : nothing}
-      <div class="table">
+      <div class="table" data-total=${(more ? total : rows.length) ?? nothing}>
         <table class="ds-table" data-color="neutral" aria-label=${label}>
           <thead><tr>
             ${selectAs ? html`<td class="tick">${this.#tickBox(t("table.select_all"), shown)}</td>` : nothing}

@@ -13,6 +13,7 @@ import { t } from "../../texts/app/index.js";
 import { compareTexts, formatDay } from "../../texts/formats.js";
 import { translate } from "../../texts/language.js";
 import { byLanguage, inLanguage } from "../../texts/names.js";
+import { areasOf, POSTS } from "../../texts/posts.js";
 import { programme } from "../../texts/programme.js";
 
 /** @typedef {Campaign["GuideResponse"]} Guide */
@@ -87,11 +88,18 @@ function guideLists({ session }, guides) {
     ${methods.length ? card({ title: t("guides.methods", { count: methods.length }) }, rows(methods.map(row))) : nothing}</div>`;
 }
 
+/** An area has the guide of the post that does least besides. @param {string} name An area, or a guide's key. */
+const guideFor = (name) =>
+  POSTS.filter((post) => programme.posts[post]?.areas.includes(name)).sort(
+    (a, b) => areasOf(a).length - areasOf(b).length,
+  )[0] ?? name;
+
 /** @type {Screen} */
 export default function guidesScreen(context) {
   const guides = load(() => getAll("/campaign/guides", {}));
+  const asked = guideFor(context.query.get("guide") ?? "");
   return () => {
-    const chosen = guides.value?.find(({ word }) => word === context.query.get("guide"));
+    const chosen = guides.value?.find(({ word }) => word === asked);
     if (chosen) return guidePage(context, chosen);
     const lists = part(guides, (all) => guideLists(context, all));
     return page({ title: t("guides.title"), subtitle: t("guides.about") }, lists);

@@ -131,13 +131,12 @@ export default {
 
   "frame.choose_post": "Choose",
   "frame.current_post": "Chosen now",
-  "frame.group.activity": "Activities",
-  "frame.group.organisation": "Organisation",
-  "frame.group.people": "People",
+  "frame.help": "Help",
   "frame.home": "Go to the start page",
   "frame.loading": "Loading …",
   "frame.menu": "Menu",
   "frame.more": "More",
+  "frame.more_options": "More options",
   "frame.name_in": "{name} in {place}",
   "frame.no_access": "You do not have access to this page",
   "frame.not_found": "This page does not exist",
@@ -235,6 +234,10 @@ export default {
   "picker.since": "{unit}, member since {year}",
   "picker.unit": "Search for {district.a}, {branch.one} or other unit",
 
+  "place.board": "Board",
+  "place.calendar": "Calendar",
+  "place.campaign": "Campaign",
+
   "plan.title": "Yearly plan",
 
   "posts.title": "Posts",
@@ -259,6 +262,27 @@ export default {
   "share.code": "Code with the link",
   "share.link": "Link",
   "share.local": "The link works on this computer only.",
+
+  "tab.goals": "Progress",
+  "tab.targets": "Targets",
+
+  "tab.calls": "Call list",
+
+  "tab.mailings": "Mail",
+  "tab.inputs": "Proposals",
+  "tab.panel": "Panel",
+
+  "tab.conference": "Conference",
+
+  "tab.owed": "To offer",
+  "tab.sessions": "Sessions",
+  "tab.catalogue": "Courses",
+  "tab.study_plan": "Study plan",
+
+  "tab.doors": "Doors",
+
+  "tab.board": "The board",
+  "tab.tasks": "Tasks",
 
   "table.actions": "Actions",
   "table.more": "Show more",

@@ -131,13 +131,12 @@ export default {
 
   "frame.choose_post": "Välj",
   "frame.current_post": "Valt nu",
-  "frame.group.activity": "Verksamhet",
-  "frame.group.organisation": "Organisation",
-  "frame.group.people": "Människor",
+  "frame.help": "Hjälp",
   "frame.home": "Till startsidan",
   "frame.loading": "Hämtar …",
   "frame.menu": "Meny",
   "frame.more": "Mer",
+  "frame.more_options": "Fler val",
   "frame.name_in": "{name} i {place}",
   "frame.no_access": "Du har inte behörighet till den här sidan",
   "frame.not_found": "Sidan finns inte",
@@ -236,6 +235,10 @@ export default {
   "picker.since": "{unit}, medlem sedan {year}",
   "picker.unit": "Sök {district.one}, {branch.one} eller annan enhet",
 
+  "place.board": "Styrelse",
+  "place.calendar": "Kalender",
+  "place.campaign": "Kampanj",
+
   "plan.title": "Årsplan",
 
   "posts.title": "Uppdrag",
@@ -260,6 +263,27 @@ export default {
   "share.code": "Kod med länken",
   "share.link": "Länk",
   "share.local": "Länken fungerar bara på den här datorn.",
+
+  "tab.goals": "Läget",
+  "tab.targets": "Måltal",
+
+  "tab.calls": "Ringlista",
+
+  "tab.mailings": "Mejl och brev",
+  "tab.inputs": "Förslag",
+  "tab.panel": "Panelen",
+
+  "tab.conference": "Konferens",
+
+  "tab.owed": "Att erbjuda",
+  "tab.sessions": "Tillfällen",
+  "tab.catalogue": "Kurser",
+  "tab.study_plan": "Studieplan",
+
+  "tab.doors": "Dörrar",
+
+  "tab.board": "Styrelsen",
+  "tab.tasks": "Uppdrag",
 
   "table.actions": "Åtgärder",
   "table.more": "Visa fler",

@@ -7,7 +7,8 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.conftest import System
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import DESK, check, sign_in
+from tests.web.menus import choose_list
 from tests.web.test_doors import click, row_of
 
 LOGO = Path(__file__).parents[2] / "web" / "frame" / "icon.png"
@@ -48,6 +49,27 @@ def test_settings_brand_public_page_and_can_be_undone(page: Page, embedded: Syst
     expect(public.get_by_role("banner")).to_contain_text("Partiet i Malmö")
 
 
+@pytest.mark.parametrize(
+    "colour", [(232, 17, 45), (255, 255, 0), (255, 255, 255), (0, 0, 0), (0, 0, 255)]
+)
+def test_menu_has_the_name_and_buttons_a_readable_colour(
+    page: Page, embedded: System, colour: tuple[int, int, int]
+) -> None:
+    settings = UNSET | {"name": "Provpartiet", "colour": f"#{bytes(colour).hex()}"}
+    assert embedded.call("PUT", "access", "/organisation", settings).ok
+    sign_in(page, embedded)
+    page.set_viewport_size(DESK)
+    for address, label in {"/mailings": "Nytt utskick", "/start?again": "Logga in med"}.items():
+        page.goto(address)
+        expect(page.get_by_role("banner")).to_contain_text("Provpartiet")
+        primary = page.locator("[data-variant=primary], .primary").filter(has_text=label)
+        expect(primary).to_have_css("background-color", f"rgb{colour}")
+        check(page)
+        page.emulate_media(color_scheme="dark")
+        check(page)
+        page.emulate_media(color_scheme="light")
+
+
 def test_chair_adds_words_and_names_harassment_recipients(page: Page, embedded: System) -> None:
     sign_in(page, embedded, unit="SE")
     dialog = page.get_by_role("dialog").last
@@ -72,7 +94,7 @@ def test_chair_adds_words_and_names_harassment_recipients(page: Page, embedded: 
         assert embedded.call(
             "POST", "membership", "/members", details, embedded.token(unit="2513")
         ).ok
-    page.get_by_role("link", name="Trakasserier").click()
+    choose_list(page, "Trakasserier")
     click(page, "Utse: Gotland")
     for number, name in enumerate(names, 1):
         click(dialog, "Spara")

@@ -2,9 +2,11 @@
 
 import { send } from "../api/requests.js";
 import { html } from "../lib/lit-html/lit-html.js";
+import { applyColour, textColourOn } from "./colours.js";
 import { readState, saveState } from "./queue.js";
 
 export let organisation = await readState("organisation");
+if (organisation) applyColour(organisation.colour);
 
 /** Asks the server for the current mark. Call it when the page is usable, since a logo can be large. */
 export async function refreshMark() {
@@ -12,6 +14,7 @@ export async function refreshMark() {
     /** @type {import("./types.js").State["organisation"]} */
     const current = await send("/access/organisation");
     organisation = current;
+    if (current) applyColour(current.colour);
     await saveState("organisation", current);
   } catch {
     // The stored mark will do.
@@ -20,9 +23,10 @@ export async function refreshMark() {
 
 export function mark() {
   if (organisation?.logo) return html`<img class="mark" alt="" src=${organisation.logo}>`;
+  const colour = organisation?.colour ?? "#0d6b7a";
   return html`<svg class="mark" viewBox="-6 -6 36 36" aria-hidden="true">
-    <rect x="-6" y="-6" width="36" height="36" rx="9" fill=${organisation?.colour ?? "#0d6b7a"} />
-    <path fill="none" stroke="#fff" stroke-width="2" stroke-linejoin="round"
+    <rect x="-6" y="-6" width="36" height="36" rx="9" fill=${colour} />
+    <path fill="none" stroke=${textColourOn(colour)} stroke-width="2" stroke-linejoin="round"
       d="M16 10a2 2 0 0 1-2 2H6l-4 3V4a2 2 0 0 1 2-2h10a2 2 0 0 1 2 2z
         M20 9a2 2 0 0 1 2 2v11l-4-3h-8a2 2 0 0 1-2-2v-1" />
   </svg>`;

@@ -137,7 +137,7 @@ export const memberFrame = (session, route, view) => () =>
   <div class="office own">
     <header class="side">
       <a class="ds-skip-link" href="#content" @click=${skipToContent}>${t("frame.skip")}</a>
-      <a class="brand" href="/me">${mark()}<span>${t("me.title")}</span></a>
+      <a class="brand" href="/me">${mark()}<span>${organisation.name ?? t("me.title")}</span></a>
       <nav class="menu" aria-label=${t("frame.menu")}>${ownEntries(route).map(link)}</nav>
       <div class="account">${languageButton()}${signOutButton()}</div>
     </header>

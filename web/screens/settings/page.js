@@ -1,16 +1,18 @@
-/** The party's settings, one tab each. This file also has the first tab: name, colour and logo. */
+/** The party's settings, one subject at a time. This file also has the first: name, colour and logo. */
 
 /** @import { Screen } from "../../types.js" */
 /** @import { Fields } from "../../parts/fields.js" */
 import { get, put } from "../../api/client.js";
+import { textColourOn } from "../../evening/colours.js";
 import { addressWith } from "../../parts/address.js";
 import { loadStyles, redraw } from "../../parts/drawing.js";
 import { Invalid } from "../../parts/errors.js";
 import { Form } from "../../parts/form.js";
 import { html, keyed, nothing } from "../../parts/html.js";
-import { button, card, page, tabs } from "../../parts/layout.js";
+import { button, card, page } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
-import { applyOrganisation, mark, nameIn, textColourOn } from "../../parts/organisation.js";
+import { listMenu } from "../../parts/menus.js";
+import { applyOrganisation, mark, nameIn } from "../../parts/organisation.js";
 import { t } from "../../texts/app/index.js";
 import { addresses, programme } from "../../texts/programme.js";
 import { connectionCards } from "./connections.js";
@@ -165,6 +167,6 @@ export default function settings({ query, session }) {
   return () =>
     page(
       { title: t("settings.title"), subtitle: t("settings.about") },
-      html`${tabs(t("settings.title"), entries)}${content()}`,
+      html`<div class="toolbar">${t("settings.show")} ${listMenu(t("settings.show"), entries)}</div>${content()}`,
     );
 }

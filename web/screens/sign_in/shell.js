@@ -17,7 +17,7 @@ export function show(changes) {
   if (!view) return;
   const page = html`<header><div>
       ${mark()}
-      <p><strong>Samtal</strong>${organisation?.name ? html`<small>${organisation.name}</small>` : nothing}</p>
+      <p><strong>${organisation?.name ?? "Samtal"}</strong></p>
       ${nextLanguage && html`<button class="quiet" lang=${nextLanguage.code} @click=${switchLanguage}>${nextLanguage.name}</button>`}
     </div></header>
     <main aria-busy=${isBusy}>${view()}</main>`;

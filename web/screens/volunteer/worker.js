@@ -7,6 +7,7 @@ const FILES = [
   "/web/screens/volunteer/app.webmanifest",
   "/web/screens/volunteer/area.js",
   "/web/screens/volunteer/conversations.js",
+  "/web/evening/colours.js",
   "/web/evening/deliveries.js",
   "/web/evening/mark.js",
   "/web/screens/volunteer/menu.js",

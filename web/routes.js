@@ -171,7 +171,7 @@ const MAILINGS = {
     },
     {
       path: "/consultations/inputs",
-      title: "consultations.title",
+      title: "tab.inputs",
       scope: "membership:organise mail:send",
       tab: "tab.inputs",
       screen: () => import("./screens/mailings/consultations/inputs.js"),

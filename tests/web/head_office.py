@@ -15,6 +15,7 @@ from tests.support.panel import GRADED
 from tests.support.process import eventually
 from tests.support.secret_mail import texts_sent_to
 from tests.web.conftest import check
+from tests.web.menus import choose_more, open_tab
 from tests.web.test_calls import add_member, press, row_of
 
 BRANCH = "1280"
@@ -60,7 +61,7 @@ def ask_all_members(page: Page, phone: Page, system: System, addresses: Sequence
     expect(phone.get_by_role("main")).to_contain_text("Tack")
     for address in addresses[1:MIN_PEOPLE]:
         answer_yes(system, mailed_key(system, address, "r"))
-    press(page, "Avsluta nu")
+    choose_more(page, "Avsluta nu")
     press(page, "Avsluta nu")
     expect(page.locator(".results b")).to_have_text([re.compile(r"4 \(80"), re.compile(r"1 \(20")])
     cells = row_of(page, "Skåne").get_by_role("cell")
@@ -70,7 +71,7 @@ def ask_all_members(page: Page, phone: Page, system: System, addresses: Sequence
 def run_panel_wave(page: Page, phone: Page, system: System, addresses: Sequence[str]) -> None:
     """One member answers on `phone`, and nine more. The goal `voice_matters` becomes 70 %."""
     page.goto("/consultations")
-    page.get_by_role("link", name="Medlemspanelen").click()
+    open_tab(page, "Panelen")
     press(page, "Ny omgång")
     page.get_by_label("Namn").fill("Inför kongressen")
     press(page, "Planera omgången")
@@ -90,7 +91,7 @@ def run_panel_wave(page: Page, phone: Page, system: System, addresses: Sequence[
         answer = {"token": token, "participated": False, **grades}
         ok(system.call("POST", "membership", "/panel/answers", answer))
     expect(page.locator(".turnout")).to_have_text("10 har svarat")
-    press(page, "Avsluta omgången")
+    choose_more(page, "Avsluta omgången")
     press(page, "Avsluta omgången")
     results = page.locator(".results li")
     expect(results.filter(has_text="Min röst")).to_contain_text(re.compile(r"70\s%"))
@@ -100,7 +101,7 @@ def run_panel_wave(page: Page, phone: Page, system: System, addresses: Sequence[
 
 def answer_policy_input(page: Page) -> None:
     page.goto("/consultations")
-    page.get_by_role("link", name="Att besvara").click()
+    open_tab(page, "Förslag")
     press(page, f"Svara: {PROPOSAL}")
     page.get_by_label("Ert svar").fill("Vi tar det till kongressen.")
     press(page, "Skicka svaret")

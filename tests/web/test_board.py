@@ -16,9 +16,9 @@ from tests.web.test_tasks import choose, open_tab
 @pytest.mark.parametrize(
     ("post", "places"),
     [
-        ("secretary", ["/members", "/mailings", "/meetings", "/guides"]),
-        ("treasurer", ["/members", "/fees", "/guides"]),
-        ("nominating_committee", ["/members", "/guides", "/posts/nominations"]),
+        ("secretary", ["/members", "/mailings", "/meetings"]),
+        ("treasurer", ["/fees", "/members"]),
+        ("nominating_committee", ["/members", "/posts/nominations"]),
     ],
 )
 def test_no_place_in_the_menu_refuses_the_post(

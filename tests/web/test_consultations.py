@@ -11,6 +11,7 @@ from tests.conftest import System
 from tests.support.answer_links import consultation_key
 from tests.support.secret_mail import invitation_sent_to
 from tests.web.conftest import add_authenticator, check, new_page, share_cookies, sign_in
+from tests.web.menus import choose_list, choose_more
 from tests.web.test_calls import figures
 
 BRANCH, DISTRICT = "2180", "gavleborg"
@@ -74,7 +75,7 @@ def test_member_answers_once_and_officer_follows_turnout(
     expect(page.locator(".results b")).to_have_text([re.compile(r"6 \(75"), re.compile(r"2 \(25")])
     check(page)
     page.reload()
-    press(page, "Dra tillbaka")
+    choose_more(page, "Dra tillbaka")
     page.get_by_label("Skäl").fill("Fel vecka.")
     press(page, "Dra tillbaka")
     expect(page.get_by_text("Skälet: Fel vecka.")).to_be_visible()
@@ -94,10 +95,12 @@ def test_proposal_is_passed_upwards_and_its_answer_returns(
 
     with new_page(browser, embedded) as desk:
         officer = sign_in(desk, embedded, "programme_officer", BRANCH)
-        desk.goto("/consultations/inputs?list=waiting")
-        press(desk, "Skicka uppåt")
+        desk.goto("/consultations/inputs")
+        choose_more(desk.locator(".inputs"), "Skicka uppåt")
         press(desk, "Skicka")
         expect(desk.get_by_text("Inget väntar på ert svar.")).to_be_visible()
+        choose_list(desk, "Alla förslag")
+        expect(desk.locator(".inputs")).to_contain_text(PROPOSAL)
         (passed,) = ok(officer.call("GET", "campaign", "/policy-inputs"))["items"]
         path, reply = (
             f"/policy-inputs/{passed['id']}",
@@ -106,7 +109,7 @@ def test_proposal_is_passed_upwards_and_its_answer_returns(
         assert officer.call("POST", "campaign", f"{path}/answer", reply).status_code == 403
 
         sign_in(desk, embedded, "programme_officer", DISTRICT, home=BRANCH)
-        desk.goto("/consultations/inputs?list=waiting")
+        desk.goto("/consultations/inputs")
         expect(desk.locator(".inputs")).to_contain_text(PROPOSAL)
         press(desk, f"Svara: {PROPOSAL}")
         desk.get_by_label("Ert svar").fill("Vi driver det i regionen.")

@@ -45,7 +45,6 @@ const summary = (audience) => html`
 class Composer {
   /** @param {Context} context */
   constructor({ session, unit }) {
-    this.session = session;
     this.unit = unit;
     this.key = draftKey(session);
     const stored = JSON.parse(sessionStorage.getItem(this.key) ?? "{}");
@@ -83,11 +82,6 @@ class Composer {
     redraw();
   }
 
-  async #chooseUnit() {
-    const chosen = await pickUnit(t("frame.switch_unit"), this.session.unit);
-    if (chosen) location.assign(addressWith({ unit: chosen.code }));
-  }
-
   /** @param {Fields} fields */
   #fields(fields) {
     const { selection, subject } = this.draft;
@@ -95,18 +89,16 @@ class Composer {
       ? [{ value: "brought", label: describeSelection(this.brought, this.words.value) }]
       : [];
     const lists = [...brought, ...listChoices()];
-    const other = button(t("mailings.other_unit"), () => this.#chooseUnit());
     return html`
       <div class="columns recipients">
         <div class="stack">
-          ${fields.choices("member_list", t("mailings.to", { unit: this.unit.name }), lists, {
+          ${fields.select("member_list", t("mailings.to", { unit: this.unit.name }), lists, {
             value: selection === this.brought ? "brought" : choiceOf(selection),
             apiNames: ["member_ids"],
             invalid: t("invite.not_members"),
             onChange: (value) => this.#select(selectionOf(value) ?? this.brought ?? {}),
           })}
           ${postField(fields, selection, (holders) => this.#select(holders))}
-          <div>${other}</div>
         </div>
         <div class="audience" aria-live="polite">${part(this.audience, summary)}</div>
       </div>
@@ -162,14 +154,21 @@ class Composer {
   }
 }
 
+/** @param {Context} context */
+async function chooseUnit({ session }) {
+  const chosen = await pickUnit(t("frame.switch_unit"), session.unit);
+  if (chosen) location.assign(addressWith({ unit: chosen.code }));
+}
+
 /** @type {Screen} */
 export default function compose(context) {
   const { form, audience } = new Composer(context);
   const back = { label: t("mailings.title"), address: addressOf("/mailings") };
   const local = html`<p class="ds-alert" data-color="info">${t("mailings.local")}</p>`;
+  const more = [button(t("mailings.other_unit"), () => chooseUnit(context))];
   let isLocal = false;
   return () => {
     isLocal = audience.value?.local_mailbox ?? isLocal;
-    return page({ title: t("mailings.new"), back }, html`${isLocal ? local : nothing}${card({}, form.view())}`);
+    return page({ title: t("mailings.new"), back, more }, html`${isLocal ? local : nothing}${card({}, form.view())}`);
   };
 }

@@ -11,22 +11,21 @@ import { loadPages, part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
 import { t } from "../../texts/app/index.js";
 import { formatInstant, formatNumber } from "../../texts/formats.js";
-import { countMissed, countOf, isSending, nameOf, refreshWhile, startOf, statusOf, withUnitName } from "./results.js";
+import { countOf, isSending, nameOf, refreshWhile, startOf, statusOf, withUnitName } from "./results.js";
 
-/** @param {Mailing} mailing */
-const nameCell = (mailing) => html`<a href=${addressOf(`/mailings/${mailing.id}`)}>${nameOf(mailing)}</a>
-  ${mailing.subject && mailing.kind !== "mailing" ? html`<small class="detail">${t(`mail.kind.${mailing.kind}`)}</small>` : nothing}`;
+/** Names the kind and the sender, unless it is a mailing of the screen's unit. @type {(mailing: Mailing, unit: string) => unknown} */
+function nameCell(mailing, unit) {
+  const kind = mailing.subject && mailing.kind !== "mailing" && t(`mail.kind.${mailing.kind}`);
+  const about = [kind, mailing.unit !== unit && mailing.unit_name].filter(Boolean).join(" · ");
+  return html`<a href=${addressOf(`/mailings/${mailing.id}`)}>${nameOf(mailing)}</a>
+    ${about ? html`<small class="detail">${about}</small>` : nothing}`;
+}
 
-/** @type {Column<Mailing>[]} */
-const COLUMNS = [
-  { label: t("mailings.subject"), cell: nameCell },
-  { label: t("mailings.unit"), cell: (mailing) => mailing.unit_name },
-  {
-    label: t("mailings.when"),
-    cell: (mailing) => html`<span class="nowrap">${formatInstant(startOf(mailing))}</span>`,
-  },
+/** @type {(unit: string) => Column<Mailing>[]} */
+const columnsFor = (unit) => [
+  { label: t("mailings.subject"), cell: (mailing) => nameCell(mailing, unit) },
+  { label: t("mailings.when"), cell: (mailing) => formatInstant(startOf(mailing)) },
   { label: t("mailings.state.sent"), cell: (mailing) => formatNumber(countOf(mailing, "sent")), isNumber: true },
-  { label: t("mailings.missed"), cell: (mailing) => formatNumber(countMissed(mailing)), isNumber: true },
   { label: t("mailings.status"), cell: statusOf },
 ];
 
@@ -40,10 +39,10 @@ export default function mailings({ unit }) {
   const table = new Table({
     label: t("mailings.title"),
     key: (mailing) => mailing.id,
-    columns: COLUMNS,
+    columns: columnsFor(unit.code),
     empty: empty(t("mailings.none")),
   });
   const actions = button(t("mailings.new"), addressOf("/mailings/new"), { variant: "primary", icon: "plus" });
   const content = () => part(list, ({ items, more }) => table.view(items, { more }));
-  return () => page({ title: t("mailings.title"), subtitle: unit.name, actions }, card({}, content()));
+  return () => page({ title: t("mailings.title"), actions }, card({}, content()));
 }

@@ -133,6 +133,7 @@ export default {
   "frame.current_post": "Chosen now",
   "frame.help": "Help",
   "frame.home": "Go to the start page",
+  "frame.list": "List",
   "frame.loading": "Loading …",
   "frame.menu": "Menu",
   "frame.more": "More",

@@ -133,6 +133,7 @@ export default {
   "frame.current_post": "Valt nu",
   "frame.help": "Hjälp",
   "frame.home": "Till startsidan",
+  "frame.list": "Lista",
   "frame.loading": "Hämtar …",
   "frame.menu": "Meny",
   "frame.more": "Mer",

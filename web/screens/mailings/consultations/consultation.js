@@ -1,6 +1,6 @@
 /** One consultation: its turnout while it is open, and then its result. */
 
-/** @import { Screen, Unit } from "../../../types.js" */
+/** @import { Content, Screen, Unit } from "../../../types.js" */
 import { download, get, post } from "../../../api/client.js";
 import { ApiError } from "../../../api/requests.js";
 import { getUnit } from "../../../api/session.js";
@@ -14,7 +14,7 @@ import { Table } from "../../../parts/table.js";
 import { formatMoment, nameOfUnit, resultBars } from "../../../subjects/consultations/views.js";
 import { t } from "../../../texts/app/index.js";
 import { formatNumber, formatShare } from "../../../texts/formats.js";
-import { statusTag } from "./sections.js";
+import { statusTag } from "./status.js";
 
 /** @typedef {Awaited<ReturnType<typeof readConsultation>>} Consultation */
 /** @typedef {Consultation["children"][number]} Child */
@@ -91,20 +91,24 @@ function closeEarly({ id, closes_at }) {
 /** @param {Consultation} consultation */
 const isRunning = ({ status }) => status === "open" || status === "planned";
 
-/** @type {(consultation: Consultation, isMailed: boolean | undefined) => unknown} */
+/** @type {(consultation: Consultation, isMailed: boolean | undefined) => {actions?: Content, more?: Content[]}} */
 function actionsOf(consultation, isMailed) {
   const { id, status, isOwn, results } = consultation;
   if (status === "closed") {
     const options = { path: { consultation_id: id }, query: { unit: results.unit } };
     const save = () =>
       download("/campaign/consultations/{consultation_id}/results.xlsx", options, t("consultations.file"));
-    return button(t("consultations.download"), () => act(save), { icon: "download" });
+    return { actions: button(t("consultations.download"), () => act(save), { icon: "download" }) };
   }
-  if (!isOwn || !isRunning(consultation)) return null;
-  return html`${button(t("consultations.withdraw"), () => withdraw(consultation), { isDestructive: true })}
-    ${status === "open" ? button(t("consultations.close"), () => closeEarly(consultation)) : nothing}
-    ${isMailed ? button(t("consultations.see_mail"), addressOf(`/mailings/${id}`)) : nothing}
-    ${isMailed === false ? button(t("consultations.mail"), () => mail(consultation), { variant: "primary", icon: "mail" }) : nothing}`;
+  if (!isOwn || !isRunning(consultation)) return {};
+  const send = button(t("consultations.mail"), () => mail(consultation), { variant: "primary", icon: "mail" });
+  return {
+    actions: isMailed ? button(t("consultations.see_mail"), addressOf(`/mailings/${id}`)) : isMailed === false && send,
+    more: [
+      status === "open" && button(t("consultations.close"), () => closeEarly(consultation)),
+      button(t("consultations.withdraw"), () => withdraw(consultation), { isDestructive: true }),
+    ],
+  };
 }
 
 /** @param {Consultation} consultation */
@@ -201,6 +205,6 @@ export default function consultationScreen({ path: { id = "" }, unit, session })
     const tabTitle = t("consultations.title");
     const back = { label: tabTitle, address: addressOf("/consultations") };
     const actions = value && actionsOf(value, isMailed.value);
-    return page({ title: value?.question ?? tabTitle, tabTitle, back, actions }, part(consultation, content));
+    return page({ title: value?.question ?? tabTitle, tabTitle, back, ...actions }, part(consultation, content));
   };
 }

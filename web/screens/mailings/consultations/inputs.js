@@ -5,19 +5,21 @@
 import { get, getAll, post } from "../../../api/client.js";
 import { newId } from "../../../api/requests.js";
 import { getUnit } from "../../../api/session.js";
+import { addressOf } from "../../../parts/address.js";
 import { openDialog } from "../../../parts/dialog.js";
 import { Form, openForm } from "../../../parts/form.js";
 import { html } from "../../../parts/html.js";
-import { button, empty } from "../../../parts/layout.js";
+import { button, card, empty, page } from "../../../parts/layout.js";
 import { load, loadOnce, loadPages, part } from "../../../parts/loading.js";
+import { listMenu, moreMenu } from "../../../parts/menus.js";
 import { act, askAndAct } from "../../../parts/notice.js";
 import { inputFields, inputList, nameOfUnit } from "../../../subjects/consultations/views.js";
 import { t } from "../../../texts/app/index.js";
 import { today } from "../../../texts/formats.js";
-import { sectionPage } from "./sections.js";
 
 /** @typedef {{value: string, label: string}[]} Units */
 
+const LISTS = /** @type {const} */ (["waiting", "all"]);
 const ORIGINS = /** @type {const} */ (["meeting", "conversation", "consultation", "member"]);
 
 /** Returns the units above this one, the nearest first. @param {Unit} unit */
@@ -83,8 +85,13 @@ function buttonsOf(input, unit, above) {
   }
   return [
     button(t("inputs.answer"), () => answer(input), { about: look.about }),
-    above.length ? button(t("inputs.pass"), () => passUpwards(input, above), look) : null,
-    input.status === "received" ? button(t("inputs.take_up"), () => takeUp(input), look) : null,
+    moreMenu(
+      [
+        input.status === "received" && button(t("inputs.take_up"), () => takeUp(input)),
+        above.length > 0 && button(t("inputs.pass"), () => passUpwards(input, above)),
+      ],
+      look.about,
+    ),
   ];
 }
 
@@ -114,8 +121,8 @@ function submit(unit) {
 
 /** @type {Screen} */
 export default function inputs({ unit, query }) {
-  const section = query.get("list") === "waiting" ? "waiting" : "inputs";
-  const filters = { unit: unit.code, limit: 50, waiting: section === "waiting" || undefined };
+  const chosen = query.get("list") === "all" ? "all" : "waiting";
+  const filters = { unit: unit.code, limit: 50, waiting: chosen === "waiting" || undefined };
   const list = loadPages((cursor) => get("/campaign/policy-inputs", { query: { ...filters, cursor } }));
   const units = load(() => readAbove(unit));
   const actions = button(t("inputs.new"), () => submit(unit), { variant: "primary", icon: "plus" });
@@ -127,7 +134,16 @@ export default function inputs({ unit, query }) {
             about: `${t(`inputs.origin.${input.from}`)} · ${input.unit_name}`,
             buttons: buttonsOf(input, unit, above),
           }))
-        : empty(t(`inputs.none.${section}`)),
+        : empty(t(`inputs.none.${chosen}`)),
     );
-  return () => sectionPage(unit, section, actions, part(units, content));
+  const lists = LISTS.map((name) => ({
+    label: t(`inputs.list.${name}`),
+    address: addressOf("/consultations/inputs", { list: name }),
+    isCurrent: name === chosen,
+  }));
+  return () =>
+    page(
+      { title: t("mailings.title"), tabTitle: t("tab.inputs"), actions },
+      html`<div class="toolbar">${listMenu(t("frame.list"), lists)}</div>${card({}, part(units, content))}`,
+    );
 }

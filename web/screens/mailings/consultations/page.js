@@ -8,16 +8,17 @@ import { PARTY } from "../../../api/session.js";
 import { addressOf } from "../../../parts/address.js";
 import { Invalid } from "../../../parts/errors.js";
 import { openForm } from "../../../parts/form.js";
-import { html } from "../../../parts/html.js";
-import { button, empty } from "../../../parts/layout.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, card, empty, page } from "../../../parts/layout.js";
 import { loadPages, part } from "../../../parts/loading.js";
+import { listMenu } from "../../../parts/menus.js";
 import { leaveFor } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { nameOfUnit } from "../../../subjects/consultations/views.js";
 import { t } from "../../../texts/app/index.js";
 import { addDays, formatDay, instantOf, today } from "../../../texts/formats.js";
-import { hasLocalTab, sectionPage, statusTag } from "./sections.js";
+import { statusTag } from "./status.js";
 
 const MAX_OPTIONS = 10;
 const MAX_OPTION_LENGTH = 200;
@@ -67,13 +68,24 @@ function ask(unit) {
   });
 }
 
+/** The questions of the units below are a list of their own. @param {boolean} isLocal */
+const chooseList = (isLocal) =>
+  html`<div class="toolbar">${listMenu(t("frame.list"), [
+    { label: t("consultations.list.own"), address: addressOf("/consultations"), isCurrent: !isLocal },
+    {
+      label: t("consultations.list.local"),
+      address: addressOf("/consultations", { list: "local" }),
+      isCurrent: isLocal,
+    },
+  ])}</div>`;
+
 /** @type {Screen} */
 export default function consultations({ unit, query }) {
-  const local = hasLocalTab(unit) ? query.get("list") === "local" : undefined;
+  const local = unit.kind === "party" || unit.kind === "district" ? query.get("list") === "local" : undefined;
   const list = loadPages((cursor) => get("/campaign/consultations", { query: { unit: unit.code, local, cursor } }));
   /** @type {Table<Campaign["ConsultationResponse"]>} */
   const table = new Table({
-    label: t("consultations.tab.questions"),
+    label: t("consultations.list.own"),
     key: ({ id }) => id,
     empty: empty(local ? t("consultations.none_local") : t("consultations.none", { button: askLabel(unit) })),
     columns: [
@@ -88,5 +100,6 @@ export default function consultations({ unit, query }) {
   });
   const actions = button(askLabel(unit), () => ask(unit), { variant: "primary", icon: "plus" });
   const content = () => part(list, ({ items, more }) => table.view(items, { more }));
-  return () => sectionPage(unit, local ? "local" : "questions", actions, content());
+  const heading = { title: t("mailings.title"), tabTitle: t("consultations.title"), actions };
+  return () => page(heading, html`${local === undefined ? nothing : chooseList(local)}${card({}, content())}`);
 }

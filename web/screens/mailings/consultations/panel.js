@@ -6,13 +6,13 @@ import { newId } from "../../../api/requests.js";
 import { addressOf } from "../../../parts/address.js";
 import { openForm } from "../../../parts/form.js";
 import { html } from "../../../parts/html.js";
-import { button, empty } from "../../../parts/layout.js";
+import { button, card, empty, page } from "../../../parts/layout.js";
 import { loadPages, part } from "../../../parts/loading.js";
 import { leaveFor } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
 import { t } from "../../../texts/app/index.js";
 import { addDays, capitalise, formatDate, formatDay, formatNumber, today } from "../../../texts/formats.js";
-import { sectionPage, statusTag } from "./sections.js";
+import { statusTag } from "./status.js";
 
 /** @typedef {Membership["WaveResponse"]} Wave */
 
@@ -46,7 +46,7 @@ function plan() {
 }
 
 /** @type {Screen} */
-export default function panel({ unit }) {
+export default function panel() {
   const list = loadPages((cursor) => get("/membership/panel/waves", { query: { cursor } }));
   /** @type {Table<Wave>} */
   const table = new Table({
@@ -67,5 +67,5 @@ export default function panel({ unit }) {
   const actions = button(t("panel.new"), plan, { variant: "primary", icon: "plus" });
   const content = () => html`<p class="soft">${t("panel.about")}</p>
     ${part(list, ({ items, more }) => table.view(items, { more }))}`;
-  return () => sectionPage(unit, "panel", actions, content());
+  return () => page({ title: t("mailings.title"), tabTitle: t("panel.title"), actions }, card({}, content()));
 }

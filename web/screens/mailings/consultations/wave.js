@@ -16,7 +16,7 @@ import { t } from "../../../texts/app/index.js";
 import { formatDay, formatNumber, formatShare } from "../../../texts/formats.js";
 import { programme } from "../../../texts/programme.js";
 import { statusOf } from "./panel.js";
-import { statusTag } from "./sections.js";
+import { statusTag } from "./status.js";
 
 const REFRESH_MS = 3000;
 const MIN_ANSWERS = 10;
@@ -86,10 +86,12 @@ function close({ id, answered }) {
 
 /** @param {Wave} wave */
 function actionsOf(wave) {
-  if (statusOf(wave) === "closed") return null;
+  if (statusOf(wave) === "closed") return {};
   const look = /** @type {const} */ ({ variant: wave.invited ? "secondary" : "primary", icon: "mail" });
-  return html`${button(t("panel.close"), () => close(wave))}
-    ${button(t(wave.invited ? "panel.draw_more" : "panel.draw"), () => draw(wave), look)}`;
+  return {
+    actions: button(t(wave.invited ? "panel.draw_more" : "panel.draw"), () => draw(wave), look),
+    more: [button(t("panel.close"), () => close(wave))],
+  };
 }
 
 /** @param {Wave} wave */
@@ -164,7 +166,7 @@ export default function waveScreen({ path: { id = "" }, unit: chosen, session })
     const tabTitle = t("panel.title");
     const back = { label: tabTitle, address: addressOf("/consultations/panel") };
     return page(
-      { title: wave.value?.name ?? tabTitle, tabTitle, back, actions: wave.value && actionsOf(wave.value) },
+      { title: wave.value?.name ?? tabTitle, tabTitle, back, ...(wave.value && actionsOf(wave.value)) },
       part(wave, (value) => html`<div class="columns wide wave">${turnoutCard(value)}${outcome(value)}</div>`),
     );
   };

@@ -9,6 +9,7 @@ const OVERVIEW = {
   title: "overview.title",
   icon: "house",
   rank: 1,
+  guide: "all",
   routes: [
     {
       path: "/",

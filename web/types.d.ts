@@ -71,7 +71,7 @@ export interface Place {
   icon: IconName;
   /** A phone's bar has the session's four places with the lowest ranks. */
   rank: number;
-  /** The guide that its screens link to: a guide's key, or an area for the guide of its post. */
+  /** The guide that its screens link to: a guide's key, an area for the guide of its post, or "all". */
   guide?: string;
   /** The values in the query that follow from tab to tab. */
   keeps?: string[];

@@ -16,6 +16,7 @@ from tests.conftest import System
 from tests.support.course_sessions import plan_session
 from tests.support.process import PROJECT, eventually
 from tests.web.conftest import DESK, check, new_page, sign_in, site_of, wait_until_loaded
+from tests.web.menus import open_place, open_tab
 
 PATHS = re.findall(r'path: "([^"]+)"', (PROJECT / "web/routes.js").read_text())
 PATHS += [ADDRESSES[page] for page in ("meet", "join", "answer", "unsubscribe")]
@@ -24,6 +25,13 @@ BRANCH = "2584"
 """Kiruna, which no other browser test uses."""
 
 MARKUP = "<img src=x onerror=alert(1)>"
+
+SMALL_TEXTS = """() => [...document.querySelectorAll(":is(main, .side) *")]
+  .filter((each) => !each.closest("svg, .leaflet-container, .report") && each.checkVisibility())
+  .filter((each) => [...each.childNodes].some((node) => node.nodeType === 3 && node.data.trim()))
+  .filter((each) => parseFloat(getComputedStyle(each).fontSize) < 16)
+  .map((each) => each.outerHTML.slice(0, 120))"""
+"""Drawings and the printed report have a scale of their own."""
 
 
 @pytest.fixture(scope="module")
@@ -81,6 +89,7 @@ def check_screen(page: Page, address: str) -> None:
     expect(page).to_have_title(re.compile(r"\S+.* \u2013 .+"))
     expect(page.locator(".failure, img[src=x]")).to_have_count(0)
     check(page)
+    assert page.evaluate(SMALL_TEXTS) == [], address
 
 
 def test_every_screen_passes_axe_and_has_a_title(
@@ -131,10 +140,10 @@ def test_menu_counts_wait_briefly_for_the_screens_data(page: Page, embedded: Sys
 
 def test_unknown_and_mangled_addresses_lead_on(page: Page, embedded: System) -> None:
     sign_in(page, embedded)
-    page.goto("/Meetings/).")
-    expect(page.locator("h1")).to_have_text("Möten")
-    page.goto("/meetings?unit=1280).")
-    expect(page.locator("h1")).to_have_text("Möten")
+    page.goto("/Mailings/).")
+    expect(page.locator("h1")).to_have_text("Utskick")
+    page.goto("/mailings?unit=1280).")
+    expect(page.locator("h1")).to_have_text("Utskick")
     for address in ("/doors/areas/progress", "/meetings?unit=nowhere", "/campaign/nowhere"):
         page.goto(address)
         expect(page.locator("h1")).to_have_text("Sidan finns inte")
@@ -145,6 +154,34 @@ def test_unknown_and_mangled_addresses_lead_on(page: Page, embedded: System) -> 
         expect(page.locator("h1")).to_have_text("Du har inte behörighet till den här sidan")
 
 
+def test_place_has_its_tabs_its_help_and_a_mark(page: Page, embedded: System) -> None:
+    sign_in(page, embedded)
+    page.goto("/")
+    bar = page.get_by_role("navigation", name="Genvägar").get_by_role("link")
+    expect(bar).to_contain_text(["Översikt", "Att ringa", "Medlemmar", "Kalender"])
+    open_place(page, "Utskick")
+    tabs = page.get_by_role("navigation", name="Utskick").get_by_role("link")
+    expect(tabs).to_have_text(["Mejl och brev", "Rådslag", "Förslag"])
+
+    page.set_viewport_size(DESK)
+    menu = page.get_by_role("navigation", name="Meny")
+    expect(menu.get_by_role("link")).to_have_count(9)
+    open_tab(page, "Förslag")
+    page.wait_for_url("/consultations/inputs")
+    expect(menu.locator("[aria-current]")).to_have_text("Utskick")
+    page.get_by_role("link", name="Hjälp", exact=True).click()
+    expect(page.locator("h1")).to_have_text("Sekreterare")
+
+
+def test_post_with_one_later_tab_gets_its_name(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, "nominating_committee")
+    page.goto("/")
+    open_place(page, "Valberedning")
+    page.wait_for_url("/posts/nominations")
+    wait_until_loaded(page)
+    expect(page.locator("main > .tabs")).to_have_count(0)
+
+
 def test_chosen_unit_follows_the_menu_until_sign_out(page: Page, embedded: System) -> None:
     sign_in(page, embedded, unit="skane")
     page.goto("/")
@@ -153,7 +190,7 @@ def test_chosen_unit_follows_the_menu_until_sign_out(page: Page, embedded: Syste
     expect(page.get_by_role("button", name="Bjuv")).to_have_count(0)
     page.get_by_role("button", name="Ystad Arbetarekommun").click()
     page.wait_for_url("/?unit=1286")
-    page.get_by_role("link", name="Möten", exact=True).click()
+    open_place(page, "Kalender")
     page.wait_for_url("/meetings?unit=1286")
     page.get_by_role("button", name="Mer", exact=True).click()
     expect(page.get_by_role("dialog").get_by_role("link", name="Inställningar")).to_have_count(0)

@@ -25,7 +25,9 @@ SCREEN = """async () => {
       return { done: "Sparat.", undo: () => post("/undone", { body: {}, token: null }) };
     },
   });
-  show(publicFrame(() => page({ title: "Test", actions: button("Ny", add) }, table.view(people))));
+  const more = [false, button("Sällan", add)];
+  const heading = { title: "Test", actions: button("Ny", add), more };
+  show(publicFrame(() => page(heading, table.view(people))));
 }"""
 
 
@@ -48,6 +50,26 @@ def test_table_pages_sorts_and_keeps_its_selection(screen: Page) -> None:
     assert names.all_inner_texts()[-4:] == ["Ada 56", "Zara", "Åsa", "Örjan"]
     expect(screen.get_by_label("Välj Åsa")).to_be_checked()
     assert screen.evaluate("[...table.selected]") == ["Åsa"]
+
+
+def test_more_options_close_and_get_the_focus_back(screen: Page) -> None:
+    more, rare = (screen.get_by_role("button", name=name) for name in ("Fler val", "Sällan"))
+    for close in (
+        lambda: screen.keyboard.press("Escape"),
+        screen.get_by_role("heading").click,
+        screen.get_by_role("button", name="Visa fler").focus,
+    ):
+        more.click()
+        expect(rare).to_be_in_viewport(ratio=1)
+        close()
+        expect(rare).to_be_hidden()
+    more.press("Enter")
+    check(screen)
+    screen.keyboard.press("Tab")
+    screen.keyboard.press("Enter")
+    screen.get_by_role("dialog").get_by_role("button", name="Avbryt").click()
+    expect(more).to_be_focused()
+    expect(rare).to_be_hidden()
 
 
 def test_rejected_form_keeps_its_input_and_can_be_undone(screen: Page) -> None:

@@ -107,7 +107,8 @@ const skipToContent = (/** @type {Event} */ event) => {
 export function officerFrame(session, unit, route, view) {
   const entries = openPlaces(session, isKept(unit.code) ? unit : session.unit, route);
   const place = entries.find((entry) => entry.isCurrent);
-  if (place) setPlace({ guide: place.guide, tabs: () => placeTabs(place, route) });
+  // The reader of a link to the goals cannot open guides.
+  if (place) setPlace({ guide: session.method ? place.guide : undefined, tabs: () => placeTabs(place, route) });
   const account = accountMenu(session);
   return () =>
     html`

@@ -2,12 +2,20 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import "./browser.mjs";
 import { addressOf, addressWith, findRoute, keepUnit, linkValue } from "../../../web/parts/address.js";
-import { ROUTES } from "../../../web/routes.js";
+import { PLACES, ROUTES } from "../../../web/routes.js";
 
 const ID = "0198c0de-0000-7000-8000-000000000001";
 
 test("no route hides another", () => {
   for (const route of ROUTES) assert.equal(findRoute(ROUTES, route.path.replace(/\{\w+\}/g, ID)).route, route);
+});
+
+test("nine places have one to four tabs each", () => {
+  assert.equal(PLACES.length, 9);
+  for (const { title, routes } of PLACES) {
+    const tabs = routes.filter((route) => route.tab);
+    assert.ok(tabs.length >= 1 && tabs.length <= 4, title);
+  }
 });
 
 test("findRoute takes only a UUID as an id", () => {

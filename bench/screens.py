@@ -26,7 +26,7 @@ LARGEST_BRANCH = "0180"
 CHAIRS = {"party": "SE", "district": "skane", "largest branch": LARGEST_BRANCH}
 VARIANTS = (
     *("/goals?goal=members_total", "/meetings?list=held", "/units?list=agreements"),
-    *("/calls?list=newcomers", "/calls?list=fees", "/calls?list=done"),
+    *("/calls?list=offers", "/calls?list=fees", "/calls?list=done"),
 )
 BY_LINK = ("/svara", "/avregistrera")
 """Screens that need a key from a message."""

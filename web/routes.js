@@ -87,8 +87,8 @@ const CALLS = {
       title: "fees.title",
       scope: "membership:fees",
       tab: "fees.title",
-      count: async (unit) => (await import("./screens/members/fee_count.js")).count(unit),
-      screen: () => import("./screens/members/fees.js"),
+      count: async (unit) => (await import("./screens/calls/fees/count.js")).count(unit),
+      screen: () => import("./screens/calls/fees/page.js"),
     },
   ],
 };
@@ -104,7 +104,7 @@ const MEMBERS = {
       path: "/members",
       title: "members.title",
       scope: "membership:names",
-      tab: "members.title",
+      tab: "tab.members",
       screen: () => import("./screens/members/page.js"),
     },
     {
@@ -119,7 +119,7 @@ const MEMBERS = {
       title: "doors.section.union",
       scope: "membership:union",
       tab: "doors.section.union",
-      screen: () => import("./screens/campaign/workplaces/contacts.js"),
+      screen: () => import("./screens/members/union_contacts.js"),
     },
     {
       path: "/members/union-officials",

@@ -18,6 +18,7 @@ from tests.membership.client import PURPOSE, Client
 from tests.samtal.test_logs import followed
 from tests.support.process import eventually
 from tests.support.secret_mail import code_sent_to, joining_code_sent_to, other_than, texts_sent_to
+from tests.web.menus import choose_more
 from tests.web.conftest import check, expect_on_board, new_page, sign_in
 from tests.web.phone import ALL_SENT
 from tests.web.test_meetings import click, field, save
@@ -186,7 +187,7 @@ def test_registrar_approves_one_applicant_and_declines_another(
         page.get_by_role("dialog").get_by_role("button", name=action).click()
         expect(page.get_by_role("button", name=f"{action}: {name}")).to_have_count(0)
     expect(page.get_by_text("Ingen väntar.")).to_be_visible()
-    page.get_by_role("button", name="Kod till affisch").click()
+    choose_more(page, "Kod till affisch")
     expect(page.get_by_role("textbox", name="Länk")).to_have_value(
         re.compile(f"/mot-oss/{TORSBY}$")
     )

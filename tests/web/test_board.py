@@ -9,8 +9,9 @@ from infra.clock import today
 from tests.access.client import Member
 from tests.conftest import System
 from tests.web.conftest import check, sign_in, wait_until_loaded
+from tests.web.test_calls import open_list
 from tests.web.test_doors import click, row_of
-from tests.web.test_tasks import choose, open_tab
+from tests.web.test_tasks import choose
 
 
 @pytest.mark.parametrize(
@@ -42,18 +43,18 @@ def test_treasurer_records_undoes_and_corrects_a_payment(page: Page, embedded: S
     member = Member(embedded, unit, name="Sune Sen", paid_until=str(today() - timedelta(days=9)))
     sign_in(page, embedded, "treasurer", unit)
     page.goto("/fees")
-    expect(row_of(page, "Har gått ut", member.name)).to_be_visible()
+    expect(row_of(page, "Utgången avgift", member.name)).to_be_visible()
     check(page)
 
     click(page, f"Har betalat: {member.name}")
     expect(page.get_by_text("Ingen har en avgift som har gått ut")).to_be_visible()
     click(page, "Ångra")
-    expect(row_of(page, "Har gått ut", member.name)).to_be_visible()
+    expect(row_of(page, "Utgången avgift", member.name)).to_be_visible()
 
     choose(page, "Sök medlem", member)
     dialog.get_by_label("Avgiften betald till").fill("2099-06-30")
     click(dialog, "Spara")
-    open_tab(page, "Betald 1")
+    open_list(page, "Betald", 1)
     expect(row_of(page, "Betald", member.name)).to_contain_text("2099")
 
 

@@ -22,6 +22,7 @@ from tests.support.browser import OPTIONS, WHOLE_BROWSERS, installed
 from tests.support.course_sessions import plan_session
 from tests.support.process import DATA_KEY, eventually
 from tests.web.conftest import check, sign_in, site_of
+from tests.web.menus import choose_list, choose_more
 from tests.web.test_mailings import recipients
 
 
@@ -61,6 +62,11 @@ def answer(page: Page, name: str, label: str) -> None:
 
 def press(page: Page, name: str) -> None:
     page.get_by_role("button", name=name, exact=True).last.click()
+
+
+def open_list(page: Page, label: str, count: int) -> None:
+    choose_list(page, label)
+    expect(page.get_by_role("button", name=f"Lista: {label} ({count})")).to_be_visible()
 
 
 def add_interest(page: Page, label: str) -> None:
@@ -116,7 +122,7 @@ def test_officer_calls_invites_and_gives_newcomer_a_mentor(page: Page, embedded:
     expect(page.get_by_role("dialog")).to_have_count(1)
     press(page, "Spara")
 
-    page.get_by_role("link", name="Klara 1").click()
+    open_list(page, "Klara senaste 30 dagarna", 1)
     expect(row_of(page, name)).to_contain_text(
         re.compile("Har mentor.*Vi pratade.*Vilma Värd", re.DOTALL)
     )
@@ -157,15 +163,15 @@ def test_prospect_declines_is_brought_back_and_joins(page: Page, embedded: Syste
     press(page, "Spara")
     expect(page.get_by_text("Ingen väntar i den här listan.")).to_be_visible()
     assert figures(embedded, unit)["prospects_asked"] == before["prospects_asked"] + 1
-    page.get_by_role("link", name="Klara 1").click()
+    open_list(page, "Klara senaste 30 dagarna", 1)
     press(page, f"Öppna: {name}")
     press(page, "Ta bort: Tackade nej")
-    page.get_by_role("link", name="Intresserade 1").click()
+    open_list(page, "Intresserade att ringa", 1)
     assert figures(embedded, unit) == before
 
     answer(page, name, "Blev medlem")
     press(page, "Registrera")
-    page.get_by_role("link", name="Nya medlemmar 1").click()
+    open_list(page, "Nya att välkomna", 1)
     expect(row_of(page, name)).to_be_visible()
     assert figures(embedded, unit)["prospects_asked"] == before["prospects_asked"] + 1
 
@@ -229,9 +235,26 @@ def test_district_reaches_every_fee_and_sees_who_leaves(page: Page, embedded: Sy
 
     answer(page, "Bo Avgift", "Vill lämna")
     press(page, "Spara")
-    page.get_by_role("link", name="Vill lämna 1").click()
+    open_list(page, "Vill lämna", 1)
     expect(row_of(page, "Bo Avgift")).to_be_visible()
     expect(page.get_by_text("Be den som sköter medlemsregistret")).to_be_visible()
+
+
+def test_menu_count_opens_everybody_who_is_due(page: Page, embedded: System) -> None:
+    unit = "0461"
+    add_member(embedded, unit, "Alex Avgift", joined_on="2020-01-01", paid_until="2021-01-01")
+    add_member(embedded, unit, "Nora Nykvist", phone="+46701740652")
+    send_form(embedded, unit)
+    sign_in(page, embedded, unit=unit, joined_on="2020-01-01")
+    page.set_viewport_size({"width": 390, "height": 844})
+    page.goto("/calls")
+
+    names = page.get_by_role("rowheader")
+    expect(names).to_have_text(["Nora Nykvist", "Linnéa Lindén", "Alex Avgift"])
+    expect(names.first).to_be_in_viewport()
+    expect(page.locator(".shortcuts a[href='/calls']")).to_have_attribute("data-count", "3")
+    expect(row_of(page, "Alex Avgift")).to_contain_text("Avgiften gick ut")
+    check(page)
 
 
 def test_show_more_save_and_undo_each_read_one_page(page: Page, embedded: System) -> None:
@@ -302,7 +325,7 @@ def test_spam_is_discarded_without_the_real_request(page: Page, embedded: System
     press(page, "Ta bort som skräp")
     expect(page.get_by_text("1 borttagen som skräp.")).to_be_visible()
 
-    page.get_by_role("link", name="Rensa skräp").click()
+    choose_more(page, "Rensa skräp")
     press(page, "Markera alla")
     page.get_by_role("checkbox", name="Linnéa Lindén").uncheck()
     check(page)

@@ -10,9 +10,10 @@ from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.support.workbooks import cells
 from tests.web.conftest import check, expect_on_board, sign_in
+from tests.web.menus import choose_more
+from tests.web.test_calls import open_list
 from tests.web.test_doors import click, row_of
 from tests.web.test_import import upload
-from tests.web.test_tasks import open_tab
 
 BRANCH = "1407"
 """Öckerö, which no other test uses."""
@@ -23,7 +24,7 @@ NAMES = ("Ada Alm", "Bo Björk", "Cia Ceder", "Dan Ek", "Eva En", "Finn Fur", "G
 def preview(page: Page, file: Path, rows: list[str]) -> None:
     file.write_text("\n".join(["Medlemsnr;Namn;Betalt år;E-post", *rows]), "utf-8")
     page.goto("/fees")
-    page.get_by_role("link", name="Läs in månadens fil").click()
+    choose_more(page, "Läs in månadens fil")
     upload(page, file)
     click(page, "Granska resultatet")
 
@@ -53,15 +54,16 @@ def test_treasurer_keeps_samtal_and_the_fee_system_in_step(
     expect(main).to_contain_text("Filen saknar 1 av 8 medlemmar")
     check(page)
     apply(page, "Läs in 5 rader")
-    open_tab(page, "Aldrig betalat 3")
+    open_list(page, "Aldrig betalat", 3)
     expect(row_of(page, "Aldrig betalat", "Finn Fur")).to_be_visible()
-    open_tab(page, "Saknas i senaste filen 1")
+    open_list(page, "Saknas i senaste filen", 1)
     expect(row_of(page, "Saknas i senaste filen", "Gun Gran")).to_be_visible()
     expect(main.get_by_role("checkbox")).to_have_count(0)
 
-    click(page, "Hämta det som saknas")
+    expect(main).to_contain_text("Avgiftssystemet saknar en ny")
+    choose_more(page, "Hämta fil till avgiftssystemet")
     with page.expect_download() as download:
-        click(page.get_by_role("dialog"), "Hämta det som saknas")
+        click(page.get_by_role("dialog"), "Hämta fil till avgiftssystemet")
     header, new = cells(download.value.path().read_bytes())
     assert (new[0], new[header.index("Namn")], new[-1]) == (
         "Ny medlem",

@@ -9,7 +9,8 @@ from infra.clock import now, rfc3339, today
 from tests.access.client import ok
 from tests.conftest import System
 from tests.support.workbooks import cells
-from tests.web.conftest import DESK, sign_in
+from tests.web.conftest import DESK, check, sign_in
+from tests.web.menus import choose_more
 
 BRANCH, SMALL_BRANCH = "2401", "2417"
 """Nordmaling and Norsjö, which no other test uses."""
@@ -48,9 +49,9 @@ def test_chair_pages_filters_searches_exports_and_writes(page: Page, embedded: S
     page.get_by_label("Intresse").select_option("skola")
     page.reload()
     expect(names).to_have_text(["Åsa Provgren"])
-    expect(page.get_by_role("link", name="Alla 1")).to_be_visible()
+    expect(page.get_by_role("button", name="Lista: Alla (1)")).to_be_visible()
 
-    page.get_by_role("button", name="Exportera").click()
+    choose_more(page, "Exportera listan")
     with page.expect_download() as download:
         page.get_by_role("dialog").get_by_role("button", name="Exportera").click()
     assert [row[0] for row in cells(download.value.path().read_bytes())] == ["Namn", asa["name"]]
@@ -58,7 +59,12 @@ def test_chair_pages_filters_searches_exports_and_writes(page: Page, embedded: S
     page.get_by_role("button", name="Skriv").click()
     expect(page.get_by_label("Alla medlemmar · Intresse: Skola")).to_be_checked()
     expect(page.locator(".audience")).to_have_text("1 medlem får mejlet")
+    page.set_viewport_size({"width": 390, "height": 844})
     page.goto("/members")
+    expect(names.nth(3)).to_be_in_viewport()
+    check(page)
+    page.get_by_role("button", name="Filtrera").click()
+    expect(page.get_by_label("Intresse")).to_be_visible()
     for name in ("Medlem 00", "Medlem 01"):
         page.get_by_label(f"Välj {name}").check()
     page.get_by_role("button", name="Skriv").click()

@@ -22,8 +22,8 @@ def press(within: Page | Locator, name: str) -> None:
 
 
 def manage(page: Page, action: str) -> None:
-    press(page, "Hantera")
-    page.get_by_role("dialog").get_by_role("button", name=action).click()
+    press(page, "Fler val")
+    page.get_by_role("button", name=re.compile(f"^{action}")).click()
 
 
 def submit(page: Page, name: str, notice: str) -> None:
@@ -173,7 +173,7 @@ def test_page_shows_each_post_what_its_scopes_allow(page: Page, embedded: System
     contact = {"phone": "+46701740655", "email": "omar.i.laxa@example.org", "interests": ["skola"]}
     address = {"street": "Provgatan 12", "postal_code": "60300", "city": "Norrköping"}
     member = add_member(embedded, BRANCH, "Omar Provberg", **contact, **address)
-    parts = ("070-174 06 55", "Anteckna samtal", "Provgatan 12", "Hantera", "Kurser", "Bjud in")
+    parts = ("070-174 06 55", "Anteckna samtal", "Provgatan 12", "Radera", "Kurser", "Bjud in")
     for role, shown in {
         "union_leader": set(),
         "study_organiser": {"Kurser", "Bjud in"},
@@ -186,7 +186,7 @@ def test_page_shows_each_post_what_its_scopes_allow(page: Page, embedded: System
         expect(page.locator("h1")).to_have_text("Omar Provberg")
         wait_until_loaded(page)
         expect(page.locator(".failure")).to_have_count(0)
-        text = page.locator("main").inner_text()
+        text = page.locator("main").text_content() or ""
         assert {part for part in parts if part in text} == shown, role
         assert "Omar" not in page.title()
 

@@ -6,6 +6,7 @@ from playwright.sync_api import Browser, Page, expect
 from infra.clock import today
 from tests.access.client import Member, ok
 from tests.conftest import System
+from tests.web.menus import choose_more, open_place, open_tab
 from tests.web.conftest import check, expect_on_board, new_page, sign_in
 
 BRANCH = "2061"
@@ -73,7 +74,8 @@ def test_union_leader_works_with_a_workplace_and_contacts(
     sign_in(page, embedded, "union_leader", BRANCH)
     add_workplace_with_meeting(page)
     report_and_correct(page)
-    page.get_by_role("link", name="Fackliga kontakter").click()
+    open_place(page, "Medlemmar")
+    open_tab(page, "Fackliga kontakter")
     expect(page.get_by_text("Ingen har sagt ja än")).to_be_visible()
 
     with new_page(browser, embedded) as own:
@@ -99,7 +101,7 @@ def test_registrar_lists_the_union_officials(page: Page, embedded: System) -> No
         Member(embedded, OFFICIALS_BRANCH, name=name, union=union)
     sign_in(page, embedded, "registrar", OFFICIALS_BRANCH)
     page.goto("/members")
-    page.get_by_role("link", name="Fackliga uppdrag").click()
+    choose_more(page, "Fackliga uppdrag")
 
     expect(page.get_by_role("row", name="Olga Ombud")).to_contain_text("Kommunal")
     expect(page.get_by_text("Mats Medlem")).to_have_count(0)

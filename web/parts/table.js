@@ -17,6 +17,7 @@ const PAGE_ROWS = 50;
  * @property {(row: Row) => Content} cell
  * @property {(row: Row) => string | number | null | undefined} [sortBy] Rows without a value come last.
  * @property {boolean} [isNumber]
+ * @property {"unlabelled" | "hidden"} [onPhone] Shortens the cards of a long list.
  */
 
 /**
@@ -106,12 +107,13 @@ export class Table {
   /** @param {Row} row */
   #row(row) {
     const { columns, selectAs } = this.options;
-    const cells = columns.map(({ label, cell, isNumber }, index) => {
+    const cells = columns.map(({ label, cell, isNumber, onPhone }, index) => {
       const content = cell(row) ?? nothing;
       if (index === 0) return html`<th scope="row">${content}</th>`;
       if (!label) return html`<td class="actions"><div class="buttons">${content}</div></td>`;
       const isBlank = content === nothing || content === "";
-      return html`<td class=${isBlank ? "blank" : isNumber ? "number" : nothing} data-label=${label}><div>${content}</div></td>`;
+      return html`<td class=${isBlank ? "blank" : isNumber ? "number" : nothing} data-label=${label}
+        data-phone=${onPhone ?? nothing}><div>${content}</div></td>`;
     });
     const tick = selectAs && this.#tickBox(t("table.select", { name: selectAs(row) }), [row]);
     return html`<tr tabindex="-1">${tick ? html`<td class="tick">${tick}</td>` : nothing}${cells}</tr>`;

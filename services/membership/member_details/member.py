@@ -135,6 +135,11 @@ class Member(Joining, Base):
         """SQL condition: the status is "member", written so that SQLite avoids the status index."""
         return cls.status.not_in([status for status in STATUSES if status != "member"])
 
+    @classmethod
+    def has_lapsed_fee(cls) -> ColumnElement[bool]:
+        """SQL condition. The fee of a record with a code name is handled outside Samtal."""
+        return (cls.paid_until < clock.today()) & ~cls.has_code_name
+
     def check_no_code_name(self) -> None:
         if self.has_code_name:
             raise Conflict("The record has a code name. Keep all about the person outside Samtal.")

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import UTC, date, datetime, timedelta
+from datetime import date, timedelta
 from typing import Annotated, Any, Literal, get_args
 from uuid import UUID
 
@@ -26,7 +26,6 @@ from sqlalchemy import (
 from sqlalchemy.orm import Session, aliased
 
 from infra import clock
-from infra.database import Instant
 from infra.database.paging import Page, page_of_rows
 from infra.database.queries import is_within
 from infra.organisation.tree import Tree
@@ -67,14 +66,16 @@ from services.membership.welcome.onboarding import (
     journey_steps,
 )
 
-ListName = Literal["prospects", "newcomers", "fees", "leaving", "done", "requests"]
+ListName = Literal[
+    "all", "newcomers", "prospects", "offers", "fees", "leaving", "done", "requests"
+]
+
+DUE_LISTS: tuple[ListName, ...] = ("newcomers", "prospects", "offers", "fees")
+"""The lists that make up `all`, in its order. Nobody is on two of them."""
 
 DONE_DAYS = 30
 WELCOME_DAYS = max(30, 2 * WELCOME_WITHIN.days)
 """How long after joining a member is listed for the welcome call."""
-
-
-LONG_AGO = datetime(1970, 1, 1, tzinfo=UTC)
 
 Statement = Select[*tuple[Any, ...]]
 
@@ -90,13 +91,19 @@ class CallListQuery(UnitPageQuery):
 class CallCounts:
     """The number of people on each list.
 
-    `prospects`, `newcomers` and `fees` are due for a call. `leaving` said that they want to leave.
+    `all` who are due for a call are on one of four lists. `newcomers` wait for the welcome call.
+    `prospects` wait for an answer. `offers` are the other new members who are owed an offer of
+    training. `fees` are the remaining members whose fee has run out.
+
+    `leaving` said that they want to leave.
     `done` were called or offered training in the last 30 days, and need no call now.
     `requests` are the prospects from the public form whom nobody has called, so they can be spam.
     """
 
-    prospects: int
+    all: int
     newcomers: int
+    prospects: int
+    offers: int
     fees: int
     leaving: int
     done: int
@@ -206,18 +213,18 @@ class MentorsResponse:
 
 def list_people(session: Session, tree: Tree, query: CallListQuery) -> Page[UUID]:
     """Return a page of the ids of members and prospects on a list, the most urgent first."""
-    statement = _statement(tree, query.unit, query.list).subquery()
-    ascending = query.list in ("newcomers", "fees", "leaving")
+    statement = list_statement(tree, query.unit, query.list).subquery()
+    ascending = query.list not in ("done", "requests")
     page = page_of_rows(session, select(statement), list(statement.c), query, ascending=ascending)
     return Page([row.id for row in page.items], page.next)
 
 
 def count_people(session: Session, tree: Tree, unit: str) -> CallCounts:
     counts = {}
-    for name in get_args(ListName):
-        rows = _statement(tree, unit, name).subquery()
+    for name in set(get_args(ListName)) - {"all"}:
+        rows = list_statement(tree, unit, name).subquery()
         counts[name] = session.scalar(select(func.count()).select_from(rows)) or 0
-    return CallCounts(**counts)
+    return CallCounts(all=sum(counts[name] for name in DUE_LISTS), **counts)
 
 
 def list_mentors(session: Session, units: Sequence[str]) -> Sequence[Row[UUID, str, int]]:
@@ -255,23 +262,33 @@ def may_be_called() -> ColumnElement[bool]:
     return and_(Member.id.not_in(select(pauses.c.id)), ~refuses_calls(Member.id))
 
 
-def _statement(tree: Tree, unit: str, name: ListName) -> Statement:
+def list_statement(tree: Tree, unit: str, name: ListName) -> Statement:
     """Select a list's sort key, which ends with the person's id."""
     members = and_(is_within(Member.unit, tree, unit), Member.status == "member")
     prospects = and_(is_within(Prospect.unit, tree, unit), is_to_contact())
+    awaits_offer = and_(is_new_member(), _awaits_offer())
+
+    def due(rank: int, key: ColumnElement[int], *conditions: ColumnElement[bool]) -> Statement:
+        keys = select(literal(rank).label("rank"), key.label("key"), Member.id).select_from(Member)
+        journeys = keys.outerjoin(Journey, Journey.member_id == Member.id)
+        return journeys.where(members, *conditions, may_be_called())
+
     match name:
+        case "all":
+            lists = (list_statement(tree, unit, each) for each in DUE_LISTS)
+            return select(union_all(*lists).subquery())
+        case "newcomers":
+            return due(0, -_seconds(Member.joined_on), awaits_welcome())
         case "prospects":
             is_open = Prospect.status.in_(OPEN_STATUSES)
             is_due = and_(~_is_paused(), ~refuses_calls(Prospect.id))
             return select(*_urgency(), Prospect.id).where(prospects, is_open, is_due)
-        case "newcomers":
-            newcomers = select(*_newcomer_order(), Member.id).select_from(Member)
-            return newcomers.outerjoin(Journey, Journey.member_id == Member.id).where(
-                members, is_new_member(), or_(awaits_welcome(), _awaits_offer()), may_be_called()
-            )
+        case "offers":
+            due_on = func.coalesce(Journey.next_due_on, NO_DUE_DAY)
+            return due(4, _seconds(due_on), awaits_offer, ~awaits_welcome())
         case "fees":
-            has_lapsed = Member.paid_until < clock.today()
-            return select(Member.paid_until, Member.id).where(members, has_lapsed, may_be_called())
+            is_listed_above = or_(awaits_welcome(), awaits_offer)
+            return due(5, _seconds(Member.paid_until), Member.has_lapsed_fee(), ~is_listed_above)
         case "leaving":
             return _calls(MemberCall.call_again_on.is_(None), members)
         case "done":
@@ -303,30 +320,23 @@ def _is_paused() -> ColumnElement[bool]:
 
 
 def _urgency() -> list[ColumnElement[Any]]:
-    """Return a descending sort key for prospects.
+    """Return the prospects' sort key, with the ranks between `newcomers` and `offers`.
 
     An unanswered wish to join comes first, the newest on top. Then come other wishes to join or to
     come, and then the rest. In those two groups, the longest wait is on top.
     """
     unanswered = or_(Prospect.last_asked_on.is_(None), Prospect.last_asked_on < Prospect.heard_on)
     wants_to_join = and_(Prospect.wish == "join", unanswered)
-    rank = case((wants_to_join, 2), (Prospect.wish.in_(("join", "come")), 1), else_=0)
-    sent_at = case((wants_to_join, Prospect.consent_at), else_=literal(LONG_AGO, Instant))
-    wait = -cast(extract("epoch", Prospect.registered_on), BigInteger)
-    return [rank.label("rank"), sent_at.label("sent_at"), wait.label("wait")]
+    rank = case((wants_to_join, 1), (Prospect.wish.in_(("join", "come")), 2), else_=3)
+    key = case(
+        (wants_to_join, -_seconds(Prospect.consent_at)), else_=_seconds(Prospect.registered_on)
+    )
+    return [rank.label("rank"), key.label("key")]
 
 
-def _newcomer_order() -> list[ColumnElement[Any]]:
-    """Return an ascending sort key for new members.
-
-    Those who wait for the welcome call come first, the newest on top. The rest follow by the
-    deadline for offering them training.
-    """
-    newest_first = -cast(extract("epoch", Member.joined_on), BigInteger)
-    return [
-        case((awaits_welcome(), newest_first), else_=0).label("rank"),
-        func.coalesce(Journey.next_due_on, NO_DUE_DAY).label("due_on"),
-    ]
+def _seconds(when: Any) -> ColumnElement[int]:
+    """Days and instants become numbers, so that the lists can share a sort key."""
+    return cast(extract("epoch", when), BigInteger)
 
 
 def _awaits_offer() -> ColumnElement[bool]:

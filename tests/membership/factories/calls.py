@@ -10,6 +10,7 @@ from infra.database import Database
 from infra.organisation.units import load_tree
 from services.membership.member_details.member import Member
 from services.membership.welcome.call_lists import (
+    DUE_LISTS,
     CallListQuery,
     ListName,
     count_people,
@@ -34,6 +35,7 @@ def lists(database: Database, unit: str = "SE") -> dict[str, list[UUID]]:
                 people[name] += page.items
         counts = count_people(session, tree, unit)
     assert vars(counts) == {name: len(ids) for name, ids in people.items()}
+    assert people.pop("all") == [each for name in DUE_LISTS for each in people[name]]
     return {name: ids for name, ids in people.items() if ids}
 
 

@@ -142,7 +142,8 @@ def test_newcomer_is_listed_until_all_training_is_offered(database: Database, va
     call_member(database, called, "no_reply")
 
     assert lists(database) == {
-        "newcomers": [unknown_to_training, late, half],
+        "newcomers": [unknown_to_training],
+        "offers": [late, half],
         "done": [called, offered],
     }
 
@@ -151,7 +152,7 @@ def test_newcomer_without_offer_is_listed_for_one_year(database: Database, vault
     owed, veteran = (seed_member(database, vault, joined_on=TODAY - n * DAY) for n in (300, 400))
     handle_obligations(database, obligation_opened(owed), obligation_opened(veteran))
 
-    assert lists(database) == {"newcomers": [owed]}
+    assert lists(database) == {"offers": [owed]}
 
 
 def test_only_lapsed_fees_are_listed_oldest_first(database: Database, vault: Vault) -> None:
@@ -171,6 +172,22 @@ def test_newcomer_is_listed_until_a_call_reaches_them(any_database: Database, va
     call_member(any_database, reached, "reached", days_ago=20)
 
     assert lists(any_database, "2417") == {"newcomers": [newest, unanswered, oldest]}
+
+
+def test_member_with_several_reasons_is_listed_once(any_database: Database, vault: Vault) -> None:
+    new, owed, veteran = (
+        seed_member(any_database, vault, unit="2418", joined_on=day, paid_until=TODAY - DAY)
+        for day in (TODAY - 2 * DAY, TODAY - 40 * DAY, TODAY - 400 * DAY)
+    )
+    handle_obligations(any_database, obligation_opened(new), obligation_opened(owed))
+    curious = prospect(any_database, vault, 1, unit="2418")
+
+    assert lists(any_database, "2418") == {
+        "newcomers": [new],
+        "prospects": [curious],
+        "offers": [owed],
+        "fees": [veteran],
+    }
 
 
 def test_mentor_without_a_mentee_is_first(any_database: Database, vault: Vault) -> None:

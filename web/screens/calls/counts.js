@@ -14,8 +14,5 @@ export function readCounts(unit) {
   return pending;
 }
 
-/** @param {Membership["CallCounts"]} counts */
-export const waiting = ({ prospects, newcomers, fees }) => prospects + newcomers + fees;
-
 /** @param {Unit} unit */
-export const count = async (unit) => waiting(await readCounts(unit));
+export const count = async (unit) => (await readCounts(unit)).all;

@@ -6,29 +6,32 @@
 import { get } from "../../api/client.js";
 import { addressWith } from "../../parts/address.js";
 import { html, nothing } from "../../parts/html.js";
-import { button, card, empty, page, tabs } from "../../parts/layout.js";
+import { button, card, empty, page } from "../../parts/layout.js";
 import { load, loadPages, part } from "../../parts/loading.js";
+import { listMenu } from "../../parts/menus.js";
 import { Table } from "../../parts/table.js";
 import { COLUMNS, contactCell, nameOf, PURPOSES } from "../../subjects/calls/cells.js";
 import { openPerson } from "../../subjects/calls/person.js";
-import { placeName } from "../../subjects/posts/holders.js";
 import { t } from "../../texts/app/index.js";
 import { addresses, programme } from "../../texts/programme.js";
-import { readCounts, waiting } from "./counts.js";
+import { readCounts } from "./counts.js";
 import { posterButton } from "./poster.js";
 import { Search } from "./search.js";
 import { spamScreen } from "./spam.js";
 
 const PAGE_ROWS = 50;
 const { welcome_call, digital_introduction, member_education } = programme.obligations;
-const LISTS = /** @type {const} */ (["prospects", "newcomers", "fees", "leaving", "done"]).filter(
-  (list) => list !== "newcomers" || welcome_call || digital_introduction || member_education,
+const IS_OWED = { newcomers: welcome_call, offers: digital_introduction || member_education };
+const LISTS = /** @type {const} */ (["all", "newcomers", "prospects", "offers", "fees", "leaving", "done"]).filter(
+  (list) => (list !== "newcomers" && list !== "offers") || IS_OWED[list],
 );
 /** @typedef {typeof LISTS[number]} List */
 
 const OWN_COLUMNS = {
+  all: [COLUMNS.toDo],
   prospects: [COLUMNS.wishes, COLUMNS.since],
   newcomers: [COLUMNS.joined, COLUMNS.toDo, COLUMNS.task],
+  offers: [COLUMNS.joined, COLUMNS.toDo, COLUMNS.task],
   fees: [COLUMNS.fee],
   leaving: [COLUMNS.fee],
   done: [COLUMNS.status, COLUMNS.task],
@@ -68,15 +71,15 @@ function peopleTable({ unit, session, list, label, none }) {
  * @param {List | null} current
  * @param {Membership["CallCounts"] | undefined} counts
  */
-function listTabs(current, counts) {
+function chooseList(current, counts) {
   const shown = LISTS.filter((list) => list !== "leaving" || list === current || counts?.leaving);
-  const tab = (/** @type {List} */ list) => ({
+  const entry = (/** @type {List} */ list) => ({
     label: t(`calls.list.${list}`),
-    address: addressWith({ list }),
+    address: addressWith({ list: list === "all" ? null : list }),
     isCurrent: list === current,
     count: counts?.[list],
   });
-  return tabs(t("calls.lists"), shown.map(tab));
+  return listMenu(t("frame.list"), shown.map(entry));
 }
 
 /**
@@ -85,13 +88,14 @@ function listTabs(current, counts) {
  */
 function emptyList(unit, list) {
   const address = unit.kind === "branch" ? `${addresses.meet}/${unit.code}` : addresses.meet;
-  return empty(t(`calls.empty.${list}`), list === "prospects" ? button(t("calls.public_page"), address) : nothing);
+  const action = list === "all" || list === "prospects" ? button(t("calls.public_page"), address) : nothing;
+  return empty(t(`calls.empty.${list}`), action);
 }
 
 /** @type {Screen} */
 export default function calls({ session, unit, query }) {
   if (query.get("list") === "requests") return spamScreen(unit, whoColumns(unit));
-  const list = LISTS.find((name) => name === query.get("list")) ?? "prospects";
+  const list = LISTS.find((name) => name === query.get("list")) ?? "all";
   const people = loadPages(
     (cursor) =>
       get("/membership/call-list", {
@@ -106,7 +110,7 @@ export default function calls({ session, unit, query }) {
   const table = peopleTable({ ...common, list, label: t(`calls.list.${list}`), none: emptyList(unit, list) });
   const none = empty(t("calls.search_none", { unit: unit.name }));
   const hits = peopleTable({ ...common, list: "done", label: t("calls.hits"), none });
-  const about = list === "done" || list === "leaving" ? html`<p class="soft">${t(`calls.about.${list}`)}</p>` : nothing;
+  const about = list === "all" ? nothing : html`<p class="soft">${t(`calls.about.${list}`)}</p>`;
   const rows = () =>
     part(
       people,
@@ -116,11 +120,12 @@ export default function calls({ session, unit, query }) {
 
   return () => {
     const { value } = counts;
-    const subtitle = value ? t("calls.subtitle", { count: waiting(value), unit: placeName(unit) }) : unit.name;
-    const spam = button(t("calls.spam"), addressWith({ list: "requests" }), { icon: "trash", variant: "tertiary" });
-    const content = html`${listTabs(search.text ? null : list, value)}${search.box()}${search.text ? search.results(hits) : rows()}`;
-    const foot = html`<div class="heading">
-      <p class="soft">${t("calls.logged")}</p>${list === "prospects" && value?.requests ? spam : nothing}</div>`;
-    return page({ title: t("calls.title"), subtitle, actions: posterButton(unit) }, html`${card({}, content)}${foot}`);
+    const spam = button(t("calls.spam"), addressWith({ list: "requests" }), { icon: "trash" });
+    const content = html`<div class="toolbar">${chooseList(search.text ? null : list, value)}${search.box()}</div>
+      ${search.text ? search.results(hits) : rows()}`;
+    return page(
+      { title: t("calls.title"), more: [posterButton(unit), value?.requests ? spam : null] },
+      html`${card({}, content)}<p class="soft">${t("calls.logged")}</p>`,
+    );
   };
 }

@@ -53,14 +53,17 @@ export function columnsOf(list) {
     Boolean(list.children.value?.length) && {
       label: list.canSortByName ? unitLabel(list) : t("members.column.unit"),
       cell: (member) => (member.unit === list.unit.code ? "" : member.unit_name),
+      onPhone: "unlabelled",
     },
     {
       label: t("members.column.joined"),
       cell: (member) =>
         html`<span class="nowrap">${member.joined_on ? formatDay(member.joined_on) : t("person.unknown")}</span>`,
+      onPhone: "hidden",
     },
-    list.may("membership:contacts") && !isLeft && { label: t("members.column.contact"), cell: contactCell },
-    { label: t(isLeft ? "members.list.left" : "members.column.step"), cell: statusCell },
+    list.may("membership:contacts") &&
+      !isLeft && { label: t("members.column.contact"), cell: contactCell, onPhone: "hidden" },
+    { label: t(isLeft ? "members.list.left" : "members.column.step"), cell: statusCell, onPhone: "unlabelled" },
   ];
   return columns.filter((column) => column !== false);
 }

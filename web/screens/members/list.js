@@ -28,6 +28,8 @@ const hasLeft = (member) => (member.left_on ? 1 : 0);
 export class MemberList {
   /** The search text. It stays out of the address. */
   text = "";
+  /** On a phone, the filters show only when they are asked for or in use. */
+  showsFilters = false;
 
   /** @param {Context} context */
   constructor({ session, unit, query }) {
@@ -46,6 +48,7 @@ export class MemberList {
       competence: query.get("competence") ?? "",
       order: query.get("order") ?? (this.name === "new" ? "joined" : "name"),
     };
+    this.showsFilters = this.isFiltered();
     this.rows = load(() => (this.text ? this.#search() : this.#readPage()));
     this.counts = load(() => get("/membership/member-list/counts", { query: this.query() }));
     this.words = load(readWords);
@@ -58,6 +61,8 @@ export class MemberList {
 
   /** @param {string} scope */
   may = (scope) => hasScope(this.session.scopes, scope);
+
+  isFiltered = () => Boolean(this.filters.within || this.filters.interest || this.filters.competence);
 
   /** The filters, as the services name them. */
   query() {

@@ -3,7 +3,7 @@
 /** @import { MemberList } from "./list.js" */
 import { download } from "../../api/client.js";
 import { redraw } from "../../parts/drawing.js";
-import { html, nothing } from "../../parts/html.js";
+import { html } from "../../parts/html.js";
 import { button } from "../../parts/layout.js";
 import { askAndAct, reportFailure } from "../../parts/notice.js";
 import { MAIL_LISTS, writeTo } from "../../subjects/mail/selection.js";
@@ -36,25 +36,28 @@ function exportList(list, count) {
 }
 
 /**
+ * The ways to write to a selection. One that the user may not use is false.
  * @param {MemberList} list
  * @param {string} unit
  * @param {import("../../subjects/mail/selection.js").Selection} selection
  * @param {number} count
  */
 function mailButtons(list, unit, selection, count) {
-  const invited = { selection, count };
+  const [invited, write] = [{ selection, count }, () => writeTo(list.session, unit, selection)];
+  const isList = "member_list" in selection;
   return [
-    list.may("mail:send") && button(t("members.write"), () => writeTo(list.session, unit, selection), { icon: "mail" }),
-    button(t("invite.title.meeting"), () => inviteToMeeting(invited, unit)),
-    list.may("training:offer") && button(t("invite.title.course"), () => inviteToCourse(invited, unit)),
-  ].filter(Boolean);
+    list.may("mail:send") && button(t("members.write"), write, { icon: "mail", variant: "tertiary" }),
+    button(t(isList ? "members.invite_meeting" : "invite.title.meeting"), () => inviteToMeeting(invited, unit)),
+    list.may("training:offer") &&
+      button(t(isList ? "members.invite_course" : "invite.title.course"), () => inviteToCourse(invited, unit)),
+  ];
 }
 
 /**
  * @param {MemberList} list
  * @param {Set<string>} selected
  */
-function forSelected(list, selected) {
+export function forSelected(list, selected) {
   const clear = () => {
     selected.clear();
     redraw();
@@ -62,31 +65,19 @@ function forSelected(list, selected) {
   const buttons =
     selected.size > MAX_CHOSEN
       ? html`<span role="alert">${t("members.too_many_chosen", { count: MAX_CHOSEN })}</span>`
-      : mailButtons(list, list.unit.code, { member_ids: [...selected] }, selected.size);
+      : mailButtons(list, list.unit.code, { member_ids: [...selected] }, selected.size).filter(Boolean);
   return html`<b role="status">${t("members.chosen", { count: selected.size })}</b>${buttons}
     ${button(t("members.unselect"), clear, { variant: "tertiary" })}`;
 }
 
-/** @param {MemberList} list */
-function forWholeList(list) {
+/** Writing is common, and the rest goes under "More options". @param {MemberList} list */
+export function forWholeList(list) {
   const count = list.counts.value?.[list.name];
-  if (!count || list.text) return null;
+  if (!count || list.text) return { write: null, more: [] };
   const { unit, ...words } = list.query();
   const member_list = MAIL_LISTS.find((name) => name === list.name);
-  const buttons = member_list && list.may("mail:send") ? mailButtons(list, unit, { member_list, ...words }, count) : [];
-  if (list.may("membership:export"))
-    buttons.push(button(t("members.export"), () => exportList(list, count), { icon: "download" }));
-  return buttons.length ? html`<span class="soft">${t("members.whole_list", { count })}</span>${buttons}` : null;
-}
-
-/**
- * The bar stays in place when the first row is ticked, so that the rows do not move.
- * @param {MemberList} list
- * @param {Set<string>} selected
- */
-export function actionBar(list, selected) {
-  const canTick = list.may("mail:invite") && list.name !== "left" && list.rows.value?.items.length;
-  const hint = canTick ? html`<span class="soft">${t("members.tick")}</span>` : null;
-  const content = selected.size ? forSelected(list, selected) : (forWholeList(list) ?? hint);
-  return content ? html`<div class="buttons list-actions ${selected.size ? "chosen" : ""}">${content}</div>` : nothing;
+  const [write, ...invitations] =
+    member_list && list.may("mail:send") ? mailButtons(list, unit, { member_list, ...words }, count) : [];
+  const exporting = list.may("membership:export") && button(t("members.export_list"), () => exportList(list, count));
+  return { write, more: [...invitations, exporting] };
 }

@@ -3,19 +3,19 @@
 /** @import { Screen } from "../../types.js" */
 /** @import { Filter, Member, Rows } from "./list.js" */
 import { addressOf, addressWith } from "../../parts/address.js";
-import { loadStyles } from "../../parts/drawing.js";
+import { loadStyles, redraw } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
-import { button, card, empty, page, tabs } from "../../parts/layout.js";
+import { button, card, empty, page } from "../../parts/layout.js";
 import { part } from "../../parts/loading.js";
+import { listMenu } from "../../parts/menus.js";
 import { Table } from "../../parts/table.js";
 import { WORD_KINDS } from "../../subjects/mail/selection.js";
-import { placeName } from "../../subjects/posts/holders.js";
 import { t } from "../../texts/app/index.js";
 import { compareTexts } from "../../texts/formats.js";
 import { isInUse } from "../../texts/programme.js";
 import { columnsOf, unitLabel } from "./columns.js";
 import { MemberList } from "./list.js";
-import { actionBar } from "./list_actions.js";
+import { forSelected, forWholeList } from "./list_actions.js";
 import { registerMember } from "./new_member.js";
 
 await loadStyles(new URL("list.css", import.meta.url));
@@ -67,7 +67,7 @@ function filters(list) {
     value,
     label: t(`members.order.${value}`),
   }));
-  return html`<div class="list-filters">
+  return html`<div class="list-filters ${list.showsFilters ? "shown" : ""}">
     ${units.length ? filterMenu(list, "within", unitLabel(list), units) : nothing} ${wordMenus}
     ${list.canSortByName ? filterMenu(list, "order", t("table.sort"), orders) : nothing}
   </div>`;
@@ -76,8 +76,7 @@ function filters(list) {
 /** @param {MemberList} list */
 function nobody(list) {
   if (list.text) return empty(t("calls.search_none", { unit: list.unit.name }));
-  const { within, interest, competence } = list.filters;
-  if (!(within || interest || competence)) return empty(t(`members.none.${list.name}`));
+  if (!list.isFiltered()) return empty(t(`members.none.${list.name}`));
   return empty(
     t("members.none_filtered"),
     button(t("members.clear_filters"), addressOf("/members", { list: list.name })),
@@ -91,7 +90,7 @@ function nobody(list) {
  */
 function results(list, table, rows) {
   if (!rows) return empty(t(list.may("membership:contacts") ? "calls.search_short" : "members.search_short"));
-  if (!rows.items.length) return nobody(list);
+  table.options.empty = nobody(list);
   table.options.columns = columnsOf(list);
   const more = rows.next ? () => list.more() : null;
   const isCut = html`<p class="ds-alert" data-color="info" role="status">${t("calls.search_more")}</p>`;
@@ -101,22 +100,40 @@ function results(list, table, rows) {
 
 /** @param {MemberList} list */
 function heading(list) {
-  const { within, interest, competence } = list.filters;
-  const count = within || interest || competence ? undefined : list.counts.value?.all;
-  const forRegistrar = html`${button(t("fees.title"), addressOf("/fees"))}
-    ${button(t("members.to_duplicates"), addressOf("/members/duplicates"))}
-    ${button(t("members.to_import"), addressOf("/members/import"))}`;
-  const add = button(t("members.new"), () => registerMember(list), { variant: "primary", icon: "plus" });
-  const officials =
-    isInUse("union") && list.may("membership:personal")
-      ? button(t("members.officials"), addressOf("/members/union-officials"))
-      : nothing;
+  const isRegistrar = list.may("membership:write");
+  const hasOfficials = isInUse("union") && list.may("membership:personal");
   return {
     title: t("members.title"),
-    subtitle: count === undefined ? list.unit.name : t("members.in_unit", { count, unit: placeName(list.unit) }),
     actions:
-      list.may("membership:join") && html`${officials}${list.may("membership:write") ? forRegistrar : nothing}${add}`,
+      list.may("membership:join") &&
+      button(t("members.new"), () => registerMember(list), { variant: "primary", icon: "plus" }),
+    more: [
+      ...forWholeList(list).more,
+      isRegistrar && button(t("members.to_import"), addressOf("/members/import")),
+      list.may("membership:fees") && button(t("fees.title"), addressOf("/fees")),
+      hasOfficials && button(t("members.officials"), addressOf("/members/union-officials")),
+    ],
   };
+}
+
+/** @param {MemberList} list */
+function listBar(list) {
+  const entries = list.names.map((name) => ({
+    label: t(`members.list.${name}`),
+    address: addressWith({ list: name === "all" ? null : name }),
+    isCurrent: name === list.name && !list.text,
+    count: list.counts.value?.[name],
+  }));
+  const showFilters = () => {
+    list.showsFilters = true;
+    redraw();
+    /** @type {HTMLElement | null} */ (document.querySelector(".list-filters select"))?.focus();
+  };
+  const canTick = list.may("mail:invite") && list.name !== "left" && list.rows.value?.items.length;
+  const hint = canTick && !list.may("mail:send") ? html`<span class="soft">${t("members.tick")}</span>` : nothing;
+  const filter = html`<span class="show-filters">${button(t("members.filter"), showFilters, { variant: "tertiary" })}</span>`;
+  return html`${listMenu(t("frame.list"), entries)}${list.showsFilters || list.text ? nothing : filter}
+    ${forWholeList(list).write || hint}`;
 }
 
 /** @type {Screen} */
@@ -131,17 +148,11 @@ export default function members(context) {
     empty: nothing,
     ...(canTick && { selectAs: (member) => member.name }),
   });
-  const entries = () =>
-    list.names.map((name) => ({
-      label: t(`members.list.${name}`),
-      address: addressWith({ list: name === "all" ? null : name }),
-      isCurrent: name === list.name && !list.text,
-      count: list.counts.value?.[name],
-    }));
+  // The two bars take the same place, so that the rows do not move when the first one is ticked.
   const content = () => html`
-    ${tabs(t("members.lists"), entries())}
     <div class="list-tools">${searchBox(list)}${list.text ? nothing : filters(list)}</div>
-    ${actionBar(list, table.selected)}
+    <div class="buttons list-actions member-bar ${table.selected.size ? "chosen" : ""}">
+      ${table.selected.size ? forSelected(list, table.selected) : listBar(list)}</div>
     ${part(list.rows, (rows) => results(list, table, rows))}`;
   return () => page(heading(list), html`${card({}, content())}<p class="soft">${t("members.logged")}</p>`);
 }

@@ -37,7 +37,6 @@ export default function unionOfficials({ unit }) {
   });
   const heading = {
     title: t("members.officials"),
-    subtitle: unit.name,
     back: { label: t("members.title"), address: addressOf("/members") },
   };
   const rows = () => part(list, ({ items, more }) => table.view(items, { more }));

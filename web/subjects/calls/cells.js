@@ -14,8 +14,10 @@ import { STEPS } from "./entries.js";
 /** @typedef {Membership["PersonToCall"]} Person */
 
 export const PURPOSES = {
+  all: storedText("purpose.calls"),
   prospects: storedText("purpose.prospects"),
   newcomers: storedText("purpose.newcomers"),
+  offers: storedText("purpose.newcomers"),
   fees: storedText("purpose.fee_calls"),
   leaving: storedText("purpose.follow_up"),
   done: storedText("purpose.follow_up"),
@@ -105,9 +107,11 @@ const stepTag = (step, dueOn, late = t("calls.late", { step })) =>
 
 /** @param {Person} person */
 function toDo(person) {
+  if (person.prospect) return wishes(person);
   const dueOn = person.member?.welcome_due_on;
   const offers = missingSteps(person).map((step) => stepTag(t(`calls.${step}`), person.member?.[step]?.due_on));
-  return tags(dueOn ? [stepTag(t("calls.welcome_call"), dueOn, t("calls.welcome_late")), ...offers] : offers);
+  const welcome = dueOn && stepTag(t("calls.welcome_call"), dueOn, t("calls.welcome_late"));
+  return tags([welcome, ...offers, fee(person)].filter(Boolean));
 }
 
 /** @param {Person} person */
@@ -137,9 +141,9 @@ const latest = ({ call }) =>
 /** @satisfies {Record<string, Column<Person>>} */
 export const COLUMNS = {
   name: { label: t("calls.name"), cell: nameLink },
-  branch: { label: t("unit.branch"), cell: (person) => person.branch_name },
-  contact: { label: t("calls.contact"), cell: contactCell },
-  wishes: { label: t("calls.wish"), cell: wishes },
+  branch: { label: t("unit.branch"), cell: (person) => person.branch_name, onPhone: "unlabelled" },
+  contact: { label: t("calls.contact"), cell: contactCell, onPhone: "unlabelled" },
+  wishes: { label: t("calls.wish"), cell: wishes, onPhone: "unlabelled" },
   since: {
     label: t("calls.since"),
     cell: ({ prospect }) => prospect && day(prospect.wishes[0]?.sent_on ?? prospect.registered_on),
@@ -147,10 +151,11 @@ export const COLUMNS = {
   joined: {
     label: t("calls.joined_on"),
     cell: ({ member }) => member && (member.joined_on ? day(member.joined_on) : t("person.unknown")),
+    onPhone: "hidden",
   },
-  toDo: { label: t("calls.to_do"), cell: toDo },
-  fee: { label: t("calls.fee"), cell: fee },
-  status: { label: t("calls.status"), cell: status },
+  toDo: { label: t("calls.to_do"), cell: toDo, onPhone: "unlabelled" },
+  fee: { label: t("calls.fee"), cell: fee, onPhone: "unlabelled" },
+  status: { label: t("calls.status"), cell: status, onPhone: "unlabelled" },
   task: { label: t("calls.tasks"), cell: task },
-  latest: { label: t("calls.latest"), cell: latest },
+  latest: { label: t("calls.latest"), cell: latest, onPhone: "unlabelled" },
 };

@@ -268,6 +268,7 @@ export default {
   "tab.targets": "Targets",
 
   "tab.calls": "Call list",
+  "tab.members": "Lists",
 
   "tab.mailings": "Mail",
   "tab.inputs": "Proposals",

@@ -269,6 +269,7 @@ export default {
   "tab.targets": "Måltal",
 
   "tab.calls": "Ringlista",
+  "tab.members": "Listor",
 
   "tab.mailings": "Mejl och brev",
   "tab.inputs": "Förslag",

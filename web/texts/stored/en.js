@@ -20,6 +20,7 @@ export default {
   "purpose.missed": "Who did not get a mailing",
   "purpose.move": "Asking for a member to be moved",
   "purpose.newcomers": "Calls to new members",
+  "purpose.calls": "The call list",
   "purpose.nominations": "Nominations",
   "purpose.participants": "Participants in a course",
   "purpose.person": "The person's page",

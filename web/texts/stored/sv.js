@@ -20,6 +20,7 @@ export default {
   "purpose.missed": "Vilka ett utskick inte nådde",
   "purpose.move": "Begäran om att flytta en medlem",
   "purpose.newcomers": "Samtal med nya medlemmar",
+  "purpose.calls": "Ringlistan",
   "purpose.nominations": "Valberedning",
   "purpose.participants": "Deltagare i kurs",
   "purpose.person": "Personens sida",

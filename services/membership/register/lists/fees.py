@@ -76,7 +76,7 @@ def _lists() -> dict[str, ColumnElement[bool]]:
     joined_here = Member.imported_on.is_(None) & (Member.source != "import")
     is_known = joined_here | Member.filed_on.is_not(None)
     return {
-        "unpaid": Member.paid_until < today,
+        "unpaid": Member.has_lapsed_fee(),
         "never_paid": Member.paid_until.is_(None) & is_known,
         "unknown": Member.paid_until.is_(None) & ~is_known,
         "paid": Member.paid_until >= today,

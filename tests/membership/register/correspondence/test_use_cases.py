@@ -1,7 +1,7 @@
 """Tests the marks that mail's events leave on members and prospects."""
 
 from dataclasses import replace
-from datetime import timedelta
+from datetime import date, timedelta
 from uuid import UUID, uuid4
 
 import pytest
@@ -148,14 +148,15 @@ def test_do_not_call_leaves_the_lists_to_call(database: Database, vault: Vault) 
     yesterday = clock.today() - timedelta(days=1)
     member_id = seed_member(database, vault, joined_on=yesterday, paid_until=yesterday)
     prospect_id = create_prospect(database, vault).id
-    before = {"prospects": [prospect_id], "newcomers": [member_id], "fees": [member_id]}
+    veteran_id = seed_member(database, vault, joined_on=date(2020, 1, 1), paid_until=yesterday)
+    before = {"prospects": [prospect_id], "newcomers": [member_id], "fees": [veteran_id]}
     assert lists(database) == before
 
-    for person_id in (member_id, prospect_id):
+    for person_id in (member_id, veteran_id, prospect_id):
         choose_calls(database, person_id, 1)
     assert (lists(database), marks(database, prospect_id)) == ({}, {"do_not_call"})
 
-    for person_id in (member_id, prospect_id):
+    for person_id in (member_id, veteran_id, prospect_id):
         choose_calls(database, person_id, 2)
     assert lists(database) == before
 

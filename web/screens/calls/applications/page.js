@@ -5,15 +5,15 @@ import { get, post } from "../../../api/client.js";
 import { addressOf } from "../../../parts/address.js";
 import { confirm } from "../../../parts/dialog.js";
 import { html, nothing } from "../../../parts/html.js";
-import { button, card, empty, mailLink, page, phoneLink } from "../../../parts/layout.js";
-import { loadPages, part } from "../../../parts/loading.js";
+import { button, card, empty, mailLink, page, phoneLink, total } from "../../../parts/layout.js";
+import { load, loadPages, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
-import { placeName } from "../../../subjects/posts/holders.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay } from "../../../texts/formats.js";
 import { storedText } from "../../../texts/stored/index.js";
 import { posterButton } from "../poster.js";
+import { count as countUndecided } from "./count.js";
 import { matchesCard } from "./matches.js";
 
 /** @typedef {Membership["ApplicationResponse"]} Application */
@@ -69,11 +69,11 @@ function actions(application) {
 /** @type {Screen} */
 export default function applications({ unit }) {
   /** @type {number | undefined} */
-  let total;
+  let applicants;
   const waiting = loadPages(async (cursor) => {
     const query = { unit: unit.code, cursor, limit: PAGE_ROWS };
     const response = await get("/membership/applications", { query, purpose: PURPOSE });
-    total = response.total;
+    applicants = response.total;
     return response;
   });
   /** @type {Table<Application>} */
@@ -89,16 +89,13 @@ export default function applications({ unit }) {
       { cell: actions },
     ],
   });
-  const heading = {
-    title: t("applications.title"),
-    subtitle: t("applications.about", { unit: placeName(unit) }),
-    actions: posterButton(unit),
-  };
-  const list = () => part(waiting, ({ items, more }) => table.view(items, { total, more }));
+  const heading = { title: t("calls.title"), more: [posterButton(unit)] };
+  const undecided = load(() => countUndecided(unit));
+  const list = () => part(waiting, ({ items, more }) => table.view(items, { total: applicants, more }));
   const matches = matchesCard(unit);
-  return () =>
-    page(
-      heading,
-      html`${matches()}${card({ title: t("applications.waiting") }, list())}<p class="soft">${t("applications.kept")}</p>`,
-    );
+  // The tab counts both lists, so their sum comes first.
+  const content = (/** @type {number} */ count) => html`
+    ${count ? total(count, t("applications.undecided", { count })) : nothing}
+    ${matches()}${card({ title: t("applications.waiting") }, list())}<p class="soft">${t("applications.kept")}</p>`;
+  return () => page(heading, part(undecided, content));
 }

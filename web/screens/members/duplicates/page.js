@@ -57,17 +57,6 @@ export default function duplicates({ unit }) {
       { cell: actions },
     ],
   });
-  const heading = {
-    title: t("duplicates.title"),
-    subtitle: t("duplicates.about", { unit: unit.name }),
-    back: { label: t("duplicates.back"), address: addressOf("/members") },
-  };
-  return () =>
-    page(
-      heading,
-      card(
-        {},
-        part(pairs, ({ items, more }) => table.view(items, { total, more })),
-      ),
-    );
+  const list = () => part(pairs, ({ items, more }) => table.view(items, { total, more }));
+  return () => page({ title: t("members.title") }, card({}, html`<p class="soft">${t("duplicates.about")}</p>${list()}`));
 }

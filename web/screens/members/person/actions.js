@@ -65,7 +65,12 @@ async function endBeforeErasing(member) {
 }
 
 /** @type {(name: "move" | "end" | "rejoin" | "correct" | "take_out" | "merge" | "export" | "erase", run: () => unknown) => Action} */
-const action = (name, run) => ({ label: t(`person.${name}`), about: t(`person.about.${name}`), run });
+const action = (name, run) => ({
+  label: t(`person.${name}`),
+  about: t(`person.about.${name}`),
+  run,
+  isDestructive: ["end", "take_out", "erase"].includes(name),
+});
 
 /**
  * Export and erasure, for members and prospects.

@@ -3,7 +3,6 @@
 /** @import { Content, Session } from "../../../types.js" */
 /** @import { Resource } from "../../../parts/loading.js" */
 import { ApiError } from "../../../api/requests.js";
-import { openDialog } from "../../../parts/dialog.js";
 import { loadStyles } from "../../../parts/drawing.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, card, deadEnd, mailAddress, mailLink, page, phoneLink, tag } from "../../../parts/layout.js";
@@ -15,7 +14,7 @@ import { storedText } from "../../../texts/stored/index.js";
 
 await loadStyles(new URL("person.css", import.meta.url));
 
-/** @typedef {{label: string, about: string, run: () => unknown}} Action */
+/** @typedef {{label: string, about: string, run: () => unknown, isDestructive: boolean}} Action */
 /** @typedef {{title: string, about: Content, isDone: boolean, action?: Content}} Step */
 
 export const PURPOSES = {
@@ -69,18 +68,10 @@ export function stepList(steps, isUnderWay) {
 export const columns = (steps, cards, history) =>
   html`${card({}, steps)}<div class="person-columns"><div class="stack">${cards}</div>${history}</div>`;
 
-/** @param {Action[]} actions */
-async function chooseAction(actions) {
-  /** @type {Action | undefined} */
-  const chosen = await openDialog(t("person.manage"), (close) => {
-    const entries = actions.map(
-      (action) => html`<li><button type="button" @click=${() => close(action)}>
-        <b>${action.label}</b> <span class="soft">${action.about}</span></button></li>`,
-    );
-    return html`<ul class="hits person-actions">${entries}</ul>`;
-  });
-  await chosen?.run();
-}
+/** @param {Action} action */
+const actionButton = ({ label, about, run, isDestructive }) =>
+  html`<button class="ds-button" type="button" data-variant="tertiary" data-color=${isDestructive ? "danger" : "accent"}
+    @click=${run}><span>${label} <small class="detail">${about}</small></span></button>`;
 
 /**
  * The buttons beside the name.
@@ -92,10 +83,10 @@ export function headingButtons(session, actions, person) {
   const email = person?.email_bounced ? null : person?.contact?.email;
   const canCall = person && session.scopes.includes("membership:welcome");
   const call = () => person && openPerson(person, session);
-  return html`
-    ${actions.length ? button(t("person.manage"), () => chooseAction(actions), { variant: "tertiary", icon: "menu" }) : nothing}
-    ${email ? button(t("person.write"), mailAddress(email), { icon: "mail" }) : nothing}
-    ${canCall ? button(t("person.record_call"), call, { variant: "primary", icon: "phone" }) : nothing}`;
+  const write = email && button(t("person.write"), mailAddress(email), { icon: "mail" });
+  const record = canCall && button(t("person.record_call"), call, { variant: "primary", icon: "phone" });
+  const inOrder = [...actions].sort((a, b) => Number(a.isDestructive) - Number(b.isDestructive));
+  return { actions: record || write, more: [record && write, ...inOrder.map(actionButton)] };
 }
 
 /**

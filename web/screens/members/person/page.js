@@ -53,7 +53,7 @@ function heading(member, session) {
     tabTitle: t("person.member"),
     subtitle: t(member.left_on ? "person.former_in" : member.joined_on ? since : "person.member_of", values),
     back: { label: t("members.title"), address: addressOf("/members") },
-    actions: headingButtons(session, memberActions(member, session), member.left_on ? null : member.to_call),
+    ...headingButtons(session, memberActions(member, session), member.left_on ? null : member.to_call),
   };
 }
 

@@ -97,7 +97,7 @@ function heading(prospect, session) {
     title: name,
     tabTitle: t("calls.status.prospect"),
     subtitle: t("person.prospect_in", { unit: unitName(prospect.unit), day: formatDay(prospect.registered_on) }),
-    actions: headingButtons(session, actions, prospect.declined_on ? null : prospect.to_call),
+    ...headingButtons(session, actions, prospect.declined_on ? null : prospect.to_call),
     ...(session.scopes.includes("membership:welcome") && { back }),
   };
 }

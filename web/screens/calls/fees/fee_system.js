@@ -1,15 +1,15 @@
 /** The monthly routine with the fee system: its file comes in, and what it lacks goes out. */
 
-/** @import { Unit } from "../../types.js" */
-import { download, post } from "../../api/client.js";
-import { addressOf } from "../../parts/address.js";
-import { openForm } from "../../parts/form.js";
-import { html } from "../../parts/html.js";
-import { button, card } from "../../parts/layout.js";
-import { askAndAct } from "../../parts/notice.js";
-import { t } from "../../texts/app/index.js";
-import { today } from "../../texts/formats.js";
-import { storedText } from "../../texts/stored/index.js";
+/** @import { Unit } from "../../../types.js" */
+import { download, post } from "../../../api/client.js";
+import { addressOf } from "../../../parts/address.js";
+import { openForm } from "../../../parts/form.js";
+import { html } from "../../../parts/html.js";
+import { button } from "../../../parts/layout.js";
+import { askAndAct } from "../../../parts/notice.js";
+import { t } from "../../../texts/app/index.js";
+import { today } from "../../../texts/formats.js";
+import { storedText } from "../../../texts/stored/index.js";
 
 const REASONS = /** @type {const} */ (["unpaid", "own_request", "death", "exclusion"]);
 
@@ -37,16 +37,10 @@ function downloadChanges(unit, count, hasDetails) {
  * @param {number | undefined} count How many members the download has.
  * @param {boolean} hasDetails Whether the user may export contact details.
  */
-export function feeSystemCard(unit, count, hasDetails) {
-  const save = () => downloadChanges(unit, count ?? 0, hasDetails);
-  const lacking = count ? t("fees.system.lacks", { count }) : t("fees.system.lacks_nothing");
-  return card(
-    { title: t("fees.system.title") },
-    html`<div class="fee-system"><p>${count === undefined ? "" : lacking}</p>
-      <div class="buttons">${button(t("fees.system.import"), addressOf("/members/import"))}
-        ${count ? button(t("fees.system.download"), save, { icon: "download" }) : ""}</div></div>`,
-  );
-}
+export const feeSystemButtons = (unit, count, hasDetails) => [
+  button(t("fees.system.import"), addressOf("/members/import")),
+  count ? button(t("fees.system.download"), () => downloadChanges(unit, count, hasDetails)) : null,
+];
 
 /**
  * Ends one membership after another. One that is refused, such as a post holder's, stops no other.

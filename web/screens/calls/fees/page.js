@@ -1,25 +1,23 @@
 /** `/fees`: who has paid, and who has not. */
 
-/** @import { Screen } from "../../types.js" */
-/** @import { Column } from "../../parts/table.js" */
-import { get, put } from "../../api/client.js";
-import { hasScope } from "../../api/session.js";
-import { addressOf, addressWith } from "../../parts/address.js";
-import { loadStyles } from "../../parts/drawing.js";
-import { openForm } from "../../parts/form.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, empty, page, tabs, tag } from "../../parts/layout.js";
-import { load, loadPages, part } from "../../parts/loading.js";
-import { act } from "../../parts/notice.js";
-import { pickByName } from "../../parts/pickers.js";
-import { Table } from "../../parts/table.js";
-import { dayCell, withUnit } from "../../subjects/posts/cells.js";
-import { t } from "../../texts/app/index.js";
-import { addDays, firstDay, formatDay, today } from "../../texts/formats.js";
-import { storedText } from "../../texts/stored/index.js";
-import { endMemberships, feeSystemCard } from "./fee_system.js";
-
-await loadStyles(new URL("list.css", import.meta.url));
+/** @import { Screen } from "../../../types.js" */
+/** @import { Column } from "../../../parts/table.js" */
+import { get, put } from "../../../api/client.js";
+import { hasScope } from "../../../api/session.js";
+import { addressOf, addressWith } from "../../../parts/address.js";
+import { openForm } from "../../../parts/form.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, card, empty, page, tag } from "../../../parts/layout.js";
+import { load, loadPages, part } from "../../../parts/loading.js";
+import { listMenu } from "../../../parts/menus.js";
+import { act } from "../../../parts/notice.js";
+import { pickByName } from "../../../parts/pickers.js";
+import { Table } from "../../../parts/table.js";
+import { dayCell, withUnit } from "../../../subjects/posts/cells.js";
+import { t } from "../../../texts/app/index.js";
+import { addDays, firstDay, formatDay, today } from "../../../texts/formats.js";
+import { storedText } from "../../../texts/stored/index.js";
+import { endMemberships, feeSystemButtons } from "./fee_system.js";
 
 /** @typedef {Membership["ListedFee"]} Fee */
 
@@ -81,12 +79,12 @@ function chooseDay(event) {
   paidUntil = event.target.value;
 }
 
-const dayField = () => html`<label class="ds-field fee-day"><span class="ds-label">${t("fees.day")}</span>
-  <input class="ds-input" type="date" min=${today()} .value=${paidUntil} @input=${chooseDay}></label>`;
+const dayField = () => html`<label class="buttons"><span class="soft">${t("fees.day")}</span>
+  <input class="ds-input day" type="date" min=${today()} .value=${paidUntil} @input=${chooseDay}></label>`;
 
 /**
  * @param {(typeof LISTS)[number]} name
- * @param {import("../../types.js").Unit} unit
+ * @param {import("../../../types.js").Unit} unit
  * @param {boolean} mayEnd
  * @returns {Column<Fee>[]}
  */
@@ -160,12 +158,16 @@ export default function fees({ session, unit, query }) {
     return name === "missing" ? missingBar(ticked, mayEnd ? table.selected : null) : dayField();
   };
   const actions = button(t("fees.find"), () => findMember(unit.code), { variant: "primary", icon: "search" });
-  const content = () => html`${tabs(t("members.lists"), entries())}${tools()}
+  // A treasurer has only this tab, and the menu calls it by its own name.
+  const title = t(hasScope(session.scopes, "membership:welcome") ? "calls.title" : "fees.title");
+  const content = () => html`${listMenu(t("frame.list"), entries())}${tools()}
     ${part(rows, ({ items, more }) => table.view(items, { more, total: counts.value?.[name] }))}`;
-  return () =>
-    page(
-      { title: t("fees.title"), subtitle: unit.name, actions },
-      html`${feeSystemCard(unit, counts.value?.lacking, hasScope(session.scopes, "membership:export"))}
-        ${card({}, content())}<p class="soft">${t("members.logged")}</p>`,
+  return () => {
+    const count = counts.value?.lacking;
+    const lacking = count ? t("fees.system.lacks", { count }) : t("fees.system.lacks_nothing");
+    return page(
+      { title, actions, more: feeSystemButtons(unit, count, hasScope(session.scopes, "membership:export")) },
+      html`${card({}, content())}<p class="soft">${counts.value ? lacking : nothing} ${t("members.logged")}</p>`,
     );
+  };
 }

@@ -1,19 +1,18 @@
 /** `/doors/union`: the members who agreed to be contacted about union work. */
 
-/** @import { Screen } from "../../../types.js" */
-import { get, put } from "../../../api/client.js";
-import { hasScope } from "../../../api/session.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button, card, empty, mailLink, phoneLink } from "../../../parts/layout.js";
-import { loadPages, part } from "../../../parts/loading.js";
-import { askAndAct } from "../../../parts/notice.js";
-import { pickMember } from "../../../parts/pickers.js";
-import { Table } from "../../../parts/table.js";
-import { unitName } from "../../../parts/unit_name.js";
-import { t } from "../../../texts/app/index.js";
-import { formatDay } from "../../../texts/formats.js";
-import { storedText } from "../../../texts/stored/index.js";
-import { sectionPage } from "../sections.js";
+/** @import { Screen } from "../../types.js" */
+import { get, put } from "../../api/client.js";
+import { hasScope } from "../../api/session.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, empty, mailLink, page, phoneLink } from "../../parts/layout.js";
+import { loadPages, part } from "../../parts/loading.js";
+import { askAndAct } from "../../parts/notice.js";
+import { pickMember } from "../../parts/pickers.js";
+import { Table } from "../../parts/table.js";
+import { unitName } from "../../parts/unit_name.js";
+import { t } from "../../texts/app/index.js";
+import { formatDay } from "../../texts/formats.js";
+import { storedText } from "../../texts/stored/index.js";
 
 /** @typedef {Membership["UnionContact"]} Contact */
 
@@ -75,15 +74,15 @@ export default function contacts(context) {
   const unit = context.unit.code;
   let total = 0;
   const list = loadPages(async (cursor) => {
-    const page = await get("/membership/union-contacts", { query: { unit, limit: 50, cursor }, purpose: PURPOSE });
-    total = page.total;
-    return page;
+    const response = await get("/membership/union-contacts", { query: { unit, limit: 50, cursor }, purpose: PURPOSE });
+    total = response.total;
+    return response;
   });
   const table = contactTable(unit);
   const mayAdd = hasScope(context.session.scopes, "membership:contacts");
   return () => {
     const rows = part(list, ({ items, more }) => table.view(items, { more, total }));
     const actions = mayAdd ? button(t("union.add"), () => add(unit), { icon: "plus" }) : null;
-    return sectionPage(context, "union", actions, card({}, html`<p class="soft">${t("union.about")}</p>${rows}`));
+    return page({ title: t("members.title"), actions }, card({}, html`<p class="soft">${t("union.about")}</p>${rows}`));
   };
 }

@@ -89,6 +89,8 @@ MERGES = "it links two ids of one person, and the export follows it"
 NOT_EXPORTED = {
     "campaign former_member.into_id": MERGES,
     "campaign former_member.member_id": MERGES,
+    "campaign joined_prospect.member_id": MERGES,
+    "campaign joined_prospect.prospect_id": MERGES,
     "mail merged_person.into_id": MERGES,
     "mail merged_person.member_id": MERGES,
     "membership journey_completion.member_id": "a copy of what training exports",

@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from uuid import UUID
 
-from sqlalchemy import ForeignKey, delete, select, update
+from sqlalchemy import ColumnElement, ForeignKey, delete, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
@@ -32,6 +32,15 @@ class ProspectAttendance(Base):
 
     activity_id: Mapped[UUID] = mapped_column(ForeignKey("activity.id"), primary_key=True)
     prospect_id: Mapped[UUID] = mapped_column(primary_key=True)
+
+
+class JoinedProspect(Base):
+    """The member that a prospect became. An activity still counts that visit as a guest's."""
+
+    __tablename__ = "joined_prospect"
+
+    prospect_id: Mapped[UUID] = mapped_column(primary_key=True)
+    member_id: Mapped[UUID] = mapped_column(index=True)
 
 
 @dataclass(frozen=True)
@@ -66,7 +75,7 @@ def record_attendance(session: Session, activity: Activity, request: AttendanceR
         {"activity_id": activity.id, "prospect_id": prospect_id}
         for prospect_id in request.prospects
     ]
-    insert_ignore(session, ProspectAttendance, prospects, "prospect_id")
+    new_prospects = insert_ignore(session, ProspectAttendance, prospects, "prospect_id")
     guests = activity.guests if request.guests is None else request.guests
     if is_first or new_members or removed or guests != activity.guests:
         activity.members += len(new_members) - len(removed)
@@ -74,6 +83,29 @@ def record_attendance(session: Session, activity: Activity, request: AttendanceR
         publish_activity(session, activity, corrected=not is_first)
         _publish_attendees(session, AttendanceVoided, activity, removed)
         _publish_attendees(session, ActivityAttended, activity, new_members)
+    _publish_attendees(session, ActivityAttended, activity, _joined(session, new_prospects))
+
+
+def link_prospect(session: Session, prospect_id: UUID, member_id: UUID) -> None:
+    """Publish a prospect's attendance as that of the member they became, once."""
+    link = {"prospect_id": prospect_id, "member_id": member_id}
+    if insert_ignore(session, JoinedProspect, [link], "prospect_id"):
+        query = select(Activity).join(ProspectAttendance).filter_by(prospect_id=prospect_id)
+        for activity in session.scalars(query).all():
+            _publish_attendees(session, ActivityAttended, activity, [member_id])
+
+
+def _joined(session: Session, prospect_ids: Collection[UUID]) -> Sequence[UUID]:
+    if not prospect_ids:
+        return []
+    query = select(JoinedProspect.member_id).where(JoinedProspect.prospect_id.in_(prospect_ids))
+    return session.scalars(query).all()
+
+
+def _remove_prospects(session: Session, activity: Activity, *only: ColumnElement[bool]) -> None:
+    rows = delete(ProspectAttendance).filter_by(activity_id=activity.id).where(*only)
+    removed = session.scalars(rows.returning(ProspectAttendance.prospect_id)).all()
+    _publish_attendees(session, AttendanceVoided, activity, _joined(session, removed))
 
 
 def _remove_attendees(
@@ -85,8 +117,7 @@ def _remove_attendees(
     """
     if not ids:
         return []
-    prospects = delete(ProspectAttendance).filter_by(activity_id=activity.id)
-    session.execute(prospects.where(ProspectAttendance.prospect_id.in_(ids)))
+    _remove_prospects(session, activity, ProspectAttendance.prospect_id.in_(ids))
     member_ids = set(resolve_member_ids(session, set(ids)).values()) - {None} - present
     members = delete(Attendance).filter_by(activity_id=activity.id)
     members = members.where(Attendance.member_id.in_(member_ids))
@@ -102,7 +133,7 @@ def void_attendance(session: Session, activity: Activity) -> None:
         return
     attendees = delete(Attendance).where(Attendance.activity_id == activity.id)
     member_ids = session.scalars(attendees.returning(Attendance.member_id)).all()
-    session.execute(delete(ProspectAttendance).where(ProspectAttendance.activity_id == activity.id))
+    _remove_prospects(session, activity)
     activity.reopen()
     activity.version += 1
     outbox.append(session, from_attributes(ActivityReopened, activity, activity_id=activity.id))
@@ -136,6 +167,8 @@ def erase_attendance(session: Session, member_ids: Collection[UUID]) -> None:
     session.execute(delete(Attendance).where(Attendance.member_id.in_(member_ids)))
     of_prospects = ProspectAttendance.prospect_id.in_(member_ids)
     session.execute(delete(ProspectAttendance).where(of_prospects))
+    is_linked = JoinedProspect.member_id.in_(member_ids) | JoinedProspect.prospect_id.in_(member_ids)
+    session.execute(delete(JoinedProspect).where(is_linked))
 
 
 def reassign_attendance(session: Session, member_id: UUID, into_id: UUID) -> None:
@@ -153,3 +186,4 @@ def reassign_attendance(session: Session, member_id: UUID, into_id: UUID) -> Non
         publish_activity(session, activity, corrected=True)
         _publish_attendees(session, AttendanceVoided, activity, [into_id])
     session.execute(update(Attendance).where(is_theirs).values(member_id=into_id))
+    session.execute(update(JoinedProspect).filter_by(member_id=member_id).values(member_id=into_id))

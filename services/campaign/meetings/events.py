@@ -121,7 +121,7 @@ class SeatReleased(SignupFact, subject="activity/{activity_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityAttended(CampaignFact, subject="activity/{activity_id}"):
-    """A member attended an activity of the unit."""
+    """A member attended an activity of the unit, perhaps as a guest before joining."""
 
     activity_id: UUID
     member_id: UUID

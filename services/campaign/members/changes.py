@@ -7,6 +7,7 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.database import advisory_lock
 from infra.events.event import Event
 from infra.organisation.departures import JoinedData, LeftData, MemberData
 from infra.validation.fields import UnitCode
@@ -20,14 +21,14 @@ from services.campaign.known_members import (
     delete_known_members,
     has_left,
     is_merge_void,
-    lock_merges,
+    MERGES_LOCK_ID,
     resolve_member_ids,
     store_erased,
     store_joins_and_leaves,
     store_merge,
     with_merged_ids,
 )
-from services.campaign.meetings.attendance import erase_attendance, reassign_attendance
+from services.campaign.meetings.attendance import erase_attendance, link_prospect, reassign_attendance
 from services.campaign.meetings.boards import erase_seats
 from services.campaign.members.signups import (
     erase_signups,
@@ -97,17 +98,19 @@ def follow_memberships(session: Session, events: Sequence[Event[JoinedData | Lef
 
 
 def follow_prospect(session: Session, prospect_id: UUID, member_id: UUID) -> None:
-    """Move a prospect's sign-ups to the member that the prospect became.
+    """Move a prospect's sign-ups and attendance to the member that the prospect became.
 
     The join event can arrive late. If the member has been erased since joining, the sign-ups are
     anonymised instead. If the member has left, they are cancelled.
     """
-    lock_merges(session)
+    # Exclusive, so that attendance that is recorded meanwhile is not missed.
+    advisory_lock(session, MERGES_LOCK_ID)
     current_id = resolve_member_ids(session, [member_id])[member_id]
     if current_id is None:
         erase_signups(session, {prospect_id})
         return
     transfer_prospect_signups(session, prospect_id, current_id)
+    link_prospect(session, prospect_id, current_id)
     if has_left(session, current_id):
         release_signups(session, {current_id})
 

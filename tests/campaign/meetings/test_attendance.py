@@ -8,7 +8,9 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.errors import Conflict, Invalid
+from services.campaign.meetings.attendance import void_attendance
 from services.campaign.meetings.use_cases import cancel_activity
+from services.campaign.members.changes import follow_prospect
 from tests.campaign.factories.activities import NOW, Row, attend, make_activity, past_times
 from tests.campaign.factories.organisation import ANNA, BO, CILLA
 from tests.campaign.factories.outbox import published_events
@@ -49,6 +51,25 @@ def test_recording_attendance_marks_activity_as_held(session: Session) -> None:
         "unit": "1280",
         "held_on": "2026-05-31",
     }
+
+
+def test_guest_who_joins_has_attended_but_stays_a_guest(session: Session) -> None:
+    before, after = (make_activity(session, **past_times()) for _ in range(2))
+    prospect_id = uuid4()
+
+    attend(session, before, prospects=[prospect_id], guests=1)
+    for _ in range(2):
+        follow_prospect(session, prospect_id, ANNA)
+        attend(session, after, prospects=[prospect_id], guests=1)
+
+    assert published_attendees(session) == [str(ANNA)] * 2
+    assert held_counts(session) == [(2, 0, 1)] * 2
+
+    attend(session, before, absent=[prospect_id])
+    void_attendance(session, after)
+
+    voided = [data for name, data in published_events(session) if name == "attendance_voided"]
+    assert [each["member_id"] for each in voided] == [str(ANNA)] * 2
 
 
 def test_activity_can_be_held_without_attendees(session: Session) -> None:

@@ -387,6 +387,12 @@ def upgrade() -> None:
     )
     op.create_index("attendance_by_prospect", "prospect_attendance", ["prospect_id"])
     op.create_table(
+        "joined_prospect",
+        sa.Column("prospect_id", sa.Uuid, primary_key=True),
+        sa.Column("member_id", sa.Uuid, nullable=False),
+    )
+    op.create_index("ix_joined_prospect_member_id", "joined_prospect", ["member_id"])
+    op.create_table(
         "signup",
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("activity_id", sa.Uuid, sa.ForeignKey("activity.id"), nullable=False),

@@ -412,14 +412,14 @@ const BOARD = {
   routes: [
     {
       path: "/posts",
-      title: "posts.title",
-      scope: "membership:welcome",
+      title: "place.board",
+      scope: "membership:appoint",
       tab: "tab.board",
       screen: () => import("./screens/board/page.js"),
     },
     {
       path: "/posts/tasks",
-      title: "posts.title",
+      title: "tab.tasks",
       scope: "membership:welcome",
       tab: "tab.tasks",
       screen: () => import("./screens/board/tasks.js"),
@@ -446,10 +446,11 @@ const BOARD = {
       screen: () => import("./screens/board/units/unit.js"),
     },
     {
-      path: "/posts/mentors",
-      title: "posts.title",
-      scope: "membership:welcome",
-      screen: () => import("./screens/board/mentors.js"),
+      path: "/posts/commitments",
+      isAbsent: !programme.has_commitments,
+      title: "place.board",
+      scope: "membership:organise",
+      screen: () => import("./screens/board/commitments.js"),
     },
     {
       path: "/posts/log",

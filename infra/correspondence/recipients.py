@@ -79,6 +79,18 @@ class AudienceCounts:
 
 
 @dataclass(frozen=True, kw_only=True)
+class SendersRequest:
+    member_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class Senders:
+    """The units whose mailings to all members are for a member. Only confirmed members have any."""
+
+    units: list[UnitCode]
+
+
+@dataclass(frozen=True, kw_only=True)
 class RecipientsRequest:
     """`person_ids` are members or prospects. Members see `purpose` in their access log.
 

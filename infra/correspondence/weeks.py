@@ -12,15 +12,14 @@ from infra.validation.fields import Text, UnitCode
 
 @dataclass(frozen=True, kw_only=True)
 class WeekRequest:
-    """Asks about `unit`, or with `children` about each open unit directly below it."""
+    """Asks about `unit`, and with `children` also about each open unit directly below it."""
 
     unit: UnitCode
     children: bool = False
 
     def units(self, tree: Tree) -> list[str]:
-        if not self.children:
-            return [self.unit]
-        return [code for code in tree.children(self.unit) if tree.check_known(code).open]
+        below = tree.children(self.unit) if self.children else ()
+        return [self.unit, *(code for code in below if tree.check_known(code).open)]
 
 
 @dataclass(frozen=True, kw_only=True)

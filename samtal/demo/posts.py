@@ -25,7 +25,14 @@ COUNTS_OF_ROLE = {
     ELECTED: ("leader_education.due",),
     **dict.fromkeys(("mentor", *FIRST_TASKS), ("organise.delegate_roles",)),
 }
-OPEN_TASKS = ("Samordna dörrknackningen", "Sköta kommunens sida", "Leda en studiecirkel")
+OPEN_TASKS = (
+    ("Samordna dörrknackningen", "Välj område och samla gänget en kväll i månaden."),
+    ("Sköta kommunens sida", "Lägg ut våra möten och en bild då och då. En halvtimme i veckan."),
+    (
+        "Leda en studiecirkel",
+        "Fem kvällar i vår. Du får material, och hjälp första gången.",
+    ),
+)
 WILLING, UNION_CONTACTS = 3, 6
 
 
@@ -119,11 +126,12 @@ def tasks(plan: Plan, members: dict[Branch, list[Member]]) -> Iterator[Fact]:
     """Yield open tasks, and members who agree to take one or to be contacted about union work."""
     requests = []
     for branch in plan.featured:
-        for title, interest in zip(
+        for (title, description), interest in zip(
             OPEN_TASKS[: 3 if branch.is_demo else 1], INTERESTS, strict=False
         ):
             task = {"id": plan.id("task", branch.code, title), "unit": branch.code, "title": title}
-            requests.append(Request("membership", "/tasks", {**task, "interests": [interest]}))
+            details = {"description": description, "interests": [interest]}
+            requests.append(Request("membership", "/tasks", {**task, **details}))
         staying = [each for each in members[branch] if not each.is_recruit and not each.left_on]
         consent = {"tasks": True, "posts": True, "consent_at": f"{plan.day(-20)}T08:00:00Z"}
         for member in staying[-WILLING:] if branch.is_demo else staying[-1:]:

@@ -90,6 +90,7 @@ def stages(plan: Plan) -> list[Stage]:
             (wave.answers() for wave in waves),
             replies.application(plan, own),
             voice.harassment(plan, held),
+            voice.visibility(plan, held),
         ),
         stage("Leavers", members.leaves(plan, everybody)),
         stage("Mailings", voice.mailings(plan, meetings.next_open(plan, calendar))),

@@ -129,6 +129,14 @@ def harassment(plan: Plan, posts: list[Post]) -> Iterator[Fact]:
     yield Fact(plan.started_on, steps)
 
 
+def visibility(plan: Plan, posts: list[Post]) -> Iterator[Fact]:
+    """Let the demo branch's officers and mentors show how to reach them."""
+    body = {"shows_name": True, "shows_phone": True, "shows_email": True}
+    for holder in sorted({post.member.id for post in posts if post.path == plan.demo.path}):
+        request = Request("membership", "/me/visibility", body, "PUT", partial(_own_token, holder))
+        yield Fact(plan.started_on, [request])
+
+
 def _own_token(member_id: str, tokens: Tokens) -> str:
     person = Person(UUID(member_id), uuid4())
     return tokens.sign(member_id, "me", NO_UNIT, TOKEN_LIFE_SECONDS, person=person)

@@ -29,6 +29,8 @@ from infra.correspondence.recipients import (
     QuestionRequest,
     RecipientsRequest,
     RecipientsResponse,
+    Senders,
+    SendersRequest,
 )
 from infra.errors import Invalid, NotFound, Problem, Unavailable
 from infra.validation.schema import dump, schema_of
@@ -70,6 +72,10 @@ class Lookups:
     def audience_counts(self, request: AudienceRequest) -> AudienceCounts:
         """Raises Invalid for an interest or a competence that is not in the vocabulary."""
         return self._call("membership", "count_audience", request, AudienceCounts, Invalid)
+
+    def senders(self, member_id: UUID) -> list[str]:
+        request = SendersRequest(member_id=member_id)
+        return self._call("membership", "list_senders", request, Senders).units
 
     def recipients(
         self,

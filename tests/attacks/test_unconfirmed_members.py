@@ -23,6 +23,8 @@ SECRET = "Endast Medlemmar"
 PAGES = (
     "campaign GET /me/meetings",
     "access GET /me/evenings",
+    "mail GET /me/mailings",
+    "membership GET /me/contacts",
     "membership GET /me/tasks",
     "membership GET /me/harassment-contacts",
 )
@@ -41,6 +43,7 @@ def plan_closed_things(given: Given, system: System) -> dict[str, dict[str, Any]
     asked = given.campaign.consultation(unit=BRANCH, units=None, question=SECRET)
     recipients = {"members": [Member(system, BRANCH, name=SECRET).member_id for _ in range(2)]}
     ok(system.call("PUT", "membership", f"/units/{DISTRICT}/harassment-contacts", recipients))
+    Member(system, BRANCH, name=SECRET).appoint("welcome_officer", BRANCH)
     create(system, "mail", "/mailings", subject="Nytt", text=SECRET)
     for kind, about_id in (("meeting", meeting), ("consultation", asked)):
         create(system, "mail", "/invitations", kind=kind, about_id=about_id, text=SECRET)

@@ -111,7 +111,7 @@ def take_all(browser: Browser) -> None:
         take(page, "meeting", first_row(page, "/meetings"))
         take(page, "meeting-templates", "/meetings/templates")
         take(page, "meeting-template", first_row(page, "/meetings/templates"))
-        for name in ("tasks", "mentors", "nominations"):
+        for name in ("tasks", "nominations"):
             take(page, f"posts-{name}", f"/posts/{name}")
         take(page, "consultations", "/consultations")
         take(page, "consultation", first_row(page, "/consultations"))

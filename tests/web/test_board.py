@@ -9,6 +9,7 @@ from infra.clock import today
 from tests.access.client import Member
 from tests.conftest import System
 from tests.web.conftest import check, sign_in, wait_until_loaded
+from tests.web.menus import choose_more
 from tests.web.test_calls import open_list
 from tests.web.test_doors import click, row_of
 from tests.web.test_tasks import choose
@@ -81,6 +82,6 @@ def test_member_nominates_and_committee_finds_the_nominee(page: Page, embedded: 
     click(dialog, "Ja, visa uppgifterna")
     expect(row).to_contain_text(nominee.email)
     check(page)
-    click(page, "Ta bort")
+    choose_more(row, "Ta bort")
     click(dialog, "Ta bort")
     expect(page.get_by_text("Ingen är nominerad än")).to_be_visible()

@@ -197,11 +197,11 @@ def test_welcome_is_recorded_and_undone_exactly(page: Page, embedded: System) ->
         page.get_by_label(f"Jag erbjöd {step}").select_option(session_id)
     press(page, "Välj mentor")
     page.get_by_role("button", name="Maja Mentor Ledig").click()
-    page.get_by_role("textbox", name="Första uppdrag").fill("Ring 070-174 06 05")
+    page.get_by_role("textbox", name="Första sysslan").fill("Ring 070-174 06 05")
     press(page, "Spara")
     expect(page.get_by_text("utan telefonnummer").last).to_be_visible()
     check(page)
-    page.get_by_role("textbox", name="Första uppdrag").fill("Koka kaffe")
+    page.get_by_role("textbox", name="Första sysslan").fill("Koka kaffe")
     press(page, "Spara")
     expect(page.get_by_text("Ingen väntar i den här listan.")).to_be_visible()
     assert figures(embedded, unit)["mentorships"] == before["mentorships"] + 1

@@ -65,9 +65,10 @@ def test_branch_checklist_leads_to_each_step(browser: Browser, empty: System) ->
         assert empty.call("PUT", "membership", "/units/varmland/contact-address", district).ok
         set_contact_address(page, before="Ärvd från Värmland")
         expect_steps_done(page, empty, 6)
-        follow(page, "Till uppdragen")
-        click(page, "Nytt uppdrag")
+        follow(page, "Till sysslorna")
+        click(page, "Ny syssla")
         page.get_by_label("Vad ska göras?").fill("Koka kaffe")
+        page.get_by_label("Beskrivning").fill("Före varje möte.")
         click(page, "Spara")
         expect(page.get_by_role("dialog")).to_have_count(0)
         expect_no_checklist(page)

@@ -18,6 +18,7 @@ from tests.support import fork_server
 from tests.support.process import PROJECT
 from tests.support.secret_mail import invitation_sent_to
 from tests.web.conftest import DESK, add_authenticator, check, new_page
+from tests.web.menus import choose_more, open_place, open_tab
 from tests.web.pictures import IS_DRAWN
 from tests.web.test_doors import click, row_of
 from tests.web.test_posts import BELOW, OWN, choose_member
@@ -181,7 +182,8 @@ def expect_new_party(page: Page) -> None:
     """No district is silent, and there are no earlier years to choose."""
     page.wait_for_load_state("networkidle")
     expect(page.get_by_label("År", exact=True).locator("option")).to_have_text([str(today().year)])
-    follow(page, "Enheter")
+    open_place(page, "Styrelse")
+    open_tab(page, "Enheter")
     expect(row_of(page, "Enheter", "Gotland")).to_contain_text("Inte igång")
     expect(page.get_by_text("Tyst i över 90 dagar")).to_have_count(0)
 
@@ -217,7 +219,7 @@ def sign_in_and_lose_post(officer: Page, chair: Page, system: System) -> None:
 
     chair.reload()
     expect(row_of(chair, OWN, "Viktor Verksson")).to_contain_text("Har nyckel")
-    click(chair, "Avsluta: Viktor Verksson")
+    choose_more(row_of(chair, OWN, "Viktor Verksson"), "Avsluta")
     click(chair.get_by_role("dialog"), "Avsluta uppdraget")
     expect(row_of(chair, OWN, "Verksamhetsansvarig")).to_contain_text("Vakant")
     system.settle()
@@ -227,7 +229,7 @@ def sign_in_and_lose_post(officer: Page, chair: Page, system: System) -> None:
 
 
 def read_log(page: Page) -> None:
-    follow(page, "Logg")
+    choose_more(page, "Logg")
     for sentence, actor in {
         "Petra Partsson utsågs till ordförande i hela partiet.": "Driften",
         "Petra Partsson skapade en nyckel för hela partiet.": "Petra Partsson",
@@ -256,7 +258,7 @@ def test_checklist_leads_from_setup_to_branch_officers(
     expect_steps_done(party, empty, 5)
     follow(party, "Utse ordförande")
     expect(party.get_by_text("samtal mailbox")).to_be_visible()
-    click(party, "Avsluta: Petra Partsson")
+    choose_more(row_of(party, OWN, "Petra Partsson"), "Avsluta")
     click(party.get_by_role("dialog"), "Avsluta uppdraget")
     expect(party.get_by_role("alert")).to_contain_text("Partiet måste ha en ordförande")
     click(party, "Avbryt")
@@ -270,7 +272,7 @@ def test_checklist_leads_from_setup_to_branch_officers(
 
     with new_device(browser, empty) as district:
         accept_invitation(district, empty, "dan@example.org", "Ordförande i Skåne")
-        follow(district, "Uppdrag")
+        open_place(district, "Styrelse")
         fill_vacancy(district, "Ordförande, Malmö", "Karin Kommunsson", "göra allt i Malmö")
     with new_device(browser, empty) as branch, new_device(browser, empty) as officer:
         accept_invitation(branch, empty, "karin@example.org", "Ordförande i Malmö")
@@ -278,7 +280,7 @@ def test_checklist_leads_from_setup_to_branch_officers(
         accept_invitation(officer, empty, "viktor@example.org", "Verksamhetsansvarig")
         sign_in_and_lose_post(officer, branch, empty)
 
-    follow(party, "Uppdrag")
+    open_place(party, "Styrelse")
     read_log(party)
     follow(party, "Mål")
     for goal, value in {"members_total": 5, "welcome_officers": 1, "programme_officers": 0}.items():

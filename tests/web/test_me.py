@@ -71,11 +71,11 @@ def take_first_steps(page: Page) -> None:
     check(page)
     press(step, "Anmäl mig")
     expect_notice(page, "Du är anmäld till Medlemsutbildning.")
-    step.get_by_role("link", name="Se lediga uppdrag").click()
+    step.get_by_role("link", name="Se lediga sysslor").click()
     press(page, f"Jag tar det: {TASK}")
     press(page, "Ångra")
     press(page, f"Jag tar det: {TASK}")
-    expect(page.get_by_role("heading", name="Du har ett uppdrag")).to_be_visible()
+    expect(page.get_by_role("heading", name="Du har en syssla")).to_be_visible()
 
 
 def speak_up(page: Page) -> None:

@@ -7,6 +7,7 @@ from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
 from tests.support.secret_mail import invitation_sent_to
 from tests.web.conftest import check, sign_in
+from tests.web.menus import choose_more
 from tests.web.test_doors import click, row_of
 
 OWN, BELOW = "Styrelsen", "Ordförande i enheterna under"
@@ -48,7 +49,7 @@ def test_chair_sees_changed_and_shared_addresses_before_appointing(
     expect(row_of(page, OWN, member.name)).to_contain_text("För att logga in behövs en egen adress")
 
     own = "siv.parsson@example.org"
-    click(page, f"Ny inbjudan: {member.name}")
+    choose_more(row_of(page, OWN, member.name), "Ny inbjudan")
     dialog.get_by_label("Egen e-postadress").fill(address)
     click(dialog, "Skicka ny inbjudan")
     expect(dialog.get_by_role("alert")).to_contain_text("En annan medlem har den adressen")
@@ -56,7 +57,7 @@ def test_chair_sees_changed_and_shared_addresses_before_appointing(
     click(dialog, "Skicka ny inbjudan")
     expect(row_of(page, OWN, member.name)).to_contain_text("Inbjuden")
     first = invitation_sent_to(embedded, own)
-    click(page, f"Ny inbjudan: {member.name}")
+    choose_more(row_of(page, OWN, member.name), "Ny inbjudan")
     expect(dialog).to_contain_text(f"Inbjudan går till {own}")
     click(dialog, "Skicka ny inbjudan")
     assert invitation_sent_to(embedded, own) != first
@@ -68,7 +69,7 @@ def test_ending_a_post_warns_that_its_links_end(page: Page, embedded: System) ->
     sign_in(page, embedded, "chair", unit)
     page.goto("/posts")
 
-    click(page, f"Avsluta: {officer.name}")
+    choose_more(page.get_by_role("row").filter(has_text=officer.name), "Avsluta")
     expect(dialog).to_contain_text("kalenderadresser som skapats i uppdraget slutar")
     click(dialog, "Avsluta uppdraget")
     expect(page.get_by_text(f"{officer.name} är inte längre")).to_be_visible()

@@ -7,13 +7,9 @@ from playwright.sync_api import Page, expect
 from infra.clock import today
 from tests.access.client import Member
 from tests.conftest import System
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import check, sign_in, wait_until_loaded
+from tests.web.menus import choose_list, choose_more, open_place, open_tab
 from tests.web.test_doors import click, row_of
-
-
-def open_tab(page: Page, name: str) -> None:
-    page.get_by_role("main").get_by_role("link", name=name).click()
-    expect(page.locator(".tabs [aria-current]").filter(has_text=name)).to_be_visible()
 
 
 def choose(page: Page, action: str, member: Member) -> None:
@@ -26,56 +22,65 @@ def test_welcome_officer_gives_ends_and_evaluates_a_task(page: Page, embedded: S
     unit, dialog = "1780", page.get_by_role("dialog")
     sign_in(page, embedded, "welcome_officer", unit)
     member = Member(embedded, unit, name="Vilma Villig", interests=["kultur"])
-    page.goto("/posts")
-    sections = page.get_by_role("navigation", name="Slags uppdrag").get_by_role("link")
-    expect(sections).to_have_text(["Ideella uppdrag", "Mentorskap"])
-    open_tab(page, "Vill ta uppdrag")
+    page.goto("/")
+    open_place(page, "Sysslor")
+    choose_list(page, "Vill hjälpa till")
     choose(page, "Lägg till någon", member)
-    expect(dialog.get_by_label("Ta ett ideellt uppdrag")).to_be_checked()
+    expect(dialog.get_by_label("Ta en syssla")).to_be_checked()
     click(dialog, "Spara")
-    link = row_of(page, "Vill ta uppdrag", "Kultur").get_by_role("link", name=member.name)
+    link = row_of(page, "Vill hjälpa till", "Kultur").get_by_role("link", name=member.name)
     expect(link).to_have_attribute("href", f"/members/{member.member_id}")
 
-    open_tab(page, "Lediga")
-    click(page, "Nytt uppdrag")
+    choose_list(page, "Lediga")
+    click(page, "Ny syssla")
     dialog.get_by_label("Vad ska göras?").fill("Ordna filmkväll")
+    dialog.get_by_label("Beskrivning").fill("Ring 070-174 06 05")
     click(dialog, "Spara")
-    click(page, "Ändra: Ordna filmkväll")
+    expect(dialog).to_contain_text("Skriv utan telefonnummer")
+    dialog.get_by_label("Beskrivning").fill("En kväll i mars.")
+    click(dialog, "Spara")
+    choose_more(row_of(page, "Lediga", "En kväll i mars."), "Ändra")
     dialog.get_by_label("Kultur").check()
     check(page)
     click(dialog, "Spara")
     expect(row_of(page, "Lediga", "Ordna filmkväll")).to_contain_text("1 medlem")
     click(page, "Ge till någon")
     click(dialog, f"{member.name} Har samma intresse")
-    expect(page.get_by_text("Inget uppdrag är ledigt")).to_be_visible()
+    expect(page.get_by_text("Ingen syssla är ledig")).to_be_visible()
     click(page, "Ångra")
     expect(row_of(page, "Lediga", "Ordna filmkväll")).to_be_visible()
-    open_tab(page, "Vill ta uppdrag")
-    click(page, "Ge uppdrag")
+    choose_list(page, "Vill hjälpa till")
+    click(page, "Ge en syssla")
     click(dialog, "Ordna filmkväll")
-    expect(row_of(page, "Vill ta uppdrag", member.name)).to_contain_text("1 uppdrag")
+    expect(row_of(page, "Vill hjälpa till", member.name)).to_contain_text("1 uppdrag")
 
-    open_tab(page, "Pågående 1")
+    choose_list(page, "Pågående")
+    expect(page.get_by_role("button", name="Pågående (1)")).to_be_visible()
     click(page, "Utvärdera")
     dialog.get_by_label("Mycket bra").check()
     dialog.get_by_label("Erfarenheter").fill("Boka lokalen\ntidigt.")
     click(dialog, "Spara")
     expect(row_of(page, "Pågående", member.name)).to_contain_text("5 av 5")
-    click(page, "Avsluta: Ordna filmkväll")
-    click(dialog, "Avsluta uppdraget")
-    open_tab(page, "Avslutade 1")
+    check(page)
+    choose_more(row_of(page, "Pågående", member.name), "Avsluta")
+    click(dialog, "Avsluta sysslan")
+    choose_list(page, "Avslutade")
+    expect(page.get_by_role("button", name="Avslutade (1)")).to_be_visible()
     expect(row_of(page, "Avslutade", member.name)).to_contain_text("Boka lokalen tidigt.")
-    open_tab(page, "Lediga 1")
-    click(page, "Dra tillbaka")
+    choose_list(page, "Lediga")
+    expect(page.get_by_role("button", name="Lediga (1)")).to_be_visible()
+    check(page)
+    choose_more(row_of(page, "Lediga", "Ordna filmkväll"), "Dra tillbaka")
     click(dialog, "Dra tillbaka")
-    expect(page.get_by_text("Inget uppdrag är ledigt")).to_be_visible()
+    expect(page.get_by_text("Ingen syssla är ledig")).to_be_visible()
 
 
 def test_welcome_officer_pairs_mentor_and_mentee(page: Page, embedded: System) -> None:
     unit = "1781"
     sign_in(page, embedded, "welcome_officer", unit)
     mentor, mentee = (Member(embedded, unit, name=name) for name in ("Mona Van", "Nils Ny"))
-    page.goto("/posts/mentors")
+    page.goto("/posts/tasks")
+    choose_list(page, "Mentorer")
     choose(page, "Ny mentor", mentor)
     expect(row_of(page, "Mentorer", mentor.name)).to_contain_text("Ledig")
     choose(page, "Ge adept", mentee)
@@ -83,9 +88,10 @@ def test_welcome_officer_pairs_mentor_and_mentee(page: Page, embedded: System) -
     choose(page, "Ge adept", mentee)
     expect(page.locator(".notice")).to_contain_text("Medlemmen har redan en mentor")
 
-    open_tab(page, "Adepter 1")
+    choose_list(page, "Adepter")
+    expect(page.get_by_role("button", name="Adepter (1)")).to_be_visible()
     expect(row_of(page, "Adepter", mentee.name)).to_contain_text(mentor.name)
-    click(page, f"Avsluta: {mentee.name}")
+    choose_more(row_of(page, "Adepter", mentee.name), "Avsluta")
     click(page.get_by_role("dialog"), "Avsluta")
     expect(page.get_by_text("Ingen har en mentor just nu")).to_be_visible()
 
@@ -96,7 +102,7 @@ def test_chair_records_election_and_candidate(page: Page, embedded: System) -> N
     member = Member(embedded, unit, name="Karin Kassör", competences=["ekonomi"])
     page.goto("/posts")
     open_tab(page, "Valberedning")
-    open_tab(page, "Går ut inom ett år")
+    choose_list(page, "Går ut inom ett år")
     choose(page, "Registrera val", member)
     dialog.get_by_role("textbox", name="Uppdrag").fill("Revisor")
     dialog.get_by_label("Mandatet går ut").fill(str(today() + timedelta(days=90)))
@@ -104,7 +110,7 @@ def test_chair_records_election_and_candidate(page: Page, embedded: System) -> N
     click(dialog, "Spara")
     expect(row_of(page, "Går ut inom ett år", member.name)).to_contain_text("Revisor")
 
-    open_tab(page, "Kandidater")
+    choose_list(page, "Kandidater")
     for each in (chair, member):
         choose(page, "Ny kandidat", each)
         expect(dialog.get_by_label("Kandidera")).to_be_checked()
@@ -112,10 +118,25 @@ def test_chair_records_election_and_candidate(page: Page, embedded: System) -> N
         expect(row_of(page, "Kandidater", each.name)).to_be_visible()
     page.get_by_role("link", name="Ekonomi (1)").click()
     expect(page.get_by_role("rowheader")).to_have_text([member.name])
-    open_tab(page, "Ansvariga")
+    check(page)
+    open_tab(page, "Styrelsen")
     expect(row_of(page, "Styrelsen", member.name)).to_contain_text("Revisor")
     open_tab(page, "Valberedning")
-    open_tab(page, "Förtroendevalda 1")
-    click(page, "Avsluta: Revisor")
+    choose_list(page, "Förtroendevalda")
+    expect(page.get_by_role("button", name="Förtroendevalda (1)")).to_be_visible()
+    choose_more(row_of(page, "Förtroendevalda", member.name), "Avsluta")
     click(dialog, "Avsluta uppdraget")
     expect(page.get_by_text("Inga förtroendevalda är registrerade")).to_be_visible()
+
+
+def test_chair_ticks_a_commitment_from_the_board(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, "chair", "1438")
+    page.goto("/posts")
+    wait_until_loaded(page)
+    check(page)
+    page.get_by_role("link", name="Se åtagandena").click()
+    page.get_by_role("button", name="Gjort:").first.click()
+    expect(page.get_by_role("button", name="Inte gjort:")).to_have_count(1)
+    check(page)
+    choose_list(page, str(today().year - 1))
+    expect(page.get_by_text("0 av era egna")).to_be_visible()

@@ -4,7 +4,8 @@ from playwright.sync_api import Page, expect
 
 from infra.clock import today
 from tests.conftest import System
-from tests.web.conftest import sign_in
+from tests.web.conftest import check, sign_in
+from tests.web.menus import choose_more
 
 
 def join(system: System, unit: str, **personal: str) -> str:
@@ -19,10 +20,12 @@ def test_agreement_is_recorded_ended_found_again_and_undone(page: Page, embedded
     sign_in(page, embedded, unit="jamtland")
     page.goto("/units?list=support")
     expect(page.get_by_role("row", name="Åre")).to_contain_text("2 vakanta uppdrag")
+    check(page)
     page.get_by_role("link", name="Åre").click()
     holder = page.get_by_role("listitem").filter(has_text="Robin <b>Ås</b>")
     expect(holder.get_by_role("link")).to_have_attribute("href", "tel:+46701740612")
     expect(page.get_by_role("listitem").filter(has_text="Facklig ledare")).to_contain_text("Vakant")
+    check(page)
 
     def agree(text: str) -> None:
         page.get_by_role("textbox", name="Vad kom ni överens om?").fill(text)
@@ -47,41 +50,46 @@ def test_agreement_is_recorded_ended_found_again_and_undone(page: Page, embedded
 
 
 def test_branch_chair_creates_renames_and_closes_association(page: Page, embedded: System) -> None:
-    def name_it(opener: str, name: str) -> None:
-        page.get_by_role("button", name=opener).click()
+    def name_it(name: str) -> None:
         page.get_by_label("Föreningens namn").fill(name)
         page.get_by_role("button", name="Spara").click()
 
     sign_in(page, embedded, unit="2085")
     page.goto("/units")
     expect(page.get_by_text("Det finns inga föreningar här än")).to_be_visible()
-    name_it("Skapa förening", "Centrum")
-    name_it("Byt namn: Centrum", "Östra")
+    create, row = page.get_by_role("button", name="Skapa förening"), page.locator("tbody tr")
+    create.click()
+    name_it("Centrum")
+    choose_more(row, "Byt namn")
+    name_it("Östra")
     expect(page.get_by_role("link", name="Östra")).to_be_visible()
-    name_it("Skapa förening", "östra")
+    expect(row).not_to_contain_text("Inte igång")
+    check(page)
+    create.click()
+    name_it("östra")
     expect(page.get_by_role("alert")).to_contain_text("Namnet används redan")
     page.get_by_role("button", name="Avbryt").click()
 
     [association] = embedded.call("GET", "membership", "/units?parent=2085").json()["items"]
     member = join(embedded, association["code"])
-    page.get_by_role("button", name="Lägg ner: Östra").click()
+    choose_more(row, "Lägg ner")
     page.get_by_role("dialog").get_by_role("button", name="Lägg ner").click()
     expect(page.locator(".notice")).to_contain_text("Föreningen har 1 medlem.")
     expect(page.get_by_role("cell", name="+1")).to_be_visible()
-    page.get_by_role("button", name="Lägg ner: Östra").click()
+    choose_more(row, "Lägg ner")
     expect(page.get_by_role("link", name="Visa medlemmarna")).to_be_visible()
 
     move = {"unit": "2085", "on": str(today())}
     assert embedded.call("POST", "membership", f"/members/{member}/transfer", move).ok
     page.goto("/units/2085")
-    page.get_by_role("button", name="Lägg ner: Östra").click()
+    choose_more(row, "Lägg ner")
     page.get_by_role("dialog").get_by_role("button", name="Lägg ner").click()
     expect(page.get_by_text("Det finns inga föreningar här än")).to_be_visible()
 
 
 def test_party_chair_adds_renames_moves_and_merges_branch(page: Page, embedded: System) -> None:
     def choose(opener: str, other: str) -> None:
-        page.get_by_role("button", name=opener).click()
+        choose_more(page, opener)
         page.get_by_label("Sök på namn").fill(other)
         page.get_by_role("button", name=other, exact=True).click()
 
@@ -91,7 +99,8 @@ def test_party_chair_adds_renames_moves_and_merges_branch(page: Page, embedded: 
     page.get_by_label("Namn", exact=True).fill("Fårö")
     page.get_by_role("button", name="Spara").click()
     page.get_by_role("link", name="Fårö").click()
-    page.get_by_role("button", name="Byt namn").click()
+    expect(page.get_by_role("heading", level=1)).to_have_text("Fårö")
+    choose_more(page, "Byt namn")
     page.get_by_label("Namn", exact=True).fill("Norra Fårö")
     page.get_by_role("button", name="Spara").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Norra Fårö")
@@ -101,7 +110,7 @@ def test_party_chair_adds_renames_moves_and_merges_branch(page: Page, embedded: 
 
     choose("Flytta", "Kalmar län")
     page.get_by_role("dialog").get_by_role("button", name="Flytta").click()
-    expect(page.get_by_role("listitem").filter(has_text="Flytta")).to_contain_text("Kalmar län")
+    expect(page.locator("main > .heading")).to_contain_text("Kalmar län")
 
     choose("Slå ihop", "Borgholm")
     expect(page.get_by_role("dialog")).to_contain_text("Det går inte att ångra")

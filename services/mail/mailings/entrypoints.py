@@ -19,7 +19,7 @@ from infra.rpc.internal import internal
 from infra.service import subscribe
 from infra.validation.query_strings import Paging
 from services.mail.dependencies import MailBase
-from services.mail.mailings import audiences, missed, schemas, use_cases
+from services.mail.mailings import audiences, missed, news, schemas, use_cases
 from services.mail.mailings.invitations import new_invitation
 from services.mail.messages.models import Message
 from services.mail.sending.smtp import mailbox_path
@@ -92,6 +92,13 @@ class MailingEntrypoints(MailBase):
         if is_replay:
             return self._create(tree, Message(id=body.id, digest=digest_of(vars(body))))
         return self._create(tree, new_invitation(self.lookups(), tree, self.caller, body))
+
+    @route("GET", "/me/mailings", "me")
+    def list_my_mailings(self, tree: Tree) -> Page[news.OwnMailing]:
+        """List the latest mailings to all members, for a confirmed member who has signed in."""
+        units = self.lookups().senders(self.caller.require_person().member_id)
+        with self.database.read_only() as session:
+            return Page(news.list_news(session, tree, units), None)
 
     @route("GET", "/messages", "mail:send")
     def list_messages(

@@ -18,5 +18,5 @@ class WeekEntrypoints(MailBase):
 
     @route("GET", "/week/undone", "membership:read")
     def get_undone(self, tree: Tree, query: UnitQuery) -> UndoneResponse:
-        """Get what stays undone in each open unit directly below a unit."""
+        """Get what stays undone in a unit, and in each open unit directly below it."""
         return read_undone(self.lookups(), tree, query.unit)

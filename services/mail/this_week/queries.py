@@ -53,9 +53,9 @@ def read_undone(lookups: Lookups, tree: Tree, unit: str) -> UndoneResponse:
     request = WeekRequest(unit=unit, children=True)
     responses = _fetch_all(lookups, request, ["membership", "campaign"])
     items = []
-    for child in request.units(tree):
-        things = things_to_do(_facts(tree, child, responses))
-        items.append(UndoneOfUnit(unit=child, things=[each for each in things if each.is_undone]))
+    for code in request.units(tree):
+        things = things_to_do(_facts(tree, code, responses))
+        items.append(UndoneOfUnit(unit=code, things=[each for each in things if each.is_undone]))
     return UndoneResponse(items=items, missing=_missing(responses))
 
 

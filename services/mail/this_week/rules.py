@@ -76,7 +76,7 @@ class UndoneOfUnit:
 
 @dataclass(frozen=True, kw_only=True)
 class UndoneResponse:
-    """The units are in order of code. The services in `missing` did not answer."""
+    """The unit comes first, then its children by code. The services in `missing` did not answer."""
 
     items: list[UndoneOfUnit]
     missing: list[Source]

@@ -194,3 +194,22 @@ VocabularyWords = Annotated[
     check_distinct,
 ]
 """A list of vocabulary terms. Obsolete terms are replaced on load."""
+
+
+CONTACT_DETAILS = re.compile(
+    r"@|(?:\+|(?<![\d.])0)(?:[ ()/.-]{0,3}\d){6}|(?<!\d)(?:\d{2})?\d{6}[-+ ]?\d{4}(?!\d)"
+)
+"""Matches an e-mail address, a telephone number or a personal number."""
+
+
+DATE = re.compile(r"(?<!\d)\d{4}-\d{2}-\d{2}(?![\d-])")
+
+
+class Note(Text):
+    """A free text without contact details."""
+
+    def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> str:
+        text = super()._deserialize(value, attr, data, **kwargs)
+        if CONTACT_DETAILS.search(DATE.sub("", text)):
+            raise ValidationError("Leave out e-mail addresses, telephone and personal numbers.")
+        return text

@@ -168,8 +168,8 @@ class OrganisationEntrypoints(EntrypointsBase):
         return Page(list_support_needs(session, tree, query.unit, clock.today()), None)
 
     @route("GET", "/units/<code>/support-need", "membership:read")
-    def get_support_need(self, session: Session, tree: Tree, code: str) -> support.NeedResponse:
-        """Show how much support one unit needs."""
+    def get_support_need(self, session: Session, tree: Tree, code: str) -> support.UnitNeedResponse:
+        """Show how much support a unit and each of its child units need."""
         return get_support_need(session, tree, get_unit(session, code).code, clock.today())
 
     @route("GET", "/follow-ups", "membership:read")

@@ -1,13 +1,12 @@
 """Finds units that need support, and records the support agreed with them."""
 
-import re
+from collections import defaultdict
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from typing import Annotated, Any
 from uuid import UUID
 
-from marshmallow import ValidationError
 from sqlalchemy import (
     CompoundSelect,
     Date,
@@ -32,9 +31,10 @@ from infra.ids import new_id
 from infra.organisation.tree import Node, Tree
 from infra.organisation.units import Unit
 from infra.validation.date_checks import check_not_before, check_not_future
-from infra.validation.fields import NewId, Text, UnitCode, Word
+from infra.validation.fields import NewId, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
+from services.membership.member_details.formats import Note
 from services.membership.member_details.member import Member, PastMembership, Transfer
 from services.membership.member_details.permissions import Reaches
 from services.membership.member_details.started_units import has_members
@@ -43,14 +43,6 @@ from services.membership.organisation.activity_counts import SIGNS_OF_LIFE, coun
 from services.membership.organisation.commitments import Commitment
 from services.membership.posts.models import OFFICER_ROLES, Assignment
 from services.membership.posts.vacancies import vacancies_of_units
-
-CONTACT_DETAILS = re.compile(
-    r"@|(?:\+|(?<![\d.])0)(?:[ ()/.-]{0,3}\d){6}|(?<!\d)(?:\d{2})?\d{6}[-+ ]?\d{4}(?!\d)"
-)
-"""Matches an e-mail address, a telephone number or a personal number."""
-
-
-DATE = re.compile(r"(?<!\d)\d{4}-\d{2}-\d{2}(?![\d-])")
 
 FOLLOWED_UP_KINDS = ("district", "branch", "association")
 YEAR = timedelta(days=365)
@@ -102,16 +94,6 @@ class FollowUp(Base):
     def _check_not_voided(self) -> None:
         if self.voided:
             raise Conflict("The follow-up was voided. Record a new one.")
-
-
-class Note(Text):
-    """A free text without contact details."""
-
-    def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> str:
-        text = super()._deserialize(value, attr, data, **kwargs)
-        if CONTACT_DETAILS.search(DATE.sub("", text)):
-            raise ValidationError("Leave out e-mail addresses, telephone and personal numbers.")
-        return text
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -177,6 +159,13 @@ class NeedResponse:
     members_a_year_ago: int
     open_follow_ups: int
     follow_up_on: date | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnitNeedResponse(NeedResponse):
+    """A unit's need. `children` are as in `GET /support-needs`."""
+
+    children: list[NeedResponse]
 
 
 def create_follow_up(
@@ -267,17 +256,16 @@ def list_support_needs(session: Session, tree: Tree, unit: str, today: date) -> 
     The need is a score for vacancies, inactivity and falling membership. In a tie, the unit that
     lost the largest share of its members comes first. Units without members come last.
     """
-    tree.check_known(unit)
+    return get_support_need(session, tree, unit, today).children
+
+
+def get_support_need(session: Session, tree: Tree, unit: str, today: date) -> UnitNeedResponse:
+    own = tree.check_known(unit)
     children = [node for code in tree.children(unit) if (node := tree.get(code)) and node.open]
-    followed_up = [node for node in children if node.kind in FOLLOWED_UP_KINDS]
-    activities = _activities(session, tree, [node.code for node in followed_up], today - YEAR)
-    needs = [_need(node, activities[node.code], today) for node in followed_up]
-    return sorted(needs, key=_neediest_first)
-
-
-def get_support_need(session: Session, tree: Tree, unit: str, today: date) -> NeedResponse:
-    node = tree.check_known(unit)
-    return _need(node, _activities(session, tree, [unit], today - YEAR)[unit], today)
+    nodes = [own, *(node for node in children if node.kind in FOLLOWED_UP_KINDS)]
+    activities = _activities(session, tree, [node.code for node in nodes], today - YEAR)
+    need, *below = (_need(node, activities[node.code], today) for node in nodes)
+    return UnitNeedResponse(**vars(need), children=sorted(below, key=_neediest_first))
 
 
 def _need(node: Node, activity: UnitActivity, today: date) -> NeedResponse:
@@ -304,24 +292,30 @@ def _neediest_first(need: NeedResponse) -> tuple[bool, int, float, str]:
 
 
 def _activities(
-    session: Session, tree: Tree, children: list[str], since: date
+    session: Session, tree: Tree, units: list[str], since: date
 ) -> dict[str, UnitActivity]:
-    activities = {child: UnitActivity() for child in children}
-    by_unit = {code: activities[child] for child in children for code in tree.subtree(child)}
+    """Read each row once, also if it counts for several of the units."""
+    activities = {unit: UnitActivity() for unit in units}
+    by_unit = defaultdict(list)
+    for unit, activity in activities.items():
+        for code in tree.subtree(unit):
+            by_unit[code].append(activity)
     for unit, members, change, joined_on in session.execute(_member_counts(by_unit, since)):
-        by_unit[unit].members += members
-        by_unit[unit].change += change
-        by_unit[unit].add_active_day(joined_on)
+        for activity in by_unit[unit]:
+            activity.members += members
+            activity.change += change
+            activity.add_active_day(joined_on)
     for unit, is_established, *days in _last_signs_of_life(session, by_unit, since):
-        by_unit[unit].is_established |= is_established
-        for day in days:
-            by_unit[unit].add_active_day(day)
-    for child, roles in vacancies_of_units(session, children).items():
-        activities[child].vacancies = roles
+        for activity in by_unit[unit]:
+            activity.is_established |= is_established
+            activity.add_active_day(max(filter(None, days), default=None))
+    for unit, roles in vacancies_of_units(session, units).items():
+        activities[unit].vacancies = roles
     is_open = FollowUp.ended_on.is_(None) & ~FollowUp.voided
     agreements = select(FollowUp.unit, FollowUp.until).where(FollowUp.unit.in_(by_unit), is_open)
     for unit, until in session.execute(agreements):
-        by_unit[unit].follow_up_days.append(until)
+        for activity in by_unit[unit]:
+            activity.follow_up_days.append(until)
     return activities
 
 

@@ -20,7 +20,7 @@ from infra.validation.fields import NewId, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, provided_fields
 from infra.validation.text_fields import Label
-from services.membership.member_details.formats import VocabularyWords
+from services.membership.member_details.formats import Note, VocabularyWords
 from services.membership.member_details.vocabulary import (
     InterestQuery,
     VocabularyText,
@@ -37,6 +37,8 @@ from services.membership.posts.willingness import (
 MAX_MEMBERS = 50
 """The maximum number of members listed per task."""
 
+Description = Annotated[str | None, Note(high=1000)]
+
 
 class LocalTask(Replayable):
     """A volunteer task defined by a unit.
@@ -50,6 +52,7 @@ class LocalTask(Replayable):
     id: Mapped[UUID] = mapped_column(primary_key=True)
     unit: Mapped[str] = mapped_column(String(64))
     title: Mapped[str] = mapped_column(String(80))
+    description: Mapped[str | None] = mapped_column(String(1000))
     interests: Mapped[list[str]] = mapped_column(JSON)
     withdrawn: Mapped[bool]
     digest: Mapped[bytes] = mapped_column(LargeBinary)
@@ -60,6 +63,7 @@ class TaskRequest:
     id: NewId = field(default_factory=new_id)
     unit: UnitCode
     title: Annotated[str, Label()]
+    description: Description = None
     interests: VocabularyWords = field(default_factory=list)
 
 
@@ -79,6 +83,7 @@ class TaskPatch:
     """A partial update. Omitted fields are left unchanged."""
 
     title: Annotated[str, Label()] = UNSET
+    description: Description = UNSET
     interests: VocabularyWords = UNSET
 
     def __post_init__(self) -> None:
@@ -101,6 +106,7 @@ class OpenTaskResponse:
     id: UUID
     unit: UnitCode
     title: str
+    description: Description
     interests: list[str]
     member_ids: list[UUID]
     truncated: bool
@@ -111,9 +117,8 @@ def add_task(session: Session, tree: Tree, request: TaskRequest) -> tuple[LocalT
         check_words(session, request)
         check_open_unit(tree, request.unit)
 
-    task = LocalTask(
-        **vars(request), withdrawn=False, digest=digest(request, ("unit", "title", "interests"))
-    )
+    compared = ("unit", "title", "description", "interests")
+    task = LocalTask(**vars(request), withdrawn=False, digest=digest(request, compared))
     return create_one(
         session,
         task,

@@ -42,6 +42,7 @@ from services.membership.register.fee_system.changes import erase_changes
 from services.membership.register.merges import erase_details
 from services.membership.register.union_contacts import erase_union_consent
 from services.membership.welcome.calls import erase_calls
+from services.membership.welcome.contacts import erase_visibility
 from services.membership.welcome.mentorships import erase_mentorships
 from services.membership.welcome.onboarding import erase_journey
 
@@ -54,6 +55,7 @@ ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     erase_mentorships,
     erase_consents,
     erase_union_consent,
+    erase_visibility,
     remove_recipient,
     erase_calls,
     erase_journey,

@@ -48,6 +48,7 @@ from services.membership.register.fee_system.changes import export_changes
 from services.membership.register.merges import export_details
 from services.membership.register.union_contacts import export_union_consent
 from services.membership.welcome.calls import export_calls
+from services.membership.welcome.contacts import export_visibility
 from services.membership.welcome.mentorships import export_mentorships
 from services.membership.welcome.onboarding import export_journey
 
@@ -111,6 +112,7 @@ EXPORTS: Mapping[str, ExportRows] = {
     "willingness": export_consents,
     "nominations": export_nominations,
     "union_contact": export_union_consent,
+    "visibility": export_visibility,
     "calls": export_calls,
     "journey": export_journey,
     "panel": export_panel,

@@ -31,6 +31,7 @@ from services.membership.posts.willingness import erase_consents
 from services.membership.register.fee_system.changes import note_membership
 from services.membership.register.union_contacts import erase_union_consent
 from services.membership.welcome.calls import publish_welcomes
+from services.membership.welcome.contacts import erase_visibility
 from services.membership.welcome.mentorships import end_mentorships, lock_open_mentorships
 
 
@@ -175,6 +176,7 @@ def rejoin_member(
     # case the departure was voided.
     erase_consents(session, member.id)
     erase_union_consent(session, member.id)
+    erase_visibility(session, member.id)
     remove_recipient(session, member.id)
     event = from_attributes(
         MemberJoined,

@@ -631,6 +631,9 @@ EXAMPLES = {
         empty, path={"assignment_id": lambda given: given.membership.own_task()}, replay="harmless"
     ),
     "membership PUT /me/union-contact": Example(lambda _: {"agreed": True}, replay="harmless"),
+    "membership PUT /me/visibility": Example(
+        lambda _: {"shows_name": True, "shows_phone": True, "shows_email": False}, replay="harmless"
+    ),
     "membership PUT /me/willingness": Example(
         lambda _: {"tasks": True, "posts": True}, replay="harmless"
     ),

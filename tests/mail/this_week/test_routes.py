@@ -29,6 +29,7 @@ def test_district_sees_undone_things_until_branch_acts(embedded: System) -> None
     def undone() -> dict[str, int]:
         embedded.settle()
         items = ok(embedded.call("GET", "mail", "/week/undone?unit=varmland"))["items"]
+        assert items[0]["unit"] == "varmland"
         [branch] = [each for each in items if each["unit"] == "1761"]
         return {each["kind"]: each["count"] for each in branch["things"]}
 

@@ -396,7 +396,10 @@ def test_follow_up_is_created_listed_and_ended_over_http(membership: Client) -> 
     assert first.json() == again.json() == expected
     assert [open_by_unit("norrbotten")[unit] for unit in ("2583", "2584")] == [1, 0]
     assert (open_by_unit("SE")["norrbotten"], len(open_by_unit("SE"))) == (1, 26)
-    assert get("/units/2583/support-need") in get("/support-needs?unit=norrbotten")["items"]
+    branch, district = (get(f"/units/{code}/support-need") for code in ("2583", "norrbotten"))
+    assert branch.pop("children") == get("/support-needs?unit=2583")["items"]
+    assert branch in district["children"]
+    assert district["members"] == sum(each["members"] for each in district["children"])
 
     ended = {**expected, "ended_on": str(TODAY)}
     assert post("end", {"ended_on": str(TODAY)}).json() == ended

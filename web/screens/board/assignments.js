@@ -7,6 +7,7 @@ import { newId } from "../../api/requests.js";
 import { openForm } from "../../parts/form.js";
 import { html } from "../../parts/html.js";
 import { button } from "../../parts/layout.js";
+import { moreMenu } from "../../parts/menus.js";
 import { act, askAndAct } from "../../parts/notice.js";
 import { pickMember } from "../../parts/pickers.js";
 import { shown } from "../../subjects/posts/cells.js";
@@ -14,6 +15,7 @@ import { placeName } from "../../subjects/posts/holders.js";
 import { roleName } from "../../subjects/posts/own_posts.js";
 import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
+import { programme } from "../../texts/programme.js";
 
 /** @typedef {Membership["ListedAssignment"]} Assignment */
 /** @typedef {Omit<Membership["AssignmentRequest"], "started_on">} Start */
@@ -76,7 +78,7 @@ export async function addTo(role, unit, purpose) {
  * @param {{id: string, role: string, title?: string | null, task_id?: string | null}} assignment
  * @param {Name} name
  */
-export function endButton(assignment, name) {
+export function endMenu(assignment, name) {
   const words = { name: shown(name), title: titleOf(assignment) };
   const then = assignment.task_id ? t("tasks.end_reopens") : assignment.role === "mentor" ? t("mentors.end_keeps") : "";
   const consequence = `${t("tasks.end_about", words)} ${then}`;
@@ -85,11 +87,12 @@ export function endButton(assignment, name) {
     await post("/membership/assignments/{assignment_id}/end", { path, body: { ended_on: today() } });
     return { done: t("tasks.ended", words), rowId: assignment.id };
   };
+  const kind = assignment.role === "elected_post" || assignment.role in programme.posts ? "posts" : "tasks";
   const ask = () =>
-    askAndAct({ title: t("posts.end_title"), consequence, action: t("posts.end_submit") }, end, ({ status }) =>
+    askAndAct({ title: t(`${kind}.end_title`), consequence, action: t(`${kind}.end_submit`) }, end, ({ status }) =>
       status === 409 ? t("posts.refused.ended") : undefined,
     );
-  return button(t("posts.end"), ask, { variant: "tertiary", about: `${words.title}, ${words.name}` });
+  return moreMenu([button(t("posts.end"), ask, { isDestructive: true })], `${words.title}, ${words.name}`);
 }
 
 /** @param {Assignment} assignment */

@@ -48,7 +48,7 @@ export default function log({ unit }) {
       { label: t("log.when"), cell: ({ at }) => html`<span class="nowrap">${formatInstant(at)}</span>` },
     ],
   });
-  const back = { label: t("posts.title"), address: addressOf("/posts") };
+  const back = { label: t("place.board"), address: addressOf("/posts") };
   return () =>
     page(
       { title: t("log.title"), subtitle: t("log.about", { unit: placeName(unit) }), back },

@@ -1,36 +1,36 @@
-/** `/posts/mentors`: the mentors, and their mentees. */
+/** The lists of mentors and mentees. */
 
 /** @import { ApiError } from "../../api/requests.js" */
-/** @import { Screen } from "../../types.js" */
+/** @import { listsScreen } from "./sections.js" */
 /** @import { Column } from "../../parts/table.js" */
 /** @import { Place } from "../../subjects/posts/holders.js" */
 import { get, post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
 import { button, tag } from "../../parts/layout.js";
+import { moreMenu } from "../../parts/menus.js";
 import { act, askAndAct } from "../../parts/notice.js";
 import { pickMember } from "../../parts/pickers.js";
 import { dayCell, PURPOSES, personLink, shown, withUnit } from "../../subjects/posts/cells.js";
 import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
-import { addTo, endButton } from "./assignments.js";
-import { listsScreen, pagedList } from "./sections.js";
+import { addTo, endMenu } from "./assignments.js";
+import { pagedList } from "./sections.js";
 
 /** @typedef {Membership["ListedMentor"]} Mentor */
 /** @typedef {Membership["ListedMentorship"]} Mentorship */
 
 const purpose = PURPOSES.mentors;
 
-/** @type {Screen} */
-export default function mentors(context) {
-  const { unit } = context;
+/** @type {(unit: Place) => Parameters<typeof listsScreen>[2]} */
+export function mentorLists(unit) {
   const actions = button(t("tasks.add.mentor"), () => addTo("mentor", unit, purpose), {
     variant: "primary",
     icon: "plus",
   });
-  return listsScreen(context, "mentors", [
+  return [
     { name: "mentors", open: () => mentorList(unit), actions },
     { name: "mentorships", open: () => menteeList(unit), actions },
-  ]);
+  ];
 }
 
 /** @param {Mentor} mentor */
@@ -40,7 +40,7 @@ const menteesCell = ({ mentees: count }) =>
 /** @param {Mentor} mentor */
 const mentorButtons = (mentor) => [
   button(t("mentors.add_mentee"), () => addMentee(mentor), { variant: "tertiary", about: shown(mentor.name) }),
-  endButton({ id: mentor.id, role: "mentor" }, mentor.name),
+  endMenu({ id: mentor.id, role: "mentor" }, mentor.name),
 ];
 
 /** @param {Place} unit */
@@ -62,7 +62,7 @@ const menteeColumns = (unit) => [
   { label: t("tasks.since"), cell: (each) => dayCell(each.started_on) },
   {
     cell: (each) =>
-      button(t("posts.end"), () => askToEnd(each), { variant: "tertiary", about: shown(each.mentee_name) }),
+      moreMenu([button(t("posts.end"), () => askToEnd(each), { isDestructive: true })], shown(each.mentee_name)),
   },
 ];
 

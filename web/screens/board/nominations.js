@@ -10,14 +10,14 @@ import { newId } from "../../api/requests.js";
 import { addressWith } from "../../parts/address.js";
 import { openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
-import { button, card, facts, rows, tag } from "../../parts/layout.js";
+import { button, card, countLink, facts, rows, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { dayCell, labelsOf, PURPOSES, personLink, readWords, shown, withUnit } from "../../subjects/posts/cells.js";
 import { isOnBoard, readOwnSeats, seatTitle } from "../../subjects/posts/holders.js";
 import { t } from "../../texts/app/index.js";
 import { firstDay, formatNumber, formatShare, today } from "../../texts/formats.js";
 import { isInUse } from "../../texts/programme.js";
-import { chooseMember, endButton, start } from "./assignments.js";
+import { chooseMember, endMenu, start } from "./assignments.js";
 import { contactCell, nominees } from "./nominees.js";
 import { listsScreen, pagedList } from "./sections.js";
 import { addWilling, willingColumns } from "./willing.js";
@@ -41,7 +41,7 @@ export default function nominations(context) {
   const propose = canAppoint && button(t("tasks.add.posts"), () => addWilling(unit, "posts", purpose), look);
   return listsScreen(
     context,
-    "nominations",
+    t("nominations.title"),
     [
       { name: "nominees", open: () => nominees(context), actions: elect },
       {
@@ -98,7 +98,7 @@ const mandateColumns = (unit, canEnd) => [
   { label: t("posts.post"), cell: (each) => withUnit(each.title, each.unit, unit) },
   { label: t("nominations.sphere"), cell: ({ sphere }) => sphere && t(`nominations.sphere.${sphere}`) },
   { label: t("nominations.until"), cell: (each) => dayCell(each.mandate_until) },
-  { cell: (each) => canEnd && endButton({ ...each, role: "elected_post" }, nameOf(each)) },
+  { cell: (each) => canEnd && endMenu({ ...each, role: "elected_post" }, nameOf(each)) },
 ];
 
 /** @type {(unit: Place, canEnd: boolean) => ListView} */
@@ -136,18 +136,16 @@ function candidates(unit, competence, summary, canChange) {
     (paging) => get("/membership/willing-members", { query: { ...filter, ...paging }, purpose }),
     [...columns.filter(({ label }) => label), contact, ...columns.filter(({ label }) => !label && canChange)],
   );
-  /** @type {(word: string | null, label: string) => unknown} */
-  const link = (word, label) =>
+  /** @type {(word: string | null, label: string, count: number) => unknown} */
+  const link = (word, label, count) =>
     word === competence
-      ? html`<b aria-current="true">${label}</b>`
-      : html`<a href=${addressWith({ competence: word })}>${label}</a>`;
+      ? html`<b aria-current="true">${label} (${count})</b>`
+      : countLink(count, addressWith({ competence: word }), `${label} (${count})`);
   return (total) => {
     const groups = summary.value?.candidates ?? [];
-    const links = groups.map((each) =>
-      link(each.competence, `${labelsOf([each.competence], words.value)} (${each.members})`),
-    );
+    const links = groups.map((each) => link(each.competence, `${labelsOf([each.competence], words.value)}`, each.members));
     const bar = html`<nav class="toolbar competences" aria-label=${t("tasks.competences")}>
-      ${link(null, t("nominations.all"))}${links}</nav>`;
+      ${total === undefined ? nothing : link(null, t("nominations.all"), total)}${links}</nav>`;
     const count = competence ? groups.find((each) => each.competence === competence)?.members : total;
     return html`${groups.length || competence ? bar : nothing}${list(count)}`;
   };

@@ -4,6 +4,7 @@
 import { get, post } from "../../api/client.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, phoneLink } from "../../parts/layout.js";
+import { moreMenu } from "../../parts/menus.js";
 import { askAndAct } from "../../parts/notice.js";
 import { pickByName } from "../../parts/pickers.js";
 import { PURPOSES, personLink, shown } from "../../subjects/posts/cells.js";
@@ -83,7 +84,10 @@ export function nominees({ session, unit }) {
       { label: t("posts.post"), cell: postCell },
       { label: t("nominees.by"), cell: nominatorCell },
       { label: t("nominees.contact"), cell: contactOrMatch },
-      { cell: (each) => button(t("nominees.discard"), () => discard(each), { variant: "tertiary", about: each.name }) },
+      {
+        cell: (each) =>
+          moreMenu([button(t("nominees.discard"), () => discard(each), { isDestructive: true })], each.name),
+      },
     ],
   );
 }

@@ -18,7 +18,7 @@ import { t } from "../../texts/app/index.js";
 import { give } from "./assignments.js";
 
 /** @typedef {Membership["OpenTaskResponse"]} Task */
-/** @typedef {{title: string, interests: string[]}} Details */
+/** @typedef {{title: string, description: string | null, interests: string[]}} Details */
 /** @typedef {{id: string, name: Name, about: string | null | undefined}} Hit */
 
 const purpose = PURPOSES.tasks;
@@ -37,6 +37,8 @@ const withdraw = (task_id) => post("/membership/tasks/{task_id}/withdraw", { pat
 function openTaskForm(heading, before, save) {
   const words = loadOnce(() => readWords("interest"));
   const title = { value: before.title, maxLength: 80, hint: t("calls.task_hint"), invalid: t("tasks.no_contact") };
+  const texts = { hint: t("tasks.description_hint"), invalid: t("tasks.no_contact") };
+  const description = { value: before.description, maxLength: 1000, rows: 3, ...texts };
   const interests = {
     values: before.interests,
     isOptional: true,
@@ -48,30 +50,35 @@ function openTaskForm(heading, before, save) {
     isWide: true,
     fields: (f) => html`
       ${f.input("title", t("tasks.what"), title)}
+      ${f.textarea("description", t("tasks.description"), description)}
       <div class="task-interests">
         ${part(words, (choices) => f.choices("interests", t("tasks.interests"), choices, interests))}
       </div>`,
     explain,
     save: (values) =>
-      save({ title: values.text("title"), interests: words.value ? values.all("interests") : before.interests }),
+      save({
+        title: values.text("title"),
+        description: values.text("description"),
+        interests: words.value ? values.all("interests") : before.interests,
+      }),
   });
 }
 
 /** @param {Place} unit */
 export function createTask(unit) {
   const id = newId();
-  return openTaskForm(t("tasks.new"), { title: "", interests: [] }, async (details) => {
+  return openTaskForm(t("tasks.new"), { title: "", description: null, interests: [] }, async (details) => {
     await post("/membership/tasks", { body: { id, unit: unit.code, ...details } });
     return { done: t("tasks.created", { title: details.title }), undo: () => withdraw(id) };
   });
 }
 
 /** @param {Task} task */
-export function changeTask({ id, title, interests }) {
+export function changeTask({ id, title, description, interests }) {
   /** @param {Partial<Details>} body */
   const save = (body) => patch("/membership/tasks/{task_id}", { path: { task_id: id }, body });
-  return openTaskForm(t("tasks.change_title"), { title, interests }, async (details) => {
-    const { changes, earlier } = difference({ title, interests }, details);
+  return openTaskForm(t("tasks.change_title"), { title, description, interests }, async (details) => {
+    const { changes, earlier } = difference({ title, description, interests }, details);
     if (!Object.keys(changes).length) return undefined;
     await save(changes);
     return { done: t("tasks.changed"), rowId: id, undo: () => save(earlier) };

@@ -10,6 +10,7 @@ import { addressOf } from "../../parts/address.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card, page, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
+import { moreMenu } from "../../parts/menus.js";
 import { Table } from "../../parts/table.js";
 import { appoint } from "../../subjects/posts/appoint.js";
 import { personLink } from "../../subjects/posts/cells.js";
@@ -24,11 +25,11 @@ import {
 import { t } from "../../texts/app/index.js";
 import { formatDay, formatInstant } from "../../texts/formats.js";
 import { areasOf, FIRST_LEADER, postTitle } from "../../texts/posts.js";
-import { endButton } from "./assignments.js";
+import { programme } from "../../texts/programme.js";
+import { endMenu } from "./assignments.js";
 import { endPost, inviteAgain } from "./changes.js";
+import { commitmentsCard } from "./commitments.js";
 import { contactCard } from "./contact.js";
-import { sectionTabs } from "./sections.js";
-import tasks from "./tasks.js";
 
 /** @typedef {Resource<Map<string, Access["Holder"]>>} States */
 
@@ -42,19 +43,17 @@ const COLOURS = /** @type {const} */ ({
   uninvited: "warning",
 });
 
-/** Only chairs see the officers, so the others get their first tab. @type {Screen} */
-export default (context) => (context.session.scopes.includes("membership:appoint") ? officers : tasks)(context);
-
 /** @param {Seat} seat */
 const givesRights = ({ role }) => areasOf(role).length > 0;
 
 /** @type {Screen} */
-function officers({ session, unit, query }) {
+export default function officers({ session, unit, query }) {
   const own = load(() => readOwnSeats(unit));
   const chairs = load(() => readChairSeats(unit.code));
   const states = load(() => readStates(unit.code));
   const transport = load(() => get("/mail/transport", {}));
   const contact = contactCard(unit.code);
+  const commitments = commitmentsCard(unit.code);
   const isContactFirst = query.get("first") === "contact";
   const columns = holderColumns(session, states);
   const ownColumns = [{ label: t("posts.post"), cell: seatTitle }, ...columns];
@@ -66,15 +65,15 @@ function officers({ session, unit, query }) {
     if (isWaiting && !document.hidden) states.reload();
   }, REFRESH_MS);
 
-  const actions = [
+  const actions = button(t("posts.appoint_somebody"), () => appoint(unit), { variant: "primary", icon: "plus" });
+  const more = [
+    programme.has_commitments && button(t("plan.commitments"), addressOf("/posts/commitments")),
     button(t("log.title"), addressOf("/posts/log")),
-    button(t("posts.appoint_somebody"), () => appoint(unit), { variant: "primary", icon: "plus" }),
   ];
   return () =>
     page(
-      { title: t("posts.title"), subtitle: unit.name, actions },
-      html`${sectionTabs(session, "officers")}
-        ${isContactFirst ? contact() : nothing}
+      { title: t("place.board"), actions, more },
+      html`${isContactFirst ? contact() : nothing}
         ${transport.value?.is_local_mailbox ? mailboxNotice() : nothing}
         ${states.error ? part(states, () => nothing) : nothing}
         ${card(
@@ -85,6 +84,7 @@ function officers({ session, unit, query }) {
           own.value?.filter((seat) => !isOnBoard(seat)),
           otherTable,
         )}
+        ${commitments()}
         ${isContactFirst ? nothing : contact()}
         ${chairs.error || chairs.value?.length ? chairCard(chairs, chairTable) : nothing}`,
     );
@@ -163,13 +163,15 @@ function holderColumns(session, states) {
     const { role, unit, holder } = row;
     const seat = `${seatTitle(row)}, ${unit.name}`;
     if (!holder) return button(t("posts.appoint"), () => appoint(unit, role), { variant: "tertiary", about: seat });
-    if (!givesRights(row)) return endButton(holder, holder.contact?.name);
-    const look = /** @type {const} */ ({ variant: "tertiary", about: `${nameOf(holder)}, ${seat}` });
+    if (!givesRights(row)) return endMenu(holder, holder.contact?.name);
     const isOwn = holder.member_id === session.subject;
-    return [
-      isOwn ? nothing : button(t("posts.invite"), () => inviteAgain(holder), look),
-      button(t("posts.end"), () => endPost(holder, unit, isOwn), look),
-    ];
+    return moreMenu(
+      [
+        !isOwn && button(t("posts.invite"), () => inviteAgain(holder)),
+        button(t("posts.end"), () => endPost(holder, unit, isOwn), { isDestructive: true }),
+      ],
+      `${nameOf(holder)}, ${seat}`,
+    );
   }
   return [{ label: t("posts.who"), cell: nameCell }, { label: t("posts.state"), cell: stateCell }, { cell: buttons }];
 }

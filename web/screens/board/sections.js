@@ -1,13 +1,14 @@
-/** The tabs of `/posts`, and the named lists within a tab. */
+/** The named lists within a tab of `/posts`. */
 
-/** @import { Content, Context, Session } from "../../types.js" */
+/** @import { Content, Context } from "../../types.js" */
 /** @import { Column } from "../../parts/table.js" */
 import { get } from "../../api/client.js";
-import { addressOf, addressWith } from "../../parts/address.js";
+import { addressWith } from "../../parts/address.js";
 import { loadStyles } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
-import { card, empty, page, tabs } from "../../parts/layout.js";
+import { card, empty, page } from "../../parts/layout.js";
 import { load, loadPages, part } from "../../parts/loading.js";
+import { listMenu } from "../../parts/menus.js";
 import { Table } from "../../parts/table.js";
 import { t } from "../../texts/app/index.js";
 
@@ -15,29 +16,6 @@ import { t } from "../../texts/app/index.js";
 /** @typedef {(total: number | undefined) => Content} ListView */
 
 await loadStyles(new URL("posts.css", import.meta.url));
-
-const SECTIONS = /** @type {const} */ ([
-  { name: "officers", path: "/posts", scope: "membership:appoint" },
-  { name: "tasks", path: "/posts/tasks", scope: "membership:welcome" },
-  { name: "mentors", path: "/posts/mentors", scope: "membership:welcome" },
-  { name: "nominations", path: "/posts/nominations", scope: "membership:nominations" },
-]);
-
-/** @typedef {(typeof SECTIONS)[number]["name"]} Section */
-
-/**
- * @param {Session} session
- * @param {Section} current
- */
-export const sectionTabs = (session, current) =>
-  tabs(
-    t("posts.sections"),
-    SECTIONS.filter(({ scope }) => session.scopes.includes(scope)).map(({ name, path }) => ({
-      label: t(`posts.section.${name}`),
-      address: addressOf(path),
-      isCurrent: name === current,
-    })),
-  );
 
 /**
  * Starts to load a list, page by page.
@@ -57,14 +35,14 @@ export function pagedList(name, read, columns) {
 /**
  * A tab with several lists. Only the chosen list is opened, so only its names are read.
  * @param {Context} context
- * @param {Section} section
+ * @param {string} tabTitle
  * @param {{name: ListName, open: () => ListView, actions: Content}[]} lists
  * @param {() => Content} [below]
  */
-export function listsScreen({ session, unit, query }, section, lists, below) {
+export function listsScreen({ session, unit, query }, tabTitle, lists, below) {
   const chosen = lists.find(({ name }) => name === query.get("list")) ?? lists[0];
   const view = chosen?.open();
-  const hasOtherTabs = session.scopes.includes("membership:welcome");
+  const title = session.scopes.includes("membership:appoint") ? t("place.board") : tabTitle;
   const counts = load(() => get("/membership/tasks/counts", { query: { unit: unit.code } }));
   const entries = () =>
     lists.map(({ name }) => ({
@@ -75,9 +53,9 @@ export function listsScreen({ session, unit, query }, section, lists, below) {
     }));
   return () =>
     page(
-      { title: t(hasOtherTabs ? "posts.title" : "nominations.title"), subtitle: unit.name, actions: chosen?.actions },
-      html`${hasOtherTabs ? sectionTabs(session, section) : nothing}
-        ${card({}, html`${tabs(t(`posts.section.${section}`), entries())}${chosen && view?.(counts.value?.[chosen.name])}`)}
+      { title, tabTitle },
+      html`<div class="toolbar">${listMenu(t("frame.list"), entries())}${chosen?.actions || nothing}</div>
+        ${card({}, chosen && view?.(counts.value?.[chosen.name]))}
         ${below?.()}`,
     );
 }

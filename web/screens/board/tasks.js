@@ -1,4 +1,4 @@
-/** `/posts/tasks`: open tasks, who has one, and who wants one. */
+/** `/posts/tasks`: open tasks, who has one, who wants one, and the mentors. */
 
 /** @import { Screen } from "../../types.js" */
 /** @import { Assignment } from "./assignments.js" */
@@ -8,9 +8,11 @@ import { get } from "../../api/client.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, tag } from "../../parts/layout.js";
 import { load } from "../../parts/loading.js";
+import { moreMenu } from "../../parts/menus.js";
 import { dayCell, labelsOf, PURPOSES, personLink, readWords, shown, withUnit } from "../../subjects/posts/cells.js";
 import { t } from "../../texts/app/index.js";
-import { endButton, evaluate, titleOf } from "./assignments.js";
+import { endMenu, evaluate, titleOf } from "./assignments.js";
+import { mentorLists } from "./mentors.js";
 import { changeTask, chooseHolder, chooseTask, createTask, withdrawTask } from "./open_tasks.js";
 import { listsScreen, pagedList } from "./sections.js";
 import { addWilling, willingColumns } from "./willing.js";
@@ -23,11 +25,12 @@ export default function tasks(context) {
   const look = /** @type {const} */ ({ variant: "primary", icon: "plus" });
   const create = button(t("tasks.new"), () => createTask(unit), look);
   const add = button(t("tasks.add.tasks"), () => addWilling(unit, "tasks", purpose), look);
-  return listsScreen(context, "tasks", [
+  return listsScreen(context, t("tab.tasks"), [
     { name: "open_tasks", open: () => openTasks(unit), actions: create },
     { name: "willing", open: () => willing(unit), actions: add },
     { name: "held_tasks", open: () => assignments(unit, true), actions: create },
     { name: "ended_tasks", open: () => assignments(unit, false), actions: create },
+    ...mentorLists(unit),
   ]);
 }
 
@@ -37,12 +40,21 @@ function suitableCell({ member_ids: { length: count }, truncated }) {
 }
 
 /** @param {Task} task */
+const descriptionOf = ({ description }) =>
+  description ? html`<small class="detail prose anywhere">${description}</small>` : nothing;
+
+/** @param {Task} task */
 function taskButtons(task) {
   const look = /** @type {const} */ ({ variant: "tertiary", about: task.title });
   return [
     button(t("tasks.give"), () => chooseHolder(task), look),
-    button(t("tasks.change"), () => changeTask(task), look),
-    button(t("tasks.withdraw"), () => withdrawTask(task), look),
+    moreMenu(
+      [
+        button(t("tasks.change"), () => changeTask(task)),
+        button(t("tasks.withdraw"), () => withdrawTask(task), { isDestructive: true }),
+      ],
+      task.title,
+    ),
   ];
 }
 
@@ -50,7 +62,7 @@ function taskButtons(task) {
 function openTasks(unit) {
   const words = load(() => readWords("interest"));
   return pagedList("open_tasks", (paging) => get("/membership/open-tasks", { query: { unit: unit.code, ...paging } }), [
-    { label: t("posts.post"), cell: (task) => withUnit(task.title, task.unit, unit) },
+    { label: t("tasks.task"), cell: (task) => html`${withUnit(task.title, task.unit, unit)}${descriptionOf(task)}` },
     { label: t("tasks.interests"), cell: (task) => labelsOf(task.interests, words.value) },
     { label: t("tasks.suitable"), cell: suitableCell },
     { cell: taskButtons },
@@ -78,7 +90,7 @@ function assignmentButtons(assignment) {
   const about = `${titleOf(assignment)}, ${shown(name)}`;
   return [
     button(t("tasks.evaluate"), () => evaluate(assignment), { variant: "tertiary", about }),
-    assignment.ended_on ? nothing : endButton(assignment, name),
+    assignment.ended_on ? nothing : endMenu(assignment, name),
   ];
 }
 
@@ -92,7 +104,7 @@ const assignments = (unit, open) =>
     (paging) => get("/membership/assignments", { query: { unit: unit.code, tasks: true, open, ...paging }, purpose }),
     [
       { label: t("posts.who"), cell: (each) => personLink(each.member_id, each.contact?.name) },
-      { label: t("posts.post"), cell: (each) => withUnit(titleOf(each), each.unit, unit) },
+      { label: t("tasks.task"), cell: (each) => withUnit(titleOf(each), each.unit, unit) },
       { label: t(open ? "tasks.since" : "tasks.ended_on"), cell: (each) => dayCell(each.ended_on ?? each.started_on) },
       { label: t("tasks.evaluation"), cell: evaluationCell },
       { cell: assignmentButtons },

@@ -101,7 +101,7 @@ function view(me, vocabulary, session) {
       ${button(t("me.change_address"), () => changeAddress(session, me), { icon: "mail" })}
       ${button(backgroundTitle(), () => changeBackground(me), { icon: "circle-user" })}
     </div>
-    <p class="soft">${t("me.correct")}</p>`;
+    <p class="soft">${t("me.correct")} <a href="/me">${t("me.contacts.title")}</a></p>`;
 }
 
 /** @param {Session} session */

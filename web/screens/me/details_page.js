@@ -8,6 +8,7 @@ import { t } from "../../texts/app/index.js";
 import { programme } from "../../texts/programme.js";
 import { columns } from "./cards.js";
 import { choicesCard } from "./choices.js";
+import { visibilityCard } from "./contacts.js";
 import { detailsCard } from "./details.js";
 import { harassmentCard } from "./harassment.js";
 import { membershipCard } from "./membership.js";
@@ -27,7 +28,12 @@ function postsCard({ posts }) {
 
 /** @type {Screen} */
 export default function ownDetails({ session }) {
-  const first = [detailsCard(session), () => postsCard(session), choicesCard(session.posts.length > 0)];
+  const first = [
+    detailsCard(session),
+    visibilityCard(),
+    () => postsCard(session),
+    choicesCard(session.posts.length > 0),
+  ];
   const second = [
     ...(programme.features.trade_unions ? [unionCard()] : []),
     passkeysCard(session),

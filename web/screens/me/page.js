@@ -1,4 +1,4 @@
-/** A member's first page: their next step, what happens near them, and what the party asks. */
+/** A member's first page: their next step, their contacts, what happens near them, and what the party asks and tells. */
 
 /** @import { Screen } from "../../types.js" */
 /** @import { Card } from "./cards.js" */
@@ -10,7 +10,9 @@ import { lockedPosts } from "../../subjects/posts/own_posts.js";
 import { t } from "../../texts/app/index.js";
 import { bounceNotice } from "./bounce.js";
 import { columns } from "./cards.js";
+import { contactsCard } from "./contacts.js";
 import { nearCard } from "./meetings.js";
+import { newsCard } from "./news.js";
 import { nextStepCard } from "./next_step.js";
 import { questionsCard } from "./questions.js";
 import { paymentCard, unconfirmedNotice } from "./unconfirmed.js";
@@ -19,9 +21,9 @@ import { paymentCard, unconfirmedNotice } from "./unconfirmed.js";
 export default function home({ session }) {
   const own = load(() => get("/membership/me", {}));
   /** @type {Card[]} */
-  const first = [nextStepCard(), nearCard()];
+  const first = [nextStepCard(), contactsCard(), nearCard()];
   /** @type {Card[]} */
-  const second = [questionsCard()];
+  const second = [questionsCard(), newsCard()];
   const payment = paymentCard();
   return () => {
     const name = own.value?.name?.split(" ")[0];

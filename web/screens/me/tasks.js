@@ -6,6 +6,8 @@ import { button, card, empty, rows, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { act, askAndAct } from "../../parts/notice.js";
 import { switches } from "../../parts/switches.js";
+import { readContactAddress } from "../../subjects/mail/contact_address.js";
+import { askLine } from "../../subjects/members/contacts.js";
 import { t } from "../../texts/app/index.js";
 import { formatDay } from "../../texts/formats.js";
 
@@ -33,29 +35,46 @@ function handBack({ id }) {
   });
 }
 
-/** @param {Membership["OwnTask"]} task */
-const heldRow = (task) => ({
-  title: task.title,
-  about: t("me.task_since", { unit: task.unit_name, day: formatDay(task.started_on) }),
-  end: button(t("me.hand_back"), () => handBack(task), { variant: "tertiary", about: task.title ?? "" }),
-});
+/** Reads the tasks, and the contact address of each of their units. */
+async function readWithAddresses() {
+  const tasks = await get("/membership/me/tasks", {});
+  const units = Object.keys(tasks.officers);
+  const addresses = await Promise.all(units.map(readContactAddress));
+  return { ...tasks, addresses: new Map(units.map((unit, index) => [unit, addresses[index]?.email])) };
+}
 
-/** @param {Membership["OfferedTask"]} task */
-const openRow = (task) => ({
-  title: task.title,
-  about: html`${task.unit_name} ${task.is_match ? tag(t("me.task_match"), "success") : nothing}`,
-  end: button(t("me.take_task"), () => take(task), { about: task.title }),
-});
+/** @typedef {Awaited<ReturnType<typeof readWithAddresses>>} Tasks */
+
+/** @type {(task: {unit: string, description: string | null}, tasks: Tasks) => unknown} */
+const details = ({ unit, description }, { officers, addresses }) => html`
+  ${description ? html`<span class="prose anywhere">${description}</span>` : nothing}
+  ${askLine(officers[unit] ?? [], addresses.get(unit))}`;
+
+/** @param {Tasks} tasks */
+const heldRows = (tasks) =>
+  tasks.held.map((task) => ({
+    title: task.title,
+    about: html`${t("me.task_since", { unit: task.unit_name, day: formatDay(task.started_on) })}${details(task, tasks)}`,
+    end: button(t("me.hand_back"), () => handBack(task), { variant: "tertiary", about: task.title ?? "" }),
+  }));
+
+/** @param {Tasks} tasks */
+const openRows = (tasks) =>
+  tasks.open.map((task) => ({
+    title: task.title,
+    about: html`${task.unit_name} ${task.is_match ? tag(t("me.task_match"), "success") : nothing}${details(task, tasks)}`,
+    end: button(t("me.take_task"), () => take(task), { about: task.title }),
+  }));
 
 export function tasksCard() {
-  const tasks = loadTasks();
-  /** @param {Membership["OwnTasks"]} own */
-  const openTasks = ({ open }) => (open.length ? rows(open.map(openRow)) : empty(t("me.no_tasks")));
+  const tasks = load(readWithAddresses);
+  /** @param {Tasks} own */
+  const openTasks = (own) => (own.open.length ? rows(openRows(own)) : empty(t("me.no_tasks")));
   return () => {
-    const [held, count] = [tasks.value?.held, tasks.value?.open.length];
-    return html`
-      ${held?.length ? card({ title: t("me.held_tasks", { count: held.length }) }, rows(held.map(heldRow))) : nothing}
-      ${card({ title: count ? t("me.open_tasks", { count }) : t("me.tasks") }, part(tasks, openTasks))}`;
+    const [held, count] = [tasks.value ? heldRows(tasks.value) : [], tasks.value?.open.length];
+    return html`<div class="stack own-tasks">
+      ${held.length ? card({ title: t("me.held_tasks", { count: held.length }) }, rows(held)) : nothing}
+      ${card({ title: count ? t("me.open_tasks", { count }) : t("me.tasks") }, part(tasks, openTasks))}</div>`;
   };
 }
 

@@ -107,7 +107,7 @@ export async function readBranchSteps(unit) {
     contact,
     { key: "meeting", isDone: meetings.some((each) => each.status !== "cancelled"), address: addressOf("/meetings") },
     { key: "course", isDone: course, address: addressOf("/courses/sessions") },
-    { key: "mentor", isDone: counts.mentors > 0, address: addressOf("/posts/mentors") },
+    { key: "mentor", isDone: counts.mentors > 0, address: addressOf("/posts/tasks", { list: "mentors" }) },
     { key: "task", isDone: tasks > 0, address: addressOf("/posts/tasks") },
   ];
   return steps.filter(isInProgramme);

@@ -19,12 +19,12 @@ function createElement(name, tag) {
   return element;
 }
 
-/**
- * Returns the text as mail formats it. Pages may not parse markup, so this builds the few elements that it can have.
- * @param {string} text
- */
-export async function formattedText(text) {
-  const { html } = await post("/mail/mailings/preview", { body: { text } });
+/** Returns the text as mail formats it. @param {string} text */
+export const formattedText = async (text) =>
+  elementsOf((await post("/mail/mailings/preview", { body: { text } })).html);
+
+/** Pages may not parse markup, so this builds the few elements that mail's HTML can have. @param {string} html */
+export function elementsOf(html) {
   const root = Object.assign(document.createElement("div"), { className: "formatted" });
   /** @type {HTMLElement} */
   let parent = root;

@@ -112,7 +112,7 @@ export const missingNotice = (missing) =>
   missing.length ? html`<p class="ds-alert" data-color="warning" role="status">${t("week.missing")}</p>` : nothing;
 
 /** @param {string} unit */
-export const loadWeek = (unit) => load(() => get("/mail/week", { query: { unit } }));
+const loadWeek = (unit) => load(() => get("/mail/week", { query: { unit } }));
 
 /** Loads the unit's things, and returns the function that draws their card. @param {Context} context */
 export function weekCard({ unit }) {

@@ -168,7 +168,7 @@ export default {
   "calls.mentor_free": "Free",
   "calls.mentees": { one: "{count} mentee", other: "{count} mentees" },
   "calls.mentor_none": "Nobody here has the role of mentor yet.",
-  "calls.mentor_not_found": "No mentor was found. Add one under Posts, on the tab Mentoring.",
+  "calls.mentor_not_found": "No mentor was found. Add one under Tasks, in the list Mentors.",
   "calls.mentor_invalid": "This person is no longer a mentor. Choose another.",
   "calls.register": "Register",
   "calls.register_about":
@@ -751,7 +751,7 @@ export default {
   "contact.hint": "Anybody can see it, so a shared mailbox is best.",
   "contact.invalid": "Write one e-mail address, with plain letters before the @.",
   "contact.none":
-    "There is no contact address, so replies do not reach you. The {post.leadership} sets one under “Posts”.",
+    "There is no contact address, so replies do not reach you. The {post.leadership} sets one under “Board”.",
   "contact.removed": "The contact address is removed.",
   "contact.replies": "Replies go to",
   "contact.saved": "The contact address is saved.",
@@ -1500,6 +1500,15 @@ export default {
   "matches.title": "May already be in the register",
   "matches.typed": "Typed in the form",
 
+  "me.visibility.off": "Not shown",
+  "me.visibility.on": "Shown",
+  "me.visibility.shows_email": "Show my e-mail address",
+  "me.visibility.shows_phone": "Show my telephone number",
+  "me.visibility.shows_name": "Show my name",
+  "me.visibility.about":
+    "This applies to your mentor and your mentees. If you are {post.welcome} or {post.leadership}, it also applies to that unit's members.",
+  "me.visibility.title": "What you show to other members",
+  "me.ask": "Ask",
   "me.access.duplicate": "Looked for duplicates",
   "me.access.export": "Exported",
   "me.access.history": "Read your history",
@@ -1527,6 +1536,14 @@ export default {
   "me.code": "Code",
   "me.code_sent": "We have sent a code to {email}. It works for 30 minutes.",
   "me.confirm_address": "Confirm the new address",
+  "me.contacts.choose": "Choose what you show",
+  "me.contacts.unreachable": "Members see your name here, but not how to reach you.",
+  "me.contacts.both":
+    "A mentor and a mentee can reach each other once both show a telephone number or an e-mail address.",
+  "me.contacts.none": "No contact is entered yet. Come to a meeting, and you will find us.",
+  "me.contacts.mentee": "Your mentee",
+  "me.contacts.mentor": "Your mentor",
+  "me.contacts.title": "Your contacts",
   "me.contact": "About me",
   "me.correct": "Have you changed your name or moved to another {branch.place}? Contact your {branch.one}.",
   "me.duplicate": "This cannot be saved here. Contact your {branch.one}, and they will help you.",
@@ -1568,6 +1585,10 @@ export default {
   "me.name": "Name",
   "me.needs_passkey":
     "You hold a post. Sign in with your passkey first. If you have none, give the new address to the {post.leadership} who can appoint to your post.",
+  "me.news.files": "Attachments that only the e-mail has: {files}",
+  "me.news.done": "Back",
+  "me.news.read": "Read",
+  "me.news.title": "Latest mailings",
   "me.new_address": "New e-mail address",
   "me.next_step": "Next step",
   "me.no_passkeys": "You have no passkey. With one, you sign in with your fingerprint, face or screen lock.",
@@ -1914,8 +1935,8 @@ export default {
   "nominations.from": "Elected from",
   "nominations.holders": "Those elected today",
   "nominations.holders_about":
-    "Only recorded elections count here. A post under Officers counts once its election is recorded.",
-  "nominations.no_rights": "An election gives no access to Samtal. You give that under Officers.",
+    "Only recorded elections count here. A post under The board counts once its election is recorded.",
+  "nominations.no_rights": "An election gives no access to Samtal. You give that under The board.",
   "nominations.people": "People",
   "nominations.refused.taken": "Somebody holds that post at that time. End it first, or number the seats: Member 2.",
   "nominations.share.union": "Active in a union",
@@ -2321,6 +2342,7 @@ export default {
   "phones.withdraw_title": "Withdraw the access of {name}?",
 
   "plan.by_itself": "Ticked off automatically by {fact}",
+  "plan.commitments_year": "Year",
   "plan.commitments": "Commitments",
   "plan.done": "Done",
   "plan.for_branches":
@@ -2338,6 +2360,7 @@ export default {
   "plan.progress": "{done} of your own {count} are done. The goal also counts the commitments of the units below.",
   "plan.reopen": "Not done",
   "plan.reopened": "The commitment is left to do.",
+  "plan.see_commitments": "See the commitments",
   "plan.section.conference": "Conference",
   "plan.section.wheel": "Edit the wheel",
   "plan.section.year": "Our year",
@@ -2452,11 +2475,6 @@ export default {
     "{name} may read the nominations in {unit}, and sees the contact details of those who are nominated or have offered to stand.",
   "posts.rights.no_contacts": "The post shows the members’ names, but not their contact details.",
   "posts.rights.none": "{name} is shown with the post in {unit}. It gives no access.",
-  "posts.section.mentors": "Mentoring",
-  "posts.section.nominations": "Nominations",
-  "posts.section.officers": "Officers",
-  "posts.section.tasks": "Tasks",
-  "posts.sections": "Kinds of roles",
   "posts.since": "Since {day}",
   "posts.state": "Sign-in",
   "posts.state.invited": "Invited",
@@ -2507,7 +2525,6 @@ export default {
 
   "reorganise.created": "{name} is created.",
   "reorganise.merge": "Merge",
-  "reorganise.merge_about": "Another unit takes over the members, and this one closes.",
   "reorganise.merge_consequence":
     "{name} closes today. Its members, the curious, the units below it and its coming meetings and courses move to {other}. Its posts, tasks and mentorships end, and its board meetings are cancelled. Areas for door-knocking do not move. Earlier figures stay as they are. This cannot be undone.",
   "reorganise.merge_forbidden":
@@ -2515,7 +2532,6 @@ export default {
   "reorganise.merge_into": "Which unit takes over {name}?",
   "reorganise.merge_title": "Merge {name} into {other}?",
   "reorganise.merged": "{name} is merged into {other}.",
-  "reorganise.merger": "Merge into another unit",
   "reorganise.move": "Move",
   "reorganise.move_consequence":
     "From today, {name} counts in {other}, whose officers see its members. The officers of its present {district.one} no longer do. Earlier figures stay as they are.",
@@ -2529,7 +2545,6 @@ export default {
   "reorganise.population_hint": "It is needed to divide targets by population.",
   "reorganise.renamed": "The unit is renamed.",
   "reorganise.search": "Search by name",
-  "reorganise.title": "Change the unit",
 
   "report.about_commitments":
     "How many units have fulfilled each commitment. An empty cell means that it does not apply at that level. Units below {branch.a} count as local units.",
@@ -2918,6 +2933,10 @@ export default {
   "targets.yearly": "The year's targets",
   "targets.zeros": { one: "{count} unit gets the target 0.", other: "{count} units get the target 0." },
 
+  "tasks.description_hint":
+    "What, when and how much time? Questions go to the {post.welcome} or the {post.leadership}.",
+  "tasks.description": "Description",
+  "tasks.task": "Task",
   "tasks.add.mentor": "New mentor",
   "tasks.add.posts": "New candidate",
   "tasks.add.tasks": "Add somebody",
@@ -2938,6 +2957,8 @@ export default {
   "tasks.empty.mentorships": "Nobody has a mentor now. Press Add mentee in the list of mentors.",
   "tasks.empty.open_tasks": "No task is open. Press New task, and describe something small that needs doing.",
   "tasks.empty.willing": "Nobody has agreed to a task yet. Ask a member, then press Add somebody.",
+  "tasks.end_submit": "End the task",
+  "tasks.end_title": "End the task?",
   "tasks.end_about": "{name} leaves “{title}” today.",
   "tasks.end_reopens": "The task becomes open again.",
   "tasks.ended": "{name} has left “{title}”.",
@@ -3054,7 +3075,7 @@ export default {
   "union.me.withdraw": "Withdraw my consent",
   "union.me.saved": "Your choice is saved.",
 
-  "units.about": "{unit}: those that need most support come first",
+  "units.about": "Those that need most support come first",
   "units.agree": "New agreement",
   "units.agree_with": "Agreement with {unit}",
   "units.agreed": "The agreement is saved.",
@@ -3064,7 +3085,7 @@ export default {
   "units.all_well": "No unit needs support right now.",
   "units.below": "Units below",
   "units.break_down": "Break the goals down",
-  "units.change": "In a year",
+  "units.change": "Change in a year",
   "units.discard": "Remove",
   "units.discard_about": "The text is deleted, and the agreement no longer counts as support. This cannot be undone.",
   "units.discard_title": "Remove the agreement?",

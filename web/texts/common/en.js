@@ -241,7 +241,6 @@ export default {
 
   "plan.title": "Yearly plan",
 
-  "posts.title": "Posts",
   "fees.title": "Fees",
   "nominations.title": "Nominations",
 

@@ -242,7 +242,6 @@ export default {
 
   "plan.title": "Årsplan",
 
-  "posts.title": "Uppdrag",
   "fees.title": "Avgifter",
   "nominations.title": "Valberedning",
 
@@ -251,7 +250,7 @@ export default {
   "reports.title": "Alla rapporter",
 
   "role.elected_post": "Förtroendeuppdrag",
-  "role.local": "Lokalt uppdrag",
+  "role.local": "Syssla",
   "role.volunteer": "Volontär",
   "role.activity_leader": "Aktivitetsledare",
   "role.mentor": "Mentor",
@@ -285,7 +284,7 @@ export default {
   "tab.doors": "Dörrar",
 
   "tab.board": "Styrelsen",
-  "tab.tasks": "Uppdrag",
+  "tab.tasks": "Sysslor",
 
   "table.actions": "Åtgärder",
   "table.more": "Visa fler",

@@ -1,6 +1,7 @@
 /** A readable export's titles of sections, labels of fields, and words for enum values. */
 
 export default {
+  "title.visibility": "What your contacts see",
   "title.applications": "Applications for membership",
   "title.document": "Your personal data",
   "title.preface":
@@ -180,6 +181,9 @@ export default {
   "label.revoked_at": "Revoked",
   "label.received_at": "Received",
   "label.role": "Role",
+  "label.shows_email": "Shows e-mail",
+  "label.shows_phone": "Shows telephone",
+  "label.shows_name": "Shows name",
   "label.sent_at": "Sent",
   "label.since": "Since",
   "label.source": "Source",

@@ -1,6 +1,7 @@
 /** A readable export's titles of sections, labels of fields, and words for enum values. */
 
 export default {
+  "title.visibility": "Det här ser dina kontakter",
   "title.applications": "Ansökningar om medlemskap",
   "title.document": "Registerutdrag",
   "title.preface":
@@ -20,7 +21,7 @@ export default {
   "title.areas": "Områden du har haft",
   "title.asked": "När du har frågat andra om medlemskap",
   "title.asks": "När du har tillfrågats",
-  "title.assignments": "Uppdrag",
+  "title.assignments": "Uppdrag och sysslor",
   "title.attendance": "Närvaro",
   "title.audit": "Logg över uppdrag, utdrag och nycklar",
   "title.calendars": "Kalenderlänkar",
@@ -76,7 +77,7 @@ export default {
   "title.transfers": "Flyttar",
   "title.units": "Tillhörighet",
   "title.union_contact": "Samtycke till kontakt om fackligt arbete",
-  "title.willingness": "Uppdrag du vill ha",
+  "title.willingness": "Det du vill bli tillfrågad om",
   "title.nominations": "Nomineringar av dig och från dig",
   "title.written": "Utskick du har skrivit",
 
@@ -180,6 +181,9 @@ export default {
   "label.revoked_at": "Återkallad",
   "label.received_at": "Mottaget",
   "label.role": "Uppdrag",
+  "label.shows_email": "Visar e-post",
+  "label.shows_phone": "Visar telefon",
+  "label.shows_name": "Visar namn",
   "label.sent_at": "Skickat",
   "label.since": "Sedan",
   "label.source": "Väg in",

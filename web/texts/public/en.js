@@ -135,6 +135,7 @@ export default {
   "meet.thanks_soon": "Thank you! The {post.welcome} in {place} will be in touch soon.",
   "meet.to_meetings": "See open meetings",
   "meet.unknown_unit": "We cannot find that {branch.place}. Choose it here.",
+  "meet.write": "Any questions? Write to",
   "meet.welcome_anywhere": "Help change your town",
   "meet.when": "When",
   "meet.where": "Where",

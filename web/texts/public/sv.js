@@ -135,6 +135,7 @@ export default {
   "meet.thanks_soon": "Tack! {Post.welcome} i {place} hör av sig snart.",
   "meet.to_meetings": "Se öppna möten",
   "meet.unknown_unit": "Vi hittar inte platsen. Välj {branch.place} här.",
+  "meet.write": "Har du en fråga? Skriv till",
   "meet.welcome_anywhere": "Var med och förändra där du bor",
   "meet.when": "När",
   "meet.where": "Var",

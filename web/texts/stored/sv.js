@@ -30,7 +30,7 @@ export default {
   "purpose.search": "Sökning i medlemsregistret",
   "purpose.spam": "Rensning av skräp",
   "purpose.support": "Stöd till enheten",
-  "purpose.tasks": "Ideella uppdrag",
+  "purpose.tasks": "Sysslor",
   "purpose.union_officials": "Lista över fackligt förtroendevalda",
   "purpose.union": "Kontakt om fackligt arbete",
   "wheel.title": "Årshjul",

@@ -426,6 +426,7 @@ def upgrade() -> None:
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("title", sa.String(80), nullable=False),
+        sa.Column("description", sa.String(1000)),
         sa.Column("interests", sa.JSON, nullable=False),
         sa.Column("sender", sa.LargeBinary),
         sa.Column("withdrawn", sa.Boolean, nullable=False, server_default=sa.false()),
@@ -697,6 +698,13 @@ def upgrade() -> None:
         sa.Column("kind", sa.String(20), primary_key=True),
         sa.Column("word", sa.String(50), primary_key=True),
         sa.Column("label", sa.String(100), nullable=False),
+    )
+    op.create_table(
+        "contact_choice",
+        sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), primary_key=True),
+        sa.Column("shows_name", sa.Boolean, nullable=False),
+        sa.Column("shows_phone", sa.Boolean, nullable=False),
+        sa.Column("shows_email", sa.Boolean, nullable=False),
     )
     op.create_table(
         "union_consent",

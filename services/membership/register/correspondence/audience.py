@@ -1,6 +1,7 @@
 """Lists the members whom a message is for, without decrypting anything."""
 
 from collections.abc import Collection
+from uuid import UUID
 
 from sqlalchemy import ColumnElement, func, select, true
 from sqlalchemy.orm import Session
@@ -11,6 +12,7 @@ from infra.correspondence.recipients import (
     AudienceCounts,
     AudiencePage,
     AudienceRequest,
+    Senders,
 )
 from infra.organisation.posts import BOARD_POSTS
 from infra.organisation.tree import ROOT, Tree
@@ -50,6 +52,12 @@ def count_audience(session: Session, tree: Tree, request: AudienceRequest) -> Au
     return AudienceCounts(
         reachable=total - no_address - bounced, no_address=no_address, bounced_before=bounced
     )
+
+
+def list_senders(session: Session, tree: Tree, member_id: UUID) -> Senders:
+    is_reader = Member.is_current() & Member.confirmed_at.is_not(None)
+    unit = session.scalar(select(Member.unit).where(Member.id == member_id, is_reader))
+    return Senders(units=list(tree.path(unit)) if unit else [])
 
 
 def _conditions(

@@ -10,6 +10,8 @@ from infra.correspondence.recipients import (
     FormerAddressRequest,
     RecipientsRequest,
     RecipientsResponse,
+    Senders,
+    SendersRequest,
 )
 from infra.correspondence.sign_in import (
     AccountOwner,
@@ -31,7 +33,11 @@ from services.membership.joining.prospects.queries import check_prospect
 from services.membership.member_details.contact_marks import remove_bounces
 from services.membership.member_details.member import Member
 from services.membership.organisation.contact_addresses import add_reply_addresses
-from services.membership.register.correspondence.audience import count_audience, list_audience
+from services.membership.register.correspondence.audience import (
+    count_audience,
+    list_audience,
+    list_senders,
+)
 from services.membership.register.correspondence.recipients import (
     BounceData,
     CallChoiceData,
@@ -67,6 +73,12 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)
             return count_audience(session, tree, body)
+
+    @internal("membership:mail")
+    def internal_list_senders(self, body: SendersRequest) -> Senders:
+        """List the units whose mailings to all members a member may read."""
+        with self.database.read_only() as session:
+            return list_senders(session, self.authorise_unit(session, ROOT), body.member_id)
 
     @internal("membership:mail")
     def internal_get_recipients(self, body: RecipientsRequest) -> RecipientsResponse:

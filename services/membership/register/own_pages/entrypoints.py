@@ -28,6 +28,7 @@ from services.membership.register.memberships import LeaveRequest, end_membershi
 from services.membership.register.own_pages import details, new_address, tasks
 from services.membership.register.own_pages.details import acting_for_self, describe_self
 from services.membership.register.updates import update_member
+from services.membership.welcome import contacts
 
 OWN_CHANGE = TEXTS["purposes"]["own_change"]
 """The purpose that a member sees if somebody's own change was refused as a duplicate of them."""
@@ -84,6 +85,25 @@ class OwnPageEntrypoints(EntrypointsBase):
         get_own_member(session)
         return list_words(session, query)
 
+    @route("GET", "/me/contacts", "me")
+    def list_my_contacts(
+        self, session: Session, tree: Tree, vault: Vault
+    ) -> Page[contacts.OwnContact]:
+        """List the mentor, mentees and local officers of the member who has signed in."""
+        return Page(contacts.list_contacts(session, vault, tree, get_own_member(session)), None)
+
+    @route("GET", "/me/visibility", "me")
+    def get_my_visibility(self, session: Session) -> contacts.Visibility:
+        """Read what the member who has signed in shows to those who have them as a contact."""
+        return contacts.get_visibility(session, get_own_member(session).id)
+
+    @route("PUT", "/me/visibility", "me")
+    def set_my_visibility(self, session: Session, body: contacts.Visibility) -> contacts.Visibility:
+        """Choose what to show. Nobody else can choose this for a member."""
+        with acting_for_self(session) as member:
+            contacts.set_visibility(session, member, body)
+        return body
+
     @route("GET", "/me/willingness", "me")
     def get_my_willingness(self, session: Session) -> tasks.OwnWillingness:
         """Read what the member who has signed in agreed to be asked about."""
@@ -105,27 +125,27 @@ class OwnPageEntrypoints(EntrypointsBase):
         return body
 
     @route("GET", "/me/tasks", "me")
-    def get_my_tasks(self, session: Session, tree: Tree) -> tasks.OwnTasks:
+    def get_my_tasks(self, session: Session, tree: Tree, vault: Vault) -> tasks.OwnTasks:
         """List the tasks that the member who has signed in holds, and those they can take."""
-        return tasks.list_tasks(session, tree, get_own_member(session))
+        return tasks.list_tasks(session, vault, tree, get_own_member(session))
 
     @route("POST", "/me/tasks", "me")
     def take_task(
-        self, session: Session, tree: Tree, body: tasks.TakeTaskRequest
+        self, session: Session, tree: Tree, vault: Vault, body: tasks.TakeTaskRequest
     ) -> tasks.OwnTasks:
         """Take an open task from today. Responds with 409 if another member was first."""
         with acting_for_self(session) as member:
             tasks.take_task(session, tree, member, body.task_id)
-            return tasks.list_tasks(session, tree, member)
+            return tasks.list_tasks(session, vault, tree, member)
 
     @route("POST", "/me/tasks/<uuid:assignment_id>/end", "me", checks_itself=("assignment_id",))
     def end_my_task(
-        self, session: Session, assignment_id: UUID, body: details.EmptyRequest
+        self, session: Session, vault: Vault, assignment_id: UUID, body: details.EmptyRequest
     ) -> tasks.OwnTasks:
         """Hand a task back, so that it is open again."""
         with acting_for_self(session) as member:
             tasks.hand_back(session, member, assignment_id)
-            return tasks.list_tasks(session, self.unit_tree(session), member)
+            return tasks.list_tasks(session, vault, self.unit_tree(session), member)
 
     @route("POST", "/me/leave", "me")
     def leave_party(self, session: Session, body: details.EmptyRequest) -> details.LeftResponse:

@@ -1,5 +1,6 @@
 """The tasks that a member takes and hands back without an officer."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
@@ -12,6 +13,7 @@ from infra.errors import NotFound
 from infra.organisation.tree import ROOT, Tree
 from infra.validation.schema import from_attributes
 from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
 from services.membership.posts.assignments import (
     AssignmentRequest,
     end_assignment,
@@ -19,7 +21,8 @@ from services.membership.posts.assignments import (
     void_assignment,
 )
 from services.membership.posts.models import Assignment
-from services.membership.posts.tasks import LocalTask, select_open_tasks
+from services.membership.posts.tasks import Description, LocalTask, select_open_tasks
+from services.membership.welcome.contacts import OwnContact, officers_to_ask
 
 ROLE = "local"
 
@@ -38,6 +41,8 @@ class OfferedTask:
 
     id: UUID
     title: str
+    description: Description
+    unit: str
     unit_name: str
     is_match: bool
 
@@ -49,16 +54,22 @@ class OwnTask:
     id: UUID
     task_id: UUID | None
     title: str | None
+    description: Description
+    unit: str
     unit_name: str
     started_on: date
 
 
 @dataclass(frozen=True, kw_only=True)
 class OwnTasks:
-    """The member's tasks, and the open ones of their unit and the units above, best match first."""
+    """The member's tasks, and the open ones of their unit and the units above, best match first.
+
+    `officers` says whom to ask about the tasks of each unit.
+    """
 
     held: list[OwnTask]
     open: list[OfferedTask]
+    officers: Mapping[str, list[OwnContact]]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -66,7 +77,7 @@ class TakeTaskRequest:
     task_id: UUID
 
 
-def list_tasks(session: Session, tree: Tree, member: Member) -> OwnTasks:
+def list_tasks(session: Session, vault: Vault, tree: Tree, member: Member) -> OwnTasks:
     units = _units_of(tree, member)
     offered = [
         from_attributes(
@@ -80,11 +91,18 @@ def list_tasks(session: Session, tree: Tree, member: Member) -> OwnTasks:
             key=lambda task: (units.index(task.unit), task.title, task.id),
         )
     ]
+    assignments = _held(member).outerjoin(LocalTask, LocalTask.id == Assignment.task_id)
+    rows = assignments.add_columns(LocalTask.description)
     held = [
-        from_attributes(OwnTask, each, unit_name=tree.check_known(each.unit).name)
-        for each in session.scalars(_held(member).order_by(Assignment.started_on, Assignment.id))
+        from_attributes(OwnTask, each, description=text, unit_name=tree.check_known(each.unit).name)
+        for each, text in session.execute(rows.order_by(Assignment.started_on, Assignment.id))
     ]
-    return OwnTasks(held=held, open=sorted(offered, key=lambda task: not task.is_match))
+    asked = {each.unit for each in offered} | {each.unit for each in held if each.unit in units}
+    return OwnTasks(
+        held=held,
+        open=sorted(offered, key=lambda task: not task.is_match),
+        officers={unit: officers_to_ask(session, vault, tree, [unit]) for unit in sorted(asked)},
+    )
 
 
 def take_task(session: Session, tree: Tree, member: Member, task_id: UUID) -> None:

@@ -7,6 +7,7 @@ import { openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, empty, tag } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
+import { moreMenu } from "../../../parts/menus.js";
 import { act, askAndAct } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
 import { t } from "../../../texts/app/index.js";
@@ -83,7 +84,7 @@ function actions(agreement, session) {
         ? button(t("units.reopen"), () => toggle(agreement), { variant: "tertiary", about })
         : button(t("units.end"), () => toggle(agreement), { icon: "check", about })
     }
-    ${canDiscard ? button(t("units.discard"), remove, { variant: "tertiary", icon: "trash", isIconOnly: true, about }) : nothing}`;
+    ${moreMenu([canDiscard && button(t("units.discard"), remove, { isDestructive: true })], about)}`;
 }
 
 /** @param {Agreement} agreement */

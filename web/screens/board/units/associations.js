@@ -8,6 +8,7 @@ import { Invalid } from "../../../parts/errors.js";
 import { openForm } from "../../../parts/form.js";
 import { html } from "../../../parts/html.js";
 import { button } from "../../../parts/layout.js";
+import { moreMenu } from "../../../parts/menus.js";
 import { askAndAct } from "../../../parts/notice.js";
 import { t } from "../../../texts/app/index.js";
 import { today } from "../../../texts/formats.js";
@@ -75,7 +76,7 @@ const explainMembers = ({ unit, name, members }) =>
     (close) => html`
       <p>${t("associations.members", { count: members })} ${t("associations.remedy")}</p>
       <div class="buttons">
-        ${button(t("associations.show_members"), addressOf("/members", { unit }), { variant: "primary" })}
+        ${button(t("associations.show_members"), addressOf("/members", { unit }), { variant: "primary", count: members })}
         ${button(t("action.cancel"), () => close())}
       </div>`,
   );
@@ -109,9 +110,11 @@ export const createButton = (branch, variant) =>
  * @param {string} branch
  * @param {Association} association
  */
-export function associationButtons(branch, association) {
-  const look = /** @type {const} */ ({ variant: "tertiary", isIconOnly: true, about: association.name });
-  return html`
-    ${button(t("associations.rename"), () => rename(branch, association), { ...look, icon: "pencil" })}
-    ${button(t("associations.close"), () => closeDown(association), { ...look, icon: "trash" })}`;
-}
+export const associationButtons = (branch, association) =>
+  moreMenu(
+    [
+      button(t("associations.rename"), () => rename(branch, association)),
+      button(t("associations.close"), () => closeDown(association), { isDestructive: true }),
+    ],
+    association.name,
+  );

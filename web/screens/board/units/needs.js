@@ -2,7 +2,7 @@
 
 import { get } from "../../../api/client.js";
 import { addressOf } from "../../../parts/address.js";
-import { html } from "../../../parts/html.js";
+import { html, nothing } from "../../../parts/html.js";
 import { empty, tag } from "../../../parts/layout.js";
 import { load } from "../../../parts/loading.js";
 import { Table } from "../../../parts/table.js";
@@ -31,18 +31,23 @@ export const formatChange = (need) => `${changeOf(need) > 0 ? "+" : ""}${formatN
 export const lastActive = (need) =>
   need.heard_on ? formatDay(need.heard_on) : need.silent ? t("units.never_active") : "–";
 
-/** @param {Need} need */
-export function reasons(need) {
+/** Samtal follows all that these kinds of unit do. Others may do much that it never hears of. @param {string} kind */
+const isMeasured = (kind) => ["party", "district", "branch"].includes(kind);
+
+/** @type {(need: Need, kind: string) => unknown} */
+export function reasons(need, kind) {
+  if (!need.members && !isMeasured(kind)) return nothing;
   if (!need.members) return html`<div class="buttons">${tag(t("goals.state.not_started"), "neutral")}</div>`;
   const [vacancy, ...more] = need.vacancies;
   const vacancies = more.length
     ? t("units.vacancies", { count: need.vacancies.length })
     : vacancy && t("units.vacancy", { post: postName(vacancy) });
   const tags = [
-    need.silent && tag(t("units.silent"), "danger"),
+    isMeasured(kind) && need.silent && tag(t("units.silent"), "danger"),
     vacancies && tag(vacancies, "warning"),
     changeOf(need) < 0 && tag(t("units.shrinking"), "warning"),
   ].filter(Boolean);
+  if (!tags.length && !isMeasured(kind)) return nothing;
   return html`<div class="buttons">${tags.length ? tags : tag(t("units.well"), "success")}</div>`;
 }
 
@@ -67,7 +72,11 @@ export const needTable = (emptyText, parent, undone) =>
         cell: (need) => html`<a href=${unitAddress(need.unit)}>${need.name}</a>`,
         sortBy: (need) => need.name,
       },
-      { label: t("units.state"), cell: reasons, sortBy: (need) => -need.need },
+      {
+        label: t("units.state"),
+        cell: (need) => reasons(need, parent.kind === "branch" ? "association" : "branch"),
+        sortBy: (need) => -need.need,
+      },
       { label: t("units.undone"), cell: (need) => undoneCell(undone, need.unit) },
       {
         label: t("units.members"),

@@ -3,8 +3,9 @@
 /** @import { Screen } from "../../../types.js" */
 import { addressWith } from "../../../parts/address.js";
 import { html, nothing } from "../../../parts/html.js";
-import { card, page, tabs } from "../../../parts/layout.js";
+import { card, page } from "../../../parts/layout.js";
 import { part } from "../../../parts/loading.js";
+import { listMenu } from "../../../parts/menus.js";
 import { breakDownButton } from "../../../subjects/goals/target_links.js";
 import { t } from "../../../texts/app/index.js";
 import { agreementList } from "./agreements.js";
@@ -39,7 +40,8 @@ export default function units({ session, unit, query }) {
     const isUnknown = list === "undone" && !shown?.length && undone.value?.missing.length;
     return html`${undoneNotice(undone)}${shown && !isUnknown ? table.view(shown) : nothing}`;
   }
-  const breakDown = () => breakDownButton(unit.code, isBranch ? "secondary" : "primary");
+  const breakDown = () => (needs.value?.length ? breakDownButton(unit.code, isBranch ? "secondary" : "primary") : null);
+  const add = addButton(unit, "primary");
   const content = list === "agreements" ? agreementList(unit.code, session) : () => part(needs, unitTable);
 
   const entries = () =>
@@ -53,10 +55,13 @@ export default function units({ session, unit, query }) {
   return () =>
     page(
       {
-        title: t("units.title"),
-        subtitle: list === "agreements" ? unit.name : t("units.about", { unit: unit.name }),
-        actions: html`${needs.value?.length ? breakDown() : nothing}${addButton(unit, "primary")}`,
+        title: t("place.board"),
+        tabTitle: t("units.title"),
+        actions: isBranch ? add : breakDown(),
+        more: [isBranch ? breakDown() : add],
       },
-      card({}, html`${tabs(t("units.title"), entries())}${content()}`),
+      html`<div class="toolbar">${listMenu(t("frame.list"), entries())}
+          ${list === "agreements" ? nothing : html`<span class="soft">${t("units.about")}</span>`}</div>
+        ${card({}, content())}`,
     );
 }

@@ -6,7 +6,7 @@ import { getUnit } from "../../../api/session.js";
 import { addressOf } from "../../../parts/address.js";
 import { openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
-import { button, card, rows } from "../../../parts/layout.js";
+import { button } from "../../../parts/layout.js";
 import { askAndAct, leaveFor } from "../../../parts/notice.js";
 import { pick } from "../../../parts/pickers.js";
 import { t } from "../../../texts/app/index.js";
@@ -160,18 +160,11 @@ export function addButton({ code, kind }, variant) {
  * @param {Placed} unit
  * @param {string} top The unit of the user's post.
  */
-export function reorganiseCard(unit, top) {
-  if (unit.kind !== "district" && unit.kind !== "branch") return nothing;
-  const entries = [
-    { title: t("reorganise.name"), about: unit.name, end: button(t("associations.rename"), () => rename(unit)) },
+export function reorganiseButtons(unit, top) {
+  if (unit.kind !== "district" && unit.kind !== "branch") return [];
+  return [
+    button(t("associations.rename"), () => rename(unit)),
+    unit.kind === "branch" && top === programme.root && button(t("reorganise.move"), () => move(unit)),
+    unit.code !== top && button(t("reorganise.merge"), () => merge(unit, top), { isDestructive: true }),
   ];
-  if (unit.kind === "branch" && top === programme.root) {
-    const end = button(t("reorganise.move"), () => move(unit));
-    entries.push({ title: t("unit.district"), about: unit.parent_name ?? "", end });
-  }
-  if (unit.code !== top) {
-    const end = button(t("reorganise.merge"), () => merge(unit, top));
-    entries.push({ title: t("reorganise.merger"), about: t("reorganise.merge_about"), end });
-  }
-  return card({ title: t("reorganise.title") }, rows(entries));
 }

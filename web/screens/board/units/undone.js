@@ -4,12 +4,12 @@ import { get } from "../../../api/client.js";
 import { html, nothing } from "../../../parts/html.js";
 import { card, empty, rows } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
-import { loadWeek, missingNotice, thingRow, titleOf } from "../../../subjects/week/week.js";
+import { missingNotice, thingRow, titleOf } from "../../../subjects/week/week.js";
 import { t } from "../../../texts/app/index.js";
 
 /** @typedef {ReturnType<typeof loadUndone>} Undone */
 
-/** Loads what is undone in each unit one level down. @param {string} unit */
+/** Loads what is undone in a unit, and in each unit one level down. @param {string} unit */
 export const loadUndone = (unit) =>
   load(async () => {
     const { items, missing } = await get("/mail/week/undone", { query: { unit } });
@@ -24,14 +24,13 @@ export const undoneCell = (undone, unit) =>
 export const undoneNotice = (undone) =>
   undone.value || undone.error ? part(undone, ({ missing }) => missingNotice(missing)) : nothing;
 
-/** Loads one unit's things, and returns the function that draws those that are undone. @param {string} unit */
-export function undoneCard(unit) {
-  const week = loadWeek(unit);
-  /** @param {Mail["WeekResponse"]} value */
+/** @type {(undone: Undone, unit: string) => unknown} */
+export function undoneCard(undone, unit) {
+  /** @param {NonNullable<Undone["value"]>} value */
   function view({ things, missing }) {
-    const undone = things.filter((thing) => thing.is_undone).map((thing) => thingRow(thing));
-    if (!undone.length && !missing.length) return empty(t("units.nothing_undone"));
-    return html`${missingNotice(missing)}${undone.length ? rows(undone) : nothing}`;
+    const entries = (things.get(unit) ?? []).map((thing) => thingRow(thing));
+    if (!entries.length && !missing.length) return empty(t("units.nothing_undone"));
+    return html`${missingNotice(missing)}${entries.length ? rows(entries) : nothing}`;
   }
-  return () => card({ title: t("units.undone_long") }, part(week, view));
+  return card({ title: t("units.undone_long") }, part(undone, view));
 }

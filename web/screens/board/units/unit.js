@@ -15,9 +15,9 @@ import { formatNumber } from "../../../texts/formats.js";
 import { POSTS, postTitle } from "../../../texts/posts.js";
 import { storedText } from "../../../texts/stored/index.js";
 import { addAgreement, agreementList } from "./agreements.js";
-import { formatChange, lastActive, loadNeeds, needTable, reasons, unitAddress } from "./needs.js";
-import { addButton, reorganiseCard } from "./reorganise.js";
-import { loadUndone, undoneCard, undoneNotice } from "./undone.js";
+import { formatChange, lastActive, needTable, reasons, unitAddress } from "./needs.js";
+import { addButton, reorganiseButtons } from "./reorganise.js";
+import { loadUndone, undoneCard } from "./undone.js";
 
 const PURPOSE = storedText("purpose.support");
 
@@ -44,9 +44,9 @@ function posts(officers, vacancies) {
   return entries.length ? rows(entries) : empty(t("units.no_officers"));
 }
 
-/** @param {Membership["NeedResponse"]} need */
-const state = (need) => html`
-  ${reasons(need)}
+/** @type {(need: Membership["NeedResponse"], kind: string) => unknown} */
+const state = (need, kind) => html`
+  ${reasons(need, kind)}
   ${facts([
     [t("units.members"), formatNumber(need.members)],
     [t("units.change"), formatChange(need)],
@@ -63,22 +63,20 @@ const wayBack = ({ ancestors: [parent, ...higher], parent_name }, chosen) =>
     ? { label: parent_name, address: unitAddress(parent) }
     : { label: t("units.title"), address: addressOf("/units") };
 
-/** Loads the units below, and returns the function that draws them. A unit can get its first here. @param {string} code */
-function belowCard(code) {
-  const below = loadNeeds(code);
-  const undone = loadUndone(code);
-  const breakDown = () => breakDownButton(code, "secondary");
+/**
+ * Returns the function that draws the units below. A unit can get its first here.
+ * @param {import("./undone.js").Undone} undone
+ */
+function belowCard(undone) {
   /** @type {ReturnType<typeof needTable> | undefined} */
   let table;
-  return (/** @type {Access["PlacedUnit"]} */ shown) => {
+  /** @type {(shown: Access["PlacedUnit"], below: Membership["NeedResponse"][]) => unknown} */
+  return (shown, below) => {
     const add = addButton(shown, "secondary");
-    if (add === nothing && !below.value?.length) return nothing;
+    if (add === nothing && !below.length) return nothing;
     table ??= needTable(t(shown.kind === "branch" ? "associations.none" : "units.none"), shown, undone);
-    const actions = html`${below.value?.length ? breakDown() : nothing}${add}`;
-    return card(
-      { title: t("units.below"), actions },
-      part(below, (all) => html`${undoneNotice(undone)}${table?.view(all)}`),
-    );
+    const actions = html`${below.length ? breakDownButton(shown.code, "secondary") : nothing}${add}`;
+    return card({ title: t("units.below"), actions }, table.view(below));
   };
 }
 
@@ -92,21 +90,23 @@ function details(code, session) {
   const need = load(() => get("/membership/units/{code}/support-need", { path: { code } }));
   const officers = load(() => getOfficers(code));
   const agreements = agreementList(code, session);
-  const undone = undoneCard(code);
-  const unitsBelow = belowCard(code);
+  const undone = loadUndone(code);
+  const unitsBelow = belowCard(undone);
   return (/** @type {Access["PlacedUnit"]} */ shown) => html`
     ${part(board, mainGoals)}
     <div class="columns">
-      ${card({ title: t("units.state") }, part(need, state))}
+      ${card(
+        { title: t("units.state") },
+        part(need, (value) => state(value, shown.kind)),
+      )}
       ${card(
         { title: t("units.officers") },
         part(officers, (all) => posts(all, need.value?.vacancies ?? [])),
       )}
     </div>
-    ${undone()}
+    ${undoneCard(undone, code)}
     ${card({ title: t("units.list.agreements") }, agreements())}
-    ${unitsBelow(shown)}
-    ${reorganiseCard(shown, session.unit.code)}`;
+    ${need.value ? unitsBelow(shown, need.value.children) : nothing}`;
 }
 
 /** @type {Screen} */
@@ -119,11 +119,11 @@ export default function unit({ session, unit: chosen, path }) {
   function view(shown) {
     if (![code, ...shown.ancestors].includes(session.unit.code)) return deadEnd(t("frame.no_access"));
     const kind = t(`unit.${shown.kind}`);
-    const actions = html`
-      ${button(t("units.all_goals"), addressOf("/goals", { unit: code }))}
-      ${button(t("units.agree"), () => addAgreement(shown), { variant: "primary", icon: "plus" })}`;
+    const actions = button(t("units.agree"), () => addAgreement(shown), { variant: "primary", icon: "plus" });
+    const goals = button(t("units.all_goals"), addressOf("/goals", { unit: code }));
+    const more = [goals, ...reorganiseButtons(shown, session.unit.code)];
     const subtitle = shown.parent_name ? t("units.within", { kind, parent: shown.parent_name }) : kind;
-    return page({ title: shown.name, subtitle, back: wayBack(shown, chosen.code), actions }, content(shown));
+    return page({ title: shown.name, subtitle, back: wayBack(shown, chosen.code), actions, more }, content(shown));
   }
 
   return () =>

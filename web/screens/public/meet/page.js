@@ -4,11 +4,12 @@
 /** @import { Resource } from "../../../parts/loading.js" */
 /** @import { Receipt, Wish } from "./interest.js" */
 /** @import { Meeting } from "./meetings.js" */
+import { get } from "../../../api/client.js";
 import { linkValue } from "../../../parts/address.js";
 import { loadStyles } from "../../../parts/drawing.js";
 import { Form } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
-import { button, card, empty } from "../../../parts/layout.js";
+import { button, card, empty, mailLink } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { nameIn, organisation } from "../../../parts/organisation.js";
 import { copyableLink } from "../../../parts/share.js";
@@ -90,8 +91,9 @@ function receiptCard({ key, unit, wish, meeting }) {
 /**
  * @param {Branch} branch
  * @param {Resource<Meeting[]>} meetings
+ * @param {string | null | undefined} email The branch's contact address.
  */
-function branchPage(branch, meetings) {
+function branchPage(branch, meetings, email) {
   const sent = receipts().filter(({ unit }) => unit === branch.code);
   const linked = meetings.value?.find(({ id }) => id === idInLink("a"));
   const isOver = idInLink("a") && meetings.value && !linked;
@@ -109,6 +111,7 @@ function branchPage(branch, meetings) {
       <div class="stack">${greeting(branch, sent, linked, meetings.value ?? [])}${sent.map(receiptCard)}</div>
       ${card({ title: t("meet.open_meetings") }, list)}
     </div>
+    ${email ? html`<p class="elsewhere anywhere">${t("meet.write")} ${mailLink(email)}</p>` : nothing}
     <p class="elsewhere"><a href=${addresses.meet}>${t("meet.other_unit")}</a></p>`;
 }
 
@@ -136,6 +139,9 @@ export default function meet({ path }) {
     return all;
   });
   const meetings = load(async () => (code ? readMeetings(code) : []));
+  const contact = load(async () =>
+    code ? get("/membership/units/{code}/contact-address", { path: { code }, token: null }) : null,
+  );
   const form = unitForm(branches);
   const chooseUnit = () => html`<div class="meet">
     ${hero(t("meet.welcome_anywhere"), html`<p>${t("meet.welcome_about")}</p>`)}
@@ -144,6 +150,6 @@ export default function meet({ path }) {
   return () =>
     part(branches, (all) => {
       const branch = all.find((each) => each.code === code);
-      return branch ? branchPage(branch, meetings) : chooseUnit();
+      return branch ? branchPage(branch, meetings, contact.value?.email) : chooseUnit();
     });
 }

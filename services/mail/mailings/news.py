@@ -1,0 +1,53 @@
+"""The latest mailings to all members, as a member reads them on their own page."""
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Annotated
+from uuid import UUID
+
+from marshmallow import fields
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.organisation.tree import Tree
+from infra.validation.schema import from_attributes
+from services.mail.messages.models import Message
+from services.mail.texts.formatting import format_text
+
+MAX_MAILINGS = 5
+FILTERS = ("post", "interest", "competence", "member_ids")
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnMailing:
+    """`file_names` are those of the attachments, which only the e-mail has."""
+
+    id: UUID
+    unit_name: str
+    subject: str
+    html: Annotated[str, fields.String()]
+    file_names: list[str]
+    due_at: datetime
+
+
+def list_news(session: Session, tree: Tree, units: Collection[str]) -> list[OwnMailing]:
+    """Return what these units last sent to all their members, without stopped mailings."""
+    query = select(Message).where(
+        Message.kind == "mailing",
+        Message.unit.in_(units),
+        Message.is_prepared,
+        Message.stopped_at.is_(None),
+        Message.audience["member_list"].as_string() == "all",
+        *(Message.audience[name].as_string().is_(None) for name in FILTERS),
+    )
+    return [
+        from_attributes(
+            OwnMailing,
+            each,
+            unit_name=tree.check_known(each.unit or "").name,
+            html=format_text(each.text or "").html,
+            file_names=[file["name"] for file in each.files or ()],
+        )
+        for each in session.scalars(query.order_by(Message.due_at.desc()).limit(MAX_MAILINGS))
+    ]

@@ -1,0 +1,131 @@
+"""The people whom a member can reach, and what each of them has chosen to show.
+
+These readings are not logged. The log would tell an officer which members had opened their page.
+"""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Literal
+from uuid import UUID
+
+from sqlalchemy import ForeignKey, delete, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra.database import Base
+from infra.organisation.posts import FIRST_LEADER, LEADERS
+from infra.organisation.tree import Tree
+from infra.programme.current import PROGRAMME
+from infra.validation.schema import from_attributes
+from services.membership.member_details.member import HOME_KINDS, Member
+from services.membership.member_details.vault import Vault
+from services.membership.posts.models import Assignment
+from services.membership.welcome.mentorships import Mentorship, involves
+
+CONTACT_POSTS = (
+    *(key for key in PROGRAMME.posts_with("welcome") if key not in LEADERS),
+    FIRST_LEADER,
+)
+
+Relation = Literal["mentor", "mentee", "officer"]
+
+
+class ContactChoice(Base):
+    """A merge leaves the row with the duplicate, so a mistaken merge shows nobody's details."""
+
+    __tablename__ = "contact_choice"
+
+    member_id: Mapped[UUID] = mapped_column(ForeignKey("member.id"), primary_key=True)
+    shows_name: Mapped[bool]
+    shows_phone: Mapped[bool]
+    shows_email: Mapped[bool]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Visibility:
+    """What a member's mentor and mentees see, and the members who have them as a contact."""
+
+    shows_name: bool
+    shows_phone: bool
+    shows_email: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnContact:
+    """A detail is null unless the person shows it. Only an officer has a `post`."""
+
+    relation: Relation
+    post: str | None = None
+    unit_name: str | None = None
+    name: str | None
+    phone: str | None
+    email: str | None
+
+
+def get_visibility(session: Session, member_id: UUID) -> Visibility:
+    if choice := session.get(ContactChoice, member_id):
+        return from_attributes(Visibility, choice)
+    return Visibility(shows_name=True, shows_phone=False, shows_email=False)
+
+
+def set_visibility(session: Session, member: Member, visibility: Visibility) -> None:
+    """The member must be locked."""
+    session.merge(ContactChoice(member_id=member.id, **vars(visibility)))
+
+
+def list_contacts(session: Session, vault: Vault, tree: Tree, member: Member) -> list[OwnContact]:
+    """Return the member's mentor, mentees and local officers. An unconfirmed member has none.
+
+    A mentor and a mentee see how to reach each other only once both show a way.
+    """
+    if member.confirmed_at is None:
+        return []
+    own = get_visibility(session, member.id)
+    is_mutual = own.shows_phone or own.shows_email
+    query = select(Mentorship).where(involves(member.id), Mentorship.ended_on.is_(None))
+    contacts = []
+    for each in session.scalars(query.order_by(Mentorship.started_on, Mentorship.id)).all():
+        is_mentee = each.mentee_id == member.id
+        details = _details(session, vault, each.mentor_id if is_mentee else each.mentee_id)
+        if not is_mutual:
+            details |= {"phone": None, "email": None}
+        contacts.append(OwnContact(relation="mentor" if is_mentee else "mentee", **details))
+    local = [code for code in tree.path(member.unit) if tree.check_known(code).kind in HOME_KINDS]
+    return contacts + officers_to_ask(session, vault, tree, local)
+
+
+def officers_to_ask(
+    session: Session, vault: Vault, tree: Tree, units: Sequence[str]
+) -> list[OwnContact]:
+    """Return the welcome officers and the chair, each from the first of `units` that shows any."""
+    query = select(Assignment).where(
+        Assignment.unit.in_(units),
+        Assignment.role.in_(CONTACT_POSTS),
+        Assignment.ended_on.is_(None),
+    )
+    held = list(session.scalars(query.order_by(Assignment.started_on, Assignment.id)))
+    held.sort(key=lambda each: (CONTACT_POSTS.index(each.role), units.index(each.unit)))
+    officers: dict[UUID, OwnContact] = {}
+    nearest: dict[str, str] = {}
+    for each in held:
+        details = _details(session, vault, each.member_id)
+        if any(details.values()) and nearest.setdefault(each.role, each.unit) == each.unit:
+            name = tree.check_known(each.unit).name
+            officer = OwnContact(relation="officer", post=each.role, unit_name=name, **details)
+            officers.setdefault(each.member_id, officer)
+    return list(officers.values())
+
+
+def _details(session: Session, vault: Vault, member_id: UUID) -> dict[str, str | None]:
+    personal = vault.decrypt(session.get_one(Member, member_id).personal)
+    choice = get_visibility(session, member_id)
+    shows = {"name": choice.shows_name, "phone": choice.shows_phone, "email": choice.shows_email}
+    return {name: personal.get(name) if is_shown else None for name, is_shown in shows.items()}
+
+
+def export_visibility(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
+    choice = session.get(ContactChoice, member_id)
+    return [] if choice is None else [vars(from_attributes(Visibility, choice))]
+
+
+def erase_visibility(session: Session, member_id: UUID) -> None:
+    session.execute(delete(ContactChoice).filter_by(member_id=member_id))

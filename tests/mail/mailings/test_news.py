@@ -1,0 +1,49 @@
+from datetime import timedelta
+from typing import Any
+from uuid import uuid4
+
+import pytest
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.correspondence.recipients import AudienceRequest
+from services.mail.mailings.news import list_news
+from services.mail.messages.models import new_message
+from tests.mail.office import TREE
+
+
+def store(session: Session, filters: dict[str, Any], **changes: Any) -> None:
+    values = {"kind": "mailing", "unit": "1280", "subject": "Nytt", "text": "**Kom**"}
+    audience = AudienceRequest(units=["1280"], **filters)
+    session.add(new_message(audience, id=uuid4(), **{**values, "is_prepared": True, **changes}))
+    session.flush()
+
+
+def test_five_latest_mailings_to_all_are_listed(session: Session) -> None:
+    for days in range(6):
+        store(session, {}, subject=str(days), due_at=clock.now() - timedelta(days=days))
+    news = list_news(session, TREE, ["1280"])
+    assert [each.subject for each in news] == list("01234")
+    assert "<strong>Kom</strong>" in news[0].html
+
+
+@pytest.mark.parametrize(
+    ("filters", "changes"),
+    [
+        ({"member_list": "board"}, {}),
+        ({"member_list": "unpaid"}, {}),
+        ({"post": "chair"}, {}),
+        ({"interest": "skola"}, {}),
+        ({"competence": "ekonomi"}, {}),
+        ({"member_ids": [uuid4()]}, {}),
+        ({}, {"kind": "meeting"}),
+        ({}, {"unit": "skane"}),
+        ({}, {"is_prepared": False}),
+        ({}, {"stopped_at": clock.now()}),
+    ],
+)
+def test_narrower_unsent_and_stopped_messages_are_left_out(
+    session: Session, filters: dict[str, Any], changes: dict[str, Any]
+) -> None:
+    store(session, filters, **changes)
+    assert list_news(session, TREE, ["1280"]) == []

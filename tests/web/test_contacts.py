@@ -1,0 +1,64 @@
+"""A member reaches a human being."""
+
+from playwright.sync_api import Page, expect
+
+from infra.clock import today
+from tests.access.client import Member, ok, signed_in
+from tests.conftest import System
+from tests.web.conftest import check, sign_in, wait_until_loaded
+from tests.web.test_doors import click
+
+BRANCH, ADDRESS = "2361", "styrelsen@example.org"
+"""A branch that no other test uses."""
+
+SHOWS_PHONE = {"shows_name": True, "shows_phone": True, "shows_email": False}
+
+
+def set_scene(system: System, member: Member) -> None:
+    def create(service: str, path: str, **body: object) -> None:
+        ok(system.call("POST", service, path, {"unit": BRANCH, **body}))
+
+    mentor = signed_in(system, "member", BRANCH, name="Åsa Provlind", phone="+46701740651")
+    officer = signed_in(system, "member", BRANCH, name="Sara Testberg", phone="+46701740652")
+    since = {"started_on": str(today())}
+    for each, role in ((mentor, "mentor"), (officer, "welcome_officer")):
+        ok(each.call("PUT", "membership", "/me/visibility", SHOWS_PHONE))
+        create("membership", "/assignments", member_id=each.member_id, role=role, **since)
+    pair = {"mentor_id": mentor.member_id, "mentee_id": member.member_id}
+    create("membership", "/mentorships", **pair, **since)
+    create("membership", "/tasks", title="Koka kaffe", description="Tisdagar 18.30, en halvtimme.")
+    create("mail", "/mailings", subject="Nytt i höst", text="Vi ses i **Folkets hus**.")
+    ok(system.call("PUT", "membership", f"/units/{BRANCH}/contact-address", {"email": ADDRESS}))
+    system.settle_mail()
+
+
+def test_member_reaches_mentor_officer_and_branch(page: Page, embedded: System) -> None:
+    set_scene(embedded, sign_in(page, embedded, "member", BRANCH, name="Omar Provberg"))
+    people = page.locator(".card").filter(has_text="Dina kontakter").get_by_role("listitem")
+    page.goto("/me")
+    expect(people).to_contain_text(["Åsa Provlind", "Sara Testberg", ADDRESS])
+    expect(people.nth(1).get_by_role("link")).to_have_attribute("href", "tel:+46701740652")
+    expect(people.first.get_by_role("link")).to_have_count(0)
+
+    page.get_by_role("link", name="Välj vad du visar").click()
+    page.get_by_role("switch", name="Visa min e-postadress").click()
+    expect(page.get_by_role("switch", name="Visa min e-postadress")).to_be_checked()
+    check(page)
+    page.goto("/me")
+    expect(people.first.get_by_role("link")).to_have_attribute("href", "tel:+46701740651")
+    wait_until_loaded(page)
+    check(page)
+    click(page, "Läs: Nytt i höst")
+    expect(page.get_by_role("dialog").locator("strong")).to_have_text("Folkets hus")
+    check(page)
+
+    page.goto("/me/help")
+    task = page.get_by_role("listitem").filter(has_text="Koka kaffe")
+    expect(task).to_contain_text("Tisdagar 18.30, en halvtimme.")
+    expect(task).to_contain_text("Fråga Sara Testberg, 070-174 06 52")
+    check(page)
+
+    page.context.clear_cookies()
+    page.goto(f"/mot-oss/{BRANCH}")
+    expect(page.get_by_role("link", name=ADDRESS)).to_have_attribute("href", f"mailto:{ADDRESS}")
+    check(page)

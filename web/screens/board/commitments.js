@@ -1,0 +1,115 @@
+/** `/posts/commitments`: a unit's commitments in one year: those that are left, then those that are done. */
+
+/** @import { Screen } from "../../types.js" */
+import { get, post } from "../../api/client.js";
+import { addressOf, addressWith } from "../../parts/address.js";
+import { html, nothing } from "../../parts/html.js";
+import { icon } from "../../parts/icon.js";
+import { bar, button, card, empty, page, rows } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { listMenu } from "../../parts/menus.js";
+import { act } from "../../parts/notice.js";
+import { targetsAddress } from "../../subjects/goals/target_links.js";
+import { t } from "../../texts/app/index.js";
+import { capitalise, formatDay, thisYear, today } from "../../texts/formats.js";
+import { translate } from "../../texts/language.js";
+import { programme } from "../../texts/programme.js";
+
+/** @typedef {Membership["CommitmentResponse"]} Commitment */
+
+const [FIRST_YEAR, LAST_YEAR] = [2000, 2100];
+
+/**
+ * Records a commitment as done today, or takes back the record.
+ * @param {string} unit
+ * @param {Commitment} commitment
+ */
+function toggle(unit, { key, fulfilled_on }) {
+  const options = { path: { code: unit, commitment: key }, body: { fulfilled_on: fulfilled_on ?? today() } };
+  const fulfil = () => post("/membership/units/{code}/commitments/{commitment}", options);
+  const takeBack = () => post("/membership/units/{code}/commitments/{commitment}/void", options);
+  return act(async () => {
+    await (fulfilled_on ? takeBack() : fulfil());
+    return fulfilled_on ? { done: t("plan.reopened"), undo: fulfil } : { done: t("plan.fulfilled"), undo: takeBack };
+  });
+}
+
+/**
+ * @param {string} unit
+ * @param {number} year
+ * @param {Commitment} commitment
+ */
+function row(unit, year, commitment) {
+  const about = capitalise(translate(commitment.undertaking));
+  const isLinked = commitment.about_targets && year >= thisYear();
+  const title = isLinked ? html`<a href=${targetsAddress({ unit, year })}>${about}</a>` : about;
+  const fact = translate(commitment.fulfilled_by);
+  const change = () => toggle(unit, commitment);
+  if (commitment.fulfilled_on) {
+    return {
+      lead: icon("check"),
+      title,
+      about: formatDay(commitment.fulfilled_on),
+      end: !fact && button(t("plan.reopen"), change, { variant: "tertiary", about }),
+    };
+  }
+  return {
+    title,
+    about: fact && t("plan.by_itself", { fact }),
+    end: !fact && year === thisYear() && button(t("plan.fulfil"), change, { about }),
+  };
+}
+
+/** @type {(unit: string, year: number) => Promise<Commitment[]>} */
+const readOwn = async (unit, year) =>
+  (await get("/membership/commitments", { query: { unit, year } })).items.filter((each) => each.own);
+
+/** @param {Commitment[]} all */
+function progress(all) {
+  const done = all.filter((each) => each.fulfilled_on).length;
+  return html`<p>${t("plan.progress", { done, count: all.length })}</p>${bar(done / all.length)}`;
+}
+
+/** Starts to load this year's commitments, and returns the function that sums them up. @param {string} unit */
+export function commitmentsCard(unit) {
+  const own = load(async () => (programme.has_commitments ? readOwn(unit, thisYear()) : []));
+  const actions = button(t("plan.see_commitments"), addressOf("/posts/commitments"));
+  const title = `${t("plan.commitments")} ${thisYear()}`;
+  return () => (own.error || own.value?.length ? card({ title, actions }, part(own, progress)) : nothing);
+}
+
+/** @type {Screen} */
+export default function commitments({ session, unit: { code: unit }, query }) {
+  const asked = Number(query.get("year"));
+  const year = Number.isInteger(asked) && asked >= FIRST_YEAR && asked <= LAST_YEAR ? asked : thisYear();
+  const own = load(() => readOwn(unit, year));
+  const years = [year + 1, year, year - 1].map((each) => ({
+    label: String(each),
+    address: addressWith({ year: each === thisYear() ? null : each }),
+    isCurrent: each === year,
+  }));
+  const back = session.scopes.includes("membership:appoint")
+    ? { label: t("place.board"), address: addressOf("/posts") }
+    : { label: t("plan.title"), address: addressOf("/plan") };
+
+  /**
+   * @param {string} title
+   * @param {Commitment[]} list
+   */
+  const group = (title, list) =>
+    list.length ? html`<h2>${title}</h2>${rows(list.map((each) => row(unit, year, each)))}` : null;
+
+  /** @param {Commitment[]} all */
+  function view(all) {
+    if (!all.length) return empty(t("plan.no_commitments"));
+    const done = all.filter((each) => each.fulfilled_on);
+    const left = all.filter((each) => !each.fulfilled_on);
+    return html`${progress(all)} ${group(t("plan.left"), left)} ${group(t("plan.done"), done)}`;
+  }
+
+  return () =>
+    page(
+      { title: t("plan.commitments"), back },
+      html`<div class="toolbar">${listMenu(t("plan.commitments_year"), years)}</div>${card({}, part(own, view))}`,
+    );
+}

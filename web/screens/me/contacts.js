@@ -1,0 +1,83 @@
+/** The people whom a member can reach, and what the member shows to them. */
+
+import { get, put } from "../../api/client.js";
+import { html, nothing } from "../../parts/html.js";
+import { icon } from "../../parts/icon.js";
+import { card, empty, mailLink, phoneLink, rows } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { act } from "../../parts/notice.js";
+import { switches } from "../../parts/switches.js";
+import { readContactAddress } from "../../subjects/mail/contact_address.js";
+import { t } from "../../texts/app/index.js";
+import { postTitle } from "../../texts/posts.js";
+
+/** @typedef {Membership["OwnContact"]} Contact */
+
+const DETAILS = /** @type {const} */ (["shows_name", "shows_phone", "shows_email"]);
+
+const loadVisibility = () => load(() => get("/membership/me/visibility", {}));
+
+/** @param {Contact} contact */
+function personRow({ relation, post, unit_name, name, phone, email }) {
+  const role = relation === "officer" ? `${postTitle(post ?? "")}, ${unit_name}` : t(`me.contacts.${relation}`);
+  const ways = [phone && phoneLink(phone), email && mailLink(email)].filter(Boolean);
+  return {
+    lead: icon("circle-user"),
+    title: name ?? role,
+    about: html`${name ? role : t("me.unnamed")}${ways.map((way) => html`<span class="way">${way}</span>`)}`,
+  };
+}
+
+/** @param {Membership["ContactAddressResponse"]} address */
+const addressRow = ({ email, unit_name }) => ({
+  lead: icon("mail"),
+  title: unit_name,
+  about: html`<span class="way">${mailLink(email ?? "")}</span>`,
+});
+
+/** Asks a mentor, a mentee or a contact who cannot be reached to choose. @type {(people: Contact[], name: unknown) => unknown} */
+function reminder(people, name) {
+  const isPaired = people.some(({ relation }) => relation !== "officer");
+  if (!isPaired && !people.some((each) => each.name === name)) return nothing;
+  return html`<p class="soft">${t(isPaired ? "me.contacts.both" : "me.contacts.unreachable")}
+    <a href="/me/details">${t("me.contacts.choose")}</a></p>`;
+}
+
+export function contactsCard() {
+  const visibility = loadVisibility();
+  const contacts = load(async () => {
+    const [me, { items }] = await Promise.all([get("/membership/me", {}), get("/membership/me/contacts", {})]);
+    return { me, people: items, address: await readContactAddress(me.unit) };
+  });
+  /** @param {NonNullable<typeof contacts.value>} value */
+  function view({ me, people, address }) {
+    const entries = [...people.map(personRow), ...(address.email ? [addressRow(address)] : [])];
+    const isHidden = visibility.value && !visibility.value.shows_phone && !visibility.value.shows_email;
+    if (!entries.length) return empty(t("me.contacts.none"));
+    return html`${rows(entries)}${isHidden ? reminder(people, me.name) : nothing}`;
+  }
+  return () => card({ title: t("me.contacts.title") }, part(contacts, view));
+}
+
+export function visibilityCard() {
+  const visibility = loadVisibility();
+  /** @param {Membership["Visibility"]} body */
+  const save = (body) => put("/membership/me/visibility", { body });
+  /** @param {Membership["Visibility"]} stored */
+  const view = (stored) =>
+    switches(
+      DETAILS.map((name) => ({
+        id: name,
+        label: t(`me.visibility.${name}`),
+        about: t(stored[name] ? "me.visibility.on" : "me.visibility.off"),
+        isOn: stored[name],
+        onChange: () =>
+          act(async () => {
+            await save({ ...stored, [name]: !stored[name] });
+            return { done: t("me.choice_saved"), undo: () => save(stored) };
+          }),
+      })),
+    );
+  return () =>
+    card({ title: t("me.visibility.title") }, html`<p>${t("me.visibility.about")}</p>${part(visibility, view)}`);
+}

@@ -89,6 +89,7 @@ class Composer {
       ? [{ value: "brought", label: describeSelection(this.brought, this.words.value) }]
       : [];
     const lists = [...brought, ...listChoices()];
+    const isToAll = selection !== this.brought && choiceOf(selection) === "all";
     return html`
       <div class="columns recipients">
         <div class="stack">
@@ -100,7 +101,8 @@ class Composer {
           })}
           ${postField(fields, selection, (holders) => this.#select(holders))}
         </div>
-        <div class="audience" aria-live="polite">${part(this.audience, summary)}</div>
+        <div class="audience" aria-live="polite">${part(this.audience, summary)}
+          ${isToAll ? html`<p class="soft">${t("mailings.on_own_pages")}</p>` : nothing}</div>
       </div>
       ${fields.input("subject", t("mailings.subject"), {
         value: subject,

@@ -1368,6 +1368,7 @@ export default {
   "mailings.no_recipients": "No recipients",
   "mailings.nobody": "Nobody on this list can get the message. Choose another list or unit.",
   "mailings.none": "Nothing has been sent yet. The unit's mailings and invitations appear here, with their results.",
+  "mailings.on_own_pages": "The text is also shown on the members' own pages.",
   "mailings.other_unit": "Choose another unit",
   "mailings.pause.down":
     "The mail server does not answer. The messages are sent when it is back. Tell your operator if that takes long.",

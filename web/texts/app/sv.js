@@ -1359,6 +1359,7 @@ export default {
   "mailings.no_recipients": "Inga mottagare",
   "mailings.nobody": "Ingen på listan kan få mejlet. Välj en annan lista eller enhet.",
   "mailings.none": "Inget har skickats än. Här ser du enhetens utskick och inbjudningar, och hur det gick.",
+  "mailings.on_own_pages": "Texten visas också på medlemmarnas egna sidor.",
   "mailings.other_unit": "Välj en annan enhet",
   "mailings.pause.down":
     "Mejlservern svarar inte. Mejlen skickas när den är tillbaka. Säg till den som driver Samtal om det dröjer.",

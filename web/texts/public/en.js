@@ -46,6 +46,7 @@ export default {
   "join.done_about": "You belong to {organisation}.",
   "join.done_next":
     "A welcome is on its way by mail, and one of us will get in touch. My page has meetings and courses.",
+  "join.find_address": "Find the address",
   "join.fee": "The fee:",
   "join.gender": "Gender",
   "join.gender.man": "Man",

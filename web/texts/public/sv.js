@@ -46,6 +46,7 @@ export default {
   "join.done_about": "Du hör till {organisation}.",
   "join.done_next":
     "Ett välkomstmejl är på väg, och någon från oss hör av sig. På Min sida hittar du möten och kurser.",
+  "join.find_address": "Hitta adressen",
   "join.fee": "Avgiften:",
   "join.gender": "Kön",
   "join.gender.man": "Man",

@@ -62,7 +62,8 @@ export class Details {
       ${fields.input("birth_date", t("join.birth_date"), { value: sent?.birth_date, type: "date", min: "1900-01-01", max: today(), autocomplete: "bday" })}
       ${fields.select("unit", t("join.municipality"), [{ value: "", label: "" }, ...choices], { value: this.unit, onChange })}
       ${this.#optionalFields(fields)}
-      <p class="soft">${t("join.protected")}</p>
+      <p class="soft">${t("join.protected")}
+        <a href=${this.unit ? `${addresses.meet}/${this.unit}` : addresses.meet}>${t("join.find_address")}</a></p>
       ${fee ? html`<p class="ds-alert" data-color="info"><b>${t("join.fee")}</b> ${fee}</p>` : nothing}
       ${fields.checkbox("consent", t("join.consent"), { value: sent?.consent, hint: t("join.consent_hint") })}`;
   }

@@ -31,6 +31,10 @@ def create_first_wheel(client: Client, year: int) -> bool:
     own = [each for each in client.pages("campaign", "/wheels") if each["unit"] == ROOT]
     if any(each["published_at"] or each["id"] != str(wheel_id) for each in own):
         return False
+    count = sum(len(template.months) for template in PROGRAMME.templates)
+    if own and len(client.get("campaign", f"/wheels/{wheel_id}")["entries"]) >= count:
+        # Head office has made the complete wheel a draft again.
+        return False
     template_ids = [_create_template(client, template) for template in PROGRAMME.templates]
     if PROGRAMME.wheel is None or not any(template.months for template in PROGRAMME.templates):
         return False

@@ -272,7 +272,6 @@ const CALENDAR = {
       path: "/plan/wheel",
       title: "plan.title",
       scope: "membership:organise",
-      isPartyWide: true,
       screen: () => import("./screens/calendar/plan/editor.js"),
     },
   ],

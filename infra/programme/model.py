@@ -188,6 +188,8 @@ class Commitment:
 @dataclass(frozen=True, kw_only=True)
 class MeetingKind:
     name: Translated
+    about: Translated | None = None
+    """What members and guests read about a meeting that has no description of its own."""
     decides: bool = False
     """Whether it is a decision meeting, which does not count as a local activity."""
     board_only: bool = False

@@ -45,3 +45,5 @@ def test_interrupted_first_wheel_is_completed_and_never_repeated(
     assert sorted(entry["title"] for entry in entries) == sorted(
         template.title["sv"] for template in templates for _ in template.months
     )
+    client.post("campaign", f"/wheels/{wheel['id']}/unpublish", {})
+    assert not first_wheel.create_first_wheel(client, year)

@@ -223,7 +223,7 @@ def sign_in_and_lose_post(officer: Page, chair: Page, system: System) -> None:
     click(chair.get_by_role("dialog"), "Avsluta uppdraget")
     expect(row_of(chair, OWN, "Verksamhetsansvarig")).to_contain_text("Vakant")
     system.settle()
-    follow(officer, "Möten")
+    follow(officer, "Kalender")
     expect(officer.locator("h1")).to_have_text("Du har inte behörighet till den här sidan")
     expect(menu).to_have_text(["Hem", "Kalender", "Hjälp till", "Mina uppgifter"])
 

@@ -17,6 +17,7 @@ from tests.web.head_office import (
     run_panel_wave,
     set_scene,
 )
+from tests.web.menus import choose_list
 from tests.web.test_calls import press
 from tests.web.test_first_day import follow
 from tests.web.test_report import freeze, print_on_a4
@@ -71,12 +72,11 @@ def publish_next_wheel(page: Page, officer: Page) -> None:
     expect(officer.get_by_text(f"Årshjulet har inget för er {year}")).to_be_visible()
 
     press(page, "Publicera")
-    press(page, "Publicera")
     expect(page.get_by_text("Årshjulet är publicerat.")).to_be_visible()
     officer.reload()
     for title, count in {"Kongressmöte": 1, "Välkomstfika": 1, "Planera nästa år": 0}.items():
         expect(officer.get_by_role("button", name=f"Planera: {title}")).to_have_count(count)
-    follow(page, "Vårt år")
+    follow(page, "Årsplan")
     expect(page.get_by_role("row", name="Skåne")).to_contain_text("0 av")
 
 
@@ -102,7 +102,9 @@ def hold_conference(page: Page, officer: Page) -> None:
             each.get_by_label(f"Välj {unit}").check()
         press(each, "Anteckna närvaro")
         press(each, "Anteckna närvaro")
-        expect(each.get_by_role("link", name=f"Var med {len(units)}")).to_be_visible()
+        expect(each.get_by_text("Närvaron är antecknad.")).to_be_visible()
+        choose_list(each, "Var med")
+        expect(each.get_by_role("button", name=f"Var med ({len(units)})")).to_be_visible()
 
 
 @pytest.mark.story(11)

@@ -119,7 +119,7 @@ def test_member_goes_from_introduction_to_first_task(page: Page, embedded: Syste
     expect(page.get_by_role("switch", name="Utskick")).not_to_be_checked()
     expect(page.get_by_role("row", name="Eva Läsgren")).to_contain_text("Rätta adress")
     follow(page, "Kalender")
-    press(page, f"Kommer: {MEETING}")
+    press(page, f"Jag kommer: {MEETING}")
     expect(page.get_by_role("listitem").filter(has_text=MEETING)).to_contain_text("Anmäld")
 
     ok(member.use_code())

@@ -11,6 +11,7 @@ from infra.clock import now, rfc3339, today
 from tests.access.client import ok
 from tests.conftest import System
 from tests.web.conftest import check, expect_on_board, sign_in, site_of
+from tests.web.menus import choose_list, choose_more
 
 WEEK = timedelta(weeks=1)
 
@@ -97,7 +98,7 @@ def test_meeting_is_planned_moved_and_cancelled_in_stockholm_time(
     assert [call(embedded, path)[name] for name in names] == [*spring, "Torget", None]
     assert call(embedded, path)["description"] == "From another officer"
 
-    click(page, "Ställ in")
+    choose_more(page, "Ställ in")
     field(page, "Vädret").check()
     save(page, "inställt", "Ställ in mötet")
     assert call(embedded, path)["cancel_reason"] == "weather"
@@ -147,7 +148,6 @@ def move_one_date_and_change_the_series(page: Page, dates: list[Any], wednesday:
     expect(series.filter(has_text="Tisdag 18:00")).to_have_count(9)
 
 
-@pytest.mark.story(6)
 def test_board_meeting_is_offered_only_in_own_unit(page: Page, embedded: System) -> None:
     sign_in(page, embedded, unit="gavleborg")
     page.goto("/meetings?unit=2104")
@@ -166,9 +166,12 @@ def test_board_meeting_is_offered_only_in_own_unit(page: Page, embedded: System)
 
     expect(page.get_by_text("Bara styrelsen", exact=True)).to_be_visible()
     page.get_by_role("link", name="Budget").click()
+    expect(page.get_by_text("Styrelsen följer upp verksamheten")).to_be_visible()
+    check(page)
     expect(page.get_by_role("button", name="Kalla styrelsen")).to_be_visible()
 
 
+@pytest.mark.story(6)
 def test_programme_officer_plans_a_series_and_ticks_who_came(page: Page, embedded: System) -> None:
     unit = "2183"
     for name, interest in (("Amina", "skola"), ("Omar", "skola"), ("Maja", "trafik")):
@@ -210,6 +213,32 @@ def test_programme_officer_plans_a_series_and_ticks_who_came(page: Page, embedde
     )
 
 
+def test_signed_up_and_regulars_are_ticked_without_searching(page: Page, embedded: System) -> None:
+    unit = "2161"
+    li, bo, ada = (add_member(embedded, unit, f"{name} Sund") for name in ("Li", "Bo", "Ada"))
+    embedded.settle()
+    earlier = create_meeting(embedded, unit, "Vårfika", str(today() - WEEK))
+    call(embedded, f"{earlier}/attendance", {"members": [li, bo, ada]})
+    path = create_meeting(embedded, unit, "Höstfika", "2040-01-10")
+    call(embedded, f"{path}/signups", {"member_id": li})
+    call(embedded, path, just_ended(), "PATCH")
+    for number in range(1, 4):
+        create_meeting(embedded, unit, f"Torgmöte {number}", str(today() + number * WEEK))
+    sign_in(page, embedded, "secretary", unit)
+    page.goto("/meetings")
+
+    expect(page.locator("[data-total]").first).to_have_text("Att rapportera hos er (1)")
+    check(page)
+    click(page, "Vilka kom?: Höstfika")
+    expect(page.locator(".ticks b")).to_have_text(["Li Sund", "Ada Sund", "Bo Sund"])
+    tick(page, "Bo Sund").check()
+    check(page)
+    save(page, "2 kom")
+
+    assert call(embedded, f"{path}/attendance")["members"] == sorted([li, bo])
+    expect(page.get_by_text("Att rapportera hos er")).to_have_count(0)
+
+
 def test_waiting_list_moves_up_and_copy_takes_whole_days(page: Page, embedded: System) -> None:
     unit = "2182"
     path = create_meeting(embedded, unit, "Läger", "2040-03-17")
@@ -229,7 +258,7 @@ def test_waiting_list_moves_up_and_copy_takes_whole_days(page: Page, embedded: S
     expect(page.locator(".card", has_text="Anmälda (1)").locator("li b")).to_have_text(["Bo Sund"])
     expect(page.get_by_role("heading", name="I kö")).to_have_count(0)
 
-    click(page, "Kopiera")
+    choose_more(page, "Kopiera")
     field(page, "Heldag").check()
     field(page, "Antal dagar").fill("2")
     save(page, "24 mars 2040")
@@ -284,7 +313,7 @@ def test_report_is_undone_corrected_evaluated_and_removed(page: Page, embedded: 
     save(page, "Utvärderingen är sparad")
     expect(page.get_by_text("Fikat.")).to_be_visible()
     assert stored() == ["held", 1, 11, 5]
-    click(page, "Ta bort rapporten")
+    choose_more(page, "Ta bort rapporten")
     save(page, "borttagen", "Ta bort rapporten")
     assert stored() == ["planned", 0, 0, None]
 
@@ -298,7 +327,7 @@ def test_template_is_changed_shared_and_reviewed(page: Page, embedded: System) -
     expect(link).to_be_visible()
     link.click()
 
-    click(page, "Ändra")
+    choose_more(page, "Ändra")
     page.get_by_label("Länkar").fill("Vår affisch https://example.org/affisch")
     save(page, "sparad")
     poster = page.get_by_role("link", name="Vår affisch")
@@ -307,7 +336,7 @@ def test_template_is_changed_shared_and_reviewed(page: Page, embedded: System) -
     field(page, "4 – Bra").check()
     save(page, "Omdömet är sparat")
     expect(page.get_by_text("4 av 5")).to_be_visible()
-    click(page, "Dela med hela partiet")
+    choose_more(page, "Dela med hela partiet")
     expect(page.locator(".notice")).to_contain_text("delad")
     assert call(embedded, path)["shared_at"]
     undo(page)
@@ -326,13 +355,13 @@ def test_past_meetings_are_found_by_year_and_organiser(page: Page, embedded: Sys
     page.goto("/meetings")
     titles = page.get_by_role("rowheader")
 
-    page.get_by_role("link", name="Genomförda 2").click()
-    expect(titles).to_have_text(["Höstfest", "Vårfest"])
-    page.get_by_role("link", name="2024").click()
-    expect(titles).to_have_text(["Vårfest"])
-    page.get_by_role("link", name="underliggande enheter").click()
+    choose_list(page, "Genomförda")
+    expect(titles.filter(has_text="Höstfest")).to_be_visible()
+    page.get_by_label("År", exact=True).select_option("2024")
     expect(page.get_by_text("2 i listan")).to_be_visible()
     expect(titles.filter(has_text="Fika")).to_be_visible()
+    page.get_by_role("link", name="Bara våra egna").click()
+    expect(titles).to_have_text(["Vårfest"])
 
 
 def test_calendar_address_works_until_it_is_turned_off(page: Page, embedded: System) -> None:
@@ -340,9 +369,11 @@ def test_calendar_address_works_until_it_is_turned_off(page: Page, embedded: Sys
     sign_in(page, embedded, unit="2121")
     page.goto("/meetings")
 
+    choose_more(page, "Visa i ditt kalenderprogram")
     click(page, "Skapa en adress")
     address = page.get_by_role("textbox", name="Länk").input_value()
     assert "SUMMARY:Höstfest" in page.request.get(address).text()
     page.get_by_role("button", name="Stäng av adressen").click()
-    save(page, "avstängd", "Stäng av adressen")
+    click(page, "Stäng av adressen")
+    expect(page.get_by_role("textbox", name="Länk")).to_have_count(0)
     assert page.request.get(address).status == 401

@@ -43,7 +43,7 @@ def test_member_waits_gets_a_seat_and_subscribes(page: Page, embedded: System) -
     for button in show_all.all()[:1]:
         button.click()
     row = page.get_by_role("listitem").filter(has_text="Vården i Bjuv")
-    row.get_by_role("button", name="Kommer").click()
+    row.get_by_role("button", name="Jag kommer").click()
     page.get_by_role("button", name="Köa till en plats i lokalen").click()
     expect(row).to_contain_text("Nummer 1 i kön")
     expect(row.get_by_role("link")).to_have_count(0)
@@ -58,7 +58,7 @@ def test_member_waits_gets_a_seat_and_subscribes(page: Page, embedded: System) -
     check(page)
     page.get_by_role("dialog").get_by_role("button", name="Avanmäl").click()
     page.get_by_role("dialog", name="Avanmäl dig?").get_by_role("button", name="Avanmäl").click()
-    expect(row.get_by_role("button", name="Kommer")).to_be_visible()
+    expect(row.get_by_role("button", name="Jag kommer")).to_be_visible()
     assert LINK not in page.request.get(address).text()
     page.get_by_role("button", name="Skapa ny adress").click()
     page.get_by_role("dialog").get_by_role("button", name="Skapa ny adress").click()

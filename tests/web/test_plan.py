@@ -7,6 +7,7 @@ from playwright.sync_api import Browser, Page, expect
 from infra.clock import today
 from tests.conftest import System
 from tests.web.conftest import check, new_page, sign_in
+from tests.web.menus import choose_more
 from tests.web.test_calls import press
 
 DISTRICT, BRANCH = "jamtland", "2313"
@@ -36,8 +37,9 @@ def test_branch_adapts_and_drops_an_entry(page: Page, embedded: System) -> None:
     publish_wheel(embedded, "blekinge")
     sign_in(page, embedded, "programme_officer", "1060")
     page.goto("/plan")
-    expect(page.get_by_role("link", name="Vårt år")).to_be_visible()
-    expect(page.get_by_role("link", name="Ändra årshjulet")).to_have_count(0)
+    expect(page.get_by_role("button", name=TITLE, exact=True)).to_be_visible()
+    check(page)
+    expect(page.get_by_role("link", name="årshjul")).to_have_count(0)
     press(page, TITLE)
     expect(page.get_by_role("dialog")).to_contain_text("Kaffe")
     check(page)
@@ -49,6 +51,36 @@ def test_branch_adapts_and_drops_an_entry(page: Page, embedded: System) -> None:
     expect(page.get_by_text("Strukna hos er (1)")).to_be_visible()
     press(page, "Ta tillbaka: Söndagsfika")
     expect(page.get_by_role("button", name="Planera: Söndagsfika")).to_be_visible()
+
+
+def test_district_publishes_and_unpublishes_its_own_wheel(
+    page: Page, browser: Browser, embedded: System
+) -> None:
+    template = {"unit": "gotland", "title": "Färjemöte", "material": "Kaffe\n\n[en]\nCoffee"}
+    assert embedded.call("POST", "campaign", "/templates", template).ok
+    sign_in(page, embedded, "programme_officer", "gotland")
+    page.goto("/plan")
+    page.get_by_role("link", name="Vårt eget årshjul").click()
+    press(page, "Börja med ett tomt")
+    press(page, "Skapa utkast")
+    press(page, "Ny aktivitet")
+    page.get_by_role("combobox", name="Mall").select_option(label="Färjemöte")
+    press(page, "Spara")
+    press(page, "Publicera")
+    expect(page.get_by_text("Årshjulet är publicerat.")).to_be_visible()
+    check(page)
+
+    with new_page(browser, embedded) as branch:
+        sign_in(branch, embedded, "programme_officer", "0980")
+        branch.goto("/plan")
+        branch.get_by_role("button", name="Färjemöte", exact=True).click()
+        press(branch, "Anpassa")
+        expect(branch.get_by_label("Material")).to_have_value("Kaffe")
+
+        choose_more(page.locator(".card"), "Ta tillbaka publiceringen")
+        expect(page.get_by_text("Utkast", exact=True)).to_be_visible()
+        branch.goto("/plan")
+        expect(branch.get_by_text("Årshjulet har inget för er")).to_be_visible()
 
 
 def test_head_office_changes_a_guide_that_a_registrar_reads(

@@ -4,7 +4,7 @@
 /** @typedef {Record<string, string>} Translated A text by language. */
 /** @typedef {{name: Translated, areas: string[], board: boolean, expected_in: string[], single: boolean}} Post */
 /** @typedef {"decides" | "board_only" | "members_only" | "at_doors" | "at_workplace" | "signatures" | "conference"} MeetingRule */
-/** @typedef {{name: Translated} & Record<MeetingRule, boolean>} MeetingKind */
+/** @typedef {{name: Translated, about: Translated | null} & Record<MeetingRule, boolean>} MeetingKind */
 
 /**
  * @typedef {object} Programme The volunteer's page has only the properties up to `posts`.

@@ -2,22 +2,31 @@
 
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
+from datetime import timedelta
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, ForeignKey, delete, select, update
+from sqlalchemy import ColumnElement, ForeignKey, delete, func, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, insert_ignore
 from infra.errors import invalid
 from infra.events import outbox
+from infra.organisation.departures import departed
 from infra.validation.schema import from_attributes
-from services.campaign.known_members import resolve_known_members, resolve_member_ids
+from services.campaign.known_members import (
+    MemberDeparture,
+    resolve_known_members,
+    resolve_member_ids,
+)
 from services.campaign.meetings.events import ActivityAttended, ActivityReopened, AttendanceVoided
 from services.campaign.meetings.models import Activity
 from services.campaign.meetings.queries import get_activity
 from services.campaign.meetings.schemas import AttendanceRequest
 from services.campaign.meetings.use_cases import publish_activity, reserve_conference_year
+
+MAX_REGULARS = 40
+REGULARS_PERIOD = timedelta(days=365)
 
 
 class Attendance(Base):
@@ -51,6 +60,12 @@ class Attendees:
     """The ids of the members."""
     prospects: list[UUID]
     """The ids of the prospects."""
+
+
+@dataclass(frozen=True)
+class Regulars:
+    members: list[UUID]
+    """The ids of the members, the most frequent first."""
 
 
 def record_attendance(session: Session, activity: Activity, request: AttendanceRequest) -> None:
@@ -159,6 +174,30 @@ def get_attendees(session: Session, activity: Activity) -> Attendees:
     return Attendees(sorted(session.scalars(members)), sorted(session.scalars(prospects)))
 
 
+def list_regulars(session: Session, activity: Activity) -> Regulars:
+    """Return the current members who came most often to the unit's activities in the past year.
+
+    The activity's own series ranks first. Board meetings and other activities are kept apart,
+    because only the board may know who came to its meetings.
+    """
+    in_series = func.count(Activity.series_id).filter(Activity.series_id == activity.series_id)
+    query = (
+        select(Attendance.member_id)
+        .join(Activity)
+        .where(
+            Activity.unit == activity.unit,
+            Activity.board_only == activity.board_only,
+            Activity.held_on >= activity.held_on - REGULARS_PERIOD,
+            Activity.id != activity.id,
+        )
+        .group_by(Attendance.member_id)
+        .order_by(in_series.desc(), func.count().desc(), func.max(Activity.held_on).desc())
+    )
+    member_ids = session.scalars(query.order_by(Attendance.member_id).limit(MAX_REGULARS)).all()
+    former = departed(session, MemberDeparture, member_ids)
+    return Regulars([each for each in member_ids if each not in former])
+
+
 def erase_attendance(session: Session, member_ids: Collection[UUID]) -> None:
     """Delete the attendance rows of these members or prospects.
 
@@ -167,7 +206,9 @@ def erase_attendance(session: Session, member_ids: Collection[UUID]) -> None:
     session.execute(delete(Attendance).where(Attendance.member_id.in_(member_ids)))
     of_prospects = ProspectAttendance.prospect_id.in_(member_ids)
     session.execute(delete(ProspectAttendance).where(of_prospects))
-    is_linked = JoinedProspect.member_id.in_(member_ids) | JoinedProspect.prospect_id.in_(member_ids)
+    is_linked = JoinedProspect.member_id.in_(member_ids) | JoinedProspect.prospect_id.in_(
+        member_ids
+    )
     session.execute(delete(JoinedProspect).where(is_linked))
 
 

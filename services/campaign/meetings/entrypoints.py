@@ -47,7 +47,9 @@ from services.campaign.meetings import (
 )
 from services.campaign.meetings.attendance import (
     Attendees,
+    Regulars,
     get_attendees,
+    list_regulars,
     record_attendance,
     void_attendance,
 )
@@ -215,6 +217,11 @@ class MeetingEntrypoints(Service):
     def get_attendance(self, session: Session, activity: OwnActivity) -> Attendees:
         """Show which members and prospects attended an activity."""
         return get_attendees(session, activity)
+
+    @route("GET", "/activities/<uuid:activity_id>/regulars", "campaign:meetings")
+    def list_regulars(self, session: Session, activity: OwnActivity) -> Regulars:
+        """List the members who usually come to the organiser's activities."""
+        return list_regulars(session, activity)
 
     @route(
         "POST",

@@ -12,7 +12,7 @@ from infra import clock
 from infra.database.paging import Page, page
 from infra.errors import Conflict, NotFound
 from infra.organisation.tree import Tree
-from infra.validation.fields import Count, Text, Word
+from infra.validation.fields import Count, Text, UnitCode, Word
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.known_members import SignedInMember
@@ -60,6 +60,8 @@ class OwnMeeting:
     """
 
     id: UUID
+    unit: UnitCode
+    kind: str
     series_id: UUID | None
     title: str
     description: Annotated[str | None, Text(high=5000)]

@@ -121,6 +121,17 @@ class YearlyPlanEntrypoints(Service):
         """Publish a yearly plan, making it visible to the units that it covers."""
         return use_cases.publish_wheel(session, wheel)
 
+    @route(
+        "POST",
+        "/wheels/<uuid:wheel_id>/unpublish",
+        "campaign:write",
+        response=schemas.WheelResponse,
+    )
+    def unpublish_wheel(self, wheel: Wheel, body: schemas.PublishRequest) -> Wheel:
+        """Make a yearly plan a draft again. The units keep their activities and adaptations."""
+        wheel.published_at = None
+        return wheel
+
     @route("POST", "/wheels/<uuid:wheel_id>/next", "campaign:write", response=schemas.WheelResponse)
     def plan_next_wheel(
         self, session: Session, tree: Tree, wheel: Wheel, body: schemas.NextWheelRequest

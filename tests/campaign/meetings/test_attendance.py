@@ -8,7 +8,8 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.errors import Conflict, Invalid
-from services.campaign.meetings.attendance import void_attendance
+from services.campaign.known_members import MemberDeparture
+from services.campaign.meetings.attendance import list_regulars, void_attendance
 from services.campaign.meetings.use_cases import cancel_activity
 from services.campaign.members.changes import follow_prospect
 from tests.campaign.factories.activities import NOW, Row, attend, make_activity, past_times
@@ -141,3 +142,36 @@ def test_one_request_can_record_a_thousand_attendees(session: Session) -> None:
 
     assert held_counts(session) == [(2, 1000, 0)]
     assert len(set(published_attendees(session))) == 1000
+
+
+def test_regulars_are_ranked_by_series_then_by_frequency(session: Session) -> None:
+    earlier_date, coming = make_activity(session, **past_times()), make_activity(session)
+    attend(session, earlier_date, CILLA)
+    for members in ((ANNA, BO, CILLA), (ANNA, BO), (BO,), (BO,), (ANNA,)):
+        attend(session, make_activity(session, **past_times()), *members)
+    assert list_regulars(session, coming).members == [BO, ANNA, CILLA]
+
+    earlier_date.series_id = coming.series_id = uuid4()
+
+    assert list_regulars(session, coming).members == [CILLA, BO, ANNA]
+
+
+@pytest.mark.parametrize(
+    "change", [{"unit": "0180"}, {"board_only": True}, {"held_on": date(2025, 6, 1)}]
+)
+def test_regulars_ignore_other_units_boards_and_old_meetings(session: Session, change: Row) -> None:
+    held = make_activity(session, **past_times())
+    attend(session, held, ANNA)
+    for name, value in change.items():
+        setattr(held, name, value)
+
+    assert list_regulars(session, make_activity(session)).members == []
+
+
+def test_regulars_leave_out_former_members(session: Session) -> None:
+    attend(session, make_activity(session, **past_times()), ANNA, BO)
+    session.add(
+        MemberDeparture(member_id=BO, revision=1, left_on=NOW.date(), rejoined_after=date.min)
+    )
+
+    assert list_regulars(session, make_activity(session)).members == [ANNA]

@@ -146,6 +146,16 @@ def test_wheel_can_be_published_once_it_has_entries(campaign: Client) -> None:
     assert campaign.get(f"{path}?unit=0180")[0] == 422
 
 
+def test_only_the_owner_unpublishes_a_wheel(campaign: Client) -> None:
+    path, _, _ = publish_new_wheel(campaign)
+
+    refused = campaign.post(f"{path}/unpublish", {}, unit="1280")
+    status, wheel = campaign.post(f"{path}/unpublish", {})
+
+    assert (refused[0], status, wheel["published_at"]) == (403, 200, None)
+    assert campaign.get("/wheels?unit=0180", unit="0180")[1]["items"] == []
+
+
 def test_planned_activities_are_counted_in_wheel_adoption_report(campaign: Client) -> None:
     path, entry, _ = publish_new_wheel(campaign)
     body = {

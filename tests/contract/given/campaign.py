@@ -602,6 +602,9 @@ EXAMPLES = {
         conflict={"years": 2},
     ),
     "campaign POST /wheels/{wheel_id}/publish": Example(empty, replay="harmless"),
+    "campaign POST /wheels/{wheel_id}/unpublish": Example(
+        empty, path={"wheel_id": lambda given: given.campaign.wheel()}, replay="harmless"
+    ),
     "campaign POST /workplaces": Example(_workplace, conflict={"name": "En annan"}),
     "campaign DELETE /workplaces/{workplace_id}": Example(replay="differs"),
     "campaign PATCH /workplaces/{workplace_id}": Example(

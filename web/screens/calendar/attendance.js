@@ -14,7 +14,7 @@ import { hasRule } from "../../subjects/meetings/details.js";
 import { t } from "../../texts/app/index.js";
 import { formatLongDay } from "../../texts/formats.js";
 import { postVoid } from "./outcomes.js";
-import { findMembers, idsOf, readParticipants } from "./people.js";
+import { findMembers, idsOf, readParticipants, readRegulars } from "./people.js";
 
 await loadStyles(new URL("meetings.css", import.meta.url));
 
@@ -22,7 +22,7 @@ const TYPING_PAUSE_MS = 200;
 const MAX_HITS = 8;
 const MAX_GUESTS = 100_000;
 
-/** @typedef {{id: string, isMember: boolean, name: string, about: string, came: boolean, isTicked: boolean}} Row */
+/** @typedef {{id: string, isMember: boolean, name: string, about: string, came: boolean, isTicked: boolean, isRegular?: boolean}} Row */
 
 class Sheet {
   /** @type {{hits?: Awaited<ReturnType<typeof findMembers>>, error?: unknown}} */
@@ -32,8 +32,9 @@ class Sheet {
   /**
    * @param {Campaign["ActivityResponse"]} meeting
    * @param {Awaited<ReturnType<typeof readParticipants>>} people
+   * @param {Awaited<ReturnType<typeof readRegulars>>} regulars
    */
-  constructor(meeting, people) {
+  constructor(meeting, people, regulars) {
     this.meeting = meeting;
     this.isHeld = meeting.status === "held";
     /** @type {Row[]} */
@@ -43,6 +44,8 @@ class Sheet {
       const about = [place, !each.isMember && t("meetings.prospect")].filter(Boolean).join(" · ");
       return { ...each, about, isTicked: this.isHeld ? each.came : each.isMember && status === "signed_up" };
     });
+    for (const regular of regulars.filter(({ id }) => !people.some((each) => each.id === id)))
+      this.rows.push({ ...regular, isMember: true, about: "", came: false, isTicked: false, isRegular: true });
     const recorded = idsOf(people.filter((each) => each.came));
     /** Members who came, and have been erased since. */
     this.erased = meeting.members - recorded.members.length;
@@ -111,6 +114,16 @@ class Sheet {
       <span><b>${row.name}</b><small class="detail">${row.about}</small></span></label></li>`;
   }
 
+  /** @param {Row[]} rows */
+  #tickList(rows) {
+    const ticks = repeat(
+      rows,
+      (row) => row.id,
+      (row) => this.#tickBox(row),
+    );
+    return rows.length ? html`<ul class="ticks">${ticks}</ul>` : nothing;
+  }
+
   /** @param {Fields} fields */
   #fields(fields) {
     const onChange = (/** @type {string} */ value) => {
@@ -128,13 +141,11 @@ class Sheet {
     };
     const count = { type: "number", min: 0, max: MAX_GUESTS };
     const signatures = { ...count, max: 10_000_000, isOptional: true, value: this.meeting.signatures };
-    const ticks = repeat(
-      this.rows,
-      (row) => row.id,
-      (row) => this.#tickBox(row),
-    );
+    const regulars = this.rows.filter((row) => row.isRegular);
     return html`
-      ${this.rows.length ? html`<ul class="ticks">${ticks}</ul>` : html`<p class="soft">${t("meetings.add_first")}</p>`}
+      ${this.rows.length ? nothing : html`<p class="soft">${t("meetings.add_first")}</p>`}
+      ${this.#tickList(this.rows.filter((row) => !row.isRegular))}
+      ${regulars.length ? html`<h3>${t("meetings.regulars")}</h3>${this.#tickList(regulars)}` : nothing}
       <div class="stepper">
         ${fields.input("guests", t("meetings.guests"), { ...count, value: this.guests, onChange })}
         ${step(t("meetings.fewer_guests"), "minus", -1)}${step(t("meetings.more_guests"), "plus", 1)}
@@ -169,7 +180,7 @@ class Sheet {
 export function reportAttendance({ id, title, starts_at }) {
   const sheet = loadOnce(async () => {
     const meeting = get("/campaign/activities/{activity_id}", { path: { activity_id: id } });
-    return new Sheet(...(await Promise.all([meeting, readParticipants(id)])));
+    return new Sheet(...(await Promise.all([meeting, readParticipants(id), readRegulars(id)])));
   });
   return openDialog(
     t("meetings.who_came"),

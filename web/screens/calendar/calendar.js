@@ -3,8 +3,9 @@
 /** @import { Unit } from "../../types.js" */
 import { getAll, post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
+import { openDialog } from "../../parts/dialog.js";
 import { html, nothing } from "../../parts/html.js";
-import { button, card, rows } from "../../parts/layout.js";
+import { button, rows } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { act, askAndAct } from "../../parts/notice.js";
 import { copyableLink } from "../../parts/share.js";
@@ -45,17 +46,16 @@ function row({ id, made_at }) {
   };
 }
 
-/** Starts to load the unit's addresses, and returns the function that draws them. @param {Unit} unit */
-export function calendarCard(unit) {
+/** @param {Unit} unit */
+export function openSubscription(unit) {
   const keys = load(async () => {
     const all = await getAll("/campaign/calendars", { query: { unit: unit.code } });
     return all.filter((key) => key.unit === unit.code && !key.revoked_at);
   });
-  const actions = button(t("meetings.calendar_create"), () => act(() => create(unit)), { icon: "calendar-days" });
-  return () =>
-    card(
-      { title: t("meetings.calendar"), actions },
-      html`<p class="soft">${t("meetings.calendar_about")}</p>
-        ${part(keys, (active) => (active.length ? rows(active.map(row)) : nothing))}`,
-    );
+  return openDialog(
+    t("meetings.calendar"),
+    () => html`<p>${t("meetings.calendar_about")}</p>
+      ${part(keys, (active) => (active.length ? rows(active.map(row)) : nothing))}
+      <div class="buttons">${button(t("meetings.calendar_create"), () => act(() => create(unit)), { variant: "primary" })}</div>`,
+  );
 }

@@ -8,6 +8,7 @@ import { html, nothing } from "../../parts/html.js";
 import { button, card, facts, page, rows, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { sharedLink } from "../../parts/share.js";
+import { descriptionOf } from "../../subjects/meetings/description.js";
 import { cancelReasonOf, gradeOf, kindOf, placeOf } from "../../subjects/meetings/details.js";
 import { changeMeeting, copyMeeting } from "../../subjects/meetings/meeting_form.js";
 import { readDates, seriesCard } from "../../subjects/meetings/series.js";
@@ -47,7 +48,7 @@ export default function meetingPage({ path, session }) {
     const stage = stageOf(meeting);
     const subtitle = tag(t(`meetings.status.${stage}`), COLOURS[stage]);
     const heading = { title: meeting.title, tabTitle: t("meetings.meeting"), subtitle };
-    return page({ ...heading, ...back, actions: canChange ? actionsOf(meeting, canInvite) : null }, content);
+    return page({ ...heading, ...back, ...(canChange && actionsOf(meeting, canInvite)) }, content);
   };
 }
 
@@ -85,23 +86,24 @@ const hasBegun = (meeting) => Date.parse(meeting.starts_at) <= Date.now();
  */
 function actionsOf(meeting, canInvite) {
   const primary = /** @type {const} */ ({ variant: "primary" });
-  const quiet = /** @type {const} */ ({ variant: "tertiary" });
+  const destructive = { isDestructive: true };
   const stage = stageOf(meeting);
   const copy = button(t("meetings.copy"), () => copyMeeting(meeting), { icon: "copy" });
   if (stage === "cancelled")
-    return html`${copy}${button(t("meetings.restore"), () => restoreMeeting(meeting), primary)}`;
-  if (stage === "held") return copy;
+    return { actions: button(t("meetings.restore"), () => restoreMeeting(meeting), primary), more: [copy] };
+  if (stage === "held")
+    return { more: [copy, button(t("meetings.remove_report"), () => removeReport(meeting), destructive)] };
   const invite = canInvite
     ? button(t(meeting.board_only ? "meetings.call_board" : "meetings.invite"), () => inviteMembers(meeting), {
         ...primary,
         icon: "mail",
       })
     : nothing;
-  return html`
-    ${button(t(stage === "upcoming" ? "meetings.cancel" : "meetings.missed"), () => cancelMeeting(meeting), quiet)}
-    ${copy}
-    ${button(t("meetings.change"), () => changeMeeting(meeting), { icon: "pencil" })}
-    ${hasBegun(meeting) ? button(t("meetings.who_came"), () => reportAttendance(meeting), primary) : invite}`;
+  const actions = html`
+    ${hasBegun(meeting) ? button(t("meetings.who_came"), () => reportAttendance(meeting), primary) : invite}
+    ${button(t("meetings.change"), () => changeMeeting(meeting), { icon: "pencil" })}`;
+  const cancel = t(stage === "upcoming" ? "meetings.cancel" : "meetings.missed");
+  return { actions, more: [copy, button(cancel, () => cancelMeeting(meeting), destructive)] };
 }
 
 /** @typedef {ReturnType<typeof loadRelated> & {canChange: boolean}} Context */
@@ -134,7 +136,8 @@ function cards(meeting, context) {
 
 /** @param {Meeting} meeting */
 function detailsCard(meeting) {
-  const { link, open, closed_reason, description } = meeting;
+  const { link, open, closed_reason } = meeting;
+  const description = descriptionOf(meeting);
   const closed = html`${t(meeting.board_only ? "meetings.board" : "meetings.members")}<small class="detail">${closed_reason}</small>`;
   return card(
     { title: t("meetings.details") },
@@ -148,7 +151,7 @@ function detailsCard(meeting) {
       [t("meetings.kind"), kindOf(meeting)],
       [t("meetings.organiser"), meeting.unit_name],
       [t("meetings.audience"), open ? t("meetings.everybody") : closed],
-      [t("meetings.description"), description?.split("\n").map((line) => html`<p>${line}</p>`)],
+      [t("meetings.description"), description && description.split("\n").map((line) => html`<p>${line}</p>`)],
     ]),
   );
 }
@@ -168,8 +171,7 @@ function shareCard({ id, unit, unit_kind }) {
  */
 function attendanceCard(meeting, { canChange, people }) {
   const { members, guests, signatures } = meeting;
-  const actions = html`${button(t("meetings.correct"), () => reportAttendance(meeting))}
-    ${button(t("meetings.remove_report"), () => removeReport(meeting), { variant: "tertiary" })}`;
+  const actions = button(t("meetings.correct"), () => reportAttendance(meeting));
   const counts = facts([
     [t("meetings.members"), formatNumber(members)],
     [t("meetings.guests"), formatNumber(guests)],

@@ -6,8 +6,9 @@
 import { download, get } from "../../api/client.js";
 import { addressOf, addressWith } from "../../parts/address.js";
 import { html, nothing } from "../../parts/html.js";
-import { button, card, empty, page, tabs, tag } from "../../parts/layout.js";
+import { button, card, countLink, dateBadge, empty, page, rows, tag } from "../../parts/layout.js";
 import { load, loadPages, part } from "../../parts/loading.js";
+import { listMenu } from "../../parts/menus.js";
 import { act } from "../../parts/notice.js";
 import { Table } from "../../parts/table.js";
 import { cancelReasonOf, gradeOf, kindOf, placeOf } from "../../subjects/meetings/details.js";
@@ -16,50 +17,72 @@ import { startTimeOf } from "../../subjects/meetings/times.js";
 import { t } from "../../texts/app/index.js";
 import { formatDate, formatNumber } from "../../texts/formats.js";
 import { reportAttendance } from "./attendance.js";
-import { calendarCard } from "./calendar.js";
+import { openSubscription } from "./calendar.js";
+import { count as countUnreported } from "./count.js";
 
 const STAGES = /** @type {const} */ (["upcoming", "unreported", "held", "cancelled"]);
+const MAX_REMINDERS = 2;
 
 /** @typedef {(typeof STAGES)[number]} Stage */
-/** @typedef {{stage: Stage, year: number | null, withBelow: boolean}} Filter */
+/** @typedef {{stage: Stage, year: number | null, own: boolean}} Filter */
 /** @typedef {Campaign["StageCounts"][]} Years */
 
 /** @type {Screen} */
 export default function meetings({ session, unit, query }) {
   const filter = filterOf(query);
-  const { stage, year, withBelow } = filter;
-  const organiser = { unit: unit.code, own: !withBelow };
+  const { stage, year, own } = filter;
+  const organiser = { unit: unit.code, own };
   const days = year ? { from: `${year}-01-01`, to: `${year}-12-31` } : {};
   const list = loadPages((cursor) =>
     get("/campaign/activities", { query: { ...organiser, ...days, stage, limit: 50, cursor } }),
   );
   const counts = load(async () => (await get("/campaign/activities/counts", { query: organiser })).items);
+  const reminders = query.has("list") ? () => nothing : reminderCard(unit);
   const table = new Table({
     label: t(`meetings.stage.${stage}`),
     key: (meeting) => meeting.id,
-    columns: columnsOf(filter),
+    columns: columnsOf(stage, unit),
     empty: empty(t(`meetings.empty.${stage}`)),
   });
-  // The unit's calendar has the yearly plan too.
-  const calendar = session.scopes.includes("campaign:write") ? calendarCard(unit) : () => nothing;
   const save = () =>
     download("/campaign/activities.xlsx", { query: { ...organiser, ...days, stage } }, t("meetings.file"));
-  const saveButton = button(t("meetings.download"), () => act(save), { variant: "tertiary", icon: "download" });
-  const actions = html`${button(t("meetings.templates"), addressOf("/meetings/templates"))}
-    ${button(t("meetings.plan"), () => planMeeting(unit), { variant: "primary", icon: "plus" })}`;
-  const subtitle = withBelow ? t("meetings.with_below", { unit: unit.name }) : unit.name;
+  const actions = button(t("meetings.plan"), () => planMeeting(unit), { variant: "primary", icon: "plus" });
+  // The unit's calendar has the yearly plan too.
+  const subscribe =
+    session.scopes.includes("campaign:write") &&
+    button(t("meetings.calendar"), () => openSubscription(unit), { icon: "calendar-days" });
   return () => {
     const total = sum(
       counts.value?.filter((each) => !year || each.year === year),
       stage,
     );
-    const content = html`${stageTabs(filter, counts.value)}${yearLinks(filter, counts.value ?? [])}
-      ${part(list, ({ items, more }) => table.view(items, { more, total }))}
-      <div class="heading">${belowLink(unit, withBelow)}${total ? saveButton : nothing}</div>`;
-    return page(
-      { title: t("meetings.title"), subtitle, actions },
-      html`${card({}, content)}${stage === "upcoming" ? calendar() : nothing}`,
-    );
+    const more = [subscribe, Boolean(total) && button(t("meetings.download"), () => act(save), { icon: "download" })];
+    const content = html`<div class="toolbar">
+        ${stageMenu(filter, counts.value)}${yearMenu(filter, counts.value ?? [])}${organiserLink(unit, filter)}</div>
+      ${part(list, ({ items, more }) => table.view(items, { more, total }))}`;
+    return page({ title: t("place.calendar"), actions, more }, html`${reminders()}${card({}, content)}`);
+  };
+}
+
+/**
+ * Starts to load the unit's own meetings that wait for a report, which the menu counts.
+ * @param {Unit} unit
+ */
+function reminderCard(unit) {
+  const query = { unit: unit.code, own: true, stage: /** @type {const} */ ("unreported"), limit: MAX_REMINDERS };
+  const waiting = load(() => Promise.all([countUnreported(unit), get("/campaign/activities", { query })]));
+  return () => {
+    if (!waiting.value?.[0]) return nothing;
+    const [count, { items }] = waiting.value;
+    const address = addressOf("/meetings", { list: "unreported", own: 1 });
+    const title = html`<span data-total=${count}>${t("meetings.to_report", { count })}</span>`;
+    const entries = items.map((each) => ({
+      lead: dateBadge(each.starts_at),
+      title: titleLink(each),
+      end: reportButton(each),
+    }));
+    const actions = count > items.length && countLink(count, address, t("meetings.show_all"));
+    return card({ title, actions }, rows(entries));
   };
 }
 
@@ -67,7 +90,7 @@ export default function meetings({ session, unit, query }) {
 const filterOf = (query) => ({
   stage: STAGES.find((stage) => stage === query.get("list")) ?? "upcoming",
   year: /^20\d\d$/.test(query.get("year") ?? "") ? Number(query.get("year")) : null,
-  withBelow: query.has("below"),
+  own: query.has("own"),
 });
 
 /** @type {(years: Years | undefined, stage: Stage) => number | undefined} */
@@ -77,60 +100,66 @@ const sum = (years, stage) => years?.reduce((total, year) => total + year[stage]
  * @param {Filter} filter
  * @param {Years | undefined} years
  */
-function stageTabs(filter, years) {
+function stageMenu(filter, years) {
   const entries = STAGES.map((stage) => ({
     label: t(`meetings.stage.${stage}`),
-    address: addressWith({ list: stage === "upcoming" ? null : stage, year: null }),
+    address: addressWith({ list: stage, year: null }),
     isCurrent: stage === filter.stage,
     count: sum(years, stage),
   }));
-  return tabs(t("meetings.lists"), entries);
+  return listMenu(t("frame.list"), entries);
 }
 
 /**
  * @param {Filter} filter
  * @param {Years} counts
  */
-function yearLinks({ stage, year: chosen }, counts) {
+function yearMenu({ stage, year: chosen }, counts) {
   const years = counts.filter((each) => each[stage]).map((each) => each.year);
   if (!chosen && (stage === "upcoming" || years.length < 2)) return nothing;
-  const link = (/** @type {number | null} */ year) =>
-    html`<a class="ds-button" data-size="sm" data-color="neutral" data-variant=${year === chosen ? "primary" : "tertiary"}
-      aria-current=${year === chosen} href=${addressWith({ year })}>${year ?? t("meetings.all_years")}</a>`;
-  return html`<nav class="buttons" aria-label=${t("meetings.years")}>${[null, ...years].map(link)}</nav>`;
+  const choose = (/** @type {Event & {target: HTMLSelectElement}} */ { target }) =>
+    location.assign(addressWith({ year: target.value }));
+  return html`<select class="ds-input year" aria-label=${t("meetings.years")} autocomplete="off" @change=${choose}>
+    <option value="">${t("meetings.all_years")}</option>
+    ${years.map((year) => html`<option ?selected=${year === chosen}>${year}</option>`)}</select>`;
 }
 
 /**
  * @param {Unit} unit
- * @param {boolean} withBelow
+ * @param {Filter} filter
  */
-function belowLink(unit, withBelow) {
+function organiserLink(unit, { stage, own }) {
   if (!["party", "district", "branch"].includes(unit.kind)) return nothing;
-  const address = addressWith({ below: withBelow ? null : 1 });
-  return html`<p><a href=${address}>${t(withBelow ? "meetings.show_own" : "meetings.show_below")}</a></p>`;
+  const address = addressWith({ list: stage, own: own ? null : 1 });
+  return html`<a href=${address}>${t(own ? "meetings.show_below" : "meetings.show_own")}</a>`;
 }
 
 /**
- * @param {Filter} filter
+ * @param {Stage} stage
+ * @param {Unit} unit
  * @returns {Column<Meeting>[]}
  */
-function columnsOf({ stage, withBelow }) {
-  /** @type {Column<Meeting>} */
-  const organiser = {
-    label: t("meetings.organiser"),
-    cell: (each) => each.unit_name,
-    sortBy: (each) => each.unit_name,
-  };
+function columnsOf(stage, unit) {
+  const where = (/** @type {Meeting} */ meeting) =>
+    [meeting.unit !== unit.code && meeting.unit_name, placeOf(meeting)].filter(Boolean).join(", ");
+  const startOf = (/** @type {Meeting} */ meeting) => Date.parse(meeting.starts_at);
   return [
     { label: t("meetings.meeting"), cell: titleCell, sortBy: (meeting) => meeting.title },
-    { label: t("meetings.when"), cell: timeCell, sortBy: (meeting) => Date.parse(meeting.starts_at) },
-    withBelow ? organiser : { label: t("meetings.place"), cell: placeOf },
+    { label: t("meetings.when"), cell: timeCell, sortBy: startOf, onPhone: "unlabelled" },
+    { label: t("meetings.place"), cell: where, sortBy: where, onPhone: "unlabelled" },
     ...STAGE_COLUMNS[stage],
   ];
 }
 
 /** @param {Meeting} meeting */
-const titleCell = (meeting) => html`<a href=${addressOf(`/meetings/${meeting.id}`)}>${meeting.title}</a>
+const titleLink = (meeting) => html`<a href=${addressOf(`/meetings/${meeting.id}`)}>${meeting.title}</a>`;
+
+/** @param {Meeting} meeting */
+const reportButton = (meeting) =>
+  button(t("meetings.who_came"), () => reportAttendance(meeting), { about: meeting.title });
+
+/** @param {Meeting} meeting */
+const titleCell = (meeting) => html`${titleLink(meeting)}
   ${meeting.open ? nothing : tag(t(meeting.board_only ? "meetings.board" : "meetings.closed"))}`;
 
 /** @param {Meeting} meeting */
@@ -151,11 +180,8 @@ const signedUp = numberColumn(t("meetings.signed_up"), (each) => each.signed_up_
 
 /** @type {Record<Stage, Column<Meeting>[]>} */
 const STAGE_COLUMNS = {
-  upcoming: [{ label: t("meetings.kind"), cell: kindOf, sortBy: kindOf }, signedUp],
-  unreported: [
-    signedUp,
-    { cell: (meeting) => button(t("meetings.who_came"), () => reportAttendance(meeting), { about: meeting.title }) },
-  ],
+  upcoming: [{ label: t("meetings.kind"), cell: kindOf, sortBy: kindOf, onPhone: "hidden" }, signedUp],
+  unreported: [signedUp, { cell: reportButton }],
   held: [
     numberColumn(t("meetings.came"), (meeting) => meeting.members + meeting.guests),
     { label: t("meetings.grade"), cell: gradeOf, sortBy: (meeting) => meeting.grade, isNumber: true },

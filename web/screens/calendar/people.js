@@ -2,6 +2,7 @@
 
 import { get, getAll, post } from "../../api/client.js";
 import { t } from "../../texts/app/index.js";
+import { compareTexts } from "../../texts/formats.js";
 import { storedText } from "../../texts/stored/index.js";
 
 const PURPOSE = storedText("purpose.attendance");
@@ -17,12 +18,8 @@ export const idsOf = (people) => ({
   prospects: people.filter((each) => !each.isMember).map((each) => each.id),
 });
 
-/**
- * Adds the names. People whom the reader may not see are numbered, so that they can be told apart.
- * @template {Person} T
- * @param {T[]} people
- */
-async function withNames(people) {
+/** Returns the names that the reader may see, by id. @param {Person[]} people */
+async function readNames(people) {
   /** @type {Map<string, string>} */
   const names = new Map();
   for (let first = 0; first < people.length; first += NAMES_PER_REQUEST) {
@@ -30,6 +27,16 @@ async function withNames(people) {
     const { items } = await post("/membership/names/search", { body, purpose: PURPOSE });
     for (const { id, name } of items) names.set(id, name);
   }
+  return names;
+}
+
+/**
+ * Adds the names. People whom the reader may not see are numbered, so that they can be told apart.
+ * @template {Person} T
+ * @param {T[]} people
+ */
+async function withNames(people) {
+  const names = await readNames(people);
   let number = 0;
   return people.map((each) => ({ ...each, name: names.get(each.id) ?? t("meetings.no_name", { number: ++number }) }));
 }
@@ -50,6 +57,13 @@ export async function readParticipants(activity_id) {
   for (const id of members) people.set(id, { ...people.get(id), id, isMember: true, came: true });
   for (const id of prospects) people.set(id, { ...people.get(id), id, isMember: false, came: true });
   return withNames([...people.values()]);
+}
+
+/** Returns the members who usually come, by name. @param {string} activity_id */
+export async function readRegulars(activity_id) {
+  const { members } = await get("/campaign/activities/{activity_id}/regulars", { path: { activity_id } });
+  const names = await readNames(members.map((id) => ({ id, isMember: true })));
+  return [...names].map(([id, name]) => ({ id, name })).sort((a, b) => compareTexts(a.name, b.name));
 }
 
 /** Finds current members by name. Returns null for too few letters. @param {string} name */

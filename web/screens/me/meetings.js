@@ -1,13 +1,16 @@
 /** The meetings near a member, and their own sign-ups. */
 
 /** @import { Card } from "./cards.js" */
-import { getAll, post } from "../../api/client.js";
+import { get, getAll, post } from "../../api/client.js";
 import { openDialog } from "../../parts/dialog.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card, dateBadge, empty, facts, rows, tag } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
+import { load, loadOnce, part } from "../../parts/loading.js";
 import { act, askAndAct } from "../../parts/notice.js";
 import { organisation } from "../../parts/organisation.js";
+import { readContactAddress } from "../../subjects/mail/contact_address.js";
+import { descriptionOf } from "../../subjects/meetings/description.js";
+import { askLine } from "../../subjects/members/contacts.js";
 import { t } from "../../texts/app/index.js";
 import { capitalise, dayOf, formatDate, formatLongDay, formatTime } from "../../texts/formats.js";
 import { shortList } from "./short_list.js";
@@ -125,9 +128,18 @@ function linkOf({ link, mode, is_cancelled }) {
   return link ? html`<a href=${link} rel="noreferrer">${t("own_meetings.open_link")}</a>` : t("own_meetings.no_link");
 }
 
+/** Names the organiser's officer or address. Failing those, the member's own officers can pass a question on. @param {Meeting} meeting */
+async function readAskLine({ unit, organiser }) {
+  const [{ items }, { email }] = await Promise.all([get("/membership/me/contacts", {}), readContactAddress(unit)]);
+  const officers = items.filter((each) => each.relation === "officer");
+  const hosts = officers.filter((each) => !organiser || each.unit_name === organiser.name);
+  return askLine(hosts.length || email ? hosts : officers, email);
+}
+
 /** @param {Meeting} meeting */
-const showDetails = (meeting) =>
-  openDialog(
+function showDetails(meeting) {
+  const ask = loadOnce(() => readAskLine(meeting));
+  return openDialog(
     meeting.title,
     (close) => html`
       ${facts([
@@ -138,9 +150,13 @@ const showDetails = (meeting) =>
         [t("own_meetings.free_seats"), meeting.is_cancelled ? null : meeting.free_seats],
         [t("own_meetings.status"), statusOf(meeting)],
       ])}
-      ${(meeting.description ?? "").split(/\n+/).map((text) => (text ? html`<p>${text}</p>` : nothing))}
+      ${descriptionOf(meeting)
+        .split(/\n+/)
+        .map((text) => (text ? html`<p>${text}</p>` : nothing))}
+      ${part(ask, (line) => line)}
       <div class="buttons">${actionOf(meeting, close)}</div>`,
   );
+}
 
 /** @type {(meeting: Meeting, canCancel?: boolean) => Parameters<typeof rows>[0][number]} */
 function row(meeting, canCancel) {

@@ -10,6 +10,7 @@ import { part } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { compareTexts } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
+import { aboutKind } from "./description.js";
 import { hasRule, isForMembers, kinds } from "./details.js";
 
 const MODES = /** @type {const} */ (["physical", "remote", "hybrid"]);
@@ -65,7 +66,9 @@ export function meetingFields(fields, draft, times, { kind, repeat } = {}) {
     value: draft.title,
     onChange: (/** @type {string} */ title) => update(draft, { title }),
   };
-  const description = { ...impersonal, maxLength: 5000, isOptional: true, value: draft.description };
+  const about = aboutKind(draft.kind);
+  const hint = about ? t("meetings.description_hint", { about }) : undefined;
+  const description = { ...impersonal, maxLength: 5000, isOptional: Boolean(about), hint, value: draft.description };
   const limit = { type: "number", min: 1, max: 100_000, isOptional: true, value: draft.limit };
   // Choosing a template draws the title and the kind anew, since a field keeps what was typed.
   return html`

@@ -10,7 +10,7 @@ import { button } from "../../../parts/layout.js";
 import { loadOnce, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
 import { t } from "../../../texts/app/index.js";
-import { materialOf } from "../templates/material.js";
+import { inReadersLanguage, materialOf } from "../templates/material.js";
 import { entryFields, entryValues, periodOf } from "./entries.js";
 
 /** @typedef {Campaign["EntryWhole"]} Whole */
@@ -55,7 +55,8 @@ export const setDropped = (unit, wheel, entry, dropped) =>
  * @param {Whole} entry
  */
 function adaptEntry(unit, wheel, entry) {
-  const { title, from, to, material } = entry;
+  const { title, from, to } = entry;
+  const material = entry.material ? inReadersLanguage(entry.material) : null;
   const text = { invalid: t("meetings.impersonal"), isOptional: true, rows: 8, maxLength: 20_000, value: material };
   return openForm({
     title: t("wheel.adapt"),

@@ -5,8 +5,9 @@ import { get, post } from "../../../api/client.js";
 import { ApiError } from "../../../api/requests.js";
 import { addressOf, addressWith } from "../../../parts/address.js";
 import { html, nothing } from "../../../parts/html.js";
-import { button, card, dateBadge, empty, rows, tabs } from "../../../parts/layout.js";
+import { button, card, dateBadge, empty, page, rows } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
+import { listMenu } from "../../../parts/menus.js";
 import { askAndAct } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
 import { unitName } from "../../../parts/unit_name.js";
@@ -16,7 +17,7 @@ import { hoursOf, Times } from "../../../subjects/meetings/times.js";
 import { t } from "../../../texts/app/index.js";
 import { compareTexts, formatDay, instantOf, thisYear, today } from "../../../texts/formats.js";
 import { programme } from "../../../texts/programme.js";
-import { planPage, yearOf } from "./sections.js";
+import { yearOf, yearSteps } from "./years.js";
 
 /** @typedef {Campaign["ConferenceResponse"] & {meeting: Campaign["ActivityResponse"] | null}} Conference */
 
@@ -112,7 +113,8 @@ function attendanceCard(list) {
       count: conference[name].length,
     }));
     const canTick = list === "absent" && units.length;
-    return card({}, html`${tabs(t("conference.attendance"), entries)}${canTick ? bar : nothing}${table.view(units)}`);
+    const menu = html`<div class="toolbar">${listMenu(t("conference.attendance"), entries)}</div>`;
+    return card({}, html`${menu}${canTick ? bar : nothing}${table.view(units)}`);
   };
 }
 
@@ -125,5 +127,5 @@ export default function conferenceScreen(context) {
   /** @param {Conference | null} loaded */
   const view = (loaded) =>
     loaded ? html`${meetingCard(loaded)}${isInvited ? attendance(loaded) : nothing}` : noConference(unit, year);
-  return () => planPage(context, "conference", part(conference, view));
+  return () => page({ title: t("place.calendar") }, html`${yearSteps(year)}${part(conference, view)}`);
 }

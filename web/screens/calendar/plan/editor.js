@@ -1,19 +1,19 @@
-/** `/plan/wheel`: head office writes a year's wheel, and publishes it. */
+/** `/plan/wheel`: head office or a district writes a year's wheel, and publishes it. */
 
-/** @import { Screen } from "../../../types.js" */
+/** @import { Screen, Unit } from "../../../types.js" */
 /** @import { Entry, Wheel } from "./entries.js" */
 import { get, getAll, post } from "../../../api/client.js";
-import { PARTY } from "../../../api/session.js";
 import { html, nothing } from "../../../parts/html.js";
-import { button, card, empty, rows, tag } from "../../../parts/layout.js";
+import { button, card, deadEnd, empty, page, rows, tag } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
-import { askAndAct } from "../../../parts/notice.js";
+import { moreMenu } from "../../../parts/menus.js";
+import { act, askAndAct } from "../../../parts/notice.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, thisYear } from "../../../texts/formats.js";
 import { storedText } from "../../../texts/stored/index.js";
-import { byStart, months, touchesYear } from "./entries.js";
+import { byStart, canOwnWheel, months, touchesYear } from "./entries.js";
 import { addEntry, changeEntry, setWithdrawn } from "./entry_forms.js";
-import { planPage, yearOf } from "./sections.js";
+import { addressInYear, yearOf, yearSteps } from "./years.js";
 
 /** @typedef {Campaign["WheelWhole"]} Whole */
 
@@ -23,11 +23,12 @@ const MAX_YEARS_AHEAD = 4;
 const firstYearOf = (wheel) => Number(wheel.starts_on.slice(0, 4));
 
 /**
- * Returns the party's wheels of a year, and the latest earlier one that can be copied.
+ * Returns a unit's own wheels of a year, and the latest earlier one that can be copied.
+ * @param {Unit} unit
  * @param {number} year
  */
-async function getWheels(year) {
-  const all = (await getAll("/campaign/wheels", { query: { unit: PARTY } })).filter(({ unit }) => unit === PARTY);
+async function getWheels({ code }, year) {
+  const all = (await getAll("/campaign/wheels", { query: { unit: code } })).filter(({ unit }) => unit === code);
   const reads = all
     .filter((each) => touchesYear(each.starts_on, each.ends_on, year))
     .map(({ id = "" }) => get("/campaign/wheels/{wheel_id}", { path: { wheel_id: id }, query: {} }));
@@ -36,49 +37,75 @@ async function getWheels(year) {
 }
 
 /**
+ * The id follows from the unit and the year, so that two people who begin at once make one wheel.
+ * @param {Unit} unit
+ * @param {number} year
+ */
+async function idOf({ code }, year) {
+  const hash = new DataView(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(code)));
+  return `5a3e71c2-9d04-4b6f-8e15-${hash.getUint32(0).toString(16).padStart(8, "0")}${year}`;
+}
+
+/**
+ * @param {Unit} unit
  * @param {number} year
  * @param {Wheel} [earlier]
  */
-function beginWheel(year, earlier) {
-  // The id follows from the year, so that two people who begin at once make one wheel.
-  const named = { id: `5a3e71c2-9d04-4b6f-8e15-00000000${year}`, title: `${storedText("wheel.title")} ${year}` };
+function beginWheel(unit, year, earlier) {
+  const name = `${storedText("wheel.title")} ${year}${unit.kind === "party" ? "" : `, ${unit.name}`}`;
   const title = t("wheel.begin_title", { year });
   const consequence = t("wheel.draft_about");
   return askAndAct({ title, consequence, action: t("wheel.begin"), isDestructive: false }, async () => {
+    const named = { id: await idOf(unit, year), title: name };
     if (earlier) {
       const body = { ...named, years: year - firstYearOf(earlier) };
       await post("/campaign/wheels/{wheel_id}/next", { path: { wheel_id: earlier.id ?? "" }, body });
     } else {
       const term = { starts_on: `${year}-01-01`, ends_on: `${year}-12-31` };
-      await post("/campaign/wheels", { body: { ...named, unit: PARTY, ...term } });
+      await post("/campaign/wheels", { body: { ...named, unit: unit.code, ...term } });
     }
     return { done: t("wheel.draft_made") };
   });
 }
 
 /** @param {Whole} wheel */
-function publish({ id = "", title }) {
-  const question = { title: t("wheel.publish_title", { title }), consequence: t("wheel.publish_about") };
-  return askAndAct({ ...question, action: t("wheel.publish"), isDestructive: false }, async () => {
-    await post("/campaign/wheels/{wheel_id}/publish", { path: { wheel_id: id }, body: {} });
-    return { done: t("wheel.published") };
+const postPublish = ({ id = "" }) => post("/campaign/wheels/{wheel_id}/publish", { path: { wheel_id: id }, body: {} });
+
+/** @param {Whole} wheel */
+const postUnpublish = ({ id = "" }) =>
+  post("/campaign/wheels/{wheel_id}/unpublish", { path: { wheel_id: id }, body: {} });
+
+/** @param {Whole} wheel */
+const publish = (wheel) =>
+  act(async () => {
+    await postPublish(wheel);
+    return { done: t("wheel.published"), undo: () => postUnpublish(wheel) };
   });
-}
+
+/** @param {Whole} wheel */
+const unpublish = (wheel) =>
+  act(async () => {
+    await postUnpublish(wheel);
+    return { done: t("wheel.draft_again"), undo: () => postPublish(wheel) };
+  });
 
 /**
+ * @param {Unit} unit
  * @param {number} year
  * @param {Wheel} [earlier]
  */
-function noWheel(year, earlier) {
+function noWheel(unit, year, earlier) {
   if (year < thisYear() || year > thisYear() + MAX_YEARS_AHEAD) return card({}, empty(t("wheel.none", { year })));
   const copy =
     earlier &&
-    button(t("wheel.copy", { title: earlier.title }), () => beginWheel(year, earlier), {
+    button(t("wheel.copy", { title: earlier.title }), () => beginWheel(unit, year, earlier), {
       variant: "primary",
       icon: "copy",
     });
-  const blank = button(t("wheel.blank"), () => beginWheel(year), { variant: earlier ? "secondary" : "primary" });
-  return card({}, empty(t("wheel.none", { year }), html`<div class="buttons">${copy}${blank}</div>`));
+  const variant = earlier ? "secondary" : "primary";
+  const blank = button(t("wheel.blank"), () => beginWheel(unit, year), { variant });
+  const text = t(unit.kind === "party" ? "wheel.none" : "wheel.none_own", { year });
+  return card({}, empty(text, html`<div class="buttons">${copy}${blank}</div>`));
 }
 
 /**
@@ -108,8 +135,10 @@ function wheelCard(wheel, year) {
   const [active, withdrawn] = [entries.filter((each) => !each.withdrawn_at), entries.filter((e) => e.withdrawn_at)];
   const canPublish = !wheel.published_at && active.length > 0;
   const variant = canPublish ? "secondary" : "primary";
+  const undo = wheel.published_at && button(t("wheel.unpublish"), () => unpublish(wheel), { isDestructive: true });
   const actions = html`${button(t("wheel.add"), () => addEntry(wheel, year), { icon: "plus", variant })}
-    ${canPublish ? button(t("wheel.publish"), () => publish(wheel), { variant: "primary" }) : nothing}`;
+    ${canPublish ? button(t("wheel.publish"), () => publish(wheel), { variant: "primary" }) : nothing}
+    ${moreMenu([undo], wheel.title)}`;
   const status = wheel.published_at
     ? html`${tag(t("wheel.published_on", { day: formatDay(wheel.published_at) }), "success")} ${t("wheel.changes_show")}`
     : html`${tag(t("wheel.draft"), "warning")} ${t("wheel.draft_about")}`;
@@ -126,11 +155,14 @@ function wheelCard(wheel, year) {
 
 /** @type {Screen} */
 export default function editor(context) {
-  const year = yearOf(context);
-  const loaded = load(() => getWheels(year));
+  const [{ unit }, year] = [context, yearOf(context)];
+  const back = { label: t("plan.title"), address: addressInYear("/plan", year) };
+  if (!canOwnWheel(unit)) return () => deadEnd(t("wheel.edit"), t("wheel.not_owner"), button(back.label, back.address));
+  const loaded = load(() => getWheels(unit, year));
   const view = () =>
     part(loaded, ({ wheels, earlier }) =>
-      wheels.length ? wheels.map((wheel) => wheelCard(wheel, year)) : noWheel(year, earlier),
+      wheels.length ? wheels.map((wheel) => wheelCard(wheel, year)) : noWheel(unit, year, earlier),
     );
-  return () => planPage(context, "wheel", view());
+  const title = t(unit.kind === "party" ? "wheel.edit" : "wheel.edit_own");
+  return () => page({ title, back }, html`${yearSteps(year)}${view()}`);
 }

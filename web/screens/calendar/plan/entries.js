@@ -13,6 +13,9 @@ import { compareTexts, formatDate, formatDay, today } from "../../../texts/forma
 /** @type {(first: string, last: string, year: number) => boolean} */
 export const touchesYear = (first, last, year) => first <= `${year}-12-31` && last >= `${year}-01-01`;
 
+/** @param {Unit} unit */
+export const canOwnWheel = ({ kind }) => kind === "party" || kind === "district";
+
 /** @type {(first: Entry, second: Entry) => number} */
 export const byStart = (first, second) =>
   compareTexts(first.from, second.from) || compareTexts(first.title, second.title);

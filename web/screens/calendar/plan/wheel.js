@@ -70,8 +70,7 @@ function groupOf({ from, to, dropped }) {
  * @param {number} year
  */
 function noEntries(unit, year) {
-  if (unit.kind === "party")
-    return empty(t("wheel.unpublished", { year }), button(t("plan.section.wheel"), addressOf("/plan/wheel", { year })));
+  if (unit.kind === "party") return empty(t("wheel.unpublished", { year }));
   const text = t(unit.kind === "district" ? "plan.for_branches" : "plan.no_wheel", { year });
   return empty(text, button(t("plan.to_meetings"), addressOf("/meetings")));
 }

@@ -19,11 +19,16 @@ import { gradeChoices } from "../outcomes.js";
 /** Material may end with translations, each after a line such as `[en]`. */
 const TRANSLATION = /^\[([a-z]{2,3})\]$/m;
 
+/** @param {string} material */
+export function inReadersLanguage(material) {
+  const [original = "", ...translations] = material.split(TRANSLATION);
+  return (translations.find((_, index) => translations[index - 1] === language) ?? original).trim();
+}
+
 /** @param {Pick<Template, "material" | "links">} template */
 export function materialOf({ material, links = [] }) {
   if (!material && !links.length) return html`<p class="soft">${t("meetings.template.no_material")}</p>`;
-  const [original = "", ...translations] = material?.split(TRANSLATION) ?? [];
-  const parts = (translations.find((_, index) => translations[index - 1] === language) ?? original).split(/^#+ (.+)$/m);
+  const parts = inReadersLanguage(material ?? "").split(/^#+ (.+)$/m);
   return html`
     ${parts.map((text, index) => (index % 2 ? html`<h3>${text}</h3>` : html`<div class="anywhere">${article(text)}</div>`))}
     ${links.map(({ title, url }) => html`<p><a href=${url} rel="noreferrer">${title}</a></p>`)}`;
@@ -35,7 +40,8 @@ export function materialOf({ material, links = [] }) {
  */
 function contentFields(fields, { title, material, links = [] }) {
   const invalid = t("meetings.impersonal");
-  const text = { invalid, isOptional: true, rows: 10, maxLength: 20_000, value: material };
+  const translated = TRANSLATION.test(material ?? "") ? t("meetings.template.translated") : undefined;
+  const text = { invalid, isOptional: true, rows: 10, maxLength: 20_000, value: material, hint: translated };
   const value = links.map((link) => `${link.title} ${link.url}`).join("\n");
   const hint = t("meetings.template.links_hint");
   return html`

@@ -4,7 +4,7 @@
 import { getAll, post } from "../../../api/client.js";
 import { addressOf } from "../../../parts/address.js";
 import { openForm } from "../../../parts/form.js";
-import { html, nothing } from "../../../parts/html.js";
+import { html } from "../../../parts/html.js";
 import { button, card, empty, page } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { Table } from "../../../parts/table.js";
@@ -55,16 +55,15 @@ export default function templatesScreen({ unit }) {
         cell: (each) => html`<a href=${addressOf(`/meetings/templates/${each.id}`)}>${each.title}</a>`,
         sortBy: (each) => each.title,
       },
-      { label: t("meetings.kind"), cell: (each) => kindOf(each), sortBy: (each) => kindOf(each) },
+      { label: t("meetings.kind"), cell: kindOf, sortBy: kindOf, onPhone: "hidden" },
       { label: t("meetings.template.owner"), cell: (each) => unitName(each.unit) },
       { label: t("meetings.grade"), cell: (each) => gradeOf(each), sortBy: (each) => each.grade, isNumber: true },
       { cell: (each) => button(t("meetings.template.use"), () => planFromTemplate(unit, each), { about: each.title }) },
     ],
     empty: empty(t("meetings.template.none")),
   });
-  const actions = html`${unit.kind === "party" ? button(t("meetings.new_kind"), addKind) : nothing}
-    ${button(t("meetings.template.new"), () => addTemplate(unit.code), { variant: "primary", icon: "plus" })}`;
-  const back = { label: t("meetings.title"), address: addressOf("/meetings") };
+  const actions = button(t("meetings.template.new"), () => addTemplate(unit.code), { variant: "primary", icon: "plus" });
+  const more = [unit.kind === "party" && button(t("meetings.new_kind"), addKind)];
   const list = () => part(templates, (all) => table.view(all));
-  return () => page({ title: t("meetings.templates"), subtitle: unit.name, back, actions }, card({}, list()));
+  return () => page({ title: t("place.calendar"), actions, more }, card({}, list()));
 }

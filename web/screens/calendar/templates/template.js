@@ -4,7 +4,7 @@
 /** @import { Template } from "./material.js" */
 import { get, getAll, post } from "../../../api/client.js";
 import { addressOf } from "../../../parts/address.js";
-import { html, nothing } from "../../../parts/html.js";
+import { html } from "../../../parts/html.js";
 import { button, card, empty, page, rows, tag } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
@@ -35,10 +35,15 @@ function actionsOf(template, unit) {
   const sharing = t(template.shared_at ? "meetings.template.unshare" : "meetings.template.share");
   // All units see the party's templates anyway.
   const canShare = unit.kind !== "party";
-  const own = html`${canShare ? button(sharing, () => act(() => toggleSharing(template)), { variant: "tertiary" }) : nothing}
-    ${button(t("meetings.change"), () => changeTemplate(template), { icon: "pencil" })}`;
-  return html`${template.unit === unit.code ? own : nothing}
-    ${button(t("meetings.plan"), () => planFromTemplate(unit, template), { variant: "primary", icon: "plus" })}`;
+  const own = [
+    button(t("meetings.change"), () => changeTemplate(template), { icon: "pencil" }),
+    canShare && button(sharing, () => act(() => toggleSharing(template))),
+  ];
+  const actions = button(t("meetings.plan"), () => planFromTemplate(unit, template), {
+    variant: "primary",
+    icon: "plus",
+  });
+  return { actions, more: template.unit === unit.code ? own : [] };
 }
 
 /** @param {Campaign["ReviewResponse"][]} reviews */
@@ -68,7 +73,7 @@ export default function templateScreen({ path: { id = "" }, unit }) {
   };
   return () => {
     const { value } = template;
-    const heading = value && { title: value.title, subtitle: unitName(value.unit), actions: actionsOf(value, unit) };
+    const heading = value && { title: value.title, subtitle: unitName(value.unit), ...actionsOf(value, unit) };
     return page({ title: t("meetings.template"), ...heading, back }, part(template, cards));
   };
 }

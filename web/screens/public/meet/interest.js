@@ -11,7 +11,7 @@ import { html, nothing } from "../../../parts/html.js";
 import { nameIn } from "../../../parts/organisation.js";
 import { programme } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
-import { meetingFacts } from "./meetings.js";
+import { description, meetingFacts } from "./meetings.js";
 
 /** @typedef {Membership["InterestRequest"]["wish"]} Wish */
 /** @typedef {{key: string, unit: string, wish: Wish, meeting: Meeting | undefined}} Receipt */
@@ -111,7 +111,7 @@ export async function askForContact({ code: unit, name: place }, wish, meeting) 
     submit: t("meet.send"),
     fields: (fields) => html`
       ${meeting ? meetingFacts(meeting) : html`<p>${t(`meet.about.${wish}`)}</p>`}
-      ${meeting?.description ? html`<p class="description">${meeting.description}</p>` : nothing}
+      ${meeting ? description(meeting) : nothing}
       ${personFields(fields, place)}`,
     save,
   });

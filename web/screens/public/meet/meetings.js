@@ -5,6 +5,7 @@ import { redraw } from "../../../parts/drawing.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, dateBadge, facts, rows, tag } from "../../../parts/layout.js";
 import { organisation } from "../../../parts/organisation.js";
+import { descriptionOf } from "../../../subjects/meetings/description.js";
 import { startTimeOf } from "../../../subjects/meetings/times.js";
 import { capitalise, formatDate, formatLongDay } from "../../../texts/formats.js";
 import { t } from "../../../texts/public/index.js";
@@ -44,9 +45,13 @@ export const meetingFacts = (meeting) =>
   ]);
 
 /** @param {Meeting} meeting */
+export const description = (meeting) =>
+  descriptionOf(meeting) ? html`<p class="description">${descriptionOf(meeting)}</p>` : nothing;
+
+/** @param {Meeting} meeting */
 export const invitation = (meeting) => html`
   <p><b>${capitalise(startOf(meeting))}</b><br>${placeOf(meeting)}</p>
-  ${meeting.description ? html`<p class="description">${meeting.description}</p>` : nothing}`;
+  ${description(meeting)}`;
 
 /**
  * The button that signs up for a meeting and the later dates of its series, if it has any.

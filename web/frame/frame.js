@@ -83,12 +83,14 @@ function unitSwitch(session, unit, entries) {
  */
 function shortcuts(entries, account) {
   const preferred = [...entries].sort((a, b) => a.rank - b.rank).slice(0, SHORTCUTS);
+  const isUnderMore = entries.some((entry) => entry.isCurrent && !preferred.includes(entry));
   const all = (/** @type {() => Promise<unknown>} */ close) =>
     html`<div class="menu">${entries.map(link)}</div>${account(close)}`;
   return html`
     <nav class="shortcuts" aria-label=${t("frame.shortcuts")}>
       ${entries.filter((entry) => preferred.includes(entry)).map(link)}
-      <button class="entry" @click=${() => openDialog(t("frame.menu"), all)}>${icon("menu")}${t("frame.more")}</button>
+      <button class="entry" aria-current=${isUnderMore ? "true" : nothing} @click=${() => openDialog(t("frame.menu"), all)}>
+        ${icon("menu")}${t("frame.more")}</button>
     </nav>`;
 }
 

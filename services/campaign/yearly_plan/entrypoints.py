@@ -127,7 +127,9 @@ class YearlyPlanEntrypoints(Service):
         "campaign:write",
         response=schemas.WheelResponse,
     )
-    def unpublish_wheel(self, wheel: Wheel, body: schemas.PublishRequest) -> Wheel:
+    def unpublish_wheel(
+        self, session: Session, wheel: Wheel, body: schemas.PublishRequest
+    ) -> Wheel:
         """Make a yearly plan a draft again. The units keep their activities and adaptations."""
         wheel.published_at = None
         return wheel

@@ -44,10 +44,17 @@ const GOALS = {
       screen: () => import("./screens/goals/targets/page.js"),
     },
     {
+      path: "/goals/lessons",
+      title: "tab.lessons",
+      scope: "membership:read",
+      tab: "tab.lessons",
+      screen: () => import("./screens/goals/lessons.js"),
+    },
+    {
       path: "/report",
       title: "report.title",
       scope: "metrics:targets",
-      tab: "report.title",
+      tab: "tab.report",
       screen: () => import("./screens/goals/report/page.js"),
     },
     {

@@ -6,13 +6,8 @@ from infra.errors import NotFound
 from infra.programme.current import PROGRAMME
 from infra.programme.texts import Texts
 
-LEVEL_OF_KIND = {
-    "party": "party",
-    "district": "district",
-    "branch": "branch",
-    "association": "branch",
-}
-"""Maps each unit kind to a commitment level. Associations use the branch level."""
+LEVELS = ("party", "district", "branch")
+"""The kinds of units that can have commitments."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,19 +47,14 @@ CATALOGUE = {
 }
 REFORMS = tuple(dict.fromkeys(kind.reform for kind in CATALOGUE.values()))
 COMMITMENTS_OF_KIND = {
-    unit_kind: sum(level in kind.levels for kind in CATALOGUE.values())
-    for unit_kind, level in LEVEL_OF_KIND.items()
+    level: sum(level in kind.levels for kind in CATALOGUE.values()) for level in LEVELS
 }
 """The number of commitments that a unit of each kind has."""
 
 
-def level_of(key: str, unit_kind: str) -> str | None:
-    """Return the commitment level for a kind of unit.
-
-    Returns None if the commitment is unknown or does not apply at that level.
-    """
-    level = LEVEL_OF_KIND.get(unit_kind)
-    return level if key in CATALOGUE and level in CATALOGUE[key].levels else None
+def applies_to(key: str, unit_kind: str) -> bool:
+    """Whether the programme has this commitment for a kind of unit."""
+    return key in CATALOGUE and unit_kind in CATALOGUE[key].levels
 
 
 def get_commitment_kind(key: str) -> CommitmentKind:

@@ -37,8 +37,8 @@ FIGURES = (
     *("prospects", "prospects_asked", "prospects_joined", "participants", "guests", "mentorships"),
     *("member_education.took_part", *(f"conversations.{arena}" for arena in ARENAS)),
 )
-LEVELS = ("party", "district", "branch", "branch")
-"""The level of a unit's commitments, by the number of units above it."""
+LEVELS = ("party", "district", "branch", "association")
+"""A unit's kind, by the number of units above it."""
 
 SETTLED_SECONDS = 4.0
 """How long wrong totals may stand. A service can report no lag before it notices a new event."""

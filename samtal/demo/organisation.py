@@ -7,7 +7,7 @@ from functools import partial
 from itertools import product
 
 from infra.organisation.apportion import apportion
-from infra.organisation.commitments import CATALOGUE, LEVEL_OF_KIND
+from infra.organisation.commitments import CATALOGUE
 from infra.organisation.tree import ROOT
 from samtal.client import Client
 from samtal.demo import meetings
@@ -130,11 +130,10 @@ def commitments(plan: Plan) -> Iterator[Fact]:
         ("party", (ROOT,), 0.85),
         *(("district", (district, ROOT), 0.25) for district in plan.districts),
         *(("branch", branch.path, 0.7) for branch in plan.featured),
-        *(("association", (code, *plan.demo.path), 0.5) for code in ASSOCIATIONS),
     ]
     for unit_kind, path, share in reporting:
         for kind in CATALOGUE.values():
-            if kind.fact is not None or LEVEL_OF_KIND[unit_kind] not in kind.levels:
+            if kind.fact is not None or unit_kind not in kind.levels:
                 continue
             for year in plan.years if kind.yearly else plan.years[:1]:
                 rng = plan.random(path[0], kind.key, year)

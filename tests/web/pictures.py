@@ -107,6 +107,7 @@ def take_all(browser: Browser) -> None:
         take(page, "overview", "/")
         for name in ("goals", "calls", "meetings", "doors", "plan", "posts", "mailings", "fees"):
             take(page, name, f"/{name}")
+        take(page, "lessons", "/goals/lessons")
         take(page, "members", "/members?list=new")
         take(page, "meeting", first_row(page, "/meetings"))
         take(page, "meeting-templates", "/meetings/templates")

@@ -11,6 +11,7 @@ from infra.clock import today
 from tests.conftest import System
 from tests.support.panel import answered_wave
 from tests.web.conftest import check, sign_in, wait_until_loaded
+from tests.web.menus import choose_more
 
 BRANCH = "2523"
 """A branch, Gällivare, that no other test reports conversations from."""
@@ -22,7 +23,7 @@ def with_token(system: System, query: str = "", unit: str = "SE") -> str:
 
 
 def expect_unit(page: Page, name: str) -> None:
-    expect(page.locator("h1 + p")).to_contain_text(f"{name}, till och med")
+    expect(page.locator(".trail > b")).to_have_text(name)
 
 
 def test_board_updates_live_and_survives_an_outage(page: Page, embedded: System) -> None:
@@ -66,7 +67,7 @@ def test_reader_drills_down_and_downloads_a_past_year(page: Page, embedded: Syst
     page.get_by_label("År", exact=True).select_option(str(year))
     page.wait_for_url(f"**year={year}")
     page.get_by_role("link", name="Värvade medlemmar").click()
-    page.get_by_role("table", name="En nivå ned").get_by_role("link", name="Jämtland").click()
+    page.get_by_role("table", name="Per enhet").get_by_role("link", name="Jämtland").click()
     expect_unit(page, "Jämtland")
     behind = page.locator(".card", has_text="Längst efter")
     expect(behind).to_contain_text("5 av 6")
@@ -77,7 +78,7 @@ def test_reader_drills_down_and_downloads_a_past_year(page: Page, embedded: Syst
     page.go_back()
     expect_unit(page, "Jämtland")
     with page.expect_download() as download:
-        page.get_by_role("button", name="Ladda ned").click()
+        choose_more(page, "Ladda ned")
     assert download.value.suggested_filename == f"mal-jamtland-{year}.xlsx"
     with ZipFile(download.value.path()) as workbook:
         assert any(b"Ragunda" in workbook.read(name) for name in workbook.namelist())
@@ -99,6 +100,22 @@ def test_departures_show_only_within_the_readers_reach(page: Page, embedded: Sys
         page.goto(with_token(embedded, f"?goal=members_left&unit={own}"))
         expect(page.locator("h1")).to_have_text("Utträden")
         expect(page.locator(".map path[data-state]")).to_have_count(coloured)
+
+
+def test_unmeasured_and_suppressed_figures_get_no_verdict(page: Page, embedded: System) -> None:
+    association = {"code": "2523-by", "name": "Byn", "kind": "association", "parent": BRANCH}
+    assert embedded.call("POST", "membership", "/units", association).ok
+    sign_in(page, embedded, "chair", "SE")
+    for address in ("/?unit=ssu", "/goals?unit=ssu", "/units/ssu"):
+        page.goto(address)
+        expect(page.get_by_text("Samtal räknar inte medlemmar")).to_be_visible()
+        expect(page.locator("main .ds-tag")).to_have_count(0)
+    page.goto("/goals?unit=2523-by")
+    expect(page.locator("[data-goal=members_total]")).to_be_visible()
+    expect(page.locator("[data-goal=commitments_fulfilled]")).to_have_count(0)
+    page.goto("/goals?unit=gotland")
+    expect(page.locator("[data-goal=voice_matters] .figure b")).to_have_text("–")
+    expect(page.locator("[data-goal=voice_matters] a")).to_have_count(0)
 
 
 def test_refused_token_leads_to_signing_in(page: Page, embedded: System) -> None:
@@ -129,7 +146,7 @@ def test_overview_shows_goals_and_meetings_independently(page: Page, embedded: S
     times = {"starts_at": f"{day}T18:00:00+01:00", "ends_at": f"{day}T19:00:00+01:00"}
     planned = embedded.call("POST", "campaign", "/activities", {**meeting, **times}).json()
     sign_in(page, embedded, "chair", BRANCH)
-    link, cards = page.get_by_role("link", name="<b>Fika</b>"), page.locator(".goal-card")
+    link, cards = page.get_by_role("link", name="<b>Fika</b>"), page.locator("[data-goal]")
     page.route("**/metrics/**", lambda route: route.abort())
     page.goto("/")
     expect(link).to_have_attribute("href", f"/meetings/{planned['id']}")

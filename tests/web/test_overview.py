@@ -1,4 +1,4 @@
-"""The overview's path from curious to active, what people bring up, and its search."""
+"""The path from curious to active, what people bring up, and the overview's search."""
 
 from playwright.sync_api import Page, expect
 
@@ -26,11 +26,11 @@ def test_path_and_topics_follow_chosen_year(page: Page, embedded: System) -> Non
     items = [{"topic": "skola", "month": f"2020-0{n}-01", "conversations": n} for n in (3, 4)]
     page.route("**/conversations/topics?*from=2020*", lambda to: to.fulfill(json={"items": items}))
     sign_in(page, embedded, "chair", BRANCH)
-    page.goto("/")
+    page.goto("/goals/lessons")
     path = page.locator(".card", has_text="Från intresserad till aktiv")
     expect(path).to_contain_text("Året är inte slut")
 
-    path.get_by_label("År").select_option("2020")
+    page.get_by_label("År", exact=True).select_option("2020")
 
     expect(path.get_by_role("listitem").nth(1)).to_have_text("Blev medlemmar 3")
     expect(path).to_contain_text("1 importerad medlem")
@@ -42,9 +42,9 @@ def test_path_and_topics_follow_chosen_year(page: Page, embedded: System) -> Non
     expect(topics.get_by_role("listitem")).to_have_text(["Skola 7"])
     page.set_viewport_size({"width": 320, "height": 700})
     page.reload()
-    expect(path.get_by_label("År")).to_have_value("2020")
+    expect(page.get_by_label("År", exact=True)).to_have_value("2020")
     page.route("**/membership/path?*", lambda to: to.abort())
-    path.get_by_label("År").select_option(str(today().year))
+    page.get_by_label("År", exact=True).select_option(str(today().year))
     expect(path.get_by_role("alert")).to_be_visible()
     expect(path.get_by_role("listitem")).to_have_count(0)
 

@@ -30,12 +30,14 @@ def set_scene(system: System) -> None:
 
 
 def week_card(page: Page) -> Locator:
-    return page.locator(".card", has_text="Tre saker den här veckan")
+    return page.locator(".card", has=page.get_by_role("heading", name="Den här veckan"))
 
 
 def test_buttons_do_the_things_and_district_sees_the_rest(page: Page, embedded: System) -> None:
     set_scene(embedded)
     sign_in(page, embedded, "chair", "varmland", home=NEIGHBOUR)
+    page.goto("/?list=unplanned")
+    expect(page.get_by_role("row", name="Grums")).to_be_visible()
     page.goto("/units?list=undone")
     expect(page.get_by_role("row", name="Grums")).to_contain_text("Ring en ny medlem")
     page.get_by_role("link", name="Grums").click()
@@ -45,23 +47,22 @@ def test_buttons_do_the_things_and_district_sees_the_rest(page: Page, embedded: 
     card, dialog = week_card(page), page.get_by_role("dialog")
     expect(card.get_by_role("listitem")).to_have_count(3)
     expect(card).to_contain_text("6 lediga platser")
-    card.get_by_role("button", name="Bjud in dem").click()
+    card.get_by_role("button", name="Bjud in 1 till medlemsutbildning").click()
     dialog.get_by_role("button", name="Bjud in 1 medlem").click()
     expect(dialog).to_have_count(0)
     [sent] = ok(embedded.call("GET", "mail", f"/messages?unit={BRANCH}"))["items"]
     assert sent["kind"] == "course"
 
-    card.get_by_role("button", name="Välj en dag").click()
+    card.get_by_role("button", name="Bestäm nästa möte").click()
     expect(dialog.get_by_role("heading", name="Planera")).to_be_visible()
     page.keyboard.press("Escape")
     expect(dialog).to_have_count(0)
     card.get_by_role("button", name="Visa 1 till").click()
-    expect(card).to_contain_text("Utse medlemsansvarig")
-    card.get_by_role("button", name="Visa dem").click()
+    card.get_by_role("button", name="Utse medlemsansvarig").click()
     dialog.get_by_role("button", name="Utse: Vera Veckström").click()
     dialog.get_by_role("button", name="Utse", exact=True).click()
     expect(card).to_contain_text("Utse facklig ledare")
-    card.get_by_role("link", name="Öppna listan").click()
+    card.get_by_role("link", name="Ring en ny medlem").click()
     expect(page.get_by_role("row", name="Vera Veckström")).to_be_visible()
 
 
@@ -69,7 +70,7 @@ def test_silent_service_is_not_shown_as_nothing_to_do(page: Page, embedded: Syst
     sign_in(page, embedded, "study_organiser", NEIGHBOUR)
     page.goto("/")
     expect(week_card(page)).to_contain_text("Bestäm nästa möte")
-    expect(page.get_by_role("button", name="Välj en dag")).to_have_count(0)
+    expect(page.get_by_role("button", name="Bestäm nästa möte")).to_have_count(0)
     answer = {"things": [], "missing": ["campaign"]}
     page.route("**/mail/week?*", lambda route: route.fulfill(json=answer))
     page.reload()

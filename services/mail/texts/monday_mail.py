@@ -17,8 +17,8 @@ TEXTS = {each: tomllib.loads((FOLDER / f"{each}.toml").read_text("utf-8")) for e
 
 PAGES = {
     "call_newcomers": "/calls?list=newcomers&",
-    "call_prospects": "/calls?",
-    "call": "/calls?",
+    "call_prospects": "/calls?list=prospects&",
+    "call": "/calls?list=prospects&",
     "knock": "/doors?",
     "talk": "/doors/reports?",
     "teach": "/courses?",

@@ -1,7 +1,7 @@
 """The rules that turn a unit's facts into things to do. They read no database and no clock."""
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from math import ceil
 from typing import Literal
@@ -37,9 +37,9 @@ Source = Literal["membership", "campaign", "training", "metrics"]
 class Thing:
     """A suggested action, with the figures behind it.
 
-    `count` is a number of people. For `support_branches` it counts branches, and for `catch_up` it
-    is what is needed each week. `day` is since when the first person has waited, the first deadline
-    for a course, or the day of the last activity. `remedy` is the way to catch up on `goal`.
+    `count` is a number of people. For `support_branches` it counts `branches`, and for `catch_up`
+    it is what is needed each week. `day` is since when the first person has waited, the first
+    deadline for a course, or the day of the last activity. `remedy` is how to catch up on `goal`.
 
     A thing `is_undone` once it has waited for more than a week, or is past its deadline.
     `may_act` says whether one of the reader's posts can do it.
@@ -49,6 +49,7 @@ class Thing:
     count: int = 0
     day: date | None = None
     post: str | None = None
+    branches: list[UnitCode] = field(default_factory=list)
     seats: Seats | None = None
     goal: GoalPace | None = None
     remedy: Remedy | None = None
@@ -89,6 +90,9 @@ COURSE_NOTICE = timedelta(days=60)
 PLANNING_HORIZON = timedelta(days=30)
 BEHIND_SHARE = 0.9
 """A goal is falling behind when it has less than this share of what it should have today."""
+
+MIN_WEEKS_TO_CATCH_UP = 4
+"""Later in the year, the advice would be to do the work of months in days."""
 
 AREAS_OF_ACTIONS: Mapping[Kind | Remedy, Collection[str]] = {
     "call_newcomers": ("welcome",),
@@ -182,17 +186,19 @@ def plan_meeting(facts: Facts) -> Thing | None:
 def support_branches(facts: Facts) -> Thing | None:
     """Branches below have members, but nothing planned and nothing held in the last week."""
     empty = [each for each in facts.branches if _is_empty(each, facts.today)]
-    count = sum(_is_quiet(each, facts) for each in empty)
-    return Thing(kind="support_branches", count=count, is_undone=True) if count else None
+    quiet = [each.unit for each in empty if _is_quiet(each, facts)]
+    if not quiet:
+        return None
+    return Thing(kind="support_branches", count=len(quiet), branches=quiet, is_undone=True)
 
 
 def catch_up(facts: Facts) -> Thing | None:
     """The main goal that is furthest behind, with the number needed in each remaining week."""
     behind = [goal for goal in facts.goals if goal.value < goal.expected * BEHIND_SHARE]
-    if not behind:
+    weeks_left = (date(facts.today.year, 12, 31) - facts.today) / WEEK
+    if not behind or weeks_left < MIN_WEEKS_TO_CATCH_UP:
         return None
     goal = min(behind, key=lambda each: each.value / each.expected)
-    weeks_left = max(1.0, (date(facts.today.year, 12, 31) - facts.today) / WEEK)
     count = ceil((goal.target - goal.value) / weeks_left)
     return Thing(kind="catch_up", count=count, goal=goal, remedy=_remedy(goal.counts))
 

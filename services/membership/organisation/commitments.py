@@ -15,11 +15,11 @@ from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.organisation.commitments import (
     CATALOGUE,
-    LEVEL_OF_KIND,
+    LEVELS,
     REFORMS,
     CommitmentKind,
+    applies_to,
     get_commitment_kind,
-    level_of,
 )
 from infra.organisation.tree import Tree
 from infra.organisation.units import Unit
@@ -109,7 +109,7 @@ class CommitmentResponse:
 
     key: str
     reform: Annotated[str, Word(*REFORMS)]
-    levels: list[Annotated[str, Word(*dict.fromkeys(LEVEL_OF_KIND.values()))]]
+    levels: list[Annotated[str, Word(*LEVELS)]]
     yearly: bool
     undertaking: Texts
     fulfilled_by: Texts | None
@@ -208,8 +208,8 @@ def list_commitments(
     for kind in CATALOGUE.values():
         if query.reform not in (None, kind.reform):
             continue
-        own = LEVEL_OF_KIND.get(unit.kind) in kind.levels
-        children = [node.code for node in below if LEVEL_OF_KIND.get(node.kind) in kind.levels]
+        own = unit.kind in kind.levels
+        children = [node.code for node in below if node.kind in kind.levels]
         if own or children:
             days = fulfilled[kind.key]
             commitment = from_attributes(
@@ -243,7 +243,7 @@ def _fulfilled_days(
 
 def _check_fulfilment(tree: Tree, kind: CommitmentKind, unit: str, day: date) -> None:
     check_not_future("fulfilled_on", day)
-    if LEVEL_OF_KIND.get(tree.check_known(unit).kind) not in kind.levels:
+    if tree.check_known(unit).kind not in kind.levels:
         raise invalid("unit", f"Only these levels have this commitment: {', '.join(kind.levels)}.")
     tree.check_active_on(unit, day)
 
@@ -267,7 +267,7 @@ def fulfilled_by_facts(
     rows: Iterable[Any] = session.execute(query)
     for unit, unit_kind, *first_days in rows:
         for label, day in zip(days, first_days, strict=True):
-            if day is not None and level_of(label.name, unit_kind) is not None:
+            if day is not None and applies_to(label.name, unit_kind):
                 yield unit, label.name, day
 
 

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, advisory_lock, increment_all
 from infra.events.event import Event
-from infra.organisation.commitments import CATALOGUE, LEVEL_OF_KIND, level_of
+from infra.organisation.commitments import CATALOGUE, LEVELS, applies_to
 from services.metrics.counting.counters import DayCounter, Increment, reversed_increments
 from services.metrics.counting.intervals import Interval, UnitStates, interval_steps, unit_states
 from services.metrics.counting.schemas import CommitmentData, ReopenedData
@@ -70,7 +70,7 @@ def recount_commitments(session: Session) -> list[Increment]:
     units = unit_states(session, session.scalars(select(CountedCommitment.unit).distinct()).all())
     counted = select(DayCounter.unit, DayCounter.measure, DayCounter.day, DayCounter.own).where(
         DayCounter.unit.in_(units),
-        DayCounter.measure.in_({f"commitments.{level}" for level in LEVEL_OF_KIND.values()}),
+        DayCounter.measure.in_({f"commitments.{level}" for level in LEVELS}),
     )
     before = [Increment(*row) for row in session.execute(counted)]
     return [*reversed_increments(before), *fulfilled_commitments(session, units)]
@@ -85,9 +85,8 @@ def fulfilled_commitments(session: Session, units: UnitStates) -> list[Increment
         CountedCommitment.count,
     ).where(CountedCommitment.unit.in_(units))
     for unit, key, day, count in session.execute(query):
-        level = level_of(key, units[unit].kind)
-        if level is not None:
-            counts[unit, key, level][day] = count
+        if applies_to(key, units[unit].kind):
+            counts[unit, key, units[unit].kind][day] = count
     return [
         Increment(unit, f"commitments.{level}", day, amount)
         for (unit, key, level), by_day in counts.items()
@@ -100,11 +99,7 @@ def fulfilled_commitments(session: Session, units: UnitStates) -> list[Increment
 def open_commitments(session: Session, unit: str, unit_kind: str, day: date) -> list[str]:
     """Return the keys of the unit's commitments that are unfulfilled on `day`."""
     fulfilled = fulfilled_on_day(session, [unit], day)
-    return [
-        key
-        for key in CATALOGUE
-        if level_of(key, unit_kind) is not None and (unit, key) not in fulfilled
-    ]
+    return [key for key in CATALOGUE if applies_to(key, unit_kind) and (unit, key) not in fulfilled]
 
 
 def fulfilled_on_day(session: Session, units: Collection[str], day: date) -> set[tuple[str, str]]:

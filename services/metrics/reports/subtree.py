@@ -4,7 +4,7 @@ from collections import Counter
 from dataclasses import replace
 from datetime import date, timedelta
 
-from infra.organisation.commitments import CATALOGUE, LEVEL_OF_KIND
+from infra.organisation.commitments import CATALOGUE, LEVELS
 from infra.organisation.tree import Node, Tree
 from services.metrics.counting.commitments import fulfilled_on_day
 from services.metrics.counting.counters import UnitHistory
@@ -69,11 +69,12 @@ def coverage(reader: GoalReader, unit: str) -> schemas.ReportCoverage:
 
 
 def commitments(reader: GoalReader, unit: str) -> list[schemas.ReportCommitment]:
-    nodes = [node for node in _open_units(reader.tree, unit) if node.kind in LEVEL_OF_KIND]
-    level_of_unit = {node.code: LEVEL_OF_KIND[node.kind] for node in nodes}
-    units = Counter(level_of_unit.values())
-    pairs = fulfilled_on_day(reader.session, level_of_unit, reader.period.as_of)
-    fulfilled = Counter((key, level_of_unit[code]) for code, key in pairs)
+    """As in the goal's target, nothing is expected of a unit without members."""
+    kinds = {node.code: node.kind for node in _open_units(reader.tree, unit) if node.kind in LEVELS}
+    pairs = fulfilled_on_day(reader.session, kinds, reader.period.as_of)
+    members, active = reader.members(list(kinds)), {code for code, _ in pairs}
+    units = Counter(kind for code, kind in kinds.items() if members[code] or code in active)
+    fulfilled = Counter((key, kinds[code]) for code, key in pairs)
     return [
         schemas.ReportCommitment(
             key=key,

@@ -146,7 +146,7 @@ def test_monday_mail_formats_every_kind_of_thing(language) -> None:
     seats = weeks.Seats(place="Lund", starts_on=DAY, free=None)
     things = {
         "Lund": Thing(kind="invite_to_course", count=4, day=DAY, seats=seats, may_act=True),
-        "1. 4 ": Thing(kind="plan_course", count=4, day=DAY, may_act=True),
+        " 4\n": Thing(kind="plan_course", count=4, day=DAY, may_act=True),
         "21 ": Thing(kind="call_prospects", count=1, day=DAY, may_act=True),
         "2026": Thing(kind="plan_meeting", day=DAY, may_act=True),
         PHRASES[language].posts["union_leader"]: Thing(kind="fill_post", post="union_leader"),

@@ -78,7 +78,7 @@ def test_empty_calendar_is_undone_after_a_quiet_week() -> None:
 def test_district_counts_its_quiet_branches() -> None:
     branches = [calendar(None, None), calendar(-8, 40), calendar(-1, None), calendar(None, 3)]
     [thing] = things_to_do(Facts(today=TODAY, branches=branches))
-    assert (thing.kind, thing.count) == ("support_branches", 2)
+    assert (thing.kind, thing.count, thing.branches) == ("support_branches", 2, ["0581"] * 2)
 
 
 def test_branch_without_members_gets_no_advice_but_calls() -> None:
@@ -94,14 +94,18 @@ def test_just_started_branch_leaves_no_meeting_undone() -> None:
     assert kinds(people=new, calendar=quiet) == [("plan_meeting", False)]
 
 
-@pytest.mark.parametrize(("today", "per_week"), [(TODAY, 5), (date(2026, 12, 31), 60)])
-def test_goal_furthest_behind_gets_a_weekly_number(today: date, per_week: int) -> None:
+@pytest.mark.parametrize(
+    ("today", "per_week"), [(TODAY, [5]), (date(2026, 12, 3), [15]), (date(2026, 12, 4), [])]
+)
+def test_goal_furthest_behind_gets_weekly_number_until_december(
+    today: date, per_week: list[int]
+) -> None:
     goals = [
         GoalPace(key="talks", counts="conversations", value=800, target=1300, expected=1000),
         GoalPace(key="joins", counts="recruited", value=30, target=90, expected=67),
     ]
-    [thing] = things_to_do(Facts(today=today, goals=goals))
-    assert (thing.goal, thing.count) == (goals[1], per_week)
+    things = things_to_do(Facts(today=today, goals=goals))
+    assert [(each.goal, each.count) for each in things] == [(goals[1], n) for n in per_week]
 
 
 @pytest.mark.parametrize(("value", "expected"), [(90, 100), (0, 0)])

@@ -107,7 +107,6 @@ def test_yearly_commitment_is_fulfilled_once_per_year(small_database: Database) 
         ("norr", "organise.values"),
         ("norr", "campaign.follow_up"),
         ("0001", YEARLY),
-        ("0001-by", YEARLY),
     ],
 )
 def test_unit_at_matching_level_can_fulfil_commitment(
@@ -122,7 +121,7 @@ def test_unit_at_matching_level_can_fulfil_commitment(
         ("norr", YEARLY),
         ("SE", YEARLY),
         ("0001", "organise.values"),
-        ("0001-by", "campaign.follow_up"),
+        ("0001-by", YEARLY),
         ("norr", "planning.conference"),
         ("0001-ssu", YEARLY),
         ("ssu", YEARLY),
@@ -164,7 +163,6 @@ def test_invalid_fulfilment_is_rejected(small_database: Database) -> None:
 def test_list_shows_progress_of_unit_and_its_children(small_database: Database) -> None:
     fulfil(small_database, "0001", ONCE)
     fulfil(small_database, "0003", ONCE)
-    fulfil(small_database, "0001-by", ONCE)
     fulfil(small_database, "norr", "organise.values")
 
     seen = {
@@ -180,7 +178,7 @@ def test_list_shows_progress_of_unit_and_its_children(small_database: Database) 
     assert seen == {
         "norr": {"own": False, "fulfilled_on": None, "children": 2, "done": 1},
         "syd": {"own": False, "fulfilled_on": None, "children": 1, "done": 1},
-        "0001": {"own": True, "fulfilled_on": DAY, "children": 1, "done": 1},
+        "0001": {"own": True, "fulfilled_on": DAY, "children": 0, "done": 0},
         "0002": {"own": True, "fulfilled_on": None, "children": 0, "done": 0},
     }
     assert (values["own"], values["children"], values["children_fulfilled"]) == (True, 2, 1)
@@ -196,7 +194,8 @@ def test_list_is_filtered_by_level_and_reform(small_database: Database) -> None:
 
     assert keys("SE") == of("party", "district")
     assert keys("norr") == of("district", "branch")
-    assert keys("0001") == keys("0001-by") == of("branch")
+    assert keys("0001") == of("branch")
+    assert keys("0001-by") == set()
     assert keys("0001", reform="union") == {"union.appoint_leaders", "union.activity"}
 
 

@@ -102,7 +102,6 @@ def fulfilled_on(database: Database, unit: str, key: str, year: int = 2025) -> d
     [
         ("0001", "campaign.run", conversation_logged()),
         ("0001", "digital.use", conversation_logged()),
-        ("0001-by", "campaign.run", conversation_logged("0001-by")),
         ("0001", "planning.open_activity", activity_held("0001", "theme_meeting")),
         (
             "0001",

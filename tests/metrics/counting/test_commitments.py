@@ -12,7 +12,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from infra import clock
-from infra.organisation.commitments import CATALOGUE, LEVEL_OF_KIND
+from infra.organisation.commitments import CATALOGUE
 from services.metrics.rebuilds.use_cases import Rebuilds
 from services.metrics.service import MetricsService
 from tests.conftest import System
@@ -83,12 +83,12 @@ def test_target_is_total_number_of_commitments_in_subtree(metrics: Metrics) -> N
     held = Counter(level for each in CATALOGUE.values() for level in each.levels)
     result = {unit: board(metrics, unit)[GOAL].target for unit in UNITS}
     assert result == {
-        "SE": held["party"] + 2 * held["district"] + 3 * held["branch"],
-        "north": held["district"] + 3 * held["branch"],
+        "SE": held["party"] + 2 * held["district"] + 2 * held["branch"],
+        "north": held["district"] + 2 * held["branch"],
         "south": held["district"],
-        "1001": 2 * held["branch"],
+        "1001": held["branch"],
         "1002": held["branch"],
-        "1001-a": held["branch"],
+        "1001-a": None,
         "1001-c": None,
     }
 
@@ -106,8 +106,8 @@ def test_goal_is_met_when_all_commitments_are_fulfilled(metrics: Metrics) -> Non
 def test_fulfilled_commitments_are_split_by_level(metrics: Metrics) -> None:
     deliver(metrics, *(fulfilled(unit, OF_TWO, DAYS[9]) for unit in ("SE", "north")))
     deliver(metrics, *(fulfilled(unit, ONCE, DAYS[9]) for unit in ("1001", "1001-a")))
-    assert board(metrics, "SE")[GOAL].split == {"party": 1, "district": 1, "branch": 2}
-    assert board(metrics, "1001")[GOAL].split == {"branch": 2}
+    assert board(metrics, "SE")[GOAL].split == {"party": 1, "district": 1, "branch": 1}
+    assert board(metrics, "1001")[GOAL].split == {"branch": 1}
 
 
 def test_inapplicable_and_unknown_commitments_are_ignored(metrics: Metrics) -> None:
@@ -158,7 +158,7 @@ def recount(events: list[SampleEvent], day: date) -> dict[tuple[str, str], int]:
     """Return the expected number of fulfilled commitments on `day`, by unit and measure."""
     times: Counter[tuple[str, str, str]] = Counter()
     for _, data in events:
-        level = LEVEL_OF_KIND.get(UNITS[data["unit"]][0]) if "key" in data else None
+        level = UNITS[data["unit"]][0] if "key" in data else None
         if level is None or data["key"] not in CATALOGUE:
             continue
         kind, on = CATALOGUE[data["key"]], data.get("fulfilled_on") or data["reopened_on"]

@@ -3,6 +3,8 @@
 from datetime import date
 from uuid import uuid4
 
+import pytest
+
 from infra import clock
 from infra.organisation.units import load_tree
 from services.metrics.counting.panel_answers import PanelCount
@@ -135,12 +137,16 @@ def test_moved_branch_is_explained_in_both_districts(metrics: Metrics) -> None:
     assert goals_of(before)["programme_officers"].target == 2
 
 
-def test_commitments_are_counted_by_level_at_year_end(metrics: Metrics) -> None:
+@pytest.mark.parametrize(("members", "branches"), [(0, 1), (5, 2)])
+def test_commitments_are_counted_for_started_branches_at_year_end(
+    metrics: Metrics, members: int, branches: int
+) -> None:
+    count(metrics, ("1001-a", "members", MARCH, 1), ("1002", "members", MARCH, members))
     deliver(metrics, fulfilled("1001", ONCE, MARCH), fulfilled("1002", ONCE, TODAY))
     count(metrics, ("1001", "conversations.door", MARCH, 1))
     (commitment,) = (each for each in report_of(metrics, "north").commitments if each.key == ONCE)
     (local,) = (each for each in commitment.levels if each.level == "branch")
-    assert (local.fulfilled, local.units) == (1, 3)
+    assert (local.fulfilled, local.units) == (1, branches)
 
 
 def test_panel_shows_years_last_wave_without_small_groups(metrics: Metrics) -> None:

@@ -4,15 +4,26 @@
 import { get } from "../../api/client.js";
 import { addressWith } from "../../parts/address.js";
 import { html, nothing } from "../../parts/html.js";
-import { card, rows } from "../../parts/layout.js";
+import { card, rows, total } from "../../parts/layout.js";
 import { part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
-import { figure, formatValue, goalBar, statusTag } from "../../subjects/goals/goal_card.js";
+import {
+  appliesTo,
+  figure,
+  formatValue,
+  goalBar,
+  isShare,
+  statusTag,
+  valueLink,
+} from "../../subjects/goals/goal_card.js";
 import { t } from "../../texts/app/index.js";
-import { compareTexts, formatNumber } from "../../texts/formats.js";
+import { compareTexts, formatDay, formatNumber } from "../../texts/formats.js";
 
-/** @param {Metrics["UnitResponse"]} unit */
-const unitLink = ({ unit, name }) => html`<a href=${addressWith({ unit })}>${name}</a>`;
+/**
+ * @param {Subject["goal"]} goal
+ * @param {Metrics["UnitResponse"] & {value: number | null}} result
+ */
+const unitLink = ({ kind }, { unit, name, value }) => valueLink({ kind, value }, addressWith({ unit }), name);
 
 /**
  * @param {Subject["goal"]} goal
@@ -24,7 +35,7 @@ function unitTable(goal) {
     key: (row) => row.unit,
     empty: nothing,
     columns: [
-      { label: t("goals.unit"), cell: (row) => unitLink(row), sortBy: (row) => row.name },
+      { label: t("goals.unit"), cell: (row) => unitLink(goal, row), sortBy: (row) => row.name },
       {
         label: t("goals.value"),
         cell: (row) => formatValue(goal, row.value),
@@ -56,23 +67,24 @@ export const withMembers = (results) =>
   results.some((each) => each.members) ? results.filter((each) => each.members || each.value) : results;
 
 /** @param {Subject} subject */
-export function unitsBelow({ goal, request, load }) {
+export function unitsBelow({ board, goal, request, load }) {
   const breakdown = load(() => get("/metrics/goals/{key}/breakdown", request));
   const table = unitTable(goal);
-  return () =>
-    part(breakdown, ({ children, remainder }) => {
-      if (!children.length) return nothing;
-      const rest = html`<p class="soft">${t("goals.remainder")}:
-        ${figure({ ...goal, value: remainder.value, target: remainder.target || null })}</p>`;
-      const byName = withMembers(children).toSorted((a, b) => compareTexts(a.name, b.name));
-      const hasRest = remainder.value || remainder.target;
-      const hidden = children.length - byName.length;
-      const note = html`<p class="soft">${t("goals.without_members")}: ${formatNumber(hidden)}</p>`;
-      return card(
-        { title: t("goals.below") },
-        html`${table.view(byName)}${hasRest ? rest : nothing}${hidden ? note : nothing}`,
-      );
-    });
+  /** @param {Metrics["BreakdownResponse"]} value */
+  function view({ children, remainder }) {
+    const counted = children.filter((child) => appliesTo(goal, child));
+    const listed = withMembers(counted).toSorted((a, b) => compareTexts(a.name, b.name));
+    const count = listed.reduce((sum, { value }) => sum + (value ?? 0), remainder.value ?? 0);
+    const sum = isShare(goal) ? nothing : total(count, t("goals.sum", { count, day: formatDay(board.as_of) }));
+    if (!listed.length) return html`${sum}<p class="soft">${t("goals.nothing_below")}</p>`;
+    const rest = html`<p>${t("goals.remainder", { unit: board.name })}:
+      ${figure({ ...goal, value: remainder.value, target: remainder.target || null })}</p>`;
+    const hasRest = remainder.value || remainder.target;
+    const hidden = counted.length - listed.length;
+    const note = html`<p class="soft">${t("goals.without_members")}: ${formatNumber(hidden)}</p>`;
+    return html`${sum}${table.view(listed)}${hasRest ? rest : nothing}${hidden ? note : nothing}`;
+  }
+  return () => card({ title: t("goals.below") }, part(breakdown, view));
 }
 
 /** @param {Subject} subject */
@@ -88,7 +100,7 @@ export function unitsBehind({ board, goal, request, load }) {
     part(behind, ({ units, total }) => {
       if (!units.length && !isAboveBranches) return nothing;
       const entries = units.map((unit) => ({
-        title: unitLink(unit),
+        title: unitLink(goal, unit),
         end: t("goals.behind_by", { value: formatValue(goal, unit.value), expected: formatValue(goal, unit.expected) }),
       }));
       const count = total > units.length ? t("goals.part_of", { part: units.length, whole: formatNumber(total) }) : "";

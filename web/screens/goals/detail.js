@@ -1,4 +1,4 @@
-/** One goal: its figures, its course over time, what it is made up of, and the units below. */
+/** One goal: its figures, the units below, its course over time, and what it is made up of. */
 
 /** @import { Content } from "../../types.js" */
 /** @import { Board, Goal } from "../../subjects/goals/goal_card.js" */
@@ -124,10 +124,10 @@ export function goalDetail(board, goal) {
     shown = latest;
     return html`
       <div class="split">
-        <div class="stack">${summary(latest, outlook.value)}${overTime(outlook.value)}${open?.()}${split(latest)}</div>
-        <div class="stack">${map?.()}${behind?.()}</div>
+        <div class="stack">${summary(latest, outlook.value)}${open?.()}${below?.()}</div>
+        <div class="stack">${overTime(outlook.value)}${split(latest)}${map?.()}${behind?.()}</div>
       </div>
-      ${below?.()}<p class="ds-sr-only" role="status">${news}</p>`;
+      <p class="ds-sr-only" role="status">${news}</p>`;
   };
 }
 

@@ -12,20 +12,22 @@ import { part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
 import { pickUnit } from "../../parts/pickers.js";
 import {
+  appliesTo,
   counterOf,
   definitionOf,
   goalAddress,
   goalRows,
+  isMeasured,
   isOffer,
   labelOf,
   mainGoals,
   nameOf,
+  notMeasured,
 } from "../../subjects/goals/goal_card.js";
 import { lagNotice, loadBoard, updateControl } from "../../subjects/goals/live_board.js";
-import { targetsAddress } from "../../subjects/goals/target_links.js";
 import { loadYearMenu } from "../../subjects/years.js";
 import { t } from "../../texts/app/index.js";
-import { formatDay, formatNumber, thisYear } from "../../texts/formats.js";
+import { formatNumber, thisYear } from "../../texts/formats.js";
 import { goalDetail } from "./detail.js";
 
 const GROUPS = /** @type {const} */ (["members", "learning", "officers", "local", "panel"]);
@@ -42,7 +44,7 @@ function groupOf(goal) {
 /** @param {Board} board */
 function otherGoals(board) {
   const cards = GROUPS.map((group) => {
-    const goals = board.goals.filter((goal) => !goal.main && groupOf(goal) === group);
+    const goals = board.goals.filter((goal) => !goal.main && appliesTo(goal) && groupOf(goal) === group);
     return goals.length ? card({ title: t(`goals.group.${group}`) }, goalRows(board, goals)) : nothing;
   });
   return html`<div class="goal-groups">${cards}</div>`;
@@ -57,7 +59,8 @@ function otherFigures(board) {
       : [],
   );
   if (!figures.length) return nothing;
-  return card({ title: t("goals.other_figures") }, html`<div class="other-figures">${figures}</div>`);
+  return html`<details class="card more-figures"><summary>${t("goals.other_figures", { year: String(board.year) })}</summary>
+    <div class="other-figures">${figures}</div></details>`;
 }
 
 /** The ways to other units. @param {Board} board */
@@ -66,7 +69,7 @@ function trail({ above, name }) {
     (unit) => html`<a href=${addressWith({ unit: unit.unit })}>${unit.name}</a>${icon("chevron-right")}`,
   );
   return html`<nav class="trail" aria-label=${t("goals.trail")}>
-    ${links}${name}${button(t("goals.other_unit"), chooseUnit, { variant: "tertiary", icon: "search", isIconOnly: true })}
+    ${links}<b>${name}</b>${button(t("goals.other_unit"), chooseUnit, { variant: "tertiary", icon: "search", isIconOnly: true })}
   </nav>`;
 }
 
@@ -76,21 +79,20 @@ async function chooseUnit() {
   if (unit) location.assign(addressWith({ unit: unit.code }));
 }
 
-/** @type {(query: {unit: string, year: number}, yearMenu: ReturnType<typeof loadYearMenu>) => Content} */
-function actions(query, yearMenu) {
+/** @param {{unit: string, year: number}} query */
+function downloadButton(query) {
   const save = async () => {
     await download("/metrics/goals.xlsx", { query }, `${t("goals.file")}-${query.unit}-${query.year}.xlsx`);
     return { done: t("goals.downloaded") };
   };
-  return html`${yearMenu(query.year, (year) => location.assign(addressWith({ year })))}
-    ${button(t("targets.open"), targetsAddress({ ...query, year: thisYear() }), { icon: "target" })}
-    ${button(t("goals.download"), () => act(save), { variant: "primary", icon: "download" })}`;
+  return button(t("goals.download"), () => act(save), { icon: "download" });
 }
 
 /** @type {Screen} */
 export default function goals({ unit, query }) {
   const view = { unit: unit.code, year: Number.parseInt(query.get("year") || String(thisYear()), 10) };
   if (!(view.year >= 2000 && view.year <= 2100)) return () => deadEnd(t("goals.no_year"));
+  if (!isMeasured(unit)) return () => page({ title: t("goals.title") }, notMeasured());
   const board = loadBoard(view);
   const yearMenu = loadYearMenu();
   /** @type {ReturnType<typeof goalDetail> | undefined} */
@@ -106,13 +108,17 @@ export default function goals({ unit, query }) {
     };
     const heading = {
       title: goal ? nameOf(goal.key) : t("goals.title"),
-      subtitle: board.value ? t("goals.as_of", { unit: unit.name, day: formatDay(board.value.as_of) }) : unit.name,
       back: goal && { label: t("goals.all"), address: goalAddress(view) },
-      actions: actions(view, yearMenu),
+      more: [downloadButton(view)],
     };
+    const years = yearMenu(view.year, (year) => location.assign(addressWith({ year })));
     return page(
       heading,
-      part(board, (shown) => html`${trail(shown)}${lagNotice(shown)}${content(shown)}${updateControl(shown)}`),
+      part(
+        board,
+        (shown) => html`<div class="heading goal-view">${trail(shown)}${years}</div>
+          ${lagNotice(shown)}${content(shown)}${updateControl(shown)}`,
+      ),
     );
   };
 }

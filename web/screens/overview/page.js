@@ -1,4 +1,4 @@
-/** The overview: the first day's checklist, the main goals, the week, the coming meetings and the year. */
+/** The overview: the first day's checklist, the week, the main goals and the coming meetings. */
 
 /** @import { Context, Screen } from "../../types.js" */
 import { get } from "../../api/client.js";
@@ -7,15 +7,14 @@ import { loadStyles } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card, dateBadge, empty, page, rows } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
-import { mainGoals } from "../../subjects/goals/goal_card.js";
+import { goalRows, isMeasured, notMeasured } from "../../subjects/goals/goal_card.js";
 import { lagNotice } from "../../subjects/goals/live_board.js";
 import { startTimeOf } from "../../subjects/meetings/times.js";
 import { weekCard } from "../../subjects/week/week.js";
 import { t } from "../../texts/app/index.js";
-import { capitalise, formatLongDay, today } from "../../texts/formats.js";
 import { firstDay } from "./first_day.js";
-import { yearCards } from "./path.js";
 import { searchButton } from "./search.js";
+import { unplannedBranches } from "./unplanned.js";
 
 await loadStyles(new URL("overview.css", import.meta.url));
 
@@ -55,18 +54,26 @@ function coming({ session, unit }) {
     );
 }
 
+/** @param {Metrics["BoardResponse"]} board */
+function mainGoals(board) {
+  const goals = board.goals.filter((goal) => goal.main);
+  return html`${lagNotice(board)}<div class="main-goals">${goalRows(board, goals)}</div>`;
+}
+
 /** @type {Screen} */
 export default function overview(context) {
+  const title = t("overview.title");
+  if (!isMeasured(context.unit)) return () => page({ title }, notMeasured());
+  if (context.query.get("list") === "unplanned") return unplannedBranches(context);
   const board = load(() => get("/metrics/goals", { query: { unit: context.unit.code } }));
   const week = weekCard(context);
   const meetings = coming(context);
-  const year = yearCards(context);
   const checklist = firstDay(context);
   return () =>
     page(
-      { title: t("overview.title"), subtitle: capitalise(formatLongDay(today())), actions: searchButton(context) },
-      html`${checklist()}${part(board, (shown) => html`${lagNotice(shown)}${mainGoals(shown)}`)}
-        <div class="split overview">${week()}${meetings()}</div>
-        <div class="split overview">${year()}</div>`,
+      { title, actions: searchButton(context) },
+      html`${checklist()}
+        <div class="split overview">${week()}${card({ title: t("overview.this_year") }, part(board, mainGoals))}</div>
+        ${meetings()}`,
     );
 }

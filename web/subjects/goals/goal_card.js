@@ -3,7 +3,7 @@
 import { addressOf } from "../../parts/address.js";
 import { loadStyles } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
-import { bar, tag } from "../../parts/layout.js";
+import { bar, card, countLink, empty, tag } from "../../parts/layout.js";
 import { isTextKey, t } from "../../texts/app/index.js";
 import { capitalise, formatNumber, formatShare, thisYear } from "../../texts/formats.js";
 import { translate } from "../../texts/language.js";
@@ -39,6 +39,18 @@ export const counterOf = ({ counts }) => counts.split(".")[0];
 
 /** Whether a goal is about offering a course that members are owed. @param {{counts: string}} goal */
 export const isOffer = (goal) => counterOf(goal) === "obligations" && goal.counts !== "obligations.welcome_call";
+
+/** A side organisation's members and meetings count in the branches of its clubs. @param {{kind: string}} unit */
+export const isMeasured = ({ kind }) => kind !== "side_organisation";
+
+export const notMeasured = () => card({}, empty(t("goals.not_measured")));
+
+/**
+ * A goal that counts units, such as those with an officer, says nothing about a unit of another kind.
+ * @type {(goal: Goal, result?: Result) => boolean}
+ */
+export const appliesTo = (goal, { value, status } = goal) =>
+  !["posts", "conference", "commitments"].includes(counterOf(goal) ?? "") || Boolean(value) || status !== "no_target";
 
 /** The name of a figure without a target, or of an arena, a source or a reason for leaving. @param {string} key */
 export function labelOf(key) {
@@ -101,10 +113,11 @@ export function figure(goal, { isLarge = false } = {}) {
   return html`<span class="figure"><b>${formatValue(goal, goal.value)}</b>${after}</span>`;
 }
 
-/** Mail makes offering easy, so a goal about offers also shows the share who took part. @param {Goal} goal */
+/** Mail makes offering easy, so a goal about offers also shows how many took part. @param {Goal} goal */
 function tookPart({ counts, split: { due, took_part = 0 } }) {
   if (!(isOffer({ counts }) && due)) return nothing;
-  return html`<small class="soft took-part">${t("goals.took_part", { share: formatShare(took_part / due) })}</small>`;
+  const text = t("goals.took_part", { part: formatNumber(took_part), whole: formatNumber(due) });
+  return html`<small class="soft took-part">${text}</small>`;
 }
 
 /** @param {Result} result */
@@ -127,6 +140,18 @@ export const goalBar = (result) =>
 export const goalAddress = ({ unit, year }, goal) =>
   addressOf("/goals", { unit, year: year === thisYear() ? null : year, goal });
 
+/**
+ * Leads to the parts that a value is the sum of. A suppressed or unknown value opens nothing.
+ * @type {(goal: Pick<Goal, "kind" | "value">, address: string, text: string) => import("../../types.js").Content}
+ */
+export function valueLink(goal, address, text) {
+  if (goal.value === null) return html`<span>${text}</span>`;
+  return isShare(goal) ? html`<a href=${address}>${text}</a>` : countLink(goal.value, address, text);
+}
+
+/** @type {(board: Board, goal: Goal) => import("../../types.js").Content} */
+const goalLink = (board, goal) => valueLink(goal, goalAddress(board, goal.key), nameOf(goal.key));
+
 /** @param {Goal} goal */
 function footnote(goal) {
   if (markOf(goal)) return t("goals.mark");
@@ -140,7 +165,7 @@ function footnote(goal) {
  */
 export const goalCard = (board, goal) => html`
   <section class="card goal goal-card" data-goal=${goal.key}>
-    <div class="heading"><h2><a href=${goalAddress(board, goal.key)}>${nameOf(goal.key)}</a></h2>${statusTag(goal)}</div>
+    <div class="heading"><h2>${goalLink(board, goal)}</h2>${statusTag(goal)}</div>
     ${figure(goal, { isLarge: true })}${goalBar(goal)}
     ${goal.local_target ? html`<small>${t("goals.local_target")}: ${formatValue(goal, goal.local_target)}</small>` : nothing}
     <small class="soft">${footnote(goal)}</small>
@@ -160,7 +185,7 @@ export const goalRows = (board, goals) => html`
   <ul class="goal-rows">
     ${goals.map(
       (goal) => html`<li class="goal" data-goal=${goal.key}>
-        <a href=${goalAddress(board, goal.key)}>${nameOf(goal.key)}</a>${statusTag(goal)}${figure(goal)}${goalBar(goal)}
+        ${goalLink(board, goal)}${statusTag(goal)}${figure(goal)}${goalBar(goal)}
         ${tookPart(goal)}
       </li>`,
     )}

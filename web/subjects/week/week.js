@@ -1,12 +1,12 @@
-/** Three things this week, each with its reason and one button. The rules are in services/mail/this_week/rules.py. */
+/** Three things this week, each a row that opens its list or its form. The rules are in services/mail/this_week/rules.py. */
 
 /** @import { Content, Context, IconName, Unit } from "../../types.js" */
 import { get } from "../../api/client.js";
 import { addressOf } from "../../parts/address.js";
 import { redraw } from "../../parts/drawing.js";
-import { html, nothing } from "../../parts/html.js";
+import { html, keyed, nothing } from "../../parts/html.js";
 import { icon } from "../../parts/icon.js";
-import { button, card, empty, rows } from "../../parts/layout.js";
+import { button, card, countLink, empty, rows } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { formatDate, formatDay, formatNumber, thisYear, today } from "../../texts/formats.js";
@@ -14,7 +14,6 @@ import { postName } from "../../texts/posts.js";
 import { nameOf } from "../goals/goal_card.js";
 
 /** @typedef {Mail["Thing"]} Thing */
-/** @typedef {{label: string, action: string | (() => unknown)}} Action */
 
 const MAX_THINGS = 3;
 /** @type {Record<Thing["kind"], IconName>} */
@@ -39,10 +38,9 @@ const dayText = (day) =>
 
 /** @param {Thing} thing */
 export function titleOf(thing) {
-  const { kind, count = 0, goal, post } = thing;
-  if (kind === "catch_up") return t("week.behind", { goal: nameOf(goal?.key ?? "") });
+  const { kind, count = 0, post, remedy } = thing;
+  if (kind === "catch_up") return t(`week.do.${remedy ?? "plan"}`);
   if (kind === "fill_post") return t("week.fill_post", { post: postName(post ?? "") });
-  if (kind === "invite_to_course" || kind === "plan_course") return t("week.offer_course", { count });
   return t(`week.${kind}`, { count });
 }
 
@@ -57,7 +55,10 @@ function courseReason({ kind, day, seats }) {
 /** @param {Thing} thing */
 function reasonOf(thing) {
   const { kind, count = 0, day, goal } = thing;
-  if (goal) return t("week.why.behind", { value: formatNumber(goal.value), target: formatNumber(goal.target), count });
+  if (goal) {
+    const [value, target] = [formatNumber(goal.value), formatNumber(goal.target)];
+    return t("week.why.behind", { goal: nameOf(goal.key), value, target, count });
+  }
   if (kind === "fill_post") return t("week.why.willing", { count });
   if (kind === "support_branches") return t("week.why.quiet");
   if (kind === "plan_meeting") return day ? t("week.why.last", { day: dayText(day) }) : t("week.why.unplanned");
@@ -65,47 +66,36 @@ function reasonOf(thing) {
   return day && day < today() ? t("week.why.waiting", { count, day: dayText(day) }) : t("week.why.today");
 }
 
-/** @type {(thing: Thing, unit: Unit) => Action} */
-function actionOf(thing, unit) {
-  const plan = { label: t("week.do.choose_day"), action: async () => (await actions()).planMeeting(unit) };
-  const teach = { label: t("week.do.add_session"), action: async () => (await actions()).planSession(unit) };
-  /** @type {(path: string, list?: string) => Action} */
-  const open = (path, list) => ({ label: t("week.do.open"), action: addressOf(path, { list }) });
-  switch (thing.kind) {
-    case "call_newcomers":
-      return open("/calls", "newcomers");
-    case "call_prospects":
-      return open("/calls");
-    case "invite_to_course":
-      return { label: t("week.do.invite"), action: async () => (await actions()).inviteOwed(unit) };
-    case "plan_course":
-      return teach;
-    case "offer_course":
-      return open("/courses");
-    case "fill_post":
-      return { label: t("week.do.show"), action: async () => (await actions()).chooseWilling(unit, thing.post) };
-    case "plan_meeting":
-      return plan;
-    case "support_branches":
-      return { label: t("week.do.which"), action: addressOf("/units", { list: "undone" }) };
-    default:
-      return {
-        call: { label: t("week.do.call"), action: addressOf("/calls") },
-        knock: { label: t("week.do.knock"), action: addressOf("/doors") },
-        talk: { label: t("week.do.report"), action: addressOf("/doors/reports") },
-        plan,
-        teach,
-      }[thing.remedy ?? "plan"];
-  }
+/** The address of the list that a thing has counted. @param {Thing} thing */
+function listOf({ kind }) {
+  if (kind === "call_newcomers") return addressOf("/calls", { list: "newcomers" });
+  if (kind === "call_prospects") return addressOf("/calls", { list: "prospects" });
+  if (kind === "support_branches") return addressOf("/", { list: "unplanned" });
+  return kind === "offer_course" ? addressOf("/courses") : null;
 }
 
-/** @type {(thing: Thing, end?: Content) => Parameters<typeof rows>[0][number]} */
-export const thingRow = (thing, end) => ({
-  lead: icon(ICONS[thing.kind]),
-  title: titleOf(thing),
-  about: reasonOf(thing),
-  end,
-});
+/** The address or the form where the other things are done. @type {(thing: Thing, unit: Unit) => string | (() => unknown)} */
+function actionOf({ kind, remedy, post }, unit) {
+  if (remedy === "call") return addressOf("/calls", { list: "prospects" });
+  if (remedy === "knock") return addressOf("/doors");
+  if (remedy === "talk") return addressOf("/doors/reports");
+  if (remedy === "teach" || kind === "plan_course") return async () => (await actions()).planSession(unit);
+  if (kind === "invite_to_course") return async () => (await actions()).inviteOwed(unit);
+  if (kind === "fill_post") return async () => (await actions()).chooseWilling(unit, post);
+  return async () => (await actions()).planMeeting(unit);
+}
+
+/** @type {(thing: Thing, unit: Unit) => Content} */
+function opener(thing, unit) {
+  const [title, list] = [titleOf(thing), listOf(thing)];
+  if (list) return countLink(thing.count ?? 0, list, title);
+  const action = actionOf(thing, unit);
+  if (typeof action === "string") return html`<a href=${action}>${title}</a>`;
+  return keyed(title, html`<button type="button" @click=${action}>${title}</button>`);
+}
+
+/** @type {(thing: Thing) => Parameters<typeof rows>[0][number]} */
+export const thingRow = (thing) => ({ lead: icon(ICONS[thing.kind]), title: titleOf(thing), about: reasonOf(thing) });
 
 /** Says that a service did not answer, so that a short list does not look like a finished week. @param {string[]} missing */
 export const missingNotice = (missing) =>
@@ -122,11 +112,11 @@ export function weekCard({ unit }) {
     showsAll = !showsAll;
     redraw();
   };
-  /** @type {(thing: Thing, index: number) => ReturnType<typeof thingRow>} */
-  const row = (thing, index) => {
-    const { label, action } = actionOf(thing, unit);
-    return thingRow(thing, thing.may_act && button(label, action, { variant: index ? "secondary" : "primary" }));
-  };
+  /** @type {typeof thingRow} */
+  const row = (thing) => ({
+    ...thingRow(thing),
+    ...(thing.may_act && { title: opener(thing, unit), end: icon("chevron-right") }),
+  });
   /** @param {Mail["WeekResponse"]} value */
   function view({ things, missing, not_started }) {
     if (!things.length && !missing.length) return empty(t(not_started ? "week.not_started" : "week.nothing"));
@@ -137,6 +127,6 @@ export function weekCard({ unit }) {
     const count = (week.value?.things.length ?? 0) - MAX_THINGS;
     const label = showsAll ? t("week.fewer") : t("week.more", { count });
     const more = count > 0 && button(label, toggle, { variant: "tertiary" });
-    return card({ title: t("week.title"), actions: more }, part(week, view));
+    return card({ title: t("week.title") }, html`<div class="week">${part(week, view)}${more || nothing}</div>`);
   };
 }

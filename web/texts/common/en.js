@@ -265,6 +265,8 @@ export default {
 
   "tab.goals": "Progress",
   "tab.targets": "Targets",
+  "tab.lessons": "Lessons",
+  "tab.report": "Report",
 
   "tab.calls": "Call list",
   "tab.members": "Lists",

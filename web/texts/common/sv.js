@@ -266,6 +266,8 @@ export default {
 
   "tab.goals": "Läget",
   "tab.targets": "Måltal",
+  "tab.lessons": "Lärdomar",
+  "tab.report": "Rapport",
 
   "tab.calls": "Ringlista",
   "tab.members": "Listor",

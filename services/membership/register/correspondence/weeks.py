@@ -3,8 +3,9 @@
 from collections.abc import Iterable
 from datetime import date, datetime, timedelta
 from typing import Any
+from uuid import UUID
 
-from sqlalchemy import Select, func, or_, select
+from sqlalchemy import Select, case, func, or_, select
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -21,15 +22,13 @@ from infra.organisation.posts import POSTS
 from infra.organisation.tree import Tree
 from infra.organisation.units import Unit
 from infra.programme.current import PROGRAMME
-from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
-from services.membership.joining.prospects.queries import is_to_contact
-from services.membership.member_details.contact_marks import refuses_calls
+from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.member import Member
 from services.membership.member_details.started_units import has_members
 from services.membership.posts.models import OFFICER_ROLES, Assignment
 from services.membership.posts.vacancies import vacancies_of_units
 from services.membership.posts.willingness import TaskConsent
-from services.membership.welcome.call_lists import awaits_welcome, may_be_called
+from services.membership.welcome.call_lists import ListName, list_statement
 from services.membership.welcome.onboarding import OwedTraining
 
 
@@ -94,14 +93,18 @@ def _statements(tree: Tree, request: WeekRequest) -> dict[str, Select[str, int, 
             .group_by(Member.unit)
         )
 
+    def listed(name: ListName) -> Select[UUID]:
+        return select(list_statement(tree, request.unit, name).subquery().c.id)
+
     is_unanswered = or_(
         Prospect.last_asked_on.is_(None), Prospect.last_asked_on < Prospect.heard_on
     )
+    # Those who are due for another call are on the list too, but have not been kept waiting.
+    heard_on = case((is_unanswered, Prospect.heard_on), else_=clock.today())
     return {
-        "newcomers": members(Member.joined_on).where(awaits_welcome(), may_be_called()),
-        "prospects": select(Prospect.unit, func.count(), func.min(Prospect.heard_on))
-        .where(is_within(Prospect.unit, tree, request.unit), Prospect.status.in_(OPEN_STATUSES))
-        .where(is_to_contact(), is_unanswered, ~refuses_calls(Prospect.id))
+        "newcomers": members(Member.joined_on).where(Member.id.in_(listed("newcomers"))),
+        "prospects": select(Prospect.unit, func.count(), func.min(heard_on))
+        .where(Prospect.id.in_(listed("prospects")))
         .group_by(Prospect.unit),
         "owed": members(OwedTraining.due_on)
         .join(OwedTraining, OwedTraining.member_id == Member.id)

@@ -10,6 +10,7 @@ import { button, card, deadEnd, empty, page } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
+import { isMeasured, notMeasured } from "../../../subjects/goals/goal_card.js";
 import { loadYearMenu } from "../../../subjects/years.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, formatInstant, thisYear } from "../../../texts/formats.js";
@@ -35,6 +36,7 @@ async function freeze({ unit, name, year }, id) {
 export default function reportScreen({ unit, query }) {
   const year = Number.parseInt(query.get("year") || String(thisYear()), 10);
   if (!(year >= 2000 && year <= 2100)) return () => deadEnd(t("goals.no_year"));
+  if (!isMeasured(unit)) return () => page({ title: t("goals.title") }, notMeasured());
   const id = newId();
   const yearMenu = loadYearMenu();
   const draft = load(() => get("/metrics/report", { query: { unit: unit.code, year } }));
@@ -61,8 +63,9 @@ export default function reportScreen({ unit, query }) {
     const years = yearMenu(year, (chosen) => location.assign(addressWith({ year: chosen })));
     const list = part(frozen, (rows) => table.view(rows));
     return page(
-      { title: t("report.title"), subtitle: unit.name, actions: html`${years}${action}` },
-      html`${card({ title: t("report.frozen_list") }, list)}${part(draft, (shown) => reportDocument(shown))}`,
+      { title: t("goals.title"), tabTitle: t("report.title"), actions: action },
+      html`${card({ title: t("report.frozen_list") }, list)}<div class="toolbar">${years}</div>
+        ${part(draft, (shown) => reportDocument(shown))}`,
     );
   };
 }

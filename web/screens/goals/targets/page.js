@@ -7,10 +7,11 @@ import { get } from "../../../api/client.js";
 import { addressWith, isKept } from "../../../parts/address.js";
 import { loadStyles } from "../../../parts/drawing.js";
 import { html, nothing } from "../../../parts/html.js";
-import { button, card, deadEnd, page, tabs, tag } from "../../../parts/layout.js";
+import { button, card, page, tag } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
+import { listMenu } from "../../../parts/menus.js";
 import { Table } from "../../../parts/table.js";
-import { formatValue, goalAddress, nameOf } from "../../../subjects/goals/goal_card.js";
+import { formatValue, isMeasured, nameOf, notMeasured } from "../../../subjects/goals/goal_card.js";
 import { targetsAddress } from "../../../subjects/goals/target_links.js";
 import { t } from "../../../texts/app/index.js";
 import { thisYear } from "../../../texts/formats.js";
@@ -111,7 +112,7 @@ function goalCards(view, rights) {
     const about = rights.hasLocal ? t("targets.about_local") : t("targets.about_party");
     const rest = items.filter((goal) => !isYearly(goal));
     return html`
-      ${card({}, html`${tabs(t("goals.year"), years)}<p class="soft">${about}</p>${yearly.view(items.filter(isYearly))}`)}
+      ${card({}, html`<div class="toolbar">${listMenu(t("goals.year"), years)}</div><p class="soft">${about}</p>${yearly.view(items.filter(isYearly))}`)}
       ${rest.length ? html`<details class="card other-targets"><summary>${t("targets.others")}</summary>${others.view(rest)}</details>` : nothing}`;
   };
 }
@@ -119,9 +120,9 @@ function goalCards(view, rights) {
 /** @type {Screen} */
 export default function targetsScreen(context) {
   const { unit, query } = context;
-  const view = { unit: unit.code, year: Number(query.get("year") || thisYear()) };
-  if (![thisYear(), thisYear() + 1].includes(view.year))
-    return () => deadEnd(t("targets.no_year"), null, button(t("targets.open"), addressWith({ year: null })));
+  if (!isMeasured(unit)) return () => page({ title: t("goals.title") }, notMeasured());
+  // The other tabs pass on earlier years, whose targets are settled.
+  const view = { unit: unit.code, year: Number(query.get("year")) === thisYear() + 1 ? thisYear() + 1 : thisYear() };
   const rights = rightsOf(context);
   const targets = load(() => get("/metrics/targets", { query: view }));
   const goal = (rights.canEdit && query.get("goal")) || undefined;
@@ -139,15 +140,12 @@ export default function targetsScreen(context) {
     const heading = goal
       ? {
           title: t("targets.break_down_title", { goal: nameOf(goal) }),
-          back: { label: t("targets.title"), address: targetsAddress(view) },
+          subtitle: `${unit.name}, ${view.year}`,
+          back: { label: t("tab.targets"), address: targetsAddress(view) },
         }
-      : {
-          title: t("targets.title"),
-          back: { label: t("goals.title"), address: goalAddress({ ...view, year: thisYear() }) },
-          actions: yearButton(),
-        };
+      : { title: t("goals.title"), tabTitle: t("targets.title"), actions: yearButton() };
     return page(
-      { ...heading, subtitle: `${unit.name}, ${view.year}` },
+      heading,
       part(targets, (shown) => html`${registerWarning(shown)}${content(shown)}${history(shown.items)}`),
     );
   };

@@ -1,18 +1,20 @@
 /** A year in two cards: the path from curious to active, and what voters bring up. */
 
-/** @import { Context } from "../../types.js" */
+/** @import { Context, Screen } from "../../types.js" */
 import { get } from "../../api/client.js";
 import { addressOf, addressWith } from "../../parts/address.js";
-import { redraw } from "../../parts/drawing.js";
+import { loadStyles } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
-import { card, countBars, empty } from "../../parts/layout.js";
+import { card, countBars, empty, page } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
-import { formatValue } from "../../subjects/goals/goal_card.js";
+import { formatValue, isMeasured, notMeasured } from "../../subjects/goals/goal_card.js";
 import { readTopicsOfYear, topicBars } from "../../subjects/topics.js";
 import { loadYearMenu } from "../../subjects/years.js";
 import { t } from "../../texts/app/index.js";
 import { formatNumber, thisYear } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
+
+await loadStyles(new URL("lessons.css", import.meta.url));
 
 const STEPS = /** @type {const} */ (["interested", "joined", "welcomed", "educated", "attended", "took_task"]);
 /** @param {string} step */
@@ -51,41 +53,34 @@ function pathView({ year, steps, imported, retention }) {
 
 /**
  * @param {Context} context
- * @param {() => number} year
+ * @param {number} year
  */
 function topicsCard({ session, unit }, year) {
-  if (!session.scopes.includes("campaign:read")) return null;
-  const topics = load(() => readTopicsOfYear(unit.code, year()));
-  const draw = () => {
-    const all = html`<a href=${addressOf("/doors/topics", { year: year() })}>${t("overview.all_topics")}</a>`;
-    const about = html`<small class="soft">${t("overview.topics_about", { year: String(year()) })}</small>`;
-    const none = empty(t("topics.none"));
-    return card(
-      { title: t("overview.topics"), actions: session.scopes.includes("campaign:write") && all },
+  if (!session.scopes.includes("campaign:read")) return () => nothing;
+  const topics = load(() => readTopicsOfYear(unit.code, year));
+  const all = html`<a href=${addressOf("/doors/results", { year })}>${t("lessons.all_topics")}</a>`;
+  const about = html`<small class="soft">${t("lessons.topics_about", { year: String(year) })}</small>`;
+  const none = empty(t("topics.none"));
+  return () =>
+    card(
+      { title: t("lessons.topics"), actions: session.scopes.includes("campaign:write") && all },
       part(topics, (rows) => (rows.length ? html`${topicBars(rows.slice(0, MAX_TOPICS))}${about}` : none)),
     );
-  };
-  return { topics, draw };
 }
 
-/** Returns the function that draws both cards. The chosen year is in the address. @param {Context} context */
-export function yearCards(context) {
+/** @type {Screen} */
+export default function lessons(context) {
+  const title = t("goals.title");
+  if (!isMeasured(context.unit)) return () => page({ title }, notMeasured());
   const asked = Number(context.query.get("year"));
-  let year = Number.isInteger(asked) && asked >= FIRST_YEAR && asked <= thisYear() ? asked : thisYear();
+  const year = Number.isInteger(asked) && asked >= FIRST_YEAR && asked <= thisYear() ? asked : thisYear();
   const path = load(() => get("/membership/path", { query: { unit: context.unit.code, year } }));
   const yearMenu = loadYearMenu();
-  const voters = topicsCard(context, () => year);
-  /** @param {number} chosen */
-  function choose(chosen) {
-    year = chosen;
-    history.replaceState(history.state, "", addressWith({ year: year === thisYear() ? null : year }));
-    // The old numbers must not stand under the new year, also not while a service is down.
-    for (const resource of voters ? [path, voters.topics] : [path]) {
-      resource.value = undefined;
-      resource.reload();
-    }
-    redraw();
-  }
+  const topics = topicsCard(context, year);
   return () =>
-    html`${card({ title: t("path.title"), actions: yearMenu(year, choose) }, part(path, pathView))}${voters?.draw()}`;
+    page(
+      { title },
+      html`<div class="toolbar">${yearMenu(year, (chosen) => location.assign(addressWith({ year: chosen })))}</div>
+        <div class="split lessons">${card({ title: t("path.title") }, part(path, pathView))}${topics()}</div>`,
+    );
 }

@@ -1,0 +1,116 @@
+"""Every linked number in the demo opens a list with exactly that total, for each post."""
+
+import re
+from collections import Counter
+from collections.abc import Iterator
+from contextlib import closing
+from dataclasses import dataclass
+from urllib.parse import parse_qsl, urlsplit
+
+import pytest
+from playwright.sync_api import Browser, Page
+
+from infra.config import SERVICES
+from infra.organisation.posts import LEADERS, POSTS
+from services.access.sign_in.demo_roles import DEMO_ROLES
+from tests.samtal.demo.test_cli import SMALL
+from tests.support import fork_server
+from tests.web.conftest import DESK, wait_until_loaded
+
+pytestmark = pytest.mark.long
+
+ID = re.compile(r"\w{8}(-\w+){4}|(?<=/units/).+")
+FILTERS = ("list", "goal", "kind", "stage")
+"""The query values that make another screen of an address. Others, such as a unit, only vary it."""
+
+READ_SCREEN = """async () => {
+  const { ROUTES } = await import("/web/routes.js");
+  const { findRoute } = await import("/web/parts/address.js");
+  const isOffice = (link) => link.origin === location.origin
+    && ![undefined, null, "me"].includes(findRoute(ROUTES, link.pathname)?.route.scope);
+  const links = [...document.querySelectorAll("a[href]")].filter(isOffice).map((link) => ({
+    address: link.pathname + link.search,
+    text: link.textContent.trim().replace(/\\s+/g, " "),
+    count: link.dataset.count ?? null,
+    is_menu: Boolean(link.closest(".menu, .tabs, .lists")),
+    is_row: Boolean(link.closest("tbody")),
+  }));
+  return { links, total: document.querySelector("main [data-total]")?.dataset.total ?? null };
+}"""
+
+
+@dataclass(frozen=True)
+class Link:
+    address: str
+    text: str
+    count: str | None
+    is_menu: bool
+    is_row: bool
+
+    @property
+    def screen(self) -> str:
+        parts = urlsplit(self.address)
+        query = [(name, value * (name in FILTERS)) for name, value in parse_qsl(parts.query)]
+        return f"{ID.sub('*', parts.path)} {sorted(query)}"
+
+
+class Reader:
+    """Opens each address once."""
+
+    def __init__(self, page: Page) -> None:
+        self.page = page
+        self.links: dict[str, list[Link]] = {}
+        self.totals: dict[str, str | None] = {}
+
+    def open(self, address: str) -> None:
+        if address not in self.links:
+            self.page.goto(address, wait_until="networkidle")
+            wait_until_loaded(self.page)
+            screen = self.page.evaluate(READ_SCREEN)
+            self.links[address] = [Link(**link) for link in screen["links"]]
+            self.totals[address] = screen["total"]
+
+
+def follow_numbers(page: Page, *, is_thorough: bool) -> dict[str, bool]:
+    """Return each linked number, in words, and whether its list has that total.
+
+    The screens are those of the menus, or one of each kind if `is_thorough`.
+    A table's column is alike in all rows, so only its first two numbers are followed.
+    """
+    reader, screens, results = Reader(page), {"/ []"}, {}
+    addresses = ["/"]
+    for address in addresses:
+        reader.open(address)
+        rows: Counter[str] = Counter()
+        for link in reader.links[address]:
+            is_varied = "unit=" in link.address or "year=" in link.address
+            if link.screen not in screens and (is_thorough or link.is_menu) and not is_varied:
+                screens.add(link.screen)
+                addresses.append(link.address)
+            rows[link.screen] += link.is_row and link.count is not None
+            if link.count is not None and (not link.is_row or rows[link.screen] <= 2):
+                reader.open(link.address)
+                total = reader.totals[link.address]
+                words = f"'{link.text}' counts {link.count}, and {link.address} has {total}"
+                results[words] = link.count == total
+    return results
+
+
+@pytest.fixture(scope="module")
+def demo_site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
+    home = tmp_path_factory.mktemp("demo")
+    with closing(fork_server.start(SERVICES, home)) as running:
+        fork_server.samtal([*SMALL, "--exit"], home, running.env)
+        yield running.url("access").replace("127.0.0.1", "localhost")
+
+
+@pytest.mark.parametrize(("post", "unit"), [each for each in DEMO_ROLES if each[0] in POSTS])
+def test_linked_numbers_equal_their_lists(
+    browser: Browser, demo_site: str, post: str, unit: str
+) -> None:
+    with browser.new_context(base_url=demo_site, locale="sv-SE", viewport=DESK) as context:
+        role = {"role": post, "unit": unit}
+        context.request.post("/access/demo-roles/sign-in", data=role, fail_on_status_code=True)
+        results = follow_numbers(context.new_page(), is_thorough=post in LEADERS)
+    assert results
+    assert [words for words, agrees in results.items() if not agrees] == []

@@ -1,0 +1,52 @@
+/** The branches that the week's things count as having nothing planned. */
+
+/** @import { Screen } from "../../types.js" */
+import { get } from "../../api/client.js";
+import { addressOf } from "../../parts/address.js";
+import { html, nothing } from "../../parts/html.js";
+import { card, empty, page } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { Table } from "../../parts/table.js";
+import { missingNotice } from "../../subjects/week/week.js";
+import { t } from "../../texts/app/index.js";
+import { formatNumber } from "../../texts/formats.js";
+
+/** The largest come first. @param {string} unit */
+async function readUnplanned(unit) {
+  const [{ things, missing }, { children }] = await Promise.all([
+    get("/mail/week", { query: { unit } }),
+    get("/metrics/member-counts", { query: { unit, level: "branch" } }),
+  ]);
+  const codes = new Set(things.flatMap((thing) => thing.branches ?? []));
+  return { missing, branches: children.filter((each) => codes.has(each.unit)).sort((a, b) => b.members - a.members) };
+}
+
+/** @type {Screen} */
+export function unplannedBranches({ unit }) {
+  const unplanned = load(() => readUnplanned(unit.code));
+  /** @type {Table<Metrics["MemberCount"]>} */
+  const table = new Table({
+    label: t("week.unplanned"),
+    key: (branch) => branch.unit,
+    empty: empty(t("week.none_unplanned")),
+    columns: [
+      {
+        label: t("goals.unit"),
+        cell: (branch) => html`<a href=${addressOf(`/units/${branch.unit}`)}>${branch.name}</a>`,
+        sortBy: (branch) => branch.name,
+      },
+      {
+        label: t("units.members"),
+        cell: (branch) => formatNumber(branch.members),
+        sortBy: (branch) => branch.members,
+        isNumber: true,
+      },
+    ],
+  });
+  /** @param {Awaited<ReturnType<typeof readUnplanned>>} value */
+  const view = ({ missing, branches }) =>
+    html`${missingNotice(missing)}${branches.length || !missing.length ? table.view(branches) : nothing}`;
+  const back = { label: t("overview.title"), address: addressOf("/") };
+  return () =>
+    page({ title: t("week.unplanned"), subtitle: t("week.why.quiet"), back }, card({}, part(unplanned, view)));
+}

@@ -295,8 +295,10 @@ const TRAINING = {
       path: "/courses",
       title: "courses.title",
       scope: "training:write",
-      tab: "tab.owed",
-      count: async (unit) => (await import("./screens/training/count.js")).count(unit),
+      ...(Object.keys(programme.obligations).some((kind) => kind in programme.course_kinds) && {
+        tab: "tab.owed",
+        count: async (unit) => (await import("./screens/training/count.js")).count(unit),
+      }),
       screen: () => import("./screens/training/page.js"),
     },
     {
@@ -338,7 +340,7 @@ const CAMPAIGN = {
   routes: [
     {
       path: "/doors",
-      title: "doors.title",
+      title: "tab.doors",
       scope: "campaign:write",
       tab: "tab.doors",
       screen: () => import("./screens/campaign/page.js"),
@@ -377,12 +379,6 @@ const CAMPAIGN = {
       screen: () => import("./screens/campaign/results/reports.js"),
     },
     {
-      path: "/doors/topics",
-      title: "doors.section.topics",
-      scope: "campaign:write",
-      screen: () => import("./screens/campaign/results/topics.js"),
-    },
-    {
       path: "/doors/campaigns/{id}",
       title: "campaigns.campaign",
       scope: "campaign:write",
@@ -402,7 +398,7 @@ const CAMPAIGN = {
     },
     {
       path: "/doors/areas/{id}",
-      title: "doors.title",
+      title: "tab.doors",
       scope: "campaign:write",
       screen: () => import("./screens/campaign/area.js"),
     },

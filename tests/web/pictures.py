@@ -128,7 +128,7 @@ def take_all(browser: Browser) -> None:
         take(page, "prospect", first_prospect())
         take(page, "posts-log", "/posts/log")
         take(page, "doors-import", "/doors/import")
-        for name in ("results", "reports", "topics", "campaigns", "workplaces", "union"):
+        for name in ("results", "reports", "campaigns", "workplaces", "union"):
             take(page, f"door-{name}", f"/doors/{name}")
         take(page, "campaign", first_row(page, "/doors/campaigns"))
         take(page, "workplace", first_row(page, "/doors/workplaces"))

@@ -109,7 +109,7 @@ def test_officer_calls_invites_and_gives_newcomer_a_mentor(page: Page, embedded:
 
     page.goto("/calls?list=newcomers")
     first = page.get_by_role("row").filter(has=page.get_by_role("rowheader")).first
-    expect(first).to_contain_text(re.compile(f"{name}.*Välkomstsamtal", re.DOTALL))
+    expect(first).to_contain_text(re.compile(f"{name}.*Välkomstringning", re.DOTALL))
     expect(first.get_by_role("link", name=name)).to_have_attribute("href", f"/members/{member}")
     answer(page, name, "Vi pratade")
     add_interest(page, "Skola")

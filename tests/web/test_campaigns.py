@@ -9,6 +9,7 @@ from infra.clock import now, rfc3339, today
 from tests.access.client import ok
 from tests.conftest import System
 from tests.web.conftest import check, sign_in
+from tests.web.menus import choose_more
 from tests.web.test_union_work import conversations_on_board, press, save
 
 BRANCH = "2034"
@@ -33,7 +34,7 @@ def create_campaign(page: Page) -> None:
     save(page)
     expect(page.get_by_role("row").filter(has_text="Orsa lyssnar")).to_contain_text("0 av 40")
     page.get_by_role("link", name="Orsa lyssnar").click()
-    press(page, "Välj områden")
+    choose_more(page, "Välj områden")
     page.get_by_label("Kyrkbyn").check()
     save(page)
 
@@ -64,7 +65,7 @@ def test_evening_counts_towards_campaign_until_it_is_voided(page: Page, embedded
     expect(page.get_by_text("Inget är rapporterat från dörrarna")).to_be_visible()
 
     page.goto(campaign)
-    press(page, "Avsluta")
+    choose_more(page, "Avsluta")
     page.get_by_role("dialog").get_by_role("button", name="Avsluta").click()
     expect(page.get_by_text("Avslutad", exact=True)).to_be_visible()
     assert conversations_on_board(embedded, BRANCH) == before
@@ -80,9 +81,12 @@ def test_topics_are_summed_by_month_and_can_be_retired(page: Page, embedded: Sys
         for month, topic, count in counts
     ]
     page.route("**/conversations/topics?*", lambda to: to.fulfill(json={"items": items}))
-    page.goto(f"/doors/topics?year={today().year - 1}")
-    expect(page.locator(".count-bars li")).to_have_text(["Skola 403", "Vård 120"])
-    expect(page.locator("tbody tr").first.locator(".number")).to_have_text(["403", "3", "400"])
+    page.goto(f"/doors/results?year={today().year - 1}")
+    topics = page.locator(".card").first
+    expect(topics.get_by_label("År")).to_have_value(str(today().year - 1))
+    expect(topics.locator(".count-bars li")).to_have_text(["Skola 403", "Vård 120"])
+    page.get_by_text("månad för månad").click()
+    expect(topics.locator("tbody tr").first.locator(".number")).to_have_text(["403", "3", "400"])
 
     page.goto("/settings?tab=words")
     press(page, "Välj vilka som visas")

@@ -12,6 +12,7 @@ from tests.conftest import System
 from tests.support.course_sessions import plan_session
 from tests.support.process import eventually
 from tests.web.conftest import check, sign_in
+from tests.web.menus import choose_list, choose_more, open_tab
 from tests.web.test_calls import add_member, press, row_of
 from tests.web.test_mailings import recipients
 
@@ -34,7 +35,7 @@ def plan_in_browser(page: Page, title: str) -> str:
     page.get_by_role("dialog").get_by_label("Namn").fill(title)
     press(page, "Spara")
     expect(row_of(page, title)).to_contain_text("Medlemsutbildning")
-    page.get_by_role("link", name="Att erbjuda").click()
+    open_tab(page, "Att erbjuda")
     press(page, "Planera kurstillfälle")
     page.get_by_label("Kurs", exact=True).select_option(label=title)
     page.get_by_label("Dag", exact=True).fill(str(today() + timedelta(days=1)))
@@ -66,7 +67,7 @@ def test_organiser_invites_fills_seat_and_records_completions(page: Page, embedd
     choose_session(page, session_id, "Bjud in 1 medlem")
     eventually(lambda: email in recipients(embedded, title), "the invitation arrives")
     choose(page, "Dan Dahl")
-    press(page, "Erbjudna i samtal")
+    press(page, "Erbjudna muntligt")
     choose_session(page, session_id, "Spara för 1 medlem")
     expect(row_of(page, "Dan Dahl")).to_have_count(0)
     choose(page, "Bo Berg", "Cilla Carp")
@@ -82,7 +83,7 @@ def test_organiser_invites_fills_seat_and_records_completions(page: Page, embedd
     press(page, "Avanmäl")
     expect(page.get_by_role("table", name="Deltagare")).to_contain_text("Alva Ahl")
 
-    press(page, "Ändra")
+    choose_more(page, "Ändra")
     page.get_by_label("Dag", exact=True).fill(str(today()))
     page.get_by_label("Från", exact=True).fill("00:00")
     press(page, "Spara")
@@ -99,6 +100,26 @@ def test_organiser_invites_fills_seat_and_records_completions(page: Page, embedd
     page.goto("/goals")
     shown = page.locator("[data-goal=member_education_offered]")
     expect(shown).to_contain_text(re.compile(r"100\s%.*25\s% har deltagit", re.DOTALL))
+
+
+def test_menu_and_lists_count_the_same_members(page: Page, embedded: System) -> None:
+    unit = "2280"
+    session_id = plan_session(embedded, unit, "member_education")
+    for name in ("Elsa Ek", "Frej Falk", "Greta Gran"):
+        add_member(embedded, unit, name)
+    sign_in(page, embedded, "study_organiser", unit)
+    embedded.settle()
+    page.goto("/courses")
+    expect(page.locator("[data-total]")).to_have_attribute("data-total", "4")
+    choose(page, "Elsa Ek")
+    press(page, "Erbjudna muntligt")
+    choose_session(page, session_id, "Spara för 1 medlem")
+    expect(page.locator("[data-total]")).to_have_attribute("data-total", "3")
+
+    choose_list(page, "Medlemsutbildning: erbjudna, har inte gått")
+    expect(page.get_by_role("button", name="har inte gått (1)")).to_be_visible()
+    expect(page.locator("tbody th")).to_have_text(["Elsa Ek"])
+    expect(page.locator("main > .tabs [data-count]")).to_have_attribute("data-count", "3")
 
 
 def test_guest_from_another_branch_has_a_name_but_no_link(page: Page, embedded: System) -> None:

@@ -8,6 +8,7 @@ from infra.clock import today
 from tests.access.client import Device
 from tests.conftest import System
 from tests.web.conftest import check, new_page, sign_in
+from tests.web.menus import choose_list, choose_more
 
 
 def click(within: Page | Locator, name: str) -> None:
@@ -68,7 +69,7 @@ def test_area_is_created_changed_and_deleted_with_undo(page: Page, embedded: Sys
     expect(page.get_by_text("8 av 8")).to_be_visible()
     click(page, "Ångra")
     expect(page.get_by_text("12 av 12")).to_be_visible()
-    click(page, "Ta bort")
+    choose_more(page, "Ta bort")
     click(dialog, "Ta bort")
     expect(page.get_by_text("Här finns inga områden än")).to_be_visible()
     page.go_back()
@@ -122,7 +123,7 @@ def test_evening_hands_out_areas_that_the_officer_follows(
     }
     assert embedded.call("POST", "campaign", f"{path}/tallies", tally, token).ok
     assert embedded.call("POST", "campaign", f"{path}/release", {"reason": "done"}, token).ok
-    page.get_by_role("link", name="Klara").click()
+    choose_list(page, "Klara")
     expect(page.get_by_text("Inget område är ledigt")).to_be_visible()
     expect(row_of(page, "Områden", "Klart")).to_contain_text("32 av 40")
     click(page, "Dela ut igen")

@@ -8,6 +8,7 @@ from playwright.sync_api import Page, expect
 from infra.clock import today
 from tests.conftest import System
 from tests.web.conftest import check, sign_in
+from tests.web.menus import choose_more
 from tests.web.test_doors import click, row_of, take_area
 
 UNIT = "0763"
@@ -41,7 +42,7 @@ def test_withdrawal_voids_reports_and_frees_areas(
         lambda route: route.continue_(url=route.request.url.replace("limit=500", "limit=2")),
     )
     page.goto("/doors")
-    page.get_by_role("link", name="Telefoner").click()
+    choose_more(page, "Telefoner")
     phones = row_of(page, "Volontärernas telefoner", "Tingsryd")
     expect(phones).to_have_count(3)
     dialog = page.get_by_role("dialog")

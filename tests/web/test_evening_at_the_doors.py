@@ -14,6 +14,7 @@ from tests.conftest import System
 from tests.fixed_clock.sitecustomize import OFFSET_VARIABLE, offset_seconds
 from tests.support import fork_server, process
 from tests.web.conftest import expect_on_board, new_page, sign_in
+from tests.web.menus import choose_more
 from tests.web.phone import ALL_SENT, outlast_double_tap
 from tests.web.test_doors import click, row_of, start_evening
 from tests.web.test_doors_import import district, show_districts
@@ -29,7 +30,7 @@ def follow(page: Page, name: str) -> None:
 
 def make_areas(page: Page) -> None:
     page.goto("/doors")
-    follow(page, "Läs in områden")
+    choose_more(page, "Läs in områden")
     show_districts(
         page,
         district("10820101", "Asarum", square(510_000)),
@@ -91,7 +92,7 @@ def follow_up(page: Page, system: System) -> None:
     first, second = (row_of(page, "Telefon för telefon", f"Svängsta {n}") for n in (1, 2))
     expect(first.get_by_role("cell")).to_contain_text(["4", "3"])
     expect(second.get_by_role("cell")).to_contain_text(["2", "1"])
-    topics = page.locator(".card").filter(has_text="Det här tog folk upp")
+    topics = page.locator(".card").filter(has_text="Dagens ämnen")
     expect(topics.get_by_role("listitem")).to_contain_text(["Skola", "Bostad"])
     click(second, "Stryk rapporterna")
     click(page.get_by_role("dialog"), "Stryk rapporterna")

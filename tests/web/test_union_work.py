@@ -8,6 +8,7 @@ from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.web.menus import choose_more, open_place, open_tab
 from tests.web.conftest import check, expect_on_board, new_page, sign_in
+from tests.web.menus import choose_more
 
 BRANCH = "2061"
 """Smedjebacken, which no other browser test uses."""
@@ -43,7 +44,7 @@ def add_workplace_with_meeting(page: Page) -> None:
     press(page, "Planera möte här")
     page.get_by_role("dialog").locator("[name=title]").fill("Lunchmöte om scheman")
     save(page)
-    press(page, "Byt namn")
+    choose_more(page, "Byt namn")
     page.get_by_role("textbox", name="Namn").fill("Lasarettet, Smedjebacken")
     save(page)
     expect(page.locator("h1")).to_have_text("Lasarettet, Smedjebacken")

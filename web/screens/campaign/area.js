@@ -31,7 +31,7 @@ export default function areaPage({ path: { id = "" } }) {
   const resource = load(() => get("/campaign/areas/{area_id}", { path }));
   const history = load(() => getAll("/campaign/areas/{area_id}/assignments", { path }));
   const next = load(() => get("/campaign/areas/{area_id}/next", { path, query: { limit: MAX_DOORS } }));
-  const back = { label: t("doors.title"), address: addressOf("/doors") };
+  const back = { label: t("tab.doors"), address: addressOf("/doors") };
   const assignments = assignmentTable();
 
   /** @param {Campaign["AreaDoneResponse"]} area */
@@ -51,17 +51,12 @@ export default function areaPage({ path: { id = "" } }) {
     if (error instanceof ApiError && [404, 422].includes(error.status)) {
       return deadEnd(t("doors.not_found"), t("error.gone"), button(back.label, back.address, { variant: "primary" }));
     }
-    const actions = area && [
-      history.value?.length === 0
-        ? button(t("doors.delete"), () => deleteArea(area), { icon: "trash", variant: "tertiary" })
-        : nothing,
-      button(t("doors.change"), () => openAreaForm(area.unit, area), {
-        icon: "pencil",
-        variant: area.status === "free" ? "primary" : "secondary",
-      }),
-    ];
+    const variant = area?.status === "free" ? "primary" : "secondary";
+    const actions = area && button(t("doors.change"), () => openAreaForm(area.unit, area), { icon: "pencil", variant });
+    const isUnused = area && history.value?.length === 0;
+    const more = [isUnused && button(t("doors.delete"), () => deleteArea(area), { isDestructive: true })];
     const heading = { title: area?.name ?? t("doors.area"), subtitle: area && unitName(area.unit), back, actions };
-    return page({ ...heading, tabTitle: t("doors.area") }, part(resource, content));
+    return page({ ...heading, more, tabTitle: t("doors.area") }, part(resource, content));
   };
 }
 

@@ -12,7 +12,7 @@ export const figures = ({ households, doors_left, doors, conversations }) => htm
     <div><dt>${t("doors.knocked")}</dt><dd><b>${formatNumber(doors)}</b></dd></div>
     <div><dt>${t("doors.doors_left")}</dt>
       <dd><b>${formatNumber(doors_left)}</b> <span class="soft nowrap">${t("doors.of", { count: households })}</span></dd></div>
-    <div><dt>${t("doors.conversations")}</dt><dd><b>${formatNumber(conversations)}</b></dd></div>
+    <div><dt>${t("doors.at_doors")}</dt><dd><b>${formatNumber(conversations)}</b></dd></div>
   </dl>
   ${bar(1 - doors_left / households)}`;
 

@@ -5,8 +5,9 @@
 import { get } from "../../api/client.js";
 import { addressOf, addressWith } from "../../parts/address.js";
 import { html, nothing } from "../../parts/html.js";
-import { bar, button, card, empty, tabs } from "../../parts/layout.js";
+import { bar, button, card, empty } from "../../parts/layout.js";
 import { load, loadPages, part, reloadAll } from "../../parts/loading.js";
+import { listMenu } from "../../parts/menus.js";
 import { Table } from "../../parts/table.js";
 import { unitName } from "../../parts/unit_name.js";
 import { t } from "../../texts/app/index.js";
@@ -22,8 +23,7 @@ const STATUSES = /** @type {const} */ (["free", "assigned", "done"]);
 const REFRESH_MS = 20_000;
 
 /** @type {Screen} */
-export default function doors(context) {
-  const { unit, query } = context;
+export default function doors({ unit, query }) {
   const status = STATUSES.find((each) => each === query.get("status"));
   const totals = load(() => get("/campaign/areas/progress", { query: { unit: unit.code } }));
   const areas = loadPages((cursor) => get("/campaign/areas", { query: { unit: unit.code, status, cursor } }));
@@ -34,22 +34,21 @@ export default function doors(context) {
   return () => {
     const sums = totals.value;
     const isFirst = sums?.areas === 0 && !evening.isOn;
-    const actions = [
-      button(t("phones.link"), addressOf("/doors/phones"), { variant: "tertiary" }),
-      button(t("districts.page"), addressOf("/doors/import"), { variant: "tertiary" }),
-      button(t("doors.new_area"), () => openAreaForm(unit.code), {
-        icon: "plus",
-        variant: isFirst ? "primary" : "secondary",
-      }),
-      evening.button(isFirst ? "secondary" : "primary", sums),
+    const actions = evening.button(isFirst ? "secondary" : "primary", sums);
+    const more = [
+      button(t("districts.page"), addressOf("/doors/import")),
+      button(t("phones.link"), addressOf("/doors/phones")),
     ];
+    const add = button(t("doors.new_area"), () => openAreaForm(unit.code), {
+      icon: "plus",
+      variant: isFirst ? "primary" : "tertiary",
+    });
     const list = part(areas, ({ items, more }) => table.view(items, { more, total: sums?.[status ?? "areas"] }));
     return sectionPage(
-      context,
-      "areas",
-      actions,
-      html`${sums?.areas ? totalsCard(sums) : nothing} ${evening.view(sums)}
-        ${card({ title: t("doors.areas") }, html`${sums?.areas === 0 ? nothing : statusTabs(status, sums)}${list}`)}`,
+      { actions, more },
+      html`${evening.view(sums)}
+        <div class="toolbar">${sums?.areas === 0 ? nothing : statusMenu(status, sums)}${add}</div>
+        ${card({}, list)} ${sums?.areas ? totalsCard(sums) : nothing}`,
     );
   };
 }
@@ -58,16 +57,17 @@ export default function doors(context) {
 function totalsCard({ households, doors_left, rounds }) {
   /** @param {"doors" | "conversations"} name */
   const sum = (name) => rounds.reduce((total, round) => total + round[name], 0);
-  return card({}, figures({ households, doors_left, doors: sum("doors"), conversations: sum("conversations") }));
+  const counts = { households, doors_left, doors: sum("doors"), conversations: sum("conversations") };
+  return card({ title: t("doors.totals") }, html`${figures(counts)}<p class="soft">${t("doors.totals_about")}</p>`);
 }
 
 /**
  * @param {Area["status"] | undefined} current
  * @param {Campaign["UnitProgressResponse"] | undefined} totals
  */
-const statusTabs = (current, totals) =>
-  tabs(
-    t("doors.areas"),
+const statusMenu = (current, totals) =>
+  listMenu(
+    t("frame.list"),
     [undefined, ...STATUSES].map((status) => ({
       label: t(`doors.tab.${status ?? "all"}`),
       address: addressWith({ status }),
@@ -113,16 +113,28 @@ function areaTable(unit, status) {
     empty: empty(t(`doors.empty.${status ?? "all"}`)),
     columns: [
       { label: t("doors.area"), cell: nameCell, sortBy: (area) => area.name },
-      { label: t("doors.status"), cell: statusCell, sortBy: (area) => STATUSES.indexOf(area.status) },
-      { label: t("doors.knocked"), cell: progressCell, sortBy: shareKnocked },
+      {
+        label: t("doors.status"),
+        cell: statusCell,
+        sortBy: (area) => STATUSES.indexOf(area.status),
+        onPhone: "unlabelled",
+      },
+      { label: t("doors.knocked"), cell: progressCell, sortBy: shareKnocked, onPhone: "hidden" },
       { label: t("doors.doors_left"), cell: doorsCell, sortBy: (area) => area.doors_left, isNumber: true },
       {
-        label: t("doors.conversations"),
+        label: t("doors.round_conversations"),
         cell: (area) => formatNumber(area.conversations),
         sortBy: (area) => area.conversations,
         isNumber: true,
+        onPhone: "hidden",
       },
-      { label: t("doors.round"), cell: (area) => area.round, sortBy: (area) => area.round, isNumber: true },
+      {
+        label: t("doors.round"),
+        cell: (area) => area.round,
+        sortBy: (area) => area.round,
+        isNumber: true,
+        onPhone: "hidden",
+      },
       { cell: rowButton },
     ],
   });

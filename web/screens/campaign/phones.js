@@ -22,10 +22,10 @@ export default function phones({ unit }) {
   // In an election week, the party has thousands of phones.
   const devices = loadPages((cursor) => get("/access/sessions", { query: { ...query, limit: 100, cursor } }));
   const table = deviceTable(load(() => getAll("/campaign/areas", { query: { ...query, status: "assigned" } })));
-  const back = { label: t("doors.title"), address: addressOf("/doors") };
+  const back = { label: t("tab.doors"), address: addressOf("/doors") };
   return () =>
     page(
-      { title: t("phones.title"), subtitle: unit.name, back },
+      { title: t("phones.title"), back },
       card({}, html`<p>${t("phones.lost")}</p>${part(devices, ({ items, more }) => table.view(items, { more }))}`),
     );
 }

@@ -6,7 +6,7 @@ import { getAll, patch, post, put } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
 import { difference, openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
-import { button, card, empty } from "../../parts/layout.js";
+import { button, card, empty, page } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
 import { unitName } from "../../parts/unit_name.js";
@@ -14,7 +14,7 @@ import { t } from "../../texts/app/index.js";
 import { compareTexts, formatNumber } from "../../texts/formats.js";
 import { courseKindName } from "../../texts/names.js";
 import { programme } from "../../texts/programme.js";
-import { OWED_KINDS, sectionPage } from "./sections.js";
+import { OWED_KINDS } from "./kinds.js";
 
 /** @typedef {Training["CourseResponse"]} Course */
 
@@ -27,12 +27,17 @@ export default function catalogue({ unit }) {
   );
   /** @type {Table<Course>} */
   const table = new Table({
-    label: t("courses.section.catalogue"),
+    label: t("tab.catalogue"),
     key: (each) => each.id ?? "",
     empty: empty(t("courses.no_course")),
     columns: [
       { label: t("invite.which.course"), cell: titleCell, sortBy: (each) => each.title },
-      { label: t("courses.kind"), cell: (each) => courseKindName(each.kind), sortBy: (each) => each.kind },
+      {
+        label: t("courses.kind"),
+        cell: (each) => courseKindName(each.kind),
+        sortBy: (each) => each.kind,
+        onPhone: "unlabelled",
+      },
       { label: t("courses.owner"), cell: (each) => unitName(each.unit ?? "") },
       { label: t("courses.grade"), cell: ({ grade }) => grade && formatNumber(grade), isNumber: true },
       { cell: (each) => (each.unit === unit.code ? changeButton(each, courses) : nothing) },
@@ -42,8 +47,8 @@ export default function catalogue({ unit }) {
     const all = courses.value;
     const actions =
       all && button(t("courses.new_course"), () => create(unit, all), { variant: "primary", icon: "plus" });
-    return sectionPage(
-      { section: "catalogue", unit, actions },
+    return page(
+      { title: t("courses.title"), actions },
       card(
         {},
         part(courses, (rows) => table.view(rows)),

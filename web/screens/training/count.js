@@ -1,10 +1,10 @@
 /** @import { Unit } from "../../types.js" */
 import { get } from "../../api/client.js";
-import { programme } from "../../texts/programme.js";
+import { OWED_KINDS } from "./kinds.js";
 
-/** Returns how many offers of member education are late, or due within 30 days. @param {Unit} unit */
-export async function count(unit) {
-  if (!programme.obligations.member_education) return 0;
-  const owed = await get("/training/obligations/summary", { query: { unit: unit.code, kind: "member_education" } });
-  return owed.overdue + owed.due_in_30_days;
-}
+/** Returns the length of each list on `/courses`. @param {Training["SummaryResponse"]} summary */
+export const countsOf = ({ open, overdue, offered }) => ({ owed: open + overdue, offered });
+
+/** Returns how many members the first list has. @param {Unit} unit */
+export const count = async (unit) =>
+  countsOf(await get("/training/obligations/summary", { query: { unit: unit.code, kind: OWED_KINDS[0] } })).owed;

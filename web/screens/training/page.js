@@ -7,8 +7,9 @@ import { get, getAll } from "../../api/client.js";
 import { addressOf, addressWith } from "../../parts/address.js";
 import { redraw } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
-import { bar, button, card, dateBadge, empty, rows, tabs, tag } from "../../parts/layout.js";
+import { button, card, dateBadge, empty, page, rows, tag } from "../../parts/layout.js";
 import { load, loadPages, part } from "../../parts/loading.js";
+import { listMenu } from "../../parts/menus.js";
 import { Table } from "../../parts/table.js";
 import { PURPOSES, withNames } from "../../subjects/courses/names.js";
 import { offerButtons } from "../../subjects/courses/offers.js";
@@ -16,16 +17,18 @@ import { planSession } from "../../subjects/courses/session_form.js";
 import { besideDate, nearestFirst } from "../../subjects/courses/words.js";
 import { dayCell, personLink, withUnit } from "../../subjects/posts/cells.js";
 import { t } from "../../texts/app/index.js";
-import { formatNumber, formatShare, today } from "../../texts/formats.js";
+import { today } from "../../texts/formats.js";
 import { courseKindName } from "../../texts/names.js";
-import { OWED_KINDS, sectionPage } from "./sections.js";
+import { countsOf } from "./count.js";
+import { OWED_KINDS } from "./kinds.js";
 import sessionsScreen from "./sessions.js";
 
 /** @typedef {Training["ObligationResponse"] & {name: string | undefined}} Owed */
-/** @typedef {Training["SummaryResponse"]} Summary */
+/** @typedef {Map<string, ReturnType<typeof countsOf>>} Counts By kind of training. */
 /** @typedef {{unit: string, kind: Owed["kind"], stage: "owed" | "offered"}} Filter */
 
 const NEAREST = 2;
+const STAGES = /** @type {const} */ (["owed", "offered"]);
 
 /** @type {Screen} */
 export default function owed(context) {
@@ -34,46 +37,48 @@ export default function owed(context) {
   if (!kind) return sessionsScreen(context);
   /** @type {Filter} */
   const filter = { unit: unit.code, kind, stage: query.get("stage") === "offered" ? "offered" : "owed" };
-  const summary = load(() => get("/training/obligations/summary", { query: { unit: unit.code, kind } }));
+  const counts = load(() => readCounts(unit.code));
   const sessions = load(() => readSessions(filter));
   const list = memberList(filter, unit);
-  const plan = button(t("courses.plan_session"), () => planSession(unit, kind), { variant: "primary", icon: "plus" });
+  const actions = button(t("courses.plan_session"), () => planSession(unit, kind), {
+    variant: "primary",
+    icon: "plus",
+  });
+  // The shares who were offered and took part are goals. A second calculation here would disagree with them.
+  const more = [button(t("courses.see_goals"), addressOf("/goals"))];
   return () =>
-    sectionPage(
-      { section: "owed", unit, actions: html`${kindMenu(kind)}${plan}` },
-      html`<div class="columns wide">
-          ${card({ title: courseKindName(kind) }, part(summary, shares))}
-          ${card({ title: t("courses.nearest") }, part(sessions, nearest(unit)))}
-        </div>
-        ${card({}, list(summary.value))}`,
+    page(
+      { title: t("courses.title"), actions, more },
+      html`<div class="toolbar">${lists(filter, counts.value)}</div>
+        ${card({}, list(counts.value?.get(kind)?.[filter.stage]))}
+        ${card({ title: t("courses.nearest") }, part(sessions, nearest(unit)))}`,
     );
+}
+
+/** @type {(unit: string) => Promise<Counts>} */
+async function readCounts(unit) {
+  const read = async (/** @type {Filter["kind"]} */ kind) =>
+    /** @type {const} */ ([kind, countsOf(await get("/training/obligations/summary", { query: { unit, kind } }))]);
+  return new Map(await Promise.all(OWED_KINDS.map(read)));
 }
 
 /** @param {Filter} filter */
 const readSessions = async ({ unit, kind }) =>
   nearestFirst(await getAll("/training/upcoming-sessions", { query: { unit } }), kind);
 
-/** @param {string} chosen */
-function kindMenu(chosen) {
-  if (OWED_KINDS.length < 2) return nothing;
-  const choose = (/** @type {Event & {target: HTMLSelectElement}} */ event) =>
-    location.assign(addressWith({ kind: event.target.value }));
-  return html`<select class="ds-input" .style=${"width: auto"} aria-label=${t("courses.kind")} autocomplete="off" @change=${choose}>
-    ${OWED_KINDS.map((kind) => html`<option value=${kind} ?selected=${kind === chosen}>${courseKindName(kind)}</option>`)}</select>`;
-}
-
-/** Mail makes offering easy, so the share who took part stands beside it. @param {Summary} summary */
-function shares({ open, overdue, met, met_late, took_part }) {
-  const whole = open + overdue + met + met_late;
-  if (!whole) return empty(t("courses.nobody_owed"));
-  /** @type {(label: string, count: number) => unknown} */
-  const share = (label, count) => html`<div>
-    <p>${label} <b>${formatShare(count / whole)}</b>
-      <span class="soft">(${t("goals.part_of", { part: formatNumber(count), whole: formatNumber(whole) })})</span></p>
-    ${bar(count / whole)}</div>`;
-  return html`<div class="stack">
-    ${share(t("courses.were_offered"), met + met_late)}${share(t("courses.took_part"), took_part)}</div>`;
-}
+/** @type {(filter: Filter, counts: Counts | undefined) => unknown} */
+const lists = (filter, counts) =>
+  listMenu(
+    t("frame.list"),
+    OWED_KINDS.flatMap((kind) =>
+      STAGES.map((stage) => ({
+        label: `${courseKindName(kind)}: ${t(`courses.stage.${stage}`).toLowerCase()}`,
+        address: addressWith({ kind, stage }),
+        isCurrent: kind === filter.kind && stage === filter.stage,
+        count: counts?.get(kind)?.[stage],
+      })),
+    ),
+  );
 
 /** @type {(unit: Unit) => (sessions: Upcoming[]) => unknown} */
 const nearest = (unit) => (sessions) => {
@@ -105,49 +110,41 @@ const dayColumn = ({ kind, stage }) => {
   return { label: t("courses.offer_by"), cell: deadline };
 };
 
+/** A member who has moved away has no name here, but is counted. @type {(owed: Owed, unit: Unit) => unknown} */
+const nameCell = (owed, unit) =>
+  owed.name === undefined ? t("courses.moved_away") : withUnit(personLink(owed.member_id, owed.name), owed.unit, unit);
+
 /** @type {(filter: Filter, unit: Unit) => Column<Owed>[]} */
-const columns = (filter, unit) => [
-  { label: t("calls.name"), cell: (each) => withUnit(personLink(each.member_id, each.name), each.unit, unit) },
-  dayColumn(filter),
-];
+const columns = (filter, unit) => [{ label: t("calls.name"), cell: (each) => nameCell(each, unit) }, dayColumn(filter)];
 
 /**
  * @param {Filter} filter
  * @param {Unit} unit
- * @returns {(summary: Summary | undefined) => unknown}
+ * @returns {(total: number | undefined) => unknown}
  */
 function memberList(filter, unit) {
   const members = loadPages(async (cursor) => {
     const { items, next } = await get("/training/obligations", { query: { ...filter, cursor, limit: 50 } });
-    // A member without a name has just moved away or been erased.
-    return { items: (await withNames(items, PURPOSES.owed)).filter(({ name }) => name !== undefined), next };
+    return { items: await withNames(items, PURPOSES.owed), next };
   });
   /** @type {Table<Owed>} */
   const table = new Table({
     label: t(`courses.stage.${filter.stage}`),
     key: (each) => each.id,
-    selectAs: (each) => each.name ?? "",
+    selectAs: (each) => each.name ?? t("courses.moved_away"),
     columns: columns(filter, unit),
     empty: empty(t(`courses.empty.${filter.stage}`)),
   });
-  return (summary) => {
-    const counts = summary && { owed: summary.open + summary.overdue, offered: summary.offered };
-    const entries = /** @type {const} */ (["owed", "offered"]).map((stage) => ({
-      label: t(`courses.stage.${stage}`),
-      address: addressWith({ stage }),
-      isCurrent: stage === filter.stage,
-      count: counts?.[stage],
-    }));
-    const list = part(members, ({ items, more }) => {
-      const chosen = items.filter(({ id }) => table.selected.has(id)).map(({ member_id }) => member_id);
+  return (total) =>
+    part(members, ({ items, more }) => {
+      const named = items.filter(({ name }) => name !== undefined);
+      const chosen = named.filter(({ id }) => table.selected.has(id)).map(({ member_id }) => member_id);
       const chooseAll = () => {
-        for (const { id } of items) table.selected.add(id);
+        for (const { id } of named) table.selected.add(id);
         redraw();
       };
       const onDone = () => table.selected.clear();
       const offer = { ...filter, chosen, sessions: () => readSessions(filter), chooseAll, onDone };
-      return html`${items.length ? offerButtons(offer) : nothing}${table.view(items, { more, total: counts?.[filter.stage] })}`;
+      return html`${named.length ? offerButtons(offer) : nothing}${table.view(items, { more, total })}`;
     });
-    return html`${tabs(t("courses.section.owed"), entries)}${list}`;
-  };
 }

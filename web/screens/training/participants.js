@@ -126,7 +126,7 @@ function newTable(state, latest) {
       cell: (each) => html`${each.name ? personLink(each.member_id ?? "", each.name) : nameOf(each)}
         ${each.completion_id ? tag(t("courses.has_completed"), "success") : nothing}`,
     },
-    { label: t("courses.enrolled_on"), cell: (each) => dayCell(each.enrolled_at) },
+    { label: t("courses.enrolled_on"), cell: (each) => dayCell(each.enrolled_at), onPhone: "hidden" },
     { cell: (each) => rowButtons(latest(), each) },
   ];
   const key = (/** @type {Participant} */ each) => String(each.number);

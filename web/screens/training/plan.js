@@ -6,15 +6,16 @@ import { addressOf, addressWith } from "../../parts/address.js";
 import { openDialog } from "../../parts/dialog.js";
 import { Form } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
-import { button, card, empty, tabs, tag } from "../../parts/layout.js";
+import { button, card, countLink, empty, page, tag } from "../../parts/layout.js";
 import { load, loadOnce, loadPages, part } from "../../parts/loading.js";
+import { listMenu } from "../../parts/menus.js";
 import { Table } from "../../parts/table.js";
 import { unitName } from "../../parts/unit_name.js";
 import { readStartedFilter } from "../../subjects/started.js";
 import { t } from "../../texts/app/index.js";
-import { formatDay, formatShare, thisYear } from "../../texts/formats.js";
+import { formatDay, formatNumber, thisYear } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
-import { sectionPage } from "./sections.js";
+import { countsOf } from "./count.js";
 
 /** @typedef {Training["StudyPlanResponse"]} Entry */
 /** @typedef {{unit: Unit, level: "branch" | undefined, entries: Entry[]}} Plan */
@@ -38,16 +39,16 @@ export default function studyPlan({ unit, query }) {
     { label: unit.name, address: addressWith({ level: null }), isCurrent: !level },
     { label: t("courses.each_branch"), address: addressWith({ level: "branch" }), isCurrent: Boolean(level) },
   ];
-  const below = isAboveBranches && kind in programme.obligations ? [sharesCard(unit), coverageCard(unit)] : [];
+  const below = isAboveBranches && kind in programme.obligations ? [unitsCard(unit), coverageCard(unit)] : [];
   return () => {
     const { value } = plan;
     const actions =
       value && button(t("courses.add_to_plan"), () => setSessions(value), { variant: "primary", icon: "plus" });
-    const content = html`${isAboveBranches ? tabs(t("courses.section.plan"), levels) : nothing}
+    const content = html`${isAboveBranches ? html`<div class="toolbar">${listMenu(t("frame.list"), levels)}</div>` : nothing}
       ${part(plan, ({ entries }) => table.view(entries))}`;
     const title = t("courses.term", { years: TERM });
-    return sectionPage(
-      { section: "plan", unit, actions },
+    return page(
+      { title: t("courses.title"), actions },
       html`${card({ title }, content)}${below.map((draw) => draw())}`,
     );
   };
@@ -56,7 +57,7 @@ export default function studyPlan({ unit, query }) {
 /** @type {(plan: {value: Plan | undefined}) => Table<Entry>} */
 const planTable = (plan) =>
   new Table({
-    label: t("courses.section.plan"),
+    label: t("tab.study_plan"),
     key: (each) => each.course_id,
     empty: empty(t("courses.no_plan")),
     columns: [
@@ -109,19 +110,20 @@ function setSessions({ unit, level, entries }, entry) {
 const unitLink = (unit) => html`<a href=${addressOf("/courses", { unit })}>${unitName(unit)}</a>`;
 
 /** @param {Unit} unit */
-function sharesCard(unit) {
+function unitsCard(unit) {
   /** @typedef {Training["SummaryResponse"]} Summary */
   const summaries = load(() => get("/training/obligations/summaries", { query: { unit: unit.code, kind } }));
-  /** @type {(label: string, count: (row: Summary) => number) => import("../../parts/table.js").Column<Summary>} */
-  const share = (label, count) => {
-    /** @param {Summary} row */
-    const sortBy = (row) => {
-      const whole = row.open + row.overdue + row.met + row.met_late;
-      return whole ? count(row) / whole : null;
-    };
-    const format = (/** @type {number | null} */ value) => (value === null ? "–" : formatShare(value));
-    return { label, cell: (row) => format(sortBy(row)), sortBy, isNumber: true };
-  };
+  /** @type {(stage: "owed" | "offered") => import("../../parts/table.js").Column<Summary>} */
+  const listColumn = (stage) => ({
+    label: t(`courses.stage.${stage}`),
+    // The row of the unit itself leaves out the units below, which its list would include.
+    cell: (row) =>
+      row.unit === unit.code
+        ? formatNumber(countsOf(row)[stage])
+        : countLink(countsOf(row)[stage], addressOf("/courses", { unit: row.unit, kind, stage })),
+    sortBy: (row) => countsOf(row)[stage],
+    isNumber: true,
+  });
   /** @type {Table<Summary>} */
   const table = new Table({
     label: t("courses.by_unit"),
@@ -129,9 +131,20 @@ function sharesCard(unit) {
     empty: empty(t("courses.nobody_owed")),
     columns: [
       { label: t("courses.unit"), cell: (row) => unitLink(row.unit), sortBy: (row) => unitName(row.unit) },
-      { label: t("courses.late"), cell: (row) => row.overdue, sortBy: (row) => row.overdue, isNumber: true },
-      share(t("courses.were_offered"), (row) => row.met + row.met_late),
-      share(t("courses.took_part"), (row) => row.took_part),
+      listColumn("owed"),
+      {
+        label: t("courses.late_now"),
+        cell: (row) => formatNumber(row.overdue),
+        sortBy: (row) => row.overdue,
+        isNumber: true,
+      },
+      listColumn("offered"),
+      {
+        label: t("courses.took_part"),
+        cell: (row) => formatNumber(row.took_part),
+        sortBy: (row) => row.took_part,
+        isNumber: true,
+      },
     ],
   });
   return () =>

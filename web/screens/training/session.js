@@ -35,16 +35,17 @@ export default function sessionScreen({ path }) {
       return html`<p class="ds-alert" data-color="warning">${t("courses.cancelled_because", { reason })}</p>${card({}, details(shown))}`;
     }
     participants ??= participantCards(shown);
-    return html`${card({}, html`<div class="stack">${details(shown)}${moreButtons(shown)}</div>`)}${participants(shown)}`;
+    return html`${card({}, html`<div class="stack">${details(shown)}${inviteButton(shown)}</div>`)}${participants(shown)}`;
   };
   return () => {
     const shown = session.value;
     const add =
       shown?.status === "planned" &&
       button(t("courses.add_participant"), () => addParticipant(shown), { variant: "primary", icon: "plus" });
-    const back = { label: t("courses.section.sessions"), address: addressOf("/courses/sessions") };
+    const back = { label: t("tab.sessions"), address: addressOf("/courses/sessions") };
     const heading = { title: shown?.title ?? t("courses.session"), subtitle: shown && unitName(shown.unit) };
-    return page({ ...heading, back, actions: add }, part(session, content));
+    const more = shown && !shown.cancel_reason ? moreButtons(shown) : [];
+    return page({ ...heading, back, actions: add, more }, part(session, content));
   };
 }
 
@@ -70,9 +71,15 @@ function details(session) {
 }
 
 /** @param {Session} session */
+function inviteButton({ kind, completed, ends_at }) {
+  if (completed || Date.parse(ends_at ?? "") < Date.now()) return nothing;
+  const address = kind in programme.obligations ? addressOf("/courses", { kind }) : addressOf("/members");
+  return html`<div class="buttons">${button(t("courses.choose_invited"), address, { icon: "mail" })}</div>`;
+}
+
+/** @param {Session} session */
 function moreButtons(session) {
-  const { id, kind, completed, ends_at } = session;
-  const isOver = Date.parse(ends_at ?? "") < Date.now();
+  const { id, completed } = session;
   const saveCalendar = async () => {
     await download(
       "/training/sessions/{session_id}/calendar.ics",
@@ -81,14 +88,11 @@ function moreButtons(session) {
     );
     return { done: t("goals.downloaded") };
   };
-  const isOwed = kind in programme.obligations;
-  const invite = isOwed ? addressOf("/courses", { kind }) : addressOf("/members");
-  return html`<div class="buttons">
-    ${completed || isOver ? nothing : button(t("courses.choose_invited"), invite, { icon: "mail" })}
-    ${button(t("courses.change"), () => changeSession(session), { icon: "pencil" })}
-    ${button(t("courses.calendar"), () => act(saveCalendar), { variant: "tertiary", icon: "download" })}
-    ${completed ? nothing : button(t("courses.cancel"), () => cancel(id), { variant: "tertiary", isDestructive: true })}
-  </div>`;
+  return [
+    button(t("courses.change"), () => changeSession(session), { icon: "pencil" }),
+    button(t("courses.calendar"), () => act(saveCalendar), { icon: "download" }),
+    !completed && button(t("courses.cancel"), () => cancel(id), { isDestructive: true }),
+  ];
 }
 
 /** @param {string} session_id */

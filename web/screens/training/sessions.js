@@ -5,14 +5,14 @@
 import { get } from "../../api/client.js";
 import { addressOf, addressWith } from "../../parts/address.js";
 import { html, nothing } from "../../parts/html.js";
-import { button, card, empty, tabs, tag } from "../../parts/layout.js";
+import { button, card, empty, page, tag } from "../../parts/layout.js";
 import { loadPages, part } from "../../parts/loading.js";
+import { listMenu } from "../../parts/menus.js";
 import { Table } from "../../parts/table.js";
 import { planSession } from "../../subjects/courses/session_form.js";
 import { whenOf } from "../../subjects/courses/words.js";
 import { withUnit } from "../../subjects/posts/cells.js";
 import { t } from "../../texts/app/index.js";
-import { sectionPage } from "./sections.js";
 
 /** @typedef {Training["SessionResponse"]} Session */
 
@@ -36,8 +36,8 @@ const columns = (unit, stage) => [
     cell: (each) =>
       withUnit(html`<a href=${addressOf(`/courses/sessions/${each.id}`)}>${each.title}</a>`, each.unit, unit),
   },
-  { label: t("courses.when"), cell: whenOf },
-  { label: t("courses.where"), cell: (each) => each.address ?? t(`courses.mode.${each.mode}`) },
+  { label: t("courses.when"), cell: whenOf, onPhone: "unlabelled" },
+  { label: t("courses.where"), cell: (each) => each.address ?? t(`courses.mode.${each.mode}`), onPhone: "unlabelled" },
   { label: t("courses.list.enrolled"), cell: seats },
   ...(stage === "begun" ? [{ label: t("courses.has_completed"), cell: completed }] : []),
 ];
@@ -50,7 +50,7 @@ export default function sessions({ unit, query }) {
   );
   /** @type {Table<Session>} */
   const table = new Table({
-    label: t("courses.section.sessions"),
+    label: t("tab.sessions"),
     key: (each) => each.id ?? "",
     columns: columns(unit, stage),
     empty: empty(t(`courses.empty.${stage}`)),
@@ -63,8 +63,8 @@ export default function sessions({ unit, query }) {
   const actions = button(t("courses.plan_session"), () => planSession(unit), { variant: "primary", icon: "plus" });
   const rows = () => part(list, ({ items, more }) => table.view(items, { more }));
   return () =>
-    sectionPage(
-      { section: "sessions", unit, actions },
-      card({}, html`${tabs(t("courses.section.sessions"), entries)}${rows()}`),
+    page(
+      { title: t("courses.title"), actions },
+      html`<div class="toolbar">${listMenu(t("frame.list"), entries)}</div>${card({}, rows())}`,
     );
 }

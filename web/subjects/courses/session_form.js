@@ -113,10 +113,7 @@ export function planSession(unit, kind = "member_education") {
       return leaveFor(addressOf(`/courses/sessions/${id}`), t("courses.planned"));
     },
   });
-  const noCourse = empty(
-    t("courses.no_course"),
-    button(t("courses.section.catalogue"), addressOf("/courses/catalogue")),
-  );
+  const noCourse = empty(t("courses.no_course"), button(t("tab.catalogue"), addressOf("/courses/catalogue")));
   return openDialog(t("courses.plan_session"), (close) =>
     part(choices, ({ courses }) => (courses.length ? form.view(close) : noCourse)),
   );

@@ -94,7 +94,6 @@ export default {
   "doors.section.campaigns": "Campaigns",
   "doors.section.workplaces": "Workplaces",
   "doors.section.union": "Union contacts",
-  "doors.title": "Doors",
 
   "duplicates.title": "Duplicates",
 

@@ -67,7 +67,7 @@ export default {
   "choices.title": "Välj vad du får från oss",
   "choices.turned_off": "Du har stängt av {what}.",
   "choices.turned_on": "Du kan få {what} igen.",
-  "choices.what.calls": "telefonsamtal",
+  "choices.what.calls": "uppringningar",
   "choices.what.invitations": "inbjudningar",
   "choices.what.mailings": "utskick",
   "choices.what.questions": "frågor",
@@ -94,7 +94,6 @@ export default {
   "doors.section.campaigns": "Kampanjer",
   "doors.section.workplaces": "Arbetsplatser",
   "doors.section.union": "Fackliga kontakter",
-  "doors.title": "Samtalskampanj",
 
   "duplicates.title": "Dubbletter",
 

@@ -61,18 +61,21 @@ export default function campaignScreen({ path, unit, session }) {
   return () => {
     const { value } = shown;
     const heading = { title: value?.name ?? t("campaigns.campaign"), subtitle: value?.progress.name };
-    return page({ ...heading, back: backTo("campaigns"), actions: value && actionsOf(value) }, part(shown, view));
+    return page({ ...heading, back: backTo("campaigns"), ...(value && buttonsOf(value)) }, part(shown, view));
   };
 }
 
 /** @param {Shown} campaign */
-function actionsOf(campaign) {
-  if (stageOf(campaign) !== "open") return nothing;
-  const { unit } = campaign.progress;
-  return [
-    campaign.isLocal ? button(t("campaigns.choose_areas"), () => chooseAreas(campaign.id, unit)) : nothing,
-    reportButton({ unit, campaign_id: campaign.id }),
+function buttonsOf(campaign) {
+  const { id, isOwn, isLocal, ended_on, progress } = campaign;
+  const isOpen = stageOf(campaign) === "open";
+  const more = [
+    isOpen && isLocal && button(t("campaigns.choose_areas"), () => chooseAreas(id, progress.unit)),
+    isOwn && !ended_on && button(t("doors.change"), () => changeCampaign(campaign)),
+    isOwn && isOpen && button(t("campaigns.end"), () => end(campaign), { isDestructive: true }),
+    isOwn && !progress.conversations && button(t("doors.delete"), () => discard(campaign), { isDestructive: true }),
   ];
+  return { actions: isOpen && reportButton({ unit: progress.unit, campaign_id: id }), more };
 }
 
 /** @param {Shown} campaign */
@@ -86,32 +89,27 @@ function progressCard(campaign) {
           ${goalBar(campaign, progress.share)}
           ${paceOf(campaign) === undefined ? nothing : html`<small class="soft">${t("campaigns.pace")}</small>`}`;
   const counts = numbers([
-    [t("doors.conversations"), progress.conversations],
+    [t("campaigns.conversations"), progress.conversations],
     [t("campaigns.volunteers"), progress.volunteers],
     [t("doors.section.workplaces"), progress.workplaces],
   ]);
-  return card({ title: t("campaigns.progress"), actions }, html`${counts}${goal}`);
+  return card(
+    { title: t("campaigns.progress"), actions },
+    html`<p class="soft">${periodOf(campaign)}</p>${counts}${goal}`,
+  );
 }
 
 /** @param {Shown} campaign */
 function aboutCard(campaign) {
-  const stage = stageOf(campaign);
-  const actions = [
-    campaign.ended_on ? nothing : button(t("doors.change"), () => changeCampaign(campaign)),
-    stage === "open" ? button(t("campaigns.end"), () => end(campaign)) : nothing,
-    campaign.progress.conversations ? nothing : button(t("doors.delete"), () => discard(campaign)),
-  ];
   const pairs = facts([
     [t("doors.status"), stageTag(campaign)],
-    [t("campaigns.period"), periodOf(campaign)],
     [t("campaigns.owner"), unitName(campaign.unit)],
     [t("campaigns.method"), t(`campaigns.method.${campaign.method}`)],
     [t("doors.section.topics"), capitalise(campaign.topics.map(topicName).join(", "))],
   ]);
   return card(
     { title: t("campaigns.about") },
-    html`${pairs}${campaign.text ? html`<p class="prose">${campaign.text}</p>` : nothing}
-      ${campaign.isOwn ? html`<div class="buttons">${actions}</div>` : nothing}`,
+    html`${pairs}${campaign.text ? html`<p class="prose">${campaign.text}</p>` : nothing}`,
   );
 }
 
@@ -149,7 +147,7 @@ function childTable() {
     columns: [
       { label: t("campaigns.unit"), cell: (row) => unitLink(row), sortBy: (row) => row.name },
       {
-        label: t("doors.conversations"),
+        label: t("campaigns.conversations"),
         cell: (row) => countCell(row),
         sortBy: (row) => row.conversations,
         isNumber: true,

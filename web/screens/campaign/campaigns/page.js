@@ -44,17 +44,15 @@ export default function campaigns(context) {
     empty: empty(t("campaigns.none")),
     columns: [
       { label: t("campaigns.campaign"), cell: nameCell },
-      { label: t("doors.status"), cell: stageTag },
-      { label: t("campaigns.period"), cell: periodOf },
-      { label: t("doors.conversations"), cell: (row) => countCell(row.progress), isNumber: true },
+      { label: t("doors.status"), cell: stageTag, onPhone: "unlabelled" },
+      { label: t("campaigns.period"), cell: periodOf, onPhone: "unlabelled" },
+      { label: t("campaigns.conversations"), cell: (row) => countCell(row.progress), isNumber: true },
       { label: t("campaigns.of_goal"), cell: (row) => shareCell(row, row.progress) },
     ],
   });
   return () =>
     sectionPage(
-      context,
-      "campaigns",
-      button(t("campaigns.new"), () => createCampaign(unit), { icon: "plus", variant: "primary" }),
+      { actions: button(t("campaigns.new"), () => createCampaign(unit), { icon: "plus", variant: "primary" }) },
       card(
         {},
         part(list, ({ items, more }) => table.view(items, { more })),

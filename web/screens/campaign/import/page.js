@@ -12,12 +12,12 @@ import { Districts } from "./districts.js";
 /** @type {Screen} */
 export default function importAreas({ unit }) {
   const districts = new Districts(unit);
-  const back = { label: t("doors.title"), address: addressOf("/doors") };
+  const back = { label: t("tab.doors"), address: addressOf("/doors") };
   const addresses = () => html`<p>${t("addresses.about")}</p>
     <div class="buttons">${button(t("addresses.title"), () => openAddressForm(unit.code))}</div>`;
   return () =>
     page(
-      { title: t("districts.page"), subtitle: unit.name, back },
+      { title: t("districts.page"), back },
       districts.listView() ??
         html`<div class="columns wide">
           ${programme.country.projection ? card({ title: t("districts.title") }, districts.fileView()) : nothing}

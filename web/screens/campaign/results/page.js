@@ -1,4 +1,4 @@
-/** `/doors/results`: one day at the doors, phone by phone. */
+/** `/doors/results`: one day at the doors, phone by phone, and the year's topics. */
 
 /** @import { Screen } from "../../../types.js" */
 import { get, post } from "../../../api/client.js";
@@ -15,6 +15,7 @@ import { numbers } from "../figures.js";
 import { phoneName } from "../phone_name.js";
 import { sectionPage } from "../sections.js";
 import { reportButton } from "./report_form.js";
+import { yearTopics } from "./topics.js";
 
 /** @typedef {Campaign["DoorResultsResponse"]} Results */
 /** @typedef {Campaign["ReporterResult"]} Reporter */
@@ -27,6 +28,7 @@ export default function results(context) {
   const on = context.query.get("on") ?? undefined;
   const day = load(() => get("/campaign/door-results", { query: { unit: unit.code, on } }));
   const table = reporterTable(unit.code);
+  const topics = yearTopics(context);
   /** @param {Results} value */
   const view = (value) =>
     value.reporters.length
@@ -34,8 +36,11 @@ export default function results(context) {
           <div class="split">${card({ title: t("results.phones") }, table.view(value.reporters))}${topicsCard(value)}</div>`
       : dayCard(value, empty(t("results.none")));
   return () => {
-    const reports = button(t("reports.title"), addressOf("/doors/reports"));
-    return sectionPage(context, "results", [reports, reportButton({ unit: unit.code })], part(day, view));
+    const more = [button(t("reports.title"), addressOf("/doors/reports"))];
+    const cards = [part(day, view), topics()];
+    // A reader who has chosen a year came for its topics.
+    if (context.query.has("year")) cards.reverse();
+    return sectionPage({ actions: reportButton({ unit: unit.code }), more }, cards);
   };
 }
 
@@ -45,8 +50,13 @@ export default function results(context) {
  */
 function dayCard({ on, earlier, later }, content) {
   const actions = [
-    earlier && button(t("results.earlier"), addressWith({ on: earlier }), { icon: "chevron-left", isIconOnly: true }),
-    later && button(t("results.later"), addressWith({ on: later }), { icon: "chevron-right", isIconOnly: true }),
+    earlier &&
+      button(t("results.earlier"), addressWith({ on: earlier, year: null }), {
+        icon: "chevron-left",
+        isIconOnly: true,
+      }),
+    later &&
+      button(t("results.later"), addressWith({ on: later, year: null }), { icon: "chevron-right", isIconOnly: true }),
   ];
   return card({ title: capitalise(formatLongDay(on)), actions }, content);
 }
@@ -54,7 +64,7 @@ function dayCard({ on, earlier, later }, content) {
 /** @param {Results} results */
 const totals = (results) => html`
   ${numbers([
-    [t("doors.conversations"), results.conversations],
+    [t("doors.at_doors"), results.conversations],
     [t("doors.knocked"), results.doors],
     [t("results.no_answer"), results.no_answer],
     [t("results.declined"), results.declined],

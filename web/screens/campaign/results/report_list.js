@@ -48,7 +48,7 @@ export function reportList(unit, readWorkplace = async () => undefined) {
     empty: empty(t("reports.none")),
     columns: [
       { label: t("reports.day"), cell: (report) => formatDay(report.held_on) },
-      { label: t("reports.arena"), cell: placeCell },
+      { label: t("reports.arena"), cell: placeCell, onPhone: "unlabelled" },
       {
         label: t("doors.conversations"),
         cell: ({ count, voided_at }) => (voided_at ? html`<s>${formatNumber(count)}</s>` : formatNumber(count)),

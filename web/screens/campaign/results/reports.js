@@ -15,7 +15,8 @@ export default function reports({ unit }) {
   const query = { unit: unit.code };
   const save = () => act(() => download("/campaign/conversations.xlsx", { query }, `${t("reports.title")}.xlsx`));
   return () => {
-    const actions = [button(t("reports.export"), save, { icon: "download" }), reportButton(query)];
-    return page({ title: t("reports.title"), subtitle: unit.name, back: backTo("results"), actions }, card({}, list()));
+    const more = [button(t("reports.export"), save, { icon: "download" })];
+    const heading = { title: t("reports.title"), back: backTo("results"), actions: reportButton(query), more };
+    return page(heading, card({}, list()));
   };
 }

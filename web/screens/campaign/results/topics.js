@@ -1,6 +1,6 @@
-/** `/doors/topics`: what voters bring up, by topic and month. */
+/** What voters bring up, by topic and month. */
 
-/** @import { Screen } from "../../../types.js" */
+/** @import { Context } from "../../../types.js" */
 /** @import { TopicYear as Row } from "../../../subjects/topics.js" */
 import { addressWith } from "../../../parts/address.js";
 import { html } from "../../../parts/html.js";
@@ -12,7 +12,6 @@ import { loadYearMenu } from "../../../subjects/years.js";
 import { t } from "../../../texts/app/index.js";
 import { capitalise, formatDate, formatNumber, thisYear, today } from "../../../texts/formats.js";
 import { topicName } from "../../../texts/names.js";
-import { sectionPage } from "../sections.js";
 
 const FIRST_YEAR = 2000;
 const TOP = 7;
@@ -48,8 +47,8 @@ function monthTable(year) {
   });
 }
 
-/** @type {Screen} */
-export default function topics(context) {
+/** Starts to load the topics of the chosen year, and returns the function that draws them. @param {Context} context */
+export function yearTopics(context) {
   const asked = Number(context.query.get("year"));
   const year = Number.isInteger(asked) && asked >= FIRST_YEAR && asked <= thisYear() ? asked : thisYear();
   const rows = load(() => readTopicsOfYear(context.unit.code, year));
@@ -60,8 +59,8 @@ export default function topics(context) {
   /** @param {Row[]} all */
   const view = (all) =>
     all.length
-      ? html`${card({ title }, html`<p class="soft">${t("topics.about")}</p>${topicBars(all.slice(0, TOP))}`)}
-          ${card({ title: t("topics.by_month") }, html`<div class="months">${table.view(all)}</div>`)}`
-      : card({ title }, empty(t("topics.none")));
-  return () => sectionPage(context, "topics", years(), part(rows, view));
+      ? html`<p class="soft">${t("topics.about")}</p>${topicBars(all.slice(0, TOP))}
+          <details class="months"><summary>${t("topics.by_month")}</summary>${table.view(all)}</details>`
+      : empty(t("topics.none"));
+  return () => card({ title, actions: years() }, part(rows, view));
 }

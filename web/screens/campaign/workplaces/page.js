@@ -82,8 +82,8 @@ export default function workplaces(context) {
       [t("workplaces.reached"), reached.workplaces],
       [t("workplaces.this_year"), reached.conversations],
     ]);
-    return html`${rows.length ? card({}, totals) : nothing}${card({}, table.view(rows))}`;
+    return html`${card({}, table.view(rows))}${rows.length ? card({}, totals) : nothing}`;
   }
   const add = () => button(t("workplaces.new"), () => addWorkplace(unit), { icon: "plus", variant: "primary" });
-  return () => sectionPage(context, "workplaces", add(), part(state, view));
+  return () => sectionPage({ actions: add() }, part(state, view));
 }

@@ -3,7 +3,7 @@
 /** @import { Screen } from "../../../types.js" */
 import { get, patch, remove } from "../../../api/client.js";
 import { addressOf } from "../../../parts/address.js";
-import { html, nothing } from "../../../parts/html.js";
+import { html } from "../../../parts/html.js";
 import { button, card, dateBadge, empty, page, rows } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { askAndAct, leaveFor } from "../../../parts/notice.js";
@@ -34,16 +34,18 @@ export default function workplaceScreen({ path, unit, session }) {
   return () => {
     const { value } = workplace;
     const heading = { title: value?.name ?? t("workplaces.workplace"), subtitle: value && unitName(value.unit) };
-    return page({ ...heading, back: backTo("workplaces"), actions: value && actionsOf(value) }, part(workplace, view));
+    return page({ ...heading, back: backTo("workplaces"), ...(value && buttonsOf(value)) }, part(workplace, view));
   };
 }
 
 /** @param {Workplace} workplace */
-const actionsOf = (workplace) => [
-  workplace.isOwn ? button(t("doors.delete"), () => discard(workplace)) : nothing,
-  workplace.isOwn ? button(t("workplaces.rename"), () => rename(workplace)) : nothing,
-  reportButton({ unit: workplace.actingUnit, arena: "workplace", workplace: workplace.name }),
-];
+const buttonsOf = (workplace) => ({
+  actions: reportButton({ unit: workplace.actingUnit, arena: "workplace", workplace: workplace.name }),
+  more: [
+    workplace.isOwn && button(t("workplaces.rename"), () => rename(workplace)),
+    workplace.isOwn && button(t("doors.delete"), () => discard(workplace), { isDestructive: true }),
+  ],
+});
 
 /** @param {Workplace} workplace */
 function meetingsCard({ name, activities, actingUnit }) {

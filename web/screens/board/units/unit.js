@@ -8,7 +8,7 @@ import { addressOf } from "../../../parts/address.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, card, deadEnd, empty, facts, page, phoneLink, rows, tag } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
-import { mainGoals } from "../../../subjects/goals/goal_card.js";
+import { isMeasured, mainGoals, notMeasured } from "../../../subjects/goals/goal_card.js";
 import { breakDownButton } from "../../../subjects/goals/target_links.js";
 import { t } from "../../../texts/app/index.js";
 import { formatNumber } from "../../../texts/formats.js";
@@ -92,21 +92,27 @@ function details(code, session) {
   const agreements = agreementList(code, session);
   const undone = loadUndone(code);
   const unitsBelow = belowCard(undone);
-  return (/** @type {Access["PlacedUnit"]} */ shown) => html`
+  const officerCard = () =>
+    card(
+      { title: t("units.officers") },
+      part(officers, (all) => posts(all, need.value?.vacancies ?? [])),
+    );
+  const agreementCard = () => card({ title: t("units.list.agreements") }, agreements());
+  /** @param {Access["PlacedUnit"]} shown */
+  const measured = (shown) => html`
     ${part(board, mainGoals)}
     <div class="columns">
       ${card(
         { title: t("units.state") },
         part(need, (value) => state(value, shown.kind)),
       )}
-      ${card(
-        { title: t("units.officers") },
-        part(officers, (all) => posts(all, need.value?.vacancies ?? [])),
-      )}
+      ${officerCard()}
     </div>
     ${undoneCard(undone, code)}
-    ${card({ title: t("units.list.agreements") }, agreements())}
+    ${agreementCard()}
     ${need.value ? unitsBelow(shown, need.value.children) : nothing}`;
+  return (/** @type {Access["PlacedUnit"]} */ shown) =>
+    isMeasured(shown) ? measured(shown) : html`${notMeasured()}${officerCard()}${agreementCard()}`;
 }
 
 /** @type {Screen} */

@@ -72,6 +72,21 @@ def test_member_waits_gets_a_seat_and_subscribes(page: Page, embedded: System) -
     assert page.request.get(address).status == 404
 
 
+def test_meeting_has_a_description_and_somebody_to_ask(page: Page, embedded: System) -> None:
+    unit, address = "2181", "sandviken@example.org"
+    sign_in(page, embedded, "member", unit)
+    ok(embedded.call("PUT", "membership", f"/units/{unit}/contact-address", {"email": address}))
+    plan(embedded, "Skolan i Sandviken", unit=unit, mode="physical", place="Kulturhuset")
+    page.goto("/me/calendar")
+
+    page.get_by_role("button", name="Skolan i Sandviken", exact=True).click()
+
+    dialog = page.get_by_role("dialog")
+    expect(dialog).to_contain_text("Du behöver inga förkunskaper.")
+    expect(dialog.get_by_role("link", name=address)).to_have_attribute("href", f"mailto:{address}")
+    check(page)
+
+
 def test_member_reports_conversations_and_joins_an_evening(
     page: Page, embedded: System, new_link: Callable[..., dict[str, Any]]
 ) -> None:

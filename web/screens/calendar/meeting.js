@@ -8,6 +8,7 @@ import { html, nothing } from "../../parts/html.js";
 import { button, card, facts, page, rows, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { sharedLink } from "../../parts/share.js";
+import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { descriptionOf } from "../../subjects/meetings/description.js";
 import { cancelReasonOf, gradeOf, kindOf, placeOf } from "../../subjects/meetings/details.js";
 import { changeMeeting, copyMeeting } from "../../subjects/meetings/meeting_form.js";
@@ -68,7 +69,8 @@ function loadRelated(id) {
     });
   });
   const people = load(() => readParticipants(id));
-  return { material, people, dates: load(async () => readDates(await readMeeting())) };
+  const contact = load(async () => readContactAddress((await readMeeting()).unit));
+  return { material, people, contact, dates: load(async () => readDates(await readMeeting())) };
 }
 
 /** @param {Meeting} meeting */
@@ -125,17 +127,20 @@ function cards(meeting, context) {
     meeting.status === "held"
       ? [
           [attendanceCard(meeting, context), evaluationCard(meeting, canChange)],
-          [detailsCard(meeting), series],
+          [detailsCard(meeting, context), series],
         ]
       : [
-          [detailsCard(meeting), signups, template],
+          [detailsCard(meeting, context), signups, template],
           [isUpcoming && meeting.open ? shareCard(meeting) : nothing, series],
         ];
   return html`<div class="split"><div class="stack">${main}</div><div class="stack">${side}</div></div>`;
 }
 
-/** @param {Meeting} meeting */
-function detailsCard(meeting) {
+/**
+ * @param {Meeting} meeting
+ * @param {Context} context
+ */
+function detailsCard(meeting, { contact }) {
   const { link, open, closed_reason } = meeting;
   const description = descriptionOf(meeting);
   const closed = html`${t(meeting.board_only ? "meetings.board" : "meetings.members")}<small class="detail">${closed_reason}</small>`;
@@ -150,6 +155,7 @@ function detailsCard(meeting) {
       [t("meetings.seats"), meeting.limit && formatNumber(meeting.limit)],
       [t("meetings.kind"), kindOf(meeting)],
       [t("meetings.organiser"), meeting.unit_name],
+      [t("meetings.questions"), contact.value && (contact.value.email ?? t("meetings.no_contact"))],
       [t("meetings.audience"), open ? t("meetings.everybody") : closed],
       [t("meetings.description"), description && description.split("\n").map((line) => html`<p>${line}</p>`)],
     ]),

@@ -325,6 +325,7 @@ def test_template_is_changed_shared_and_reviewed(page: Page, embedded: System) -
     page.goto("/meetings/templates")
     link = page.get_by_role("link", name="Bokbord")
     expect(link).to_be_visible()
+    check(page)
     link.click()
 
     choose_more(page, "Ändra")
@@ -360,6 +361,7 @@ def test_past_meetings_are_found_by_year_and_organiser(page: Page, embedded: Sys
     page.get_by_label("År", exact=True).select_option("2024")
     expect(page.get_by_text("2 i listan")).to_be_visible()
     expect(titles.filter(has_text="Fika")).to_be_visible()
+    check(page)
     page.get_by_role("link", name="Bara våra egna").click()
     expect(titles).to_have_text(["Vårfest"])
 
@@ -373,6 +375,7 @@ def test_calendar_address_works_until_it_is_turned_off(page: Page, embedded: Sys
     click(page, "Skapa en adress")
     address = page.get_by_role("textbox", name="Länk").input_value()
     assert "SUMMARY:Höstfest" in page.request.get(address).text()
+    check(page)
     page.get_by_role("button", name="Stäng av adressen").click()
     click(page, "Stäng av adressen")
     expect(page.get_by_role("textbox", name="Länk")).to_have_count(0)

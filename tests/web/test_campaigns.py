@@ -3,12 +3,12 @@
 from datetime import timedelta
 from uuid import uuid4
 
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Browser, Page, expect
 
 from infra.clock import now, rfc3339, today
 from tests.access.client import ok
 from tests.conftest import System
-from tests.web.conftest import check, sign_in
+from tests.web.conftest import check, new_page, sign_in
 from tests.web.menus import choose_more
 from tests.web.test_union_work import conversations_on_board, press, save
 
@@ -69,6 +69,19 @@ def test_evening_counts_towards_campaign_until_it_is_voided(page: Page, embedded
     page.get_by_role("dialog").get_by_role("button", name="Avsluta").click()
     expect(page.get_by_text("Avslutad", exact=True)).to_be_visible()
     assert conversations_on_board(embedded, BRANCH) == before
+
+
+def test_english_reader_gets_party_and_topics_in_english(
+    browser: Browser, embedded: System
+) -> None:
+    items = [{"month": f"{today().year}-01-01", "topic": "skola", "conversations": 3}]
+    with new_page(browser, embedded, locale="en-GB") as page:
+        sign_in(page, embedded, unit="SE")
+        page.route("**/conversations/topics?*", lambda to: to.fulfill(json={"items": items}))
+        page.goto(f"/doors/results?year={today().year}")
+        expect(page.locator(".count-bars li").first).to_contain_text("School")
+        expect(page.locator(".office")).to_contain_text("The party")
+        expect(page.locator(".office")).not_to_contain_text("Partiet")
 
 
 def test_topics_are_summed_by_month_and_can_be_retired(page: Page, embedded: System) -> None:

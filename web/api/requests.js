@@ -1,5 +1,7 @@
 /** Requests to the services, untyped, and the token of an evening's phone. Screens use `client.js`. */
 
+import { fillNames } from "../texts/language.js";
+import { programme } from "../texts/programme.js";
 import { toEnglish, toStored } from "./demo.js";
 
 const TIMEOUT_MS = 15_000;
@@ -70,8 +72,26 @@ export function unreachable() {
   throw new Unreachable();
 }
 
+/** A programme may name its top unit just "the party". Unlike a proper name, that is translated. */
+const GENERIC_NAME = fillNames("{Party.the}", programme.languages[0]);
+
+/**
+ * @this {Record<string, unknown>}
+ * @param {string} key
+ * @param {unknown} value
+ */
+function translateRootName(key, value) {
+  if (!value || value !== GENERIC_NAME) return value;
+  const isRoot = key === "name" ? [this.code, this.unit].includes(programme.root) : /(unit|parent)_name$/.test(key);
+  return isRoot ? fillNames("{Party.the}") : value;
+}
+
 /** @param {Response} response */
-export const readJson = (response) => response.json().then(toEnglish, unreachable);
+export const readJson = (response) =>
+  response
+    .text()
+    .then((text) => JSON.parse(text, translateRootName))
+    .then(toEnglish, unreachable);
 
 /**
  * As `request`, but returns the parsed body.

@@ -337,7 +337,7 @@ export default {
   "courses.moved_away": "A member who has moved",
   "courses.late_now": "Of whom late",
   "courses.choose_all": "Choose all shown",
-  "courses.choose_members": "Select members to invite or enrol them.",
+  "courses.choose_members": "Select whom to invite.",
   "courses.chosen": { one: "{count} selected", other: "{count} selected" },
   "courses.way.invite": "Invite",
   "courses.way.talked": "Offered in person",
@@ -2647,7 +2647,7 @@ export default {
   "results.earlier": "Previous day at the doors",
   "results.later": "Next day at the doors",
   "results.none":
-    "Nothing is reported from the doors on this day. Start the evening under Areas, and the results appear here.",
+    "Nothing is reported from the doors on this day. Start the evening under Doors, and the results appear here.",
   "results.no_answer": "No answer",
   "results.declined": "Declined",
   "results.return_later": "Come back",

@@ -336,7 +336,7 @@ export default {
   "courses.moved_away": "En medlem som har flyttat",
   "courses.late_now": "Varav försenade",
   "courses.choose_all": "Välj alla som visas",
-  "courses.choose_members": "Markera medlemmar för att bjuda in eller anmäla dem.",
+  "courses.choose_members": "Markera vilka som ska bjudas in.",
   "courses.chosen": { one: "{count} vald", other: "{count} valda" },
   "courses.way.invite": "Bjud in",
   "courses.way.talked": "Erbjudna muntligt",
@@ -2630,7 +2630,7 @@ export default {
   "results.earlier": "Dagen före vid dörrarna",
   "results.later": "Nästa dag vid dörrarna",
   "results.none":
-    "Inget är rapporterat från dörrarna den här dagen. Starta kvällen under Områden, så kommer resultatet hit.",
+    "Inget är rapporterat från dörrarna den här dagen. Starta kvällen under Dörrar, så kommer resultatet hit.",
   "results.no_answer": "Ingen öppnade",
   "results.declined": "Tackade nej",
   "results.return_later": "Kom tillbaka",

@@ -82,7 +82,7 @@ def test_reader_drills_down_and_downloads_a_past_year(page: Page, embedded: Syst
     assert download.value.suggested_filename == f"mal-jamtland-{year}.xlsx"
     with ZipFile(download.value.path()) as workbook:
         assert any(b"Ragunda" in workbook.read(name) for name in workbook.namelist())
-    page.get_by_role("button", name="Sök enhet").click()
+    choose_more(page, "Sök enhet")
     page.get_by_role("searchbox").fill("gällivare")
     page.get_by_role("button", name="Gällivare Arbetarekommun").click()
     expect_unit(page, "Gällivare")

@@ -15,6 +15,7 @@ from infra.organisation.posts import LEADERS, POSTS
 from services.access.sign_in.demo_roles import DEMO_ROLES
 from tests.samtal.demo.test_cli import SMALL
 from tests.support import fork_server
+from tests.support.process import TIMEOUT_SECONDS
 from tests.web.conftest import DESK, wait_until_loaded
 
 pytestmark = pytest.mark.long
@@ -24,8 +25,9 @@ FILTERS = ("list", "goal", "kind", "stage")
 """The query values that make another screen of an address. Others, such as a unit, only vary it."""
 
 READ_SCREEN = """async () => {
-  const { ROUTES } = await import("/web/routes.js");
-  const { findRoute } = await import("/web/parts/address.js");
+  const client = document.querySelector("[href$='/client.js']").href;
+  const { ROUTES } = await import(new URL("../routes.js", client));
+  const { findRoute } = await import(new URL("../parts/address.js", client));
   const isOffice = (link) => link.origin === location.origin
     && ![undefined, null, "me"].includes(findRoute(ROUTES, link.pathname)?.route.scope);
   const links = [...document.querySelectorAll("a[href]")].filter(isOffice).map((link) => ({
@@ -64,7 +66,7 @@ class Reader:
 
     def open(self, address: str) -> None:
         if address not in self.links:
-            self.page.goto(address, wait_until="networkidle")
+            self.page.goto(address, wait_until="networkidle", timeout=TIMEOUT_SECONDS * 1000)
             wait_until_loaded(self.page)
             screen = self.page.evaluate(READ_SCREEN)
             self.links[address] = [Link(**link) for link in screen["links"]]
@@ -100,7 +102,7 @@ def follow_numbers(page: Page, *, is_thorough: bool) -> dict[str, bool]:
 def demo_site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
     home = tmp_path_factory.mktemp("demo")
     with closing(fork_server.start(SERVICES, home)) as running:
-        fork_server.samtal([*SMALL, "--exit"], home, running.env)
+        fork_server.samtal([*SMALL, "--exit"], home, running.env, seconds=4 * TIMEOUT_SECONDS)
         yield running.url("access").replace("127.0.0.1", "localhost")
 
 

@@ -82,7 +82,7 @@ export function unitsBelow({ board, goal, request, load }) {
     const hasRest = remainder.value || remainder.target;
     const hidden = counted.length - listed.length;
     const note = html`<p class="soft">${t("goals.without_members")}: ${formatNumber(hidden)}</p>`;
-    return html`${sum}${table.view(listed)}${hasRest ? rest : nothing}${hidden ? note : nothing}`;
+    return html`${sum}${hasRest ? rest : nothing}${table.view(listed)}${hidden ? note : nothing}`;
   }
   return () => card({ title: t("goals.below") }, part(breakdown, view));
 }

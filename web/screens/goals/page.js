@@ -68,9 +68,7 @@ function trail({ above, name }) {
   const links = above.map(
     (unit) => html`<a href=${addressWith({ unit: unit.unit })}>${unit.name}</a>${icon("chevron-right")}`,
   );
-  return html`<nav class="trail" aria-label=${t("goals.trail")}>
-    ${links}<b>${name}</b>${button(t("goals.other_unit"), chooseUnit, { variant: "tertiary", icon: "search", isIconOnly: true })}
-  </nav>`;
+  return html`<nav class="trail" aria-label=${t("goals.trail")}>${links}<b>${name}</b></nav>`;
 }
 
 /** Unlike the menu's switch, this offers the whole party: everybody may read every unit's goals. */
@@ -109,7 +107,7 @@ export default function goals({ unit, query }) {
     const heading = {
       title: goal ? nameOf(goal.key) : t("goals.title"),
       back: goal && { label: t("goals.all"), address: goalAddress(view) },
-      more: [downloadButton(view)],
+      more: [button(t("goals.other_unit"), chooseUnit, { icon: "search" }), downloadButton(view)],
     };
     const years = yearMenu(view.year, (year) => location.assign(addressWith({ year })));
     return page(

@@ -18,8 +18,8 @@ from tests.membership.client import PURPOSE, Client
 from tests.samtal.test_logs import followed
 from tests.support.process import eventually
 from tests.support.secret_mail import code_sent_to, joining_code_sent_to, other_than, texts_sent_to
-from tests.web.menus import choose_more
 from tests.web.conftest import check, expect_on_board, new_page, sign_in
+from tests.web.menus import choose_more
 from tests.web.phone import ALL_SENT
 from tests.web.test_meetings import click, field, save
 from tests.web.test_mot_oss import plan_meeting, prospects, send

@@ -6,9 +6,8 @@ from playwright.sync_api import Browser, Page, expect
 from infra.clock import today
 from tests.access.client import Member, ok
 from tests.conftest import System
-from tests.web.menus import choose_more, open_place, open_tab
 from tests.web.conftest import check, expect_on_board, new_page, sign_in
-from tests.web.menus import choose_more
+from tests.web.menus import choose_more, open_place, open_tab
 
 BRANCH = "2061"
 """Smedjebacken, which no other browser test uses."""

@@ -18,17 +18,21 @@ from services.campaign.conversations.use_cases import (
     reassign_conversations,
 )
 from services.campaign.known_members import (
+    MERGES_LOCK_ID,
     delete_known_members,
     has_left,
     is_merge_void,
-    MERGES_LOCK_ID,
     resolve_member_ids,
     store_erased,
     store_joins_and_leaves,
     store_merge,
     with_merged_ids,
 )
-from services.campaign.meetings.attendance import erase_attendance, link_prospect, reassign_attendance
+from services.campaign.meetings.attendance import (
+    erase_attendance,
+    link_prospect,
+    reassign_attendance,
+)
 from services.campaign.meetings.boards import erase_seats
 from services.campaign.members.signups import (
     erase_signups,

@@ -66,9 +66,7 @@ from services.membership.welcome.onboarding import (
     journey_steps,
 )
 
-ListName = Literal[
-    "all", "newcomers", "prospects", "offers", "fees", "leaving", "done", "requests"
-]
+ListName = Literal["all", "newcomers", "prospects", "offers", "fees", "leaving", "done", "requests"]
 
 DUE_LISTS: tuple[ListName, ...] = ("newcomers", "prospects", "offers", "fees")
 """The lists that make up `all`, in its order. Nobody is on two of them."""

@@ -111,7 +111,8 @@ function toDo(person) {
   const dueOn = person.member?.welcome_due_on;
   const offers = missingSteps(person).map((step) => stepTag(t(`calls.${step}`), person.member?.[step]?.due_on));
   const welcome = dueOn && stepTag(t("calls.welcome_call"), dueOn, t("calls.welcome_late"));
-  return tags([welcome, ...offers, fee(person)].filter(Boolean));
+  const reminder = person.member?.fee_due_on && tag(t("calls.fee_due"), "warning");
+  return tags([welcome, ...offers, reminder].filter(Boolean));
 }
 
 /** @param {Person} person */

@@ -106,7 +106,7 @@ function columnsOf(name, unit, mayEnd) {
     { label: t("posts.who"), cell: nameCell },
     name === "unknown" || name === "never_paid"
       ? { label: t("fees.joined"), cell: (each) => dayCell(each.joined_on) ?? t("person.unknown") }
-      : { label: t("person.paid_until"), cell: (each) => dayCell(each.paid_until) },
+      : { label: t("fees.paid_until"), cell: (each) => dayCell(each.paid_until) },
     name === "missing"
       ? { label: t("fees.missing_since"), cell: (each) => dayCell(each.missing_since) }
       : { cell: action },

@@ -99,7 +99,7 @@ def test_organiser_invites_fills_seat_and_records_completions(page: Page, embedd
     assert board["counters"]["courses_completed"] == 1
     page.goto("/goals")
     shown = page.locator("[data-goal=member_education_offered]")
-    expect(shown).to_contain_text(re.compile(r"100\s%.*25\s% har deltagit", re.DOTALL))
+    expect(shown).to_contain_text(re.compile(r"100\s%.*Av de 4 .* har 1 gått", re.DOTALL))
 
 
 def test_menu_and_lists_count_the_same_members(page: Page, embedded: System) -> None:

@@ -44,12 +44,13 @@ export default function doors({ unit, query }) {
       variant: isFirst ? "primary" : "tertiary",
     });
     const list = part(areas, ({ items, more }) => table.view(items, { more, total: sums?.[status ?? "areas"] }));
-    return sectionPage(
-      { actions, more },
-      html`${evening.view(sums)}
-        <div class="toolbar">${sums?.areas === 0 ? nothing : statusMenu(status, sums)}${add}</div>
-        ${card({}, list)} ${sums?.areas ? totalsCard(sums) : nothing}`,
-    );
+    const parts = [
+      evening.view(sums),
+      html`<div class="toolbar">${sums?.areas === 0 ? nothing : statusMenu(status, sums)}${add}</div>${card({}, list)}`,
+    ];
+    // A reader who has chosen a list came for its rows.
+    if (query.has("status")) parts.reverse();
+    return sectionPage({ actions, more }, html`${parts}${sums?.areas ? totalsCard(sums) : nothing}`);
   };
 }
 
@@ -70,7 +71,7 @@ const statusMenu = (current, totals) =>
     t("frame.list"),
     [undefined, ...STATUSES].map((status) => ({
       label: t(`doors.tab.${status ?? "all"}`),
-      address: addressWith({ status }),
+      address: addressWith({ status: status ?? "all" }),
       isCurrent: status === current,
       count: totals?.[status ?? "areas"],
     })),

@@ -61,9 +61,9 @@ function base({ counts, value, wave, split: { due, on_time = 0, took_part } }) {
     return html`<small>${t("report.answers", { count: wave.answers })}</small><small>${interval}</small>`;
   }
   if (!due) return nothing;
-  const share = took_part && isOffer({ counts }) ? formatShare(took_part / due) : null;
+  const tookPart = took_part && isOffer({ counts }) && { part: formatNumber(took_part), whole: formatNumber(due) };
   return html`<small>${value === null ? t("report.due", { count: due }) : partOf(on_time, due)}</small>
-    ${share ? html`<small>${t("goals.took_part", { share })}</small>` : nothing}`;
+    ${tookPart ? html`<small>${t("goals.took_part", tookPart)}</small>` : nothing}`;
 }
 
 /** A goal without a result is neither met nor missed. @param {Goal} goal */

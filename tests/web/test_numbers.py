@@ -5,17 +5,18 @@ from collections import Counter
 from collections.abc import Iterator
 from contextlib import closing
 from dataclasses import dataclass
+from typing import Any
 from urllib.parse import parse_qsl, urlsplit
 
 import pytest
-from playwright.sync_api import Browser, Page
+from playwright.sync_api import Browser, Page, Request
 
 from infra.config import SERVICES
 from infra.organisation.posts import LEADERS, POSTS
 from services.access.sign_in.demo_roles import DEMO_ROLES
 from tests.samtal.demo.test_cli import SMALL
 from tests.support import fork_server
-from tests.support.process import TIMEOUT_SECONDS
+from tests.support.process import TIMEOUT_SECONDS, eventually
 from tests.web.conftest import DESK, wait_until_loaded
 
 pytestmark = pytest.mark.long
@@ -25,6 +26,7 @@ FILTERS = ("list", "goal", "kind", "stage")
 """The query values that make another screen of an address. Others, such as a unit, only vary it."""
 
 READ_SCREEN = """async () => {
+  await new Promise(requestAnimationFrame);
   const client = document.querySelector("[href$='/client.js']").href;
   const { ROUTES } = await import(new URL("../routes.js", client));
   const { findRoute } = await import(new URL("../parts/address.js", client));
@@ -49,6 +51,11 @@ class Link:
     is_menu: bool
     is_row: bool
 
+    def is_about(self, unit: str) -> bool:
+        """Whether it stays in this unit and this year."""
+        query = dict(parse_qsl(urlsplit(self.address).query))
+        return query.get("unit", unit) == unit and "year" not in query
+
     @property
     def screen(self) -> str:
         parts = urlsplit(self.address)
@@ -63,17 +70,34 @@ class Reader:
         self.page = page
         self.links: dict[str, list[Link]] = {}
         self.totals: dict[str, str | None] = {}
+        self._pending: set[Request] = set()
+        page.on("framenavigated", lambda _: self._pending.clear())
+        page.on("request", self._begin)
+        page.on("response", lambda response: self._end(response.request))
+        page.on("requestfailed", self._end)
 
     def open(self, address: str) -> None:
         if address not in self.links:
-            self.page.goto(address, wait_until="networkidle", timeout=TIMEOUT_SECONDS * 1000)
+            self.page.goto(address, timeout=TIMEOUT_SECONDS * 1000)
             wait_until_loaded(self.page)
-            screen = self.page.evaluate(READ_SCREEN)
+            screen = eventually(self._read_settled, f"{address} has all its numbers")
             self.links[address] = [Link(**link) for link in screen["links"]]
             self.totals[address] = screen["total"]
 
+    def _begin(self, request: Request) -> None:
+        self._pending.add(request)
 
-def follow_numbers(page: Page, *, is_thorough: bool) -> dict[str, bool]:
+    def _end(self, request: Request) -> None:
+        self._pending.discard(request)
+
+    def _read_settled(self) -> Any:
+        """The menu's counts arrive after the screen's content."""
+        first = self.page.evaluate(READ_SCREEN)
+        is_settled = not self._pending and first == self.page.evaluate(READ_SCREEN)
+        return first if is_settled and not self._pending else None
+
+
+def follow_numbers(page: Page, unit: str, *, is_thorough: bool) -> dict[str, bool]:
     """Return each linked number, in words, and whether its list has that total.
 
     The screens are those of the menus, or one of each kind if `is_thorough`.
@@ -85,8 +109,7 @@ def follow_numbers(page: Page, *, is_thorough: bool) -> dict[str, bool]:
         reader.open(address)
         rows: Counter[str] = Counter()
         for link in reader.links[address]:
-            is_varied = "unit=" in link.address or "year=" in link.address
-            if link.screen not in screens and (is_thorough or link.is_menu) and not is_varied:
+            if link.screen not in screens and (link.is_menu or is_thorough) and link.is_about(unit):
                 screens.add(link.screen)
                 addresses.append(link.address)
             rows[link.screen] += link.is_row and link.count is not None
@@ -113,6 +136,6 @@ def test_linked_numbers_equal_their_lists(
     with browser.new_context(base_url=demo_site, locale="sv-SE", viewport=DESK) as context:
         role = {"role": post, "unit": unit}
         context.request.post("/access/demo-roles/sign-in", data=role, fail_on_status_code=True)
-        results = follow_numbers(context.new_page(), is_thorough=post in LEADERS)
+        results = follow_numbers(context.new_page(), unit, is_thorough=post in LEADERS)
     assert results
     assert [words for words, agrees in results.items() if not agrees] == []

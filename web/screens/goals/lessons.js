@@ -80,7 +80,7 @@ export default function lessons(context) {
   return () =>
     page(
       { title },
-      html`<div class="toolbar">${yearMenu(year, (chosen) => location.assign(addressWith({ year: chosen })))}</div>
+      html`<div class="buttons">${yearMenu(year, (chosen) => location.assign(addressWith({ year: chosen })))}</div>
         <div class="split lessons">${card({ title: t("path.title") }, part(path, pathView))}${topics()}</div>`,
     );
 }

@@ -64,7 +64,7 @@ export default function reportScreen({ unit, query }) {
     const list = part(frozen, (rows) => table.view(rows));
     return page(
       { title: t("goals.title"), tabTitle: t("report.title"), actions: action },
-      html`${card({ title: t("report.frozen_list") }, list)}<div class="toolbar">${years}</div>
+      html`${card({ title: t("report.frozen_list") }, list)}<div class="buttons">${years}</div>
         ${part(draft, (shown) => reportDocument(shown))}`,
     );
   };

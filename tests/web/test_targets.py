@@ -134,7 +134,7 @@ def test_oversized_part_and_direct_members_are_explained(page: Page, embedded: S
 
 def test_plan_leads_branch_chair_to_local_targets(page: Page, embedded: System) -> None:
     sign_in(page, embedded, unit="2583")
-    page.goto("/plan")
+    page.goto("/posts/commitments")
     page.get_by_role("link", name="Sätta lokala mål").click()
     click(page, f"Sätt egna mål för {YEAR}")
     page.get_by_role("spinbutton", name="Väljarsamtal").fill("750")

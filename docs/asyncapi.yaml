@@ -4144,7 +4144,7 @@ components:
     campaign.activity_attended.v1:
       name: campaign.activity_attended.v1
       title: activity_attended
-      summary: A member attended an activity of the unit.
+      summary: A member attended an activity of the unit, perhaps as a guest before joining.
       contentType: application/json
       payload:
         allOf:
@@ -7671,7 +7671,7 @@ components:
       - unit
     campaign.activity_attended.v1:
       title: campaign.activity_attended.v1
-      description: A member attended an activity of the unit.
+      description: A member attended an activity of the unit, perhaps as a guest before joining.
       x-subject: activity/{activity_id}
       type: object
       properties:

@@ -157,7 +157,7 @@ function detailsCard(meeting, { contact }) {
       [t("meetings.organiser"), meeting.unit_name],
       [t("meetings.questions"), contact.value && (contact.value.email ?? t("meetings.no_contact"))],
       [t("meetings.audience"), open ? t("meetings.everybody") : closed],
-      [t("meetings.description"), description && description.split("\n").map((line) => html`<p>${line}</p>`)],
+      [t("meetings.description"), description ? description.split("\n").map((line) => html`<p>${line}</p>`) : null],
     ]),
   );
 }

@@ -173,5 +173,9 @@ function holderColumns(session, states) {
       `${nameOf(holder)}, ${seat}`,
     );
   }
-  return [{ label: t("posts.who"), cell: nameCell }, { label: t("posts.state"), cell: stateCell }, { cell: buttons }];
+  return [
+    { label: t("posts.who"), cell: nameCell, onPhone: "unlabelled" },
+    { label: t("posts.state"), cell: stateCell },
+    { cell: buttons },
+  ];
 }

@@ -32,22 +32,22 @@ export const lastActive = (need) =>
   need.heard_on ? formatDay(need.heard_on) : need.silent ? t("units.never_active") : "–";
 
 /** Samtal follows all that these kinds of unit do. Others may do much that it never hears of. @param {string} kind */
-const isMeasured = (kind) => ["party", "district", "branch"].includes(kind);
+const isFullyKnown = (kind) => ["party", "district", "branch"].includes(kind);
 
 /** @type {(need: Need, kind: string) => unknown} */
 export function reasons(need, kind) {
-  if (!need.members && !isMeasured(kind)) return nothing;
+  if (!need.members && !isFullyKnown(kind)) return nothing;
   if (!need.members) return html`<div class="buttons">${tag(t("goals.state.not_started"), "neutral")}</div>`;
   const [vacancy, ...more] = need.vacancies;
   const vacancies = more.length
     ? t("units.vacancies", { count: need.vacancies.length })
     : vacancy && t("units.vacancy", { post: postName(vacancy) });
   const tags = [
-    isMeasured(kind) && need.silent && tag(t("units.silent"), "danger"),
+    isFullyKnown(kind) && need.silent && tag(t("units.silent"), "danger"),
     vacancies && tag(vacancies, "warning"),
     changeOf(need) < 0 && tag(t("units.shrinking"), "warning"),
   ].filter(Boolean);
-  if (!tags.length && !isMeasured(kind)) return nothing;
+  if (!tags.length && !isFullyKnown(kind)) return nothing;
   return html`<div class="buttons">${tags.length ? tags : tag(t("units.well"), "success")}</div>`;
 }
 

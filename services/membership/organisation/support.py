@@ -45,6 +45,9 @@ from services.membership.posts.models import OFFICER_ROLES, Assignment
 from services.membership.posts.vacancies import vacancies_of_units
 
 FOLLOWED_UP_KINDS = ("district", "branch", "association")
+REPORTING_KINDS = ("party", "district", "branch")
+"""Other kinds of unit may do much that Samtal never hears of, so they are never silent."""
+
 YEAR = timedelta(days=365)
 INACTIVE_AFTER = timedelta(days=90)
 """A unit counts as inactive after this long without any activity.
@@ -143,7 +146,7 @@ class NeedResponse:
     members, conversations, activities, courses, new assignments and recorded commitments all count.
 
     `silent` is true if the unit has been inactive for more than 90 days. A unit must have had
-    members in Samtal for that long, so a newly imported one is not silent.
+    members in Samtal for that long, so a newly imported one is not silent. Nor is an association.
 
     `open_follow_ups` counts the open agreements with the unit and its descendants. `follow_up_on`
     is the earliest of their planned end dates.
@@ -270,7 +273,7 @@ def get_support_need(session: Session, tree: Tree, unit: str, today: date) -> Un
 
 def _need(node: Node, activity: UnitActivity, today: date) -> NeedResponse:
     inactive = activity.active_on is None or activity.active_on < today - INACTIVE_AFTER
-    silent = inactive and activity.is_established
+    silent = inactive and activity.is_established and node.kind in REPORTING_KINDS
     need = len(activity.vacancies) + silent + (activity.change < 0)
     return NeedResponse(
         unit=node.code,

@@ -106,6 +106,14 @@ def past_membership(member_id: UUID, unit: str, **days: date) -> PastMembership:
     return PastMembership(member_id=member_id, number=1, **where, **days)
 
 
+def test_inactive_association_is_not_called_silent(small_database: Database, vault: Vault) -> None:
+    create_member(small_database, vault, unit="0001-by", joined_on=LONG_AGO)
+    later = TODAY + 2 * INACTIVE_AFTER
+
+    assert needs_by_unit(small_database, "norr", later)["0001"]["silent"]
+    assert not needs_by_unit(small_database, "0001", later)["0001-by"]["silent"]
+
+
 def test_unit_is_flagged_silent_after_90_inactive_days(
     small_database: Database, vault: Vault
 ) -> None:

@@ -43,7 +43,7 @@ export function reasons(need, kind) {
     ? t("units.vacancies", { count: need.vacancies.length })
     : vacancy && t("units.vacancy", { post: postName(vacancy) });
   const tags = [
-    isFullyKnown(kind) && need.silent && tag(t("units.silent"), "danger"),
+    need.silent && tag(t("units.silent"), "danger"),
     vacancies && tag(vacancies, "warning"),
     changeOf(need) < 0 && tag(t("units.shrinking"), "warning"),
   ].filter(Boolean);

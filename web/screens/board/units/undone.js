@@ -17,8 +17,10 @@ export const loadUndone = (unit) =>
   });
 
 /** @type {(undone: Undone, unit: string) => unknown} */
-export const undoneCell = (undone, unit) =>
-  undone.value?.things.get(unit)?.map((thing) => html`<div>${titleOf(thing)}</div>`);
+export const undoneCell = (undone, unit) => {
+  const things = undone.value?.things.get(unit);
+  return things?.length ? things.map((thing) => html`<div>${titleOf(thing)}</div>`) : nothing;
+};
 
 /** @param {Undone} undone */
 export const undoneNotice = (undone) =>

@@ -107,15 +107,16 @@ def take_all(browser: Browser) -> None:
         take(page, "overview", "/")
         for name in ("goals", "calls", "meetings", "doors", "plan", "posts", "mailings", "fees"):
             take(page, name, f"/{name}")
+        take(page, "lessons", "/goals/lessons")
         take(page, "members", "/members?list=new")
         take(page, "meeting", first_row(page, "/meetings"))
         take(page, "meeting-templates", "/meetings/templates")
         take(page, "meeting-template", first_row(page, "/meetings/templates"))
-        for name in ("tasks", "mentors", "nominations"):
+        for name in ("tasks", "nominations"):
             take(page, f"posts-{name}", f"/posts/{name}")
         take(page, "consultations", "/consultations")
         take(page, "consultation", first_row(page, "/consultations"))
-        take(page, "policy-inputs", "/consultations/inputs")
+        take(page, "policy-inputs", "/consultations/inputs?list=all")
         take(page, "courses", "/courses")
         take(page, "course-sessions", "/courses/sessions")
         take(page, "course-session", first_row(page, "/courses/sessions"))
@@ -127,7 +128,7 @@ def take_all(browser: Browser) -> None:
         take(page, "prospect", first_prospect())
         take(page, "posts-log", "/posts/log")
         take(page, "doors-import", "/doors/import")
-        for name in ("results", "reports", "topics", "campaigns", "workplaces", "union"):
+        for name in ("results", "reports", "campaigns", "workplaces", "union"):
             take(page, f"door-{name}", f"/doors/{name}")
         take(page, "campaign", first_row(page, "/doors/campaigns"))
         take(page, "workplace", first_row(page, "/doors/workplaces"))

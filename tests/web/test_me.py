@@ -71,11 +71,11 @@ def take_first_steps(page: Page) -> None:
     check(page)
     press(step, "Anmäl mig")
     expect_notice(page, "Du är anmäld till Medlemsutbildning.")
-    step.get_by_role("link", name="Se lediga uppdrag").click()
+    step.get_by_role("link", name="Se lediga sysslor").click()
     press(page, f"Jag tar det: {TASK}")
     press(page, "Ångra")
     press(page, f"Jag tar det: {TASK}")
-    expect(page.get_by_role("heading", name="Du har ett uppdrag")).to_be_visible()
+    expect(page.get_by_role("heading", name="Du har en syssla")).to_be_visible()
 
 
 def speak_up(page: Page) -> None:
@@ -119,7 +119,7 @@ def test_member_goes_from_introduction_to_first_task(page: Page, embedded: Syste
     expect(page.get_by_role("switch", name="Utskick")).not_to_be_checked()
     expect(page.get_by_role("row", name="Eva Läsgren")).to_contain_text("Rätta adress")
     follow(page, "Kalender")
-    press(page, f"Kommer: {MEETING}")
+    press(page, f"Jag kommer: {MEETING}")
     expect(page.get_by_role("listitem").filter(has_text=MEETING)).to_contain_text("Anmäld")
 
     ok(member.use_code())

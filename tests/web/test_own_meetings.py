@@ -43,7 +43,7 @@ def test_member_waits_gets_a_seat_and_subscribes(page: Page, embedded: System) -
     for button in show_all.all()[:1]:
         button.click()
     row = page.get_by_role("listitem").filter(has_text="Vården i Bjuv")
-    row.get_by_role("button", name="Kommer").click()
+    row.get_by_role("button", name="Jag kommer").click()
     page.get_by_role("button", name="Köa till en plats i lokalen").click()
     expect(row).to_contain_text("Nummer 1 i kön")
     expect(row.get_by_role("link")).to_have_count(0)
@@ -58,7 +58,7 @@ def test_member_waits_gets_a_seat_and_subscribes(page: Page, embedded: System) -
     check(page)
     page.get_by_role("dialog").get_by_role("button", name="Avanmäl").click()
     page.get_by_role("dialog", name="Avanmäl dig?").get_by_role("button", name="Avanmäl").click()
-    expect(row.get_by_role("button", name="Kommer")).to_be_visible()
+    expect(row.get_by_role("button", name="Jag kommer")).to_be_visible()
     assert LINK not in page.request.get(address).text()
     page.get_by_role("button", name="Skapa ny adress").click()
     page.get_by_role("dialog").get_by_role("button", name="Skapa ny adress").click()
@@ -70,6 +70,21 @@ def test_member_waits_gets_a_seat_and_subscribes(page: Page, embedded: System) -
     page.get_by_role("dialog").get_by_role("button", name="Avsluta").click()
     expect(page.get_by_text("Prenumerationen är avslutad.")).to_be_visible()
     assert page.request.get(address).status == 404
+
+
+def test_meeting_has_a_description_and_somebody_to_ask(page: Page, embedded: System) -> None:
+    unit, address = "2181", "sandviken@example.org"
+    sign_in(page, embedded, "member", unit)
+    ok(embedded.call("PUT", "membership", f"/units/{unit}/contact-address", {"email": address}))
+    plan(embedded, "Skolan i Sandviken", unit=unit, mode="physical", place="Kulturhuset")
+    page.goto("/me/calendar")
+
+    page.get_by_role("button", name="Skolan i Sandviken", exact=True).click()
+
+    dialog = page.get_by_role("dialog")
+    expect(dialog).to_contain_text("Du behöver inga förkunskaper.")
+    expect(dialog.get_by_role("link", name=address)).to_have_attribute("href", f"mailto:{address}")
+    check(page)
 
 
 def test_member_reports_conversations_and_joins_an_evening(

@@ -7,6 +7,7 @@ from infra.clock import today
 from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.web.conftest import check, expect_on_board, new_page, sign_in
+from tests.web.menus import choose_more, open_place, open_tab
 
 BRANCH = "2061"
 """Smedjebacken, which no other browser test uses."""
@@ -42,7 +43,7 @@ def add_workplace_with_meeting(page: Page) -> None:
     press(page, "Planera möte här")
     page.get_by_role("dialog").locator("[name=title]").fill("Lunchmöte om scheman")
     save(page)
-    press(page, "Byt namn")
+    choose_more(page, "Byt namn")
     page.get_by_role("textbox", name="Namn").fill("Lasarettet, Smedjebacken")
     save(page)
     expect(page.locator("h1")).to_have_text("Lasarettet, Smedjebacken")
@@ -73,7 +74,8 @@ def test_union_leader_works_with_a_workplace_and_contacts(
     sign_in(page, embedded, "union_leader", BRANCH)
     add_workplace_with_meeting(page)
     report_and_correct(page)
-    page.get_by_role("link", name="Fackliga kontakter").click()
+    open_place(page, "Medlemmar")
+    open_tab(page, "Fackliga kontakter")
     expect(page.get_by_text("Ingen har sagt ja än")).to_be_visible()
 
     with new_page(browser, embedded) as own:
@@ -99,7 +101,7 @@ def test_registrar_lists_the_union_officials(page: Page, embedded: System) -> No
         Member(embedded, OFFICIALS_BRANCH, name=name, union=union)
     sign_in(page, embedded, "registrar", OFFICIALS_BRANCH)
     page.goto("/members")
-    page.get_by_role("link", name="Fackliga uppdrag").click()
+    choose_more(page, "Fackliga uppdrag")
 
     expect(page.get_by_role("row", name="Olga Ombud")).to_contain_text("Kommunal")
     expect(page.get_by_text("Mats Medlem")).to_have_count(0)

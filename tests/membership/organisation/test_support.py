@@ -106,6 +106,14 @@ def past_membership(member_id: UUID, unit: str, **days: date) -> PastMembership:
     return PastMembership(member_id=member_id, number=1, **where, **days)
 
 
+def test_inactive_association_is_not_called_silent(small_database: Database, vault: Vault) -> None:
+    create_member(small_database, vault, unit="0001-by", joined_on=LONG_AGO)
+    later = TODAY + 2 * INACTIVE_AFTER
+
+    assert needs_by_unit(small_database, "norr", later)["0001"]["silent"]
+    assert not needs_by_unit(small_database, "0001", later)["0001-by"]["silent"]
+
+
 def test_unit_is_flagged_silent_after_90_inactive_days(
     small_database: Database, vault: Vault
 ) -> None:
@@ -396,7 +404,10 @@ def test_follow_up_is_created_listed_and_ended_over_http(membership: Client) -> 
     assert first.json() == again.json() == expected
     assert [open_by_unit("norrbotten")[unit] for unit in ("2583", "2584")] == [1, 0]
     assert (open_by_unit("SE")["norrbotten"], len(open_by_unit("SE"))) == (1, 26)
-    assert get("/units/2583/support-need") in get("/support-needs?unit=norrbotten")["items"]
+    branch, district = (get(f"/units/{code}/support-need") for code in ("2583", "norrbotten"))
+    assert branch.pop("children") == get("/support-needs?unit=2583")["items"]
+    assert branch in district["children"]
+    assert district["members"] == sum(each["members"] for each in district["children"])
 
     ended = {**expected, "ended_on": str(TODAY)}
     assert post("end", {"ended_on": str(TODAY)}).json() == ended

@@ -8,6 +8,8 @@ import { html, nothing } from "../../parts/html.js";
 import { button, card, facts, page, rows, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { sharedLink } from "../../parts/share.js";
+import { readContactAddress } from "../../subjects/mail/contact_address.js";
+import { descriptionOf } from "../../subjects/meetings/description.js";
 import { cancelReasonOf, gradeOf, kindOf, placeOf } from "../../subjects/meetings/details.js";
 import { changeMeeting, copyMeeting } from "../../subjects/meetings/meeting_form.js";
 import { readDates, seriesCard } from "../../subjects/meetings/series.js";
@@ -47,7 +49,7 @@ export default function meetingPage({ path, session }) {
     const stage = stageOf(meeting);
     const subtitle = tag(t(`meetings.status.${stage}`), COLOURS[stage]);
     const heading = { title: meeting.title, tabTitle: t("meetings.meeting"), subtitle };
-    return page({ ...heading, ...back, actions: canChange ? actionsOf(meeting, canInvite) : null }, content);
+    return page({ ...heading, ...back, ...(canChange && actionsOf(meeting, canInvite)) }, content);
   };
 }
 
@@ -67,7 +69,8 @@ function loadRelated(id) {
     });
   });
   const people = load(() => readParticipants(id));
-  return { material, people, dates: load(async () => readDates(await readMeeting())) };
+  const contact = load(async () => readContactAddress((await readMeeting()).unit));
+  return { material, people, contact, dates: load(async () => readDates(await readMeeting())) };
 }
 
 /** @param {Meeting} meeting */
@@ -85,23 +88,24 @@ const hasBegun = (meeting) => Date.parse(meeting.starts_at) <= Date.now();
  */
 function actionsOf(meeting, canInvite) {
   const primary = /** @type {const} */ ({ variant: "primary" });
-  const quiet = /** @type {const} */ ({ variant: "tertiary" });
+  const destructive = { isDestructive: true };
   const stage = stageOf(meeting);
   const copy = button(t("meetings.copy"), () => copyMeeting(meeting), { icon: "copy" });
   if (stage === "cancelled")
-    return html`${copy}${button(t("meetings.restore"), () => restoreMeeting(meeting), primary)}`;
-  if (stage === "held") return copy;
+    return { actions: button(t("meetings.restore"), () => restoreMeeting(meeting), primary), more: [copy] };
+  if (stage === "held")
+    return { more: [copy, button(t("meetings.remove_report"), () => removeReport(meeting), destructive)] };
   const invite = canInvite
     ? button(t(meeting.board_only ? "meetings.call_board" : "meetings.invite"), () => inviteMembers(meeting), {
         ...primary,
         icon: "mail",
       })
     : nothing;
-  return html`
-    ${button(t(stage === "upcoming" ? "meetings.cancel" : "meetings.missed"), () => cancelMeeting(meeting), quiet)}
-    ${copy}
-    ${button(t("meetings.change"), () => changeMeeting(meeting), { icon: "pencil" })}
-    ${hasBegun(meeting) ? button(t("meetings.who_came"), () => reportAttendance(meeting), primary) : invite}`;
+  const actions = html`
+    ${hasBegun(meeting) ? button(t("meetings.who_came"), () => reportAttendance(meeting), primary) : invite}
+    ${button(t("meetings.change"), () => changeMeeting(meeting), { icon: "pencil" })}`;
+  const cancel = t(stage === "upcoming" ? "meetings.cancel" : "meetings.missed");
+  return { actions, more: [copy, button(cancel, () => cancelMeeting(meeting), destructive)] };
 }
 
 /** @typedef {ReturnType<typeof loadRelated> & {canChange: boolean}} Context */
@@ -123,18 +127,22 @@ function cards(meeting, context) {
     meeting.status === "held"
       ? [
           [attendanceCard(meeting, context), evaluationCard(meeting, canChange)],
-          [detailsCard(meeting), series],
+          [detailsCard(meeting, context), series],
         ]
       : [
-          [detailsCard(meeting), signups, template],
+          [detailsCard(meeting, context), signups, template],
           [isUpcoming && meeting.open ? shareCard(meeting) : nothing, series],
         ];
   return html`<div class="split"><div class="stack">${main}</div><div class="stack">${side}</div></div>`;
 }
 
-/** @param {Meeting} meeting */
-function detailsCard(meeting) {
-  const { link, open, closed_reason, description } = meeting;
+/**
+ * @param {Meeting} meeting
+ * @param {Context} context
+ */
+function detailsCard(meeting, { contact }) {
+  const { link, open, closed_reason } = meeting;
+  const description = descriptionOf(meeting);
   const closed = html`${t(meeting.board_only ? "meetings.board" : "meetings.members")}<small class="detail">${closed_reason}</small>`;
   return card(
     { title: t("meetings.details") },
@@ -147,8 +155,9 @@ function detailsCard(meeting) {
       [t("meetings.seats"), meeting.limit && formatNumber(meeting.limit)],
       [t("meetings.kind"), kindOf(meeting)],
       [t("meetings.organiser"), meeting.unit_name],
+      [t("meetings.questions"), contact.value && (contact.value.email ?? t("meetings.no_contact"))],
       [t("meetings.audience"), open ? t("meetings.everybody") : closed],
-      [t("meetings.description"), description?.split("\n").map((line) => html`<p>${line}</p>`)],
+      [t("meetings.description"), description ? description.split("\n").map((line) => html`<p>${line}</p>`) : null],
     ]),
   );
 }
@@ -168,8 +177,7 @@ function shareCard({ id, unit, unit_kind }) {
  */
 function attendanceCard(meeting, { canChange, people }) {
   const { members, guests, signatures } = meeting;
-  const actions = html`${button(t("meetings.correct"), () => reportAttendance(meeting))}
-    ${button(t("meetings.remove_report"), () => removeReport(meeting), { variant: "tertiary" })}`;
+  const actions = button(t("meetings.correct"), () => reportAttendance(meeting));
   const counts = facts([
     [t("meetings.members"), formatNumber(members)],
     [t("meetings.guests"), formatNumber(guests)],

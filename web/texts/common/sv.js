@@ -67,7 +67,7 @@ export default {
   "choices.title": "Välj vad du får från oss",
   "choices.turned_off": "Du har stängt av {what}.",
   "choices.turned_on": "Du kan få {what} igen.",
-  "choices.what.calls": "telefonsamtal",
+  "choices.what.calls": "uppringningar",
   "choices.what.invitations": "inbjudningar",
   "choices.what.mailings": "utskick",
   "choices.what.questions": "frågor",
@@ -94,7 +94,6 @@ export default {
   "doors.section.campaigns": "Kampanjer",
   "doors.section.workplaces": "Arbetsplatser",
   "doors.section.union": "Fackliga kontakter",
-  "doors.title": "Samtalskampanj",
 
   "duplicates.title": "Dubbletter",
 
@@ -131,13 +130,13 @@ export default {
 
   "frame.choose_post": "Välj",
   "frame.current_post": "Valt nu",
-  "frame.group.activity": "Verksamhet",
-  "frame.group.organisation": "Organisation",
-  "frame.group.people": "Människor",
+  "frame.help": "Hjälp",
   "frame.home": "Till startsidan",
+  "frame.list": "Lista",
   "frame.loading": "Hämtar …",
   "frame.menu": "Meny",
   "frame.more": "Mer",
+  "frame.more_options": "Fler val",
   "frame.name_in": "{name} i {place}",
   "frame.no_access": "Du har inte behörighet till den här sidan",
   "frame.not_found": "Sidan finns inte",
@@ -236,9 +235,12 @@ export default {
   "picker.since": "{unit}, medlem sedan {year}",
   "picker.unit": "Sök {district.one}, {branch.one} eller annan enhet",
 
+  "place.board": "Styrelse",
+  "place.calendar": "Kalender",
+  "place.campaign": "Kampanj",
+
   "plan.title": "Årsplan",
 
-  "posts.title": "Uppdrag",
   "fees.title": "Avgifter",
   "nominations.title": "Valberedning",
 
@@ -247,7 +249,7 @@ export default {
   "reports.title": "Alla rapporter",
 
   "role.elected_post": "Förtroendeuppdrag",
-  "role.local": "Lokalt uppdrag",
+  "role.local": "Syssla",
   "role.volunteer": "Volontär",
   "role.activity_leader": "Aktivitetsledare",
   "role.mentor": "Mentor",
@@ -260,6 +262,30 @@ export default {
   "share.code": "Kod med länken",
   "share.link": "Länk",
   "share.local": "Länken fungerar bara på den här datorn.",
+
+  "tab.goals": "Läget",
+  "tab.targets": "Måltal",
+  "tab.lessons": "Lärdomar",
+  "tab.report": "Rapport",
+
+  "tab.calls": "Ringlista",
+  "tab.members": "Listor",
+
+  "tab.mailings": "Mejl och brev",
+  "tab.inputs": "Förslag",
+  "tab.panel": "Panelen",
+
+  "tab.conference": "Konferens",
+
+  "tab.owed": "Att erbjuda",
+  "tab.sessions": "Tillfällen",
+  "tab.catalogue": "Kurser",
+  "tab.study_plan": "Studieplan",
+
+  "tab.doors": "Dörrar",
+
+  "tab.board": "Styrelsen",
+  "tab.tasks": "Sysslor",
 
   "table.actions": "Åtgärder",
   "table.more": "Visa fler",

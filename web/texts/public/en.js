@@ -46,6 +46,7 @@ export default {
   "join.done_about": "You belong to {organisation}.",
   "join.done_next":
     "A welcome is on its way by mail, and one of us will get in touch. My page has meetings and courses.",
+  "join.find_address": "Find the address",
   "join.fee": "The fee:",
   "join.gender": "Gender",
   "join.gender.man": "Man",
@@ -135,6 +136,7 @@ export default {
   "meet.thanks_soon": "Thank you! The {post.welcome} in {place} will be in touch soon.",
   "meet.to_meetings": "See open meetings",
   "meet.unknown_unit": "We cannot find that {branch.place}. Choose it here.",
+  "meet.write": "Any questions? Write to",
   "meet.welcome_anywhere": "Help change your town",
   "meet.when": "When",
   "meet.where": "Where",

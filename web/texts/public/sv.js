@@ -46,6 +46,7 @@ export default {
   "join.done_about": "Du hör till {organisation}.",
   "join.done_next":
     "Ett välkomstmejl är på väg, och någon från oss hör av sig. På Min sida hittar du möten och kurser.",
+  "join.find_address": "Hitta adressen",
   "join.fee": "Avgiften:",
   "join.gender": "Kön",
   "join.gender.man": "Man",
@@ -135,6 +136,7 @@ export default {
   "meet.thanks_soon": "Tack! {Post.welcome} i {place} hör av sig snart.",
   "meet.to_meetings": "Se öppna möten",
   "meet.unknown_unit": "Vi hittar inte platsen. Välj {branch.place} här.",
+  "meet.write": "Har du en fråga? Skriv till",
   "meet.welcome_anywhere": "Var med och förändra där du bor",
   "meet.when": "När",
   "meet.where": "Var",

@@ -143,7 +143,9 @@ function candidates(unit, competence, summary, canChange) {
       : countLink(count, addressWith({ competence: word }), `${label} (${count})`);
   return (total) => {
     const groups = summary.value?.candidates ?? [];
-    const links = groups.map((each) => link(each.competence, `${labelsOf([each.competence], words.value)}`, each.members));
+    const links = groups.map((each) =>
+      link(each.competence, `${labelsOf([each.competence], words.value)}`, each.members),
+    );
     const bar = html`<nav class="toolbar competences" aria-label=${t("tasks.competences")}>
       ${total === undefined ? nothing : link(null, t("nominations.all"), total)}${links}</nav>`;
     const count = competence ? groups.find((each) => each.competence === competence)?.members : total;

@@ -62,7 +62,10 @@ export default function templatesScreen({ unit }) {
     ],
     empty: empty(t("meetings.template.none")),
   });
-  const actions = button(t("meetings.template.new"), () => addTemplate(unit.code), { variant: "primary", icon: "plus" });
+  const actions = button(t("meetings.template.new"), () => addTemplate(unit.code), {
+    variant: "primary",
+    icon: "plus",
+  });
   const more = [unit.kind === "party" && button(t("meetings.new_kind"), addKind)];
   const list = () => part(templates, (all) => table.view(all));
   return () => page({ title: t("place.calendar"), actions, more }, card({}, list()));

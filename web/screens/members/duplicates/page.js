@@ -58,5 +58,6 @@ export default function duplicates({ unit }) {
     ],
   });
   const list = () => part(pairs, ({ items, more }) => table.view(items, { total, more }));
-  return () => page({ title: t("members.title") }, card({}, html`<p class="soft">${t("duplicates.about")}</p>${list()}`));
+  return () =>
+    page({ title: t("members.title") }, card({}, html`<p class="soft">${t("duplicates.about")}</p>${list()}`));
 }

@@ -35,6 +35,7 @@ def test_chair_pages_filters_searches_exports_and_writes(page: Page, embedded: S
     sign_in(page, embedded, unit=BRANCH, name="Zara Testberg", joined_on=LONG_AGO)
     page.set_viewport_size(DESK)
     names = page.locator("tbody th")
+    recipients = page.get_by_label("Mottagare i").locator("option:checked")
 
     page.goto("/members")
     expect(page.get_by_text("Visar 50 av 52")).to_be_visible()
@@ -57,7 +58,7 @@ def test_chair_pages_filters_searches_exports_and_writes(page: Page, embedded: S
     assert [row[0] for row in cells(download.value.path().read_bytes())] == ["Namn", asa["name"]]
 
     page.get_by_role("button", name="Skriv").click()
-    expect(page.get_by_label("Alla medlemmar · Intresse: Skola")).to_be_checked()
+    expect(recipients).to_have_text("Alla medlemmar · Intresse: Skola")
     expect(page.locator(".audience")).to_have_text("1 medlem får mejlet")
     page.set_viewport_size({"width": 390, "height": 844})
     page.goto("/members")
@@ -68,7 +69,7 @@ def test_chair_pages_filters_searches_exports_and_writes(page: Page, embedded: S
     for name in ("Medlem 00", "Medlem 01"):
         page.get_by_label(f"Välj {name}").check()
     page.get_by_role("button", name="Skriv").click()
-    expect(page.get_by_label("2 valda medlemmar")).to_be_checked()
+    expect(recipients).to_have_text("2 valda medlemmar")
     expect(page.locator(".audience")).to_contain_text("Saknar e-postadress: 2")
 
 

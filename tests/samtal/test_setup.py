@@ -1,6 +1,7 @@
 """Tests `samtal setup`."""
 
 import subprocess
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
@@ -15,6 +16,7 @@ from tests.access.authenticator import Authenticator
 from tests.access.client import Device, Member, ok
 from tests.conftest import System
 from tests.samtal.in_process import operate
+from tests.support import fork_server
 from tests.support.process import Running, eventually
 
 
@@ -130,9 +132,17 @@ def test_namesake_with_another_address_is_chair_only_if_confirmed(embedded: Syst
     assert posts_of(embedded, member) == ["chair"]
 
 
-def test_first_option_leaves_existing_chair_alone(embedded: System) -> None:
+@pytest.fixture
+def without_chair(tmp_path: Path) -> Iterator[System]:
+    running = fork_server.start(SERVICES, tmp_path)
+    yield System(dict.fromkeys(SERVICES, running), "embedded")
+    running.close()
+
+
+@pytest.mark.long
+def test_first_option_leaves_existing_chair_alone(without_chair: System) -> None:
     chair = ("--first", "--name", "Åsa Öberg", "--email", "asa@example.org", "--branch", "Lund")
-    assert key_in(samtal(embedded, "setup", *chair).stdout)
-    second = samtal(embedded, "setup", *chair)
+    assert key_in(samtal(without_chair, "setup", *chair).stdout)
+    second = samtal(without_chair, "setup", *chair)
     assert second.stdout == ""
     assert "run: samtal setup" in second.stderr

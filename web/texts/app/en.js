@@ -2968,8 +2968,6 @@ export default {
   "tasks.empty.mentorships": "Nobody has a mentor now. Press Add mentee in the list of mentors.",
   "tasks.empty.open_tasks": "No task is open. Press New task, and describe something small that needs doing.",
   "tasks.empty.willing": "Nobody has agreed to a task yet. Ask a member, then press Add somebody.",
-  "tasks.end_submit": "End the task",
-  "tasks.end_title": "End the task?",
   "tasks.end_about": "{name} leaves “{title}” today.",
   "tasks.end_reopens": "The task becomes open again.",
   "tasks.ended": "{name} has left “{title}”.",

@@ -2947,8 +2947,6 @@ export default {
   "tasks.empty.mentorships": "Ingen har en mentor just nu. Tryck på Ge adept i listan över mentorer.",
   "tasks.empty.open_tasks": "Ingen syssla är ledig. Tryck på Ny syssla, och beskriv något litet som behöver göras.",
   "tasks.empty.willing": "Ingen har sagt ja till en syssla än. Fråga en medlem, och tryck sedan på Lägg till någon.",
-  "tasks.end_submit": "Avsluta sysslan",
-  "tasks.end_title": "Avsluta sysslan?",
   "tasks.end_about": "{name} lämnar ”{title}” i dag.",
   "tasks.end_reopens": "Den blir ledig igen.",
   "tasks.ended": "{name} har lämnat ”{title}”.",

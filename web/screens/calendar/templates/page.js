@@ -55,7 +55,7 @@ export default function templatesScreen({ unit }) {
         cell: (each) => html`<a href=${addressOf(`/meetings/templates/${each.id}`)}>${each.title}</a>`,
         sortBy: (each) => each.title,
       },
-      { label: t("meetings.kind"), cell: kindOf, sortBy: kindOf, onPhone: "hidden" },
+      { label: t("meetings.kind"), cell: (each) => kindOf(each), sortBy: (each) => kindOf(each), onPhone: "hidden" },
       { label: t("meetings.template.owner"), cell: (each) => unitName(each.unit) },
       { label: t("meetings.grade"), cell: (each) => gradeOf(each), sortBy: (each) => each.grade, isNumber: true },
       { cell: (each) => button(t("meetings.template.use"), () => planFromTemplate(unit, each), { about: each.title }) },

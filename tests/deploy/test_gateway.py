@@ -185,7 +185,8 @@ def test_compose_publishes_ports_only_on_localhost_by_default() -> None:
     ports = re.findall(published, (PROJECT / "docker-compose.yml").read_text(encoding="utf-8"))
     assert ports
     for port in ports:
-        assert re.match(r"127\.0\.0\.1:|\$\{\w+:-127\.0\.0\.1\}:", port)
+        with_defaults = re.sub(r"\$\{\w+:-([^}]*)\}", r"\1", port)
+        assert with_defaults.startswith("127.0.0.1:")
 
 
 def test_other_services_cannot_be_reached_through_access(tmp_path: Path) -> None:

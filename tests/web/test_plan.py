@@ -7,7 +7,7 @@ from playwright.sync_api import Browser, Page, expect
 from infra.clock import today
 from tests.conftest import System
 from tests.web.conftest import check, new_page, sign_in
-from tests.web.menus import choose_more
+from tests.web.menus import choose_list, choose_more
 from tests.web.test_calls import press
 
 DISTRICT, BRANCH = "jamtland", "2313"
@@ -117,6 +117,11 @@ def test_branch_plans_from_wheel_and_undoes_a_commitment(page: Page, embedded: S
     page.get_by_role("dialog").locator("form .buttons button").first.click()
     expect(entry).to_contain_text("1 planerat")
 
+    page.get_by_role("link", name=str(today().year + 1)).click()
+    expect(entry).not_to_contain_text("planerat")
+    page.go_back()
+
+    page.get_by_role("link", name="Se åtagandena").click()
     commitment = page.get_by_role("listitem").filter(has_text="Sätta lokala mål")
     commitment.get_by_role("button", name="Gjort").click()
     expect(page.get_by_text("1 av era egna 10 är gjorda")).to_be_visible()
@@ -125,9 +130,8 @@ def test_branch_plans_from_wheel_and_undoes_a_commitment(page: Page, embedded: S
     commitment.get_by_role("button", name="Gjort").click()
     expect(page.get_by_text("1 av era egna 10 är gjorda")).to_be_visible()
 
-    page.get_by_role("link", name=str(today().year + 1)).click()
+    choose_list(page, str(today().year + 1))
     expect(page.get_by_text("0 av era egna 10 är gjorda")).to_be_visible()
-    expect(entry).not_to_contain_text("planerat")
     page.go_back()
     commitment.get_by_role("button", name="Inte gjort").click()
     expect(page.get_by_text("0 av era egna 10 är gjorda")).to_be_visible()

@@ -4,6 +4,7 @@ from playwright.sync_api import Page, expect
 
 from tests.conftest import System
 from tests.web.conftest import check, sign_in
+from tests.web.menus import choose_list
 
 REMEDY = "The disk of the backup folder has 40 MB free, and a backup needs 320 MB: free some space."
 
@@ -18,7 +19,7 @@ def test_status_shows_stopped_backup_and_lost_database(page: Page, embedded: Sys
     assert embedded.call("PUT", "access", "/status", {"parts": parts}).ok
     sign_in(page, embedded, unit="SE")
     page.goto("/settings")
-    page.get_by_role("link", name="Status").click()
+    choose_list(page, "Status")
     lines = page.locator(".rows").get_by_role("listitem")
     expect(page.get_by_text("Något behöver åtgärdas.")).to_be_visible()
     expect(lines.filter(has_text="Problem")).to_contain_text([REMEDY])

@@ -145,9 +145,9 @@ def test_member_changes_details_and_address_then_leaves(page: Page, embedded: Sy
     press(page, "Spara")
     expect(page.get_by_role("textbox", name="Telefon")).to_have_attribute("aria-invalid", "true")
     check(page)
-    page.get_by_role("textbox", name="Telefon").fill("0701740613")
+    page.get_by_role("textbox", name="Telefon").fill("0701740698")
     press(page, "Spara")
-    expect(page.locator(".facts")).to_contain_text("070-174 06 13")
+    expect(page.locator(".facts")).to_contain_text("070-174 06 98")
 
     press(page, "Ålder, kön och fack")
     page.get_by_label("Födelsedag").fill("1998")

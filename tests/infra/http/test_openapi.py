@@ -20,7 +20,8 @@ def membership() -> dict[str, Any]:
 @EACH_SERVICE
 def test_only_pages_and_files_without_token_are_undocumented(service: str) -> None:
     for method, route in openapi.list_routes(service_class(service)):
-        if not openapi.is_documented(route):
+        # The token endpoint takes a form, and RFC 6749 describes it.
+        if not openapi.is_documented(route) and route.url != "/oauth/token":
             assert (route.method, route.scope) == ("GET", None), method.__name__
     assert not {"/", "/docs", "/web/{name}"} & set(
         openapi.document(service_class(service))["paths"]

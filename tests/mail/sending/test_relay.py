@@ -276,7 +276,9 @@ def test_replicas_share_the_quota_and_the_pause(
         send_together(60)
         assert (len(accepted), pause_of(office).reason) == (45, "refusing")
         limit.messages = 99
-        send_together(60)
+        # A delivery that several replicas tried waits longer for its next attempt.
+        send_together(1800)
+        send_together(1)
         assert (states(office), len(accepted)) == ({"sent": 60}, 60)
 
 

@@ -45,7 +45,7 @@ export default function log({ unit }) {
     columns: [
       { label: t("log.what"), cell: sentence },
       { label: t("log.who"), cell: actorCell },
-      { label: t("log.when"), cell: ({ at }) => html`<span class="nowrap">${formatInstant(at)}</span>` },
+      { label: t("log.when"), cell: ({ at }) => formatInstant(at) },
     ],
   });
   const back = { label: t("place.board"), address: addressOf("/posts") };

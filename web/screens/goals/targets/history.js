@@ -49,7 +49,7 @@ export function historyCard(view, goal) {
       { label: t(goal ? "units.unit" : "targets.goal"), cell: (change) => (goal ? change.name : nameOf(change.goal)) },
       { label: t("targets.change"), cell: description },
       { label: t("log.who"), cell: author },
-      { label: t("log.when"), cell: (change) => html`<span class="nowrap">${formatInstant(change.changed_at)}</span>` },
+      { label: t("log.when"), cell: (change) => formatInstant(change.changed_at) },
     ],
   });
   return (/** @type {Target[]} */ goals) => {

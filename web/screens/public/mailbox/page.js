@@ -75,7 +75,7 @@ export default function mailbox() {
       { label: t("mailbox.to"), cell: (message) => message.to },
       {
         label: t("mailbox.time"),
-        cell: (message) => html`<span class="nowrap">${formatInstant(message.sent_at)}</span>`,
+        cell: (message) => formatInstant(message.sent_at),
       },
     ],
     empty: empty(t("mailbox.none")),

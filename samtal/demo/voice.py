@@ -132,7 +132,8 @@ def harassment(plan: Plan, posts: list[Post]) -> Iterator[Fact]:
 def visibility(plan: Plan, posts: list[Post]) -> Iterator[Fact]:
     """Let the demo branch's officers and mentors show how to reach them."""
     body = {"shows_name": True, "shows_phone": True, "shows_email": True}
-    for holder in sorted({post.member.id for post in posts if post.path == plan.demo.path}):
+    begun = [post for post in posts if post.started_on <= plan.started_on]
+    for holder in sorted({post.member.id for post in begun if post.path == plan.demo.path}):
         request = Request("membership", "/me/visibility", body, "PUT", partial(_own_token, holder))
         yield Fact(plan.started_on, [request])
 

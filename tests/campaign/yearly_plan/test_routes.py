@@ -147,13 +147,18 @@ def test_wheel_can_be_published_once_it_has_entries(campaign: Client) -> None:
 
 
 def test_only_the_owner_unpublishes_a_wheel(campaign: Client) -> None:
+    def seen_by_branch() -> set[str]:
+        wheels = campaign.get("/wheels?unit=0180", unit="0180")[1]["items"]
+        return {f"/wheels/{each['id']}" for each in wheels}
+
     path, _, _ = publish_new_wheel(campaign)
+    assert path in seen_by_branch()
 
     refused = campaign.post(f"{path}/unpublish", {}, unit="1280")
     status, wheel = campaign.post(f"{path}/unpublish", {})
 
     assert (refused[0], status, wheel["published_at"]) == (403, 200, None)
-    assert campaign.get("/wheels?unit=0180", unit="0180")[1]["items"] == []
+    assert path not in seen_by_branch()
 
 
 def test_planned_activities_are_counted_in_wheel_adoption_report(campaign: Client) -> None:

@@ -47,7 +47,7 @@ def test_contact_details_are_omitted_for_member_who_moved_away(membership: Clien
     assert "contact" not in row
 
 
-@pytest.mark.parametrize("path", ["/call-list?list=fees", "/assignments", "/prospects"])
+@pytest.mark.parametrize("path", ["/call-list?list=all", "/assignments", "/prospects"])
 def test_contact_details_are_listed_only_when_purpose_is_given(
     membership: Client, tyra: Row, path: str
 ) -> None:

@@ -180,6 +180,7 @@ def name_recipients(page: Page) -> None:
 
 def expect_new_party(page: Page) -> None:
     """No district is silent, and there are no earlier years to choose."""
+    open_place(page, "Mål")
     page.wait_for_load_state("networkidle")
     expect(page.get_by_label("År", exact=True).locator("option")).to_have_text([str(today().year)])
     open_place(page, "Styrelse")

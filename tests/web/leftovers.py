@@ -60,13 +60,22 @@ class Leftovers:
             if screen_of(address) not in screens:
                 screens.add(screen_of(address))
                 page.goto(address)
-                page.wait_for_function(IS_DRAWN)
+                wait_until_drawn(page)
                 self.read_page(page)
                 for alert in page.locator("main [role=alert]").all_inner_texts():
                     if alert.strip():
                         self.places.setdefault(f"[alert] {alert}", address)
                 waiting += page.evaluate(READ_LINKS)
         return screens
+
+
+def wait_until_drawn(page: Page) -> None:
+    """On a slow machine the sign-in grows old, and some screens ask for the passkey again."""
+    page.wait_for_function(f"() => ({IS_DRAWN})() || !!document.querySelector('dialog[open]')")
+    confirm = page.get_by_role("button", name="Confirm with your passkey")
+    if confirm.is_visible():
+        confirm.click()
+    page.wait_for_function(IS_DRAWN)
 
 
 def screen_of(address: str) -> str:

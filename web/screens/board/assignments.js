@@ -87,9 +87,11 @@ export function endMenu(assignment, name) {
     await post("/membership/assignments/{assignment_id}/end", { path, body: { ended_on: today() } });
     return { done: t("tasks.ended", words), rowId: assignment.id };
   };
-  const kind = assignment.role === "elected_post" || assignment.role in programme.posts ? "posts" : "tasks";
+  const isPost = assignment.role === "elected_post" || assignment.role in programme.posts;
+  const title = t(isPost ? "posts.end_title" : "tasks.end_title");
+  const action = t(isPost ? "posts.end_submit" : "tasks.end_submit");
   const ask = () =>
-    askAndAct({ title: t(`${kind}.end_title`), consequence, action: t(`${kind}.end_submit`) }, end, ({ status }) =>
+    askAndAct({ title, consequence, action }, end, ({ status }) =>
       status === 409 ? t("posts.refused.ended") : undefined,
     );
   return moreMenu([button(t("posts.end"), ask, { isDestructive: true })], `${words.title}, ${words.name}`);

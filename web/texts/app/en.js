@@ -2818,7 +2818,7 @@ export default {
   "status.summary.well": "All is well.",
   "status.summary.failing": "Something needs attention. Tell the person who runs Samtal for you.",
   "status.summary.silent":
-    "Nothing is watching Samtal, so backups and alerts may have stopped. Ask the person who runs Samtal for you to start the watcher (samtal watch).",
+    "The watcher has not reported lately, so backups and alerts may have stopped. Ask the person who runs Samtal for you to run: samtal doctor",
   "status.summary.demo":
     "This is the demo, which runs on one computer. A real installation checks all of this around the clock.",
   "status.state.well": "Well",
@@ -2968,6 +2968,8 @@ export default {
   "tasks.empty.mentorships": "Nobody has a mentor now. Press Add mentee in the list of mentors.",
   "tasks.empty.open_tasks": "No task is open. Press New task, and describe something small that needs doing.",
   "tasks.empty.willing": "Nobody has agreed to a task yet. Ask a member, then press Add somebody.",
+  "tasks.end_submit": "End the task",
+  "tasks.end_title": "End the task?",
   "tasks.end_about": "{name} leaves “{title}” today.",
   "tasks.end_reopens": "The task becomes open again.",
   "tasks.ended": "{name} has left “{title}”.",

@@ -2800,7 +2800,7 @@ export default {
   "status.summary.well": "Allt fungerar.",
   "status.summary.failing": "Något behöver åtgärdas. Säg till den som sköter driften av Samtal.",
   "status.summary.silent":
-    "Inget övervakar Samtal, så säkerhetskopior och larm kan ha upphört. Be den som sköter driften att starta övervakningen (samtal watch).",
+    "Övervakningen har inte hörts av på en stund, så säkerhetskopior och larm kan ha upphört. Be den som sköter driften att köra: samtal doctor",
   "status.summary.demo":
     "Det här är demon, som körs på en dator. En riktig installation kontrollerar allt detta dygnet runt.",
   "status.state.well": "Fungerar",
@@ -2947,6 +2947,8 @@ export default {
   "tasks.empty.mentorships": "Ingen har en mentor just nu. Tryck på Ge adept i listan över mentorer.",
   "tasks.empty.open_tasks": "Ingen syssla är ledig. Tryck på Ny syssla, och beskriv något litet som behöver göras.",
   "tasks.empty.willing": "Ingen har sagt ja till en syssla än. Fråga en medlem, och tryck sedan på Lägg till någon.",
+  "tasks.end_submit": "Avsluta sysslan",
+  "tasks.end_title": "Avsluta sysslan?",
   "tasks.end_about": "{name} lämnar ”{title}” i dag.",
   "tasks.end_reopens": "Den blir ledig igen.",
   "tasks.ended": "{name} har lämnat ”{title}”.",

@@ -66,6 +66,10 @@ class MembershipFactory(Factory):
         body = {**_unit(self.given), "on": str(EARLIER)}
         return str(self.write("POST", "/units", body)["code"])
 
+    def new_branch(self) -> str:
+        body = {**_unit(self.given), "kind": "branch", "parent": self.given.district}
+        return str(self.write("POST", "/units", {**body, "on": str(EARLIER)})["code"])
+
     def member(self, **changes: Any) -> str:
         """Create a member in the unit `given.home` and return the member's id."""
         body = {**_member(self.given), **changes}
@@ -780,10 +784,14 @@ EXAMPLES = {
         replay="harmless",
     ),
     "membership POST /units/{code}/commitments/{commitment}": Example(
-        lambda _: {"fulfilled_on": str(RECENT)}, conflict={"fulfilled_on": str(TODAY)}
+        lambda _: {"fulfilled_on": str(RECENT)},
+        path={"code": lambda given: given.membership.new_branch()},
+        conflict={"fulfilled_on": str(TODAY)},
     ),
     "membership POST /units/{code}/commitments/{commitment}/void": Example(
-        lambda _: {"fulfilled_on": str(RECENT)}, replay="harmless"
+        lambda _: {"fulfilled_on": str(RECENT)},
+        path={"code": lambda given: given.membership.new_branch()},
+        replay="harmless",
     ),
     "membership PUT /units/{code}/harassment-contacts": Example(
         lambda given: {"members": [given.member_id, given.membership.mentor_id]},

@@ -75,7 +75,8 @@ def operator(
         operator = Operator(tmp_path_factory.mktemp("subscribers"), broker, real)
         yield operator
         for policy in requests.get(f"{broker.api}/api/policies/{VHOST}", timeout=90).json():
-            operator.says("remove", policy["name"].removeprefix("subscriber-"))
+            if policy["name"].startswith("subscriber-"):
+                operator.says("remove", policy["name"].removeprefix("subscriber-"))
 
 
 def receive(uri: str, queue: str, count: int) -> list[bytes]:

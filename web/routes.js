@@ -353,13 +353,6 @@ const CAMPAIGN = {
       screen: () => import("./screens/campaign/results/page.js"),
     },
     {
-      path: "/doors/campaigns",
-      title: "doors.section.campaigns",
-      scope: "campaign:write",
-      tab: "doors.section.campaigns",
-      screen: () => import("./screens/campaign/campaigns/page.js"),
-    },
-    {
       path: "/doors/workplaces",
       title: "doors.section.workplaces",
       scope: "campaign:write",

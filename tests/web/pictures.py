@@ -68,7 +68,7 @@ def take(page: Page, name: str, address: str) -> None:
 
 def first_row(page: Page, address: str) -> str:
     page.goto(address)
-    return str(page.locator("tbody th a").first.get_attribute("href"))
+    return str(page.locator("tbody th > a").first.get_attribute("href"))
 
 
 def newcomer_with_history(page: Page) -> str:
@@ -128,9 +128,9 @@ def take_all(browser: Browser) -> None:
         take(page, "prospect", first_prospect())
         take(page, "posts-log", "/posts/log")
         take(page, "doors-import", "/doors/import")
-        for name in ("results", "reports", "campaigns", "workplaces", "union"):
+        for name in ("results", "reports", "workplaces", "union"):
             take(page, f"door-{name}", f"/doors/{name}")
-        take(page, "campaign", first_row(page, "/doors/campaigns"))
+        take(page, "campaign", first_row(page, "/doors/results"))
         take(page, "workplace", first_row(page, "/doors/workplaces"))
         take(page, "phones", "/doors/phones")
         take(page, "mailbox", "/mailbox")

@@ -25,7 +25,7 @@ def knock(system: System, area_id: str) -> None:
 
 
 def create_campaign(page: Page) -> None:
-    page.goto("/doors/campaigns")
+    page.goto("/doors/results")
     press(page, "Ny kampanj")
     page.get_by_label("Namn", exact=True).fill("Orsa lyssnar")
     page.get_by_label("Sista dag").fill(str(today() + timedelta(days=30)))

@@ -14,7 +14,7 @@ from tests.conftest import System
 from tests.fixed_clock.sitecustomize import OFFSET_VARIABLE, offset_seconds
 from tests.support import fork_server, process
 from tests.web.conftest import expect_on_board, new_page, sign_in
-from tests.web.menus import choose_more
+from tests.web.menus import choose_more, open_tab
 from tests.web.phone import ALL_SENT, outlast_double_tap
 from tests.web.test_doors import click, row_of, start_evening
 from tests.web.test_doors_import import district, show_districts
@@ -88,7 +88,7 @@ def follow_up(page: Page, system: System) -> None:
     sign_in(page, system, "programme_officer", UNIT)
     expect_on_board(page, system, conversations=4)
     page.goto("/doors")
-    follow(page, "Resultat")
+    open_tab(page, "Samtal")
     first, second = (row_of(page, "Telefon för telefon", f"Svängsta {n}") for n in (1, 2))
     expect(first.get_by_role("cell")).to_contain_text(["4", "3"])
     expect(second.get_by_role("cell")).to_contain_text(["2", "1"])

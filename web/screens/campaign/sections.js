@@ -16,7 +16,7 @@ await loadStyles(new URL("doors.css", import.meta.url));
  */
 export const sectionPage = (buttons, content) => page({ title: t("place.campaign"), ...buttons }, content);
 
-/** The way back to a tab. @param {"results" | "campaigns" | "workplaces"} name */
+/** The way back to a tab. @param {"results" | "workplaces"} name */
 export const backTo = (name) => ({ label: t(`doors.section.${name}`), address: addressOf(`/doors/${name}`) });
 
 /**

@@ -89,7 +89,7 @@ export default {
 
   "districts.page": "Import areas",
 
-  "doors.section.results": "Results",
+  "doors.section.results": "Conversations",
   "doors.section.topics": "Topics",
   "doors.section.campaigns": "Campaigns",
   "doors.section.workplaces": "Workplaces",

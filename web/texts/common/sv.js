@@ -89,7 +89,7 @@ export default {
 
   "districts.page": "Läs in områden",
 
-  "doors.section.results": "Resultat",
+  "doors.section.results": "Samtal",
   "doors.section.topics": "Ämnen",
   "doors.section.campaigns": "Kampanjer",
   "doors.section.workplaces": "Arbetsplatser",

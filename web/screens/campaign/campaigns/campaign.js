@@ -1,7 +1,7 @@
 /** `/doors/campaigns/{id}`: a campaign's progress, and the goals of the unit and those below it. */
 
 /** @import { Screen } from "../../../types.js" */
-/** @import { Row } from "./page.js" */
+/** @import { Row } from "./list.js" */
 import { get, post } from "../../../api/client.js";
 import { addressWith } from "../../../parts/address.js";
 import { html, nothing } from "../../../parts/html.js";
@@ -18,7 +18,7 @@ import { numbers } from "../figures.js";
 import { reportButton } from "../results/report_form.js";
 import { backTo, isWithin } from "../sections.js";
 import { changeCampaign, chooseAreas, deleteCampaign, setGoal } from "./campaign_form.js";
-import { withProgress } from "./page.js";
+import { withProgress } from "./list.js";
 import { countCell, goalBar, paceOf, periodOf, shareCell, stageOf, stageTag } from "./progress.js";
 
 /** @typedef {Row & {isOwn: boolean, isLocal: boolean, silent: Campaign["SilentResponse"][]}} Shown */
@@ -61,7 +61,7 @@ export default function campaignScreen({ path, unit, session }) {
   return () => {
     const { value } = shown;
     const heading = { title: value?.name ?? t("campaigns.campaign"), subtitle: value?.progress.name };
-    return page({ ...heading, back: backTo("campaigns"), ...(value && buttonsOf(value)) }, part(shown, view));
+    return page({ ...heading, back: backTo("results"), ...(value && buttonsOf(value)) }, part(shown, view));
   };
 }
 
@@ -129,7 +129,7 @@ function discard({ id, name }) {
     { ...question, action: t("doors.delete") },
     async () => {
       await deleteCampaign(id);
-      return leaveFor(backTo("campaigns").address, t("campaigns.deleted"));
+      return leaveFor(backTo("results").address, t("campaigns.deleted"));
     },
     ({ status }) => (status === 409 ? t("campaigns.in_use") : undefined),
   );

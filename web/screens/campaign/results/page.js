@@ -1,4 +1,4 @@
-/** `/doors/results`: one day at the doors, phone by phone, and the year's topics. */
+/** `/doors/results`: one day at the doors, phone by phone, the campaigns and the year's topics. */
 
 /** @import { Screen } from "../../../types.js" */
 import { get, post } from "../../../api/client.js";
@@ -11,6 +11,7 @@ import { Table } from "../../../parts/table.js";
 import { topicBars } from "../../../subjects/topics.js";
 import { t } from "../../../texts/app/index.js";
 import { addDays, capitalise, formatDay, formatLongDay, formatNumber, today } from "../../../texts/formats.js";
+import { campaignsCard } from "../campaigns/list.js";
 import { numbers } from "../figures.js";
 import { phoneName } from "../phone_name.js";
 import { sectionPage } from "../sections.js";
@@ -28,6 +29,7 @@ export default function results(context) {
   const on = context.query.get("on") ?? undefined;
   const day = load(() => get("/campaign/door-results", { query: { unit: unit.code, on } }));
   const table = reporterTable(unit.code);
+  const campaigns = campaignsCard(context);
   const topics = yearTopics(context);
   /** @param {Results} value */
   const view = (value) =>
@@ -37,7 +39,7 @@ export default function results(context) {
       : dayCard(value, empty(t("results.none")));
   return () => {
     const more = [button(t("reports.title"), addressOf("/doors/reports"))];
-    const cards = [part(day, view), topics()];
+    const cards = [part(day, view), campaigns(), topics()];
     // A reader who has chosen a year came for its topics.
     if (context.query.has("year")) cards.reverse();
     return sectionPage({ actions: reportButton({ unit: unit.code }), more }, cards);

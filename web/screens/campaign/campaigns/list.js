@@ -1,6 +1,6 @@
-/** `/doors/campaigns`: the campaigns that a unit takes part in, with its progress. */
+/** The campaigns that a unit takes part in, with its progress. */
 
-/** @import { Screen } from "../../../types.js" */
+/** @import { Context } from "../../../types.js" */
 /** @import { Stored } from "./campaign_form.js" */
 import { get } from "../../../api/client.js";
 import { addressOf } from "../../../parts/address.js";
@@ -10,7 +10,7 @@ import { loadPages, part } from "../../../parts/loading.js";
 import { Table } from "../../../parts/table.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { t } from "../../../texts/app/index.js";
-import { isWithin, sectionPage } from "../sections.js";
+import { isWithin } from "../sections.js";
 import { createCampaign } from "./campaign_form.js";
 import { countCell, periodOf, shareCell, stageTag } from "./progress.js";
 
@@ -27,11 +27,11 @@ export async function withProgress(campaign, chosen) {
   return { ...campaign, progress: await get("/campaign/campaigns/{campaign_id}/progress", options) };
 }
 
-/** @type {Screen} */
-export default function campaigns(context) {
+/** Starts to load the campaigns, and returns the function that draws them. @param {Context} context */
+export function campaignsCard(context) {
   const unit = context.unit.code;
   const list = loadPages(async (cursor) => {
-    const { items, next } = await get("/campaign/campaigns", { query: { unit, limit: 10, cursor } });
+    const { items, next } = await get("/campaign/campaigns", { query: { unit, limit: 3, cursor } });
     return { items: await Promise.all(items.map((each) => withProgress(each, unit))), next };
   });
   /** @param {Row} row */
@@ -50,12 +50,10 @@ export default function campaigns(context) {
       { label: t("campaigns.of_goal"), cell: (row) => shareCell(row, row.progress) },
     ],
   });
+  const actions = button(t("campaigns.new"), () => createCampaign(unit), { icon: "plus" });
   return () =>
-    sectionPage(
-      { actions: button(t("campaigns.new"), () => createCampaign(unit), { icon: "plus", variant: "primary" }) },
-      card(
-        {},
-        part(list, ({ items, more }) => table.view(items, { more })),
-      ),
+    card(
+      { title: t("doors.section.campaigns"), actions },
+      part(list, ({ items, more }) => table.view(items, { more })),
     );
 }

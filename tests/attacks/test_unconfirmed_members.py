@@ -25,6 +25,7 @@ PAGES = (
     "access GET /me/evenings",
     "mail GET /me/mailings",
     "membership GET /me/contacts",
+    "membership GET /me/link",
     "membership GET /me/tasks",
     "membership GET /me/harassment-contacts",
 )

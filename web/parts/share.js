@@ -2,6 +2,7 @@
 
 import { generate } from "../lib/lean-qr/nano.mjs";
 import { t } from "../texts/common/index.js";
+import { openDialog } from "./dialog.js";
 import { redraw } from "./drawing.js";
 import { html, nothing } from "./html.js";
 import { button } from "./layout.js";
@@ -39,6 +40,24 @@ export function copyable(text, label, action) {
   return html`<div class="copy">
     <input class="ds-input" readonly aria-label=${label} .value=${text} @focus=${select}>
     ${navigator.clipboard ? button(copied === text ? t("action.copied") : action, () => copy(text), { icon: "copy" }) : nothing}</div>`;
+}
+
+/** Opens the phone's share sheet. Without one, it copies. @type {(label: string, content: ShareData) => Promise<unknown>} */
+async function share(label, content) {
+  const text = [content.text, content.url].filter(Boolean).join(" ");
+  try {
+    return await (navigator.share ? navigator.share(content) : copy(text));
+  } catch (error) {
+    if (error instanceof DOMException && error.name === "AbortError") return undefined;
+    return openDialog(label, () => copyable(text, label, t("action.copy")));
+  }
+}
+
+/** @type {(label: string, content: ShareData) => unknown} */
+export function shareButton(label, content) {
+  const isCopied = copied === [content.text, content.url].filter(Boolean).join(" ");
+  const look = { icon: /** @type {const} */ ("share-2"), about: content.title };
+  return button(isCopied ? t("share.copied") : label, () => share(label, content), look);
 }
 
 /** @param {string} address */

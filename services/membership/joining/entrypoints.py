@@ -17,7 +17,7 @@ from infra.service.job import job
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, provided_fields
 from services.membership.dependencies import EntrypointsBase
-from services.membership.joining import interest_form
+from services.membership.joining import interest_form, personal_links
 from services.membership.joining.applications import forms, settings
 from services.membership.joining.applications.forms import check_application, delete_expired
 from services.membership.joining.applications.models import Application
@@ -53,7 +53,7 @@ from services.membership.member_details.permissions import (
     OptionalPurpose,
     RequiredPurpose,
 )
-from services.membership.member_details.queries import list_in_union
+from services.membership.member_details.queries import get_own_member, list_in_union
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import contact_of
 from services.membership.posts.assignments import VoidRequest
@@ -202,6 +202,11 @@ class JoiningEntrypoints(EntrypointsBase):
         """
         interest_form.discard_requests(session, prospect)
         return interest_form.InterestResponse()
+
+    @route("GET", "/me/link", "me")
+    def get_my_link(self, session: Session, vault: Vault) -> personal_links.PersonalLink:
+        """Get the key for the links that the member who has signed in shares with friends."""
+        return personal_links.get_link(vault, get_own_member(session).id)
 
     @route("POST", "/joining", None, max_body=MAX_BODY)
     def submit_joining_form(

@@ -25,6 +25,7 @@ from infra.security.url_keys import digest
 from infra.validation.fields import NewId, Text, UnitCode, Word
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipFact
+from services.membership.joining.personal_links import Via, find_recruiter
 from services.membership.joining.prospects.models import (
     OPEN_STATUSES,
     WISHES,
@@ -49,7 +50,7 @@ MAX_PER_CLIENT_IN_FULL_UNIT = 3
 """A full unit stays open to clients with few forms, so that a robot cannot close it to others."""
 
 MAX_DAILY_SIGNUPS_PER_MAILBOX = 5
-"""Each sign-up is confirmed by mail, to an address that anybody can type."""
+"""Anybody can type an address. This limits sign-ups for activities, and for the list for mail."""
 
 MAX_PROSPECTS_PER_NUMBER = 5
 """The maximum number of prospects in one unit with the same phone number or e-mail address.
@@ -67,7 +68,10 @@ class InterestRequest:
 
     `key` lets the person withdraw the request later. `activity_id` is an activity that they plan to
     attend, and `series` includes its later dates. `conversation_id` is the conversation with a
-    volunteer that led to the request.
+    volunteer that led to the request. `via` is the key in a member's personal link.
+
+    A request without an activity includes invitations and mailings. A guest asks for those with
+    `wants_mail`.
     """
 
     id: NewId = field(default_factory=new_id)
@@ -81,6 +85,8 @@ class InterestRequest:
     activity_id: UUID | None = None
     series: bool = False
     conversation_id: UUID | None = None
+    wants_mail: bool = False
+    via: Via = None
 
     def __post_init__(self) -> None:
         if self.phone is None and self.email is None:
@@ -161,8 +167,12 @@ def register_interest(
     _count_request(session, vault, request.unit, client)
     prospect = _same_person(session, person_mark) or prospect_to_reuse(session, vault, request)
     if prospect is None:
-        new = _prospect(without_full_number(session, vault, request))
-        prospect, _ = register_prospect(session, tree, new, vault, request.wish)
+        # Only a new prospect gets a recruiter, since anybody can send a known person's details.
+        recruiter = find_recruiter(session, vault, request.via)
+        new = _prospect(without_full_number(session, vault, request), recruiter)
+        prospect, _ = register_prospect(
+            session, tree, new, vault, request.wish, recruiter=recruiter
+        )
     earlier = requests_of(session, [prospect.id])
     stored = InterestKey(
         digest=digest(request.key),
@@ -175,8 +185,10 @@ def register_interest(
         series=request.series,
     )
     # An error would tell a stranger that the address has been used here.
-    if request.activity_id and _use_signup_attempt(session, vault, request.email):
+    if request.activity_id and _use_signup_attempt(session, vault, "signup", request.email):
         _sign_up(session, stored, earlier)
+    if request.wants_mail or not request.activity_id:
+        stored.wants_mail = _use_signup_attempt(session, vault, "list", request.email)
     session.add(stored)
     _summarise(prospect, [*earlier, stored])
 
@@ -232,13 +244,14 @@ def _prospect_id(request: InterestRequest) -> UUID:
     return uuid5(request.id, request.key)
 
 
-def _prospect(request: InterestRequest) -> ProspectRequest:
+def _prospect(request: InterestRequest, recruiter: str | None) -> ProspectRequest:
     source = "conversation" if request.conversation_id else "digital"
+    source = "activity" if request.activity_id else source
     return ProspectRequest(
         id=_prospect_id(request),
         unit=request.unit,
         consent_at=clock.now(),
-        source="activity" if request.activity_id else source,
+        source="recruiter" if recruiter else source,
         interests=[],
         conversation_id=request.conversation_id,
         activity_id=request.activity_id,
@@ -295,9 +308,9 @@ def _delete_requests(
     _summarise(prospect, remaining)
 
 
-def _use_signup_attempt(session: Session, vault: Vault, email: str | None) -> bool:
+def _use_signup_attempt(session: Session, vault: Vault, name: str, email: str | None) -> bool:
     limit = MAX_DAILY_SIGNUPS_PER_MAILBOX
-    return email is None or use_attempt(session, vault, "signup", mailbox_of(email), limit)
+    return email is None or use_attempt(session, vault, name, mailbox_of(email), limit)
 
 
 def _count_request(session: Session, vault: Vault, unit: str, client: str) -> None:

@@ -60,7 +60,9 @@ PROSPECT_SECTIONS = {
         RecruitmentContact.prospect_id,
     ),
     "form_requests": Section(
-        select(InterestKey.sent_at, InterestKey.wish, InterestKey.activity_id),
+        select(
+            InterestKey.sent_at, InterestKey.wish, InterestKey.activity_id, InterestKey.wants_mail
+        ),
         InterestKey.prospect_id,
     ),
 }

@@ -8,6 +8,7 @@ from sqlalchemy.orm import Session
 from infra.privacy.sections import Section
 from services.membership.importing.models import Import
 from services.membership.joining.prospects.asks import RecruitmentContact
+from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member
 from services.membership.organisation.contact_addresses import ContactAddress
@@ -23,6 +24,9 @@ _JOINS = select(Member.joined_text(), _COUNT).group_by(Member.joined_on, Member.
 
 SECTIONS = {
     "recruited": Section(_JOINS, Member.recruited_by),
+    "recruited_prospects": Section(
+        select(_COUNT).select_from(Prospect).having(_COUNT > 0), Prospect.recruited_by
+    ),
     "registered": Section(_JOINS, Member.registered_by),
     "asked": Section(
         select(RecruitmentContact.asked_on, RecruitmentContact.unit),
@@ -71,7 +75,8 @@ SECTIONS = {
 def erase_references(session: Session, member_id: UUID) -> None:
     """Who registered a member or changed an address stays, like the audit."""
     reference = str(member_id)
-    session.execute(update(Member).filter_by(recruited_by=reference).values(recruited_by=None))
+    for recruit in (Member, Prospect):
+        session.execute(update(recruit).filter_by(recruited_by=reference).values(recruited_by=None))
     session.execute(update(RecruitmentContact).filter_by(by=reference).values(by=ERASED_CALLER))
     for model in (MemberCall, RecruitmentContact):
         theirs = update(model).filter_by(who=reference)

@@ -25,6 +25,7 @@ from services.membership.joining.applications.matching import (
 )
 from services.membership.joining.applications.models import Application, details_of
 from services.membership.joining.applications.settings import get_rule
+from services.membership.joining.personal_links import find_recruiter
 from services.membership.joining.prospects.use_cases import link_prospects
 from services.membership.member_details.confirmation import LikelyMatch, confirm_member
 from services.membership.member_details.contact_marks import remove_bounces
@@ -90,11 +91,17 @@ def _admit(
     """Register a new member. Their record is the same with and without a likely match."""
     details = details_of(vault, application)
     prospects = lock_own_prospects(session, vault, details)
+    recruiter = find_recruiter(session, vault, details["via"])
+    source = "recruiter" if recruiter else details["source"]
+    if prospects:
+        # Only the earliest counts, since a stranger can add a later one with their own link.
+        source, recruiter = prospects[0].source, prospects[0].recruited_by or recruiter
     request = MemberRequest(
         id=application.id,
         unit=application.unit,
         joined_on=clock.today(),
-        source=prospects[0].source if prospects else details["source"],
+        source=source,
+        recruited_by=recruiter,
         prospect_id=prospects[0].id if prospects else None,
         interests=[*dict.fromkeys(word for each in prospects for word in each.interests)],
         **_personal_fields(vault, application),
@@ -144,11 +151,12 @@ def _readmit(
 ) -> None:
     """Let a former member rejoin. What the form left empty stays as it was."""
     details = details_of(vault, application)
-    request = RejoinRequest(
-        unit=application.unit, joined_on=clock.today(), source=details["source"]
-    )
+    recruiter = find_recruiter(session, vault, details["via"])
+    source = "recruiter" if recruiter else details["source"]
+    request = RejoinRequest(unit=application.unit, joined_on=clock.today(), source=source)
     member = get_row(session, Member, member_id, lock=True)
     rejoin_member(session, tree, member, request)
+    member.recruited_by = member.recruited_by or recruiter
     fields = _personal_fields(vault, application)
     names = [name for name in ("phone", "language", "gender", "union") if fields[name]]
     if any(fields[name] for name in POSTAL_ADDRESS):

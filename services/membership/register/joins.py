@@ -27,6 +27,7 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.use_cases import (
     ClaimedProspects,
     claim_prospect,
+    inherit_recruiters,
     lock_prospects,
     mark_joined,
 )
@@ -196,11 +197,13 @@ class JoinRules:
 def store_joins(session: Session, vault: Vault, joins: Sequence[Join]) -> None:
     """Store and publish the joins that `JoinRules` accepted."""
     members = [member for _, member in joins]
+    if former_prospects := [member for member in members if member.prospect_id]:
+        inherit_recruiters(session, former_prospects)
     insert_ignore(session, Member, members)
     index_names(session, vault, {member.id: request.name for request, member in joins})
     record_quietly(session, [member.id for member in members], "registration")
-    if former_prospects := [member.id for member in members if member.prospect_id]:
-        mark_joined(session, former_prospects)
+    if former_prospects:
+        mark_joined(session, [member.id for member in former_prospects])
     # Former members imported from another register are never counted, so they get no event.
     outbox.append(session, *(_joined(member) for member in members if member.status == "member"))
 

@@ -70,6 +70,8 @@ INSTEAD: dict[str, Any] = {
     "conversation_id": str(uuid4()),
     "label": "Kvällen",
     "series": True,
+    "via": "A" * 32,
+    "wants_mail": True,
     "post": "chair",
     "files": [{"name": "dagordning.txt", "content": "SGVq"}],
     "send_at": f"{TOMORROW}T12:00:00Z",

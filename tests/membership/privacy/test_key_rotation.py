@@ -67,6 +67,7 @@ NOT_ENCRYPTED = {
     "panel_used_token.digest",
     "prospect.digest",
     "prospect.email_mark",
+    "prospect.mailbox_mark",
     "prospect.phone_mark",
     "prospect_name_word.mark",
 }

@@ -259,6 +259,7 @@ export default {
   "settings.title": "Settings",
 
   "share.code": "Code with the link",
+  "share.copied": "Copied – paste and send",
   "share.link": "Link",
   "share.local": "The link works on this computer only.",
 

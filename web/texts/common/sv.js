@@ -260,6 +260,7 @@ export default {
   "settings.title": "Inställningar",
 
   "share.code": "Kod med länken",
+  "share.copied": "Kopierat – klistra in och skicka",
   "share.link": "Länk",
   "share.local": "Länken fungerar bara på den här datorn.",
 

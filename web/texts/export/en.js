@@ -1,6 +1,7 @@
 /** A readable export's titles of sections, labels of fields, and words for enum values. */
 
 export default {
+  "title.recruited_prospects": "Prospects who followed your link",
   "title.visibility": "What your contacts see",
   "title.applications": "Applications for membership",
   "title.document": "Your personal data",
@@ -212,6 +213,7 @@ export default {
   "label.voided": "Voided",
   "label.voided_at": "Voided",
   "label.wanted": "Wanted",
+  "label.wants_mail": "Wants invitations and mailings",
   "label.way": "How",
   "label.what": "What",
   "label.who": "System",

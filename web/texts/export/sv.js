@@ -1,6 +1,7 @@
 /** A readable export's titles of sections, labels of fields, and words for enum values. */
 
 export default {
+  "title.recruited_prospects": "Nyfikna som har följt din länk",
   "title.visibility": "Det här ser dina kontakter",
   "title.applications": "Ansökningar om medlemskap",
   "title.document": "Registerutdrag",
@@ -212,6 +213,7 @@ export default {
   "label.voided": "Struken",
   "label.voided_at": "Struken",
   "label.wanted": "Vill ha",
+  "label.wants_mail": "Vill ha inbjudningar och utskick",
   "label.way": "Hur",
   "label.what": "Vad",
   "label.who": "System",

@@ -82,6 +82,7 @@ def submit_form(
         language=request.language,
         source=request.source,
         interest_key=digest(request.interest_key).hex() if request.interest_key else None,
+        via=request.via,
     )
     advisory_lock(session, FORMS_LOCK)
     if stored := lock_by_key(session, request.key):

@@ -94,7 +94,7 @@ def lock_own_prospects(session: Session, vault: Vault, details: Details) -> list
     ]
     own_ids = without_members(session, [each.id for each in prospects])
     own = (each for each in prospects if each.id in own_ids)
-    return sorted(own, key=lambda each: each.registered_on)
+    return sorted(own, key=lambda each: (each.registered_on, each.consent_at))
 
 
 def find_likely_members(

@@ -40,6 +40,7 @@ class Details(TypedDict):
     language: Language
     source: str
     interest_key: str | None
+    via: str | None
 
 
 class Application(MailedCode):

@@ -113,6 +113,7 @@ def export_applications(
         if is_trusted and tree.within(form.unit, top or ROOT):
             details = dict(details_of(vault, form))
             details.pop("interest_key", None)
+            details.pop("via", None)
             row = {"sent_at": form.sent_at, "unit": form.unit, "status": form.status}
             rows.append(row | details)
     return rows

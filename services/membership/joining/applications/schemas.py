@@ -11,6 +11,7 @@ from infra.programme.current import PROGRAMME
 from infra.security.mailed_codes import TypedCode
 from infra.validation.fields import Text, UnitCode
 from services.membership.joining.interest_form import Key
+from services.membership.joining.personal_links import Via
 from services.membership.member_details.confirmation import Reason
 from services.membership.member_details.formats import Gender, PastedEmail, Phone, PostalCode
 
@@ -22,7 +23,7 @@ class JoiningRequest:
     """A person's own request to join. The page generates `key`, and confirms the form with it.
 
     `interest_key` is the key of an earlier `POST /interest`. It proves that this is that prospect,
-    if it is the prospect's only form.
+    if it is the prospect's only form. `via` is the key in a member's personal link.
     """
 
     key: Key
@@ -42,6 +43,7 @@ class JoiningRequest:
     consent: bool
     source: Literal["digital", "conversation"] = "digital"
     interest_key: Key | None = None
+    via: Via = None
 
     def __post_init__(self) -> None:
         if not self.consent:

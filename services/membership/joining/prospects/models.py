@@ -43,8 +43,11 @@ class Prospect(Base):
     `personal` holds the encrypted PERSONAL_FIELDS until the prospect joins.
 
     `wish` and `confirmed` apply only to prospects from the public form. `wish` is their strongest
-    choice on the form (see WISHES). `confirmed` is true if an officer also registered the person. A
-    confirmed prospect is kept even if their form submissions are removed.
+    choice on the form (see WISHES). `confirmed` is true if an officer also registered the person,
+    or they confirmed their address. They are then kept even if their submissions are removed.
+
+    `recruited_by` is the member whose personal link they followed. `mailbox_mark` is the same for
+    all spellings of one mailbox.
     """
 
     __tablename__ = "prospect"
@@ -68,12 +71,14 @@ class Prospect(Base):
     declined_on: Mapped[date | None]
     joined_on: Mapped[date | None]
     member_id: Mapped[UUID | None]
+    recruited_by: Mapped[str | None] = mapped_column(String(64))
     wish: Mapped[str | None] = mapped_column(String(10))
     confirmed: Mapped[bool] = mapped_column(default=False, server_default=false())
     personal: Mapped[bytes | None] = mapped_column(LargeBinary)
     digest: Mapped[bytes | None] = mapped_column(LargeBinary)
     email_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
     phone_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
+    mailbox_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
 
     def ask(self, asked_on: date, answer: str | None) -> None:
         """Record that the prospect was asked to join.
@@ -123,7 +128,7 @@ class InterestKey(Base):
     `person_mark` is a blind index that matches later submissions by the same person.
 
     A prospect's submissions for the same activity share a `signup_id`. This row is deleted when the
-    prospect's personal data is erased.
+    prospect's personal data is erased. `wants_mail` puts the prospect on the list for mail.
     """
 
     __tablename__ = "interest_key"
@@ -137,3 +142,4 @@ class InterestKey(Base):
     activity_id: Mapped[UUID | None]
     series: Mapped[bool] = mapped_column(default=False)
     signup_id: Mapped[UUID | None]
+    wants_mail: Mapped[bool] = mapped_column(default=False)

@@ -33,6 +33,8 @@ ERASED_VALUES: Mapping[str, object] = {
     "digest": None,
     "email_mark": None,
     "phone_mark": None,
+    "mailbox_mark": None,
+    "recruited_by": None,
 }
 
 

@@ -26,6 +26,7 @@ from services.membership.joining.prospects.models import (
     Prospect,
 )
 from services.membership.joining.prospects.schemas import ProspectPatch, ProspectRequest
+from services.membership.member_details.attempts import mailbox_of
 from services.membership.member_details.contact_marks import copy_bounces
 from services.membership.member_details.formats import fold_name
 from services.membership.member_details.identities import ProspectNameWord, replace_prospect_name
@@ -49,6 +50,7 @@ def register_prospect(
     wish: str | None = None,
     *,
     match: bool = True,
+    recruiter: str | None = None,
 ) -> tuple[Prospect, bool]:
     """Register a prospect. Returns (prospect, created).
 
@@ -59,7 +61,7 @@ def register_prospect(
     a prospect, because anyone can enter another person's phone number in the form.
     """
     requested = _new_prospect(request, vault)
-    requested.wish = wish
+    requested.wish, requested.recruited_by = wish, recruiter
     if match and wish is None and session.get(Prospect, request.id) is None:
         same_person = find_same_person(session, vault, requested)
         if same_person is not None:
@@ -111,7 +113,12 @@ def _new_prospect(request: ProspectRequest, vault: Vault) -> Prospect:
         digest=vault.digest("prospect", {**public, "consent_at": consent_at, **personal}),
         email_mark=request.email and vault.index("email", request.email.casefold()),
         phone_mark=request.phone and vault.index("phone", request.phone),
+        mailbox_mark=_mailbox_mark(vault, request.email),
     )
+
+
+def _mailbox_mark(vault: Vault, email: str | None) -> bytes | None:
+    return vault.index("mailbox", mailbox_of(email)) if email else None
 
 
 def _personal_part(request: ProspectRequest) -> dict[str, object]:
@@ -155,6 +162,8 @@ def renew_registration(vault: Vault, prospect: Prospect, requested: Prospect) ->
     prospect.confirmed |= prospect.wish is not None
     prospect.email_mark = requested.email_mark or prospect.email_mark
     prospect.phone_mark = requested.phone_mark or prospect.phone_mark
+    prospect.mailbox_mark = requested.mailbox_mark or prospect.mailbox_mark
+    prospect.recruited_by = prospect.recruited_by or requested.recruited_by
     prospect.interests = list(dict.fromkeys([*prospect.interests, *requested.interests]))
     prospect.consent_at = max(filter(None, (prospect.consent_at, requested.consent_at)))
     prospect.heard_on = max(prospect.heard_on, requested.heard_on)
@@ -201,6 +210,7 @@ def change_prospect(
     email, phone = personal.get("email"), personal.get("phone")
     prospect.email_mark = email and vault.index("email", email.casefold())
     prospect.phone_mark = phone and vault.index("phone", phone)
+    prospect.mailbox_mark = _mailbox_mark(vault, email)
     replace_prospect_name(session, vault, prospect.id, personal.get("name") or "")
 
 
@@ -233,6 +243,15 @@ def claim_prospect(claimed: ClaimedProspects, prospect_id: UUID, member_id: UUID
     claimed[prospect_id] = member_id
 
 
+def inherit_recruiters(session: Session, members: Collection[Member]) -> None:
+    """Give unsaved members the recruiter that they had as prospects, unless they have one."""
+    by_prospect = {each.prospect_id: each for each in members if each.prospect_id}
+    query = select(Prospect.id, Prospect.recruited_by).where(Prospect.id.in_(by_prospect))
+    for prospect_id, recruiter in session.execute(query):
+        member = by_prospect[prospect_id]
+        member.recruited_by = member.recruited_by or recruiter
+
+
 def mark_joined(session: Session, members: Collection[UUID]) -> None:
     """Mark the prospect records of these new members as joined.
 
@@ -255,6 +274,8 @@ def mark_joined(session: Session, members: Collection[UUID]) -> None:
             personal=None,
             email_mark=None,
             phone_mark=None,
+            mailbox_mark=None,
+            recruited_by=None,
         )
         .execution_options(synchronize_session=False)
     )
@@ -268,6 +289,7 @@ def link_prospects(session: Session, prospects: Collection[Prospect], member: Me
     for each in prospects:
         each.status, each.member_id, each.joined_on = "joined", member.id, member.joined_on
         each.declined_on = each.personal = each.email_mark = each.phone_mark = None
+        each.mailbox_mark = each.recruited_by = None
         outbox.append(session, ProspectLinked(prospect_id=each.id, member_id=member.id))
 
 

@@ -345,6 +345,7 @@ def upgrade() -> None:
         sa.Column("activity_id", sa.Uuid),
         sa.Column("series", sa.Boolean, nullable=False),
         sa.Column("signup_id", sa.Uuid),
+        sa.Column("wants_mail", sa.Boolean, nullable=False),
     )
     op.create_index("ix_interest_key_person_mark", "interest_key", ["person_mark"])
     op.create_index("ix_interest_key_sent_at", "interest_key", ["sent_at"])
@@ -549,11 +550,14 @@ def upgrade() -> None:
         sa.Column("digest", sa.LargeBinary),
         sa.Column("email_mark", sa.LargeBinary),
         sa.Column("phone_mark", sa.LargeBinary),
+        sa.Column("mailbox_mark", sa.LargeBinary),
+        sa.Column("recruited_by", sa.String(64)),
         sa.Column("wish", sa.String(10)),
         sa.Column("confirmed", sa.Boolean, nullable=False, server_default=sa.false()),
     )
     op.create_index("prospect_by_email_mark", "prospect", ["email_mark"])
     op.create_index("prospect_by_phone_mark", "prospect", ["phone_mark"])
+    op.create_index("prospect_by_mailbox_mark", "prospect", ["mailbox_mark"])
     op.create_index("prospect_by_day", "prospect", ["registered_on", "id"])
     op.create_index("prospect_by_unit", "prospect", ["unit", "status"])
     op.create_index("prospect_by_age", "prospect", ["status", "heard_on", "id"])

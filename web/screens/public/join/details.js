@@ -9,6 +9,7 @@ import { Form } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, card } from "../../../parts/layout.js";
 import { PASTED_ADDRESS } from "../../../parts/mailed_code.js";
+import { via } from "../../../parts/via.js";
 import { today } from "../../../texts/formats.js";
 import { language } from "../../../texts/language.js";
 import { addresses, programme } from "../../../texts/programme.js";
@@ -111,6 +112,7 @@ export class Details {
       language,
       source: idInLink("c") ? "conversation" : "digital",
       interest_key: receipts()[0]?.key ?? null,
+      via: via(),
     };
     const content = JSON.stringify(request);
     if (this.#unanswered?.content !== content) this.#unanswered = { key: newId(), content };

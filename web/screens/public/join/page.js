@@ -12,6 +12,7 @@ import { button, card, page } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { mailNotice } from "../../../parts/mailed_code.js";
 import { nameIn } from "../../../parts/organisation.js";
+import { forgetVia } from "../../../parts/via.js";
 import { addresses } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
 import { branchCodeIn, readBranches } from "../meet/branches.js";
@@ -41,7 +42,10 @@ const readProgress = () => JSON.parse(sessionStorage.getItem(PROGRESS) ?? "null"
 /** @param {Progress | null} progress */
 function goTo(progress) {
   sessionStorage.setItem(PROGRESS, JSON.stringify(progress));
-  if (progress && progress.status !== "sent") forgetVisitor();
+  if (progress && progress.status !== "sent") {
+    forgetVisitor();
+    forgetVia();
+  }
   if (progress?.status === "joined") forgetReceipts();
   redraw();
   const heading = document.querySelector("h1");

@@ -9,6 +9,7 @@ import { Invalid } from "../../../parts/errors.js";
 import { openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { nameIn } from "../../../parts/organisation.js";
+import { via } from "../../../parts/via.js";
 import { programme } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
 import { description, meetingFacts } from "./meetings.js";
@@ -100,6 +101,7 @@ export async function askForContact({ code: unit, name: place }, wish, meeting) 
       activity_id: meeting?.id ?? null,
       series: Boolean(meeting?.dates),
       conversation_id: idInLink("c"),
+      via: via(),
     };
     const key = await register({ unit, wish, ...person, consent: true, ...origin }).catch(explainLimit);
     sessionStorage.setItem(RECEIPTS, JSON.stringify([{ key, unit, wish, meeting }, ...receipts()]));

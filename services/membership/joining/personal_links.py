@@ -1,0 +1,67 @@
+"""Members' personal links. A person who joins by one counts as recruited by that member.
+
+A link's key is the member's id, encrypted. So nothing is stored, and the key reveals nothing.
+"""
+
+from base64 import urlsafe_b64decode, urlsafe_b64encode
+from dataclasses import dataclass
+from typing import Annotated
+from uuid import UUID
+
+from cryptography.hazmat.primitives.keywrap import InvalidUnwrap, aes_key_unwrap, aes_key_wrap
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.organisation.tree import Tree
+from infra.validation.fields import Text
+from services.membership.joining.prospects.models import Prospect
+from services.membership.joining.prospects.schemas import ProspectRequest
+from services.membership.joining.prospects.use_cases import register_prospect
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+
+Via = Annotated[str | None, Text(high=64)]
+"""The key in the personal link that the person followed. An unknown key is ignored."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class PersonalLink:
+    """Add `#v=` and the key to a public page's address. The page sends it as `via`."""
+
+    key: str
+
+
+def get_link(vault: Vault, member_id: UUID) -> PersonalLink:
+    wrapped = aes_key_wrap(_secret(vault), member_id.bytes)
+    return PersonalLink(key=urlsafe_b64encode(wrapped).decode())
+
+
+def find_recruiter(session: Session, vault: Vault, via: str | None) -> str | None:
+    """Return the id of the current member whose key this is, after any merges."""
+    try:
+        member_id = UUID(bytes=aes_key_unwrap(_secret(vault), urlsafe_b64decode(via or "")))
+    except (InvalidUnwrap, ValueError):
+        return None
+    member = session.get(Member, member_id)
+    while member and member.merged_into:
+        member = session.get(Member, member.merged_into)
+    return str(member.id) if member and member.status == "member" else None
+
+
+def register_confirmed_prospect(
+    session: Session, tree: Tree, vault: Vault, *, unit: str, name: str, email: str, via: str | None
+) -> Prospect:
+    """Register a person who has confirmed their address, and agreed to be contacted.
+
+    The unit's open prospect for the same person is reused, and keeps an earlier recruiter.
+    """
+    recruiter = find_recruiter(session, vault, via)
+    source = "recruiter" if recruiter else "digital"
+    request = ProspectRequest(
+        unit=unit, consent_at=clock.now(), source=source, name=name, email=email
+    )
+    return register_prospect(session, tree, request, vault, recruiter=recruiter)[0]
+
+
+def _secret(vault: Vault) -> bytes:
+    return vault.index("secret", "personal_link")

@@ -1,0 +1,140 @@
+"""Who counts as the recruiter of a person who follows a member's link."""
+
+from typing import Any
+
+import pytest
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from services.membership.joining.personal_links import (
+    find_recruiter,
+    get_link,
+    register_confirmed_prospect,
+)
+from services.membership.joining.prospects.models import Prospect
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+from services.membership.organisation.units import lock_tree
+from services.membership.privacy.erasure import erase_member
+from services.membership.register.merges import merge_members
+from tests.membership.joining.applicants import (
+    ASA,
+    Form,
+    leave,
+    register,
+    require_approval,
+    show_interest,
+)
+
+
+class Friend:
+    """A member who shares their link."""
+
+    def __init__(self, session: Session, vault: Vault, name: str) -> None:
+        self.member = register(session, vault, name=name, email=f"{name}@example.se", phone=None)
+        self.id, self.key = str(self.member.id), get_link(vault, self.member.id).key
+
+
+@pytest.fixture
+def maja(session: Session, vault: Vault) -> Friend:
+    return Friend(session, vault, "Maja")
+
+
+@pytest.fixture
+def omar(session: Session, vault: Vault) -> Friend:
+    return Friend(session, vault, "Omar")
+
+
+def join(session: Session, vault: Vault, **changes: Any) -> tuple[str, str | None]:
+    form = Form(session, vault, **changes)
+    assert form.confirm() == "joined"
+    member = session.get_one(Member, form.row.id)
+    return member.source, member.recruited_by
+
+
+def erase(session: Session, friend: Friend) -> None:
+    leave(session, friend.member.id)
+    erase_member(session, friend.member, lambda _: True)
+
+
+def test_joining_by_link_credits_the_member(session: Session, vault: Vault, maja: Friend) -> None:
+    assert join(session, vault, via=maja.key) == ("recruiter", maja.id)
+
+
+@pytest.mark.parametrize("via", [None, "å", "x", "A" * 32, "A" * 64])
+def test_unknown_key_is_ignored(session: Session, vault: Vault, via: str | None) -> None:
+    assert join(session, vault, via=via) == ("digital", None)
+
+
+def test_prospect_keeps_the_first_recruiter(
+    session: Session, vault: Vault, maja: Friend, omar: Friend
+) -> None:
+    show_interest(session, vault, via=maja.key)
+    show_interest(session, vault, via=omar.key)
+    leave(session, maja.member.id)
+    assert join(session, vault, via=omar.key) == ("recruiter", maja.id)
+
+
+@pytest.mark.parametrize("changes", [{}, {"name": "Åsa Annan"}, {"unit": "1280"}])
+def test_stranger_cannot_claim_a_known_prospect(
+    session: Session, vault: Vault, omar: Friend, changes: dict[str, str]
+) -> None:
+    show_interest(session, vault)
+    show_interest(session, vault, via=omar.key, **changes)
+    assert join(session, vault) == ("digital", None)
+
+
+def test_stranger_cannot_claim_a_member(session: Session, vault: Vault, omar: Friend) -> None:
+    member = register(session, vault, recruited_by=None)
+    show_interest(session, vault, via=omar.key)
+    assert Form(session, vault, via=omar.key).confirm() == "joined"
+    assert member.recruited_by is None
+
+
+def test_former_member_rejoins_as_a_recruit(session: Session, vault: Vault, maja: Friend) -> None:
+    member = register(session, vault, recruited_by=None)
+    leave(session, member.id)
+    form = Form(session, vault, via=maja.key)
+    form.confirm()
+    form.approve()
+    assert (member.status, member.source, member.recruited_by) == ("member", "recruiter", maja.id)
+
+
+def test_officer_registers_prospect_with_their_recruiter(
+    session: Session, vault: Vault, maja: Friend
+) -> None:
+    show_interest(session, vault, via=maja.key)
+    prospect_id = session.scalars(select(Prospect.id)).one()
+    member = register(session, vault, prospect_id=prospect_id, recruited_by=None)
+    assert member.recruited_by == maja.id
+
+
+def test_confirmed_address_reuses_prospect_and_keeps_recruiter(
+    session: Session, vault: Vault, maja: Friend, omar: Friend
+) -> None:
+    show_interest(session, vault)
+    person = {"unit": "1281", "name": ASA["name"], "email": ASA["email"]}
+    for each in (maja, omar):
+        register_confirmed_prospect(session, lock_tree(session), vault, **person, via=each.key)
+    assert session.scalars(select(Prospect.recruited_by)).all() == [maja.id]
+
+
+def test_link_follows_merge_and_ends_with_membership(
+    session: Session, vault: Vault, maja: Friend, omar: Friend
+) -> None:
+    merge_members(session, vault, maja.member.id, omar.member.id, lambda _: None)
+    assert find_recruiter(session, vault, maja.key) == omar.id
+    leave(session, omar.member.id)
+    assert [find_recruiter(session, vault, each.key) for each in (maja, omar)] == [None, None]
+
+
+def test_erased_recruiter_leaves_prospects_and_applications(
+    session: Session, vault: Vault, maja: Friend
+) -> None:
+    require_approval(session)
+    show_interest(session, vault, via=maja.key)
+    form = Form(session, vault, via=maja.key)
+    form.confirm()
+    erase(session, maja)
+    form.approve()
+    assert session.get_one(Member, form.row.id).recruited_by is None

@@ -33,6 +33,16 @@ TOPICS = {
     "pension": 7,
     "klimat": 6,
 }
+ONLINE_TEXTS = {
+    "share_texts": (
+        "Vad borde bli bättre där du bor? Jag är nyfiken på riktigt, och tar det vidare.",
+        "I år vill vi prata med fler än någonsin. Vilken fråga ska vi börja med?",
+    ),
+    "arguments": (
+        "”Ni hörs bara när det är val.” Därför frågar vi nu. Vad vill du att vi tar tag i?",
+        "”Det spelar ingen roll vad jag tycker.” Det vi hör blir förslag, och alla får svar.",
+    ),
+}
 WORKPLACES = ("Sjukhuset", "Bussdepån", "Centrallagret")
 AREAS = (
     ("Norra kvarteren", "Provgatan", 2, 25),
@@ -74,6 +84,7 @@ def campaign(plan: Plan) -> Iterator[Fact]:
     body = {"id": campaign_id, "unit": ROOT, "name": "Samtalskampanjen", "method": "door_knocking"}
     term = {"starts_on": f"{year}-01-01", "ends_on": f"{year}-12-31"}
     steps = [Request("campaign", "/campaigns", body | term)]
+    steps.append(Request("campaign", f"/campaigns/{campaign_id}", ONLINE_TEXTS, "PATCH"))
     goals = plan.divide(sum(yearly_totals(plan, year).values()) // 2, lambda _: 1)
     for unit, branches in {**plan.districts, plan.demo.code: [plan.demo]}.items():
         goal = {"target": max(1, sum(goals[branch] for branch in branches))}

@@ -70,7 +70,7 @@ def stages(plan: Plan) -> list[Stage]:
         stage(
             "Meetings and doors",
             voice.consultations(plan, everybody),
-            voice.policy_inputs(plan),
+            voice.policy_inputs(plan, own),
             voice.nominations(plan, own),
             conversations.areas(plan),
             meetings.series(plan, own),

@@ -41,6 +41,9 @@ POLICY_INPUTS = (
 )
 """Who gets the input, its topic, its origin and its text. The first one is answered."""
 
+SHOWN_INPUTS = {0: 12, 2: 7}
+"""The positions of the inputs that the demo branch shows, and how many support each."""
+
 ANSWER = "Tack! Förslaget är med i förslaget till kommunalt handlingsprogram."
 NOMINATIONS = (
     ("Vice ordförande", "Har lett dörrknackningen hela hösten och får folk att komma tillbaka."),
@@ -93,7 +96,9 @@ def _answer(member_id: str, consultation_id: str, option: int, client: Client) -
         client.call("campaign", "POST", f"{path}/answers", {"option": option}, headers)
 
 
-def policy_inputs(plan: Plan) -> Iterator[Fact]:
+def policy_inputs(plan: Plan, members: list[Member]) -> Iterator[Fact]:
+    """`members` are those of the demo branch."""
+    staying = [member for member in members if not member.is_recruit and not member.left_on]
     for number, (level, topic, origin, text) in enumerate(POLICY_INPUTS):
         branch = plan.branches[number // 4]
         body = {"id": plan.id("input", number), "unit": branch.code, "to_unit": branch.path[level]}
@@ -102,6 +107,13 @@ def policy_inputs(plan: Plan) -> Iterator[Fact]:
         if number == 0:
             answer = {"text": ANSWER, "answered_on": plan.started_on}
             steps.append(Request("campaign", f"/policy-inputs/{body['id']}/answer", answer))
+        if number in SHOWN_INPUTS:
+            path, audience = f"/policy-inputs/{body['id']}/audience", {"unit": branch.code}
+            steps.append(Request("campaign", path, audience, "PUT"))
+            path = f"/me/shown-proposals/{body['id']}/support"
+            for member in staying[-SHOWN_INPUTS[number] :]:
+                token = partial(_own_token, member.id)
+                steps.append(Request("campaign", path, {"is_supported": True}, "PUT", token))
         yield Fact(plan.started_on, steps)
 
 

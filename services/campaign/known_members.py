@@ -8,9 +8,10 @@ from datetime import date, datetime
 from typing import NamedTuple, TypeVar
 from uuid import UUID
 
-from sqlalchemy import String, delete, func, select
+from sqlalchemy import ColumnElement, String, delete, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
+from infra import clock
 from infra.database import Base, Instant, advisory_lock, insert_ignore, upsert_all
 from infra.errors import Conflict, Forbidden, Invalid
 from infra.events.event import Event
@@ -24,7 +25,8 @@ from infra.organisation.departures import (
     departed,
     store_departures,
 )
-from infra.organisation.merges import ChainEnd, follow_merges
+from infra.organisation.merges import UNDO_PERIOD, ChainEnd, follow_merges
+from infra.organisation.tree import Tree
 from infra.security.caller import Caller
 
 MERGES_LOCK_ID = 20190906
@@ -67,6 +69,7 @@ class FormerMember(Base):
 
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
     into_id: Mapped[UUID | None]
+    merged_on: Mapped[date | None]
     revision: Mapped[int] = mapped_column(server_default="0")
 
 
@@ -105,8 +108,13 @@ def store_merge(session: Session, member_id: UUID, into_id: UUID, revision: int 
     None if that member was erased.
     """
     advisory_lock(session, MERGES_LOCK_ID)
-    row = {"member_id": member_id, "into_id": into_id, "revision": revision}
-    upsert_all(session, FormerMember, [row], "into_id", "revision")
+    row = {
+        "member_id": member_id,
+        "into_id": into_id,
+        "revision": revision,
+        "merged_on": clock.today(),
+    }
+    upsert_all(session, FormerMember, [row], "into_id", "revision", "merged_on")
     return resolve_member_ids(session, [into_id])[into_id]
 
 
@@ -158,14 +166,22 @@ def resolve_member_ids(session: Session, ids: Collection[UUID]) -> dict[UUID, UU
     return {member_id: _current_id(end) for member_id, end in ends.items()}
 
 
-def with_merged_ids(session: Session, ids: Collection[UUID]) -> set[UUID]:
+def with_merged_ids(
+    session: Session, ids: Collection[UUID], *only: ColumnElement[bool]
+) -> set[UUID]:
     """Return these ids and those of all members who are merged into them, directly or not."""
-    found, new = set(ids), set(ids)
+    all_ids, new = set(ids), set(ids)
     while new:
-        query = select(FormerMember.member_id).where(FormerMember.into_id.in_(new))
-        new = set(session.scalars(query)) - found
-        found |= new
-    return found
+        query = select(FormerMember.member_id).where(FormerMember.into_id.in_(new), *only)
+        new = set(session.scalars(query)) - all_ids
+        all_ids |= new
+    return all_ids
+
+
+def own_ids(session: Session, member_id: UUID) -> set[UUID]:
+    """Return the ids whose secrets a member may see. A recent merge may be an attack."""
+    is_final = FormerMember.merged_on < clock.today() - UNDO_PERIOD
+    return with_merged_ids(session, [member_id], is_final)
 
 
 def _current_id(end: ChainEnd) -> UUID | None:
@@ -254,6 +270,10 @@ class SignedInMember(NamedTuple):
         if self.confirmed_at is None:
             raise Forbidden("Your membership is not confirmed yet. Ask your branch to confirm it.")
         return unit
+
+    def confirmed_path(self, tree: Tree) -> tuple[str, ...]:
+        """Return the member's unit and those above it, or nothing until they are confirmed."""
+        return tree.path(self.unit) if self.unit and self.confirmed_at else ()
 
 
 def signed_in_member(session: Session, caller: Caller) -> SignedInMember:

@@ -59,7 +59,9 @@ class HostileBranch(RuleBasedStateMachine):
         super().__init__()
         self.system, self.cast, self.operator = system, cast, system.token()
         self.untouchable = [cast["superior"].member_id, cast["outsider"].member_id]
-        self.ids = [*(Member(system, BRANCH).member_id for _ in range(3)), *self.untouchable]
+        members = [Member(system, BRANCH) for _ in range(3)]
+        self.ids = [*(each.member_id for each in members), *self.untouchable]
+        self.proposal_id = self.show_proposal(supporter=members[0])
         self.mailboxes: set[str] = set()
         self.owed: Counter[str] = Counter()
         self.accounts, self.audit = self.read_accounts(), self.read_audit()
@@ -67,6 +69,16 @@ class HostileBranch(RuleBasedStateMachine):
             ok(cast[post].use_passkey())
         self.rights = {post: cast[post].session()["posts"] for post in POSTS}
         self.post, self.has_imported = POSTS[0], False
+
+    def show_proposal(self, supporter: Member) -> str:
+        heard = {"unit": BRANCH, "topic": "skola", "text": "Mindre klasser.", "from": "meeting"}
+        input_id = str(ok(self.system.call("POST", "campaign", "/policy-inputs", heard))["id"])
+        path = f"/policy-inputs/{input_id}/audience"
+        ok(self.system.call("PUT", "campaign", path, {"unit": BRANCH}))
+        ok(supporter.use_code())
+        path, body = f"/me/shown-proposals/{input_id}/support", {"is_supported": True}
+        eventually(lambda: supporter.call("PUT", "campaign", path, body).ok, "the support counts")
+        return input_id
 
     @initialize(post=WRITERS, has_address=st.booleans())
     def merge_into_dummy(self, post: str, has_address: bool) -> None:
@@ -161,6 +173,14 @@ class HostileBranch(RuleBasedStateMachine):
         for email in {each.email for each in changed.values() if each.email}:
             self.wait_for_notice(email)
 
+    @invariant()
+    def support_stays_secret(self) -> None:
+        """A count that follows a merge or a move would show who supports."""
+        inputs = ok(send(self.system, self.operator, f"campaign GET /policy-inputs?unit={BRANCH}"))
+        (proposal,) = (each for each in inputs["items"] if each["id"] == self.proposal_id)
+        assert proposal["supporters"] == 1
+        assert not any(member_id in str(inputs) for member_id in self.ids)
+
     def wait_for_notice(self, email: str) -> None:
         self.owed[email] += 1
         eventually(lambda: len(notices_sent_to(self.system, email)) >= self.owed[email], "a notice")
@@ -248,6 +268,7 @@ def test_rules_hold_over_one_sequence_of_every_step(embedded: System, cast: Cast
     for step in steps:
         step()
         branch.no_right_is_gained()
+        branch.support_stays_secret()
         branch.each_way_in_is_audited_and_mailed()
     assert (len(branch.accounts), branch.owed.total()) == (6, 7)
 

@@ -22,6 +22,8 @@ TODAY = str(clock.today())
 SECRET = "Endast Medlemmar"
 PAGES = (
     "campaign GET /me/meetings",
+    "campaign GET /me/campaigns",
+    "campaign GET /me/shown-proposals",
     "access GET /me/evenings",
     "mail GET /me/mailings",
     "membership GET /me/contacts",
@@ -50,10 +52,16 @@ def plan_closed_things(given: Given, system: System) -> dict[str, dict[str, Any]
         create(system, "mail", "/invitations", kind=kind, about_id=about_id, text=SECRET)
     evening = create(system, "access", "/links", until=end, devices=5)
     task = create(system, "membership", "/tasks", title=SECRET)
+    heard = {"topic": "skola", "text": SECRET, "from": "meeting"}
+    proposal = create(system, "campaign", "/policy-inputs", **heard)
+    ok(system.call("PUT", "campaign", f"/policy-inputs/{proposal}/audience", {"unit": BRANCH}))
+    campaign = given.campaign.campaign(unit=BRANCH)
+    ok(system.call("PATCH", "campaign", f"/campaigns/{campaign}", {"arguments": [SECRET]}))
     own = ("campaign POST /me/conversations", "campaign POST /me/policy-inputs")
     return {
         "campaign POST /me/signups": {"activity_id": meeting},
         "access POST /me/evenings/join": {"link_id": evening, "device_id": str(uuid4())},
+        f"campaign PUT /me/shown-proposals/{proposal}/support": {"is_supported": True},
         "membership POST /me/tasks": {"task_id": task},
         **{name: given.body(given.api.operation(name)) for name in own},
         "campaign POST /me/consultation-answers": {"consultation_id": asked, "option": 0},

@@ -66,9 +66,9 @@ def take(page: Page, name: str, address: str) -> None:
     sheet.close()
 
 
-def first_row(page: Page, address: str) -> str:
+def first_row(page: Page, address: str, link: str = "a") -> str:
     page.goto(address)
-    return str(page.locator("tbody th > a").first.get_attribute("href"))
+    return str(page.locator(f"tbody th {link}").first.get_attribute("href"))
 
 
 def newcomer_with_history(page: Page) -> str:
@@ -130,7 +130,7 @@ def take_all(browser: Browser) -> None:
         take(page, "doors-import", "/doors/import")
         for name in ("results", "reports", "workplaces", "union"):
             take(page, f"door-{name}", f"/doors/{name}")
-        take(page, "campaign", first_row(page, "/doors/results"))
+        take(page, "campaign", first_row(page, "/doors/results", "a[href*=campaigns]"))
         take(page, "workplace", first_row(page, "/doors/workplaces"))
         take(page, "phones", "/doors/phones")
         take(page, "mailbox", "/mailbox")

@@ -6,6 +6,7 @@ from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
+from marshmallow import validate
 from sqlalchemy import JSON, ForeignKey, LargeBinary, String, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
@@ -30,6 +31,7 @@ MAX_TARGET = 1_000_000_000
 MAX_TEXT_LENGTH = 2000
 OwnTopics = Topics
 """The topics allowed in the campaign's conversations. An empty list allows all topics."""
+OnlineTexts = Annotated[list[Annotated[str, ImpersonalText(high=500)]], validate.Length(max=5)]
 
 
 class Campaign(Replayable):
@@ -37,7 +39,8 @@ class Campaign(Replayable):
 
     `ends_on` is the planned last day, and `ended_on` is the actual one. If `topics` is set, the
     campaign's conversations are limited to those topics. `text` is shown to door-knocking
-    volunteers. `digest` is a hash of the create request, used to detect replays.
+    volunteers, and `share_texts` and `arguments` to members who talk online. `digest` is a hash of
+    the create request, used to detect replays.
     """
 
     __tablename__ = "campaign"
@@ -51,6 +54,8 @@ class Campaign(Replayable):
     topics: Mapped[list[str]] = mapped_column(JSON)
     ended_on: Mapped[date | None]
     text: Mapped[str | None] = mapped_column(String(MAX_TEXT_LENGTH))
+    share_texts: Mapped[list[str]] = mapped_column(JSON)
+    arguments: Mapped[list[str]] = mapped_column(JSON)
     digest: Mapped[bytes] = mapped_column(LargeBinary)
 
     @property
@@ -112,11 +117,23 @@ class CampaignChange:
     ends_on: Annotated[date | None, Day(FIRST_DAY)] = UNSET
     topics: OwnTopics = UNSET
     text: Annotated[str | None, ImpersonalText(high=MAX_TEXT_LENGTH)] = UNSET
+    share_texts: OnlineTexts = UNSET
+    arguments: OnlineTexts = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)
 class CampaignResponse(CampaignRequest):
     ended_on: date | None
+    share_texts: list[str]
+    arguments: list[str]
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnCampaign:
+    id: UUID
+    name: str
+    share_texts: list[str]
+    arguments: list[str]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -147,7 +164,7 @@ def create_campaign(
 ) -> tuple[Campaign, bool]:
     check_topics(session, request.topics)
     request_digest = digest(request, REQUEST_FIELDS)
-    campaign = Campaign(**vars(request), digest=request_digest)
+    campaign = Campaign(**vars(request), share_texts=[], arguments=[], digest=request_digest)
     return create_one(
         session,
         campaign,
@@ -206,6 +223,16 @@ def list_campaigns(session: Session, tree: Tree, query: CampaignsQuery) -> Page[
         is_related(Campaign.unit, tree, query.unit), *matches(Campaign, query, "method")
     )
     return page(session, statement, (Campaign.starts_on, Campaign.id), query)
+
+
+def list_online_campaigns(session: Session, units: Collection[str]) -> list[Campaign]:
+    """The units' open campaigns that have something to use online, latest start first."""
+    query = select(Campaign).where(Campaign.unit.in_(units), Campaign.ended_on.is_(None))
+    return [
+        campaign
+        for campaign in session.scalars(query.order_by(Campaign.starts_on.desc(), Campaign.id))
+        if campaign.is_open(clock.today()) and (campaign.share_texts or campaign.arguments)
+    ]
 
 
 def set_campaign_goal(

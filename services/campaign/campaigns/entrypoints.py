@@ -19,6 +19,7 @@ from services.campaign.campaigns.campaigns import (
     CampaignRequest,
     CampaignResponse,
     CampaignsQuery,
+    OwnCampaign,
     set_campaign_goal,
 )
 from services.campaign.campaigns.guides import (
@@ -35,6 +36,7 @@ from services.campaign.campaigns.topics import (
     TopicsResponse,
 )
 from services.campaign.conversations.campaign_progress import delete_unused_campaign
+from services.campaign.known_members import signed_in_member
 
 
 class CampaignEntrypoints(Service):
@@ -59,7 +61,7 @@ class CampaignEntrypoints(Service):
     def change_campaign(
         self, session: Session, tree: Tree, campaign: Campaign, body: CampaignChange
     ) -> Campaign:
-        """Change the name, the topics or the last day of a campaign."""
+        """Change the name, the topics, the texts or the last day of a campaign."""
         campaigns.change_campaign(session, tree, campaign, body)
         return campaign
 
@@ -88,6 +90,12 @@ class CampaignEntrypoints(Service):
     ) -> CampaignGoalResponse:
         """Set or remove a unit's goal in a campaign."""
         return set_campaign_goal(session, tree, campaign, unit, body.target)
+
+    @route("GET", "/me/campaigns", "me", response=OwnCampaign)
+    def list_own_campaigns(self, session: Session, tree: Tree) -> Page[Campaign]:
+        """List the caller's open campaigns that have texts to share or arguments to use online."""
+        units = signed_in_member(session, self.caller).confirmed_path(tree)
+        return Page(campaigns.list_online_campaigns(session, units), None)
 
     @route("GET", "/topics", "campaign:read", response=TopicResponse, public=True)
     def list_topics(self, session: Session, query: Paging) -> Page[Topic]:

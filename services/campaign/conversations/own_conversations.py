@@ -40,6 +40,7 @@ class OwnConversationRequest:
     held_on: Annotated[date, Day(FIRST_DAY)]
     count: Annotated[int, Count(1, MAX_PER_DAY)] = 1
     topics: Topics = field(default_factory=list)
+    campaign_id: UUID | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -42,6 +42,7 @@ from services.campaign.members.signups import (
     restore_signups,
     transfer_prospect_signups,
 )
+from services.campaign.proposals.debate import erase_supporters
 from services.campaign.proposals.policy_inputs import erase_proposers
 from services.campaign.yearly_plan.calendars import replace_creators
 from services.campaign.yearly_plan.own_calendars import MemberCalendar
@@ -128,6 +129,7 @@ def erase_members(session: Session, member_ids: Collection[UUID]) -> None:
     with_duplicates = with_merged_ids(session, member_ids)
     erase_respondents(session, with_duplicates)
     erase_proposers(session, with_duplicates)
+    erase_supporters(session, with_duplicates)
     erase_seats(session, with_duplicates)
     erase_volunteers(session, member_ids)
     erase_signups(session, member_ids)

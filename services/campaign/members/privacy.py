@@ -17,6 +17,7 @@ from services.campaign.known_members import MemberConfirmation, MemberDeparture,
 from services.campaign.meetings.attendance import Attendance, ProspectAttendance
 from services.campaign.meetings.boards import BoardSeat
 from services.campaign.meetings.models import Activity, Signup
+from services.campaign.proposals.debate import Support
 from services.campaign.proposals.policy_inputs import PolicyInput
 from services.campaign.yearly_plan.calendars import CalendarKey
 from services.campaign.yearly_plan.own_calendars import MemberCalendar
@@ -72,9 +73,18 @@ SECTIONS = {
     ),
     # Officers read the texts, but never who proposed them.
     "proposals": Section(
-        select(PolicyInput.received_at, PolicyInput.topic, PolicyInput.text, PolicyInput.unit),
+        select(
+            PolicyInput.received_at,
+            PolicyInput.topic,
+            PolicyInput.text,
+            PolicyInput.unit,
+            PolicyInput.may_show,
+        ),
         PolicyInput.member_id,
         is_secret=True,
+    ),
+    "supported_proposals": Section(
+        select(PolicyInput.text).join_from(Support, PolicyInput), Support.member_id, is_secret=True
     ),
     "calendars": Section(
         select(CalendarKey.made_at, CalendarKey.revoked_at, CalendarKey.unit), CalendarKey.creator

@@ -1,4 +1,4 @@
-"""Gives a merged unit's coming meetings and its workplaces to its successor.
+"""Gives a merged unit's coming meetings, workplaces and proposals to its successor.
 
 Areas, campaigns and consultations stay with the closed unit, since their results count there.
 """
@@ -11,11 +11,16 @@ from services.campaign.conversations.workplaces import Workplace
 from services.campaign.meetings.announcements import one_change
 from services.campaign.meetings.models import Activity
 from services.campaign.meetings.use_cases import cancel_activity, publish_activity
+from services.campaign.proposals.policy_inputs import PolicyInput
 
 
 def hand_over(session: Session, merge: UnitMergeData) -> None:
     session.execute(update(Workplace).where(Workplace.unit == merge.code).values(unit=merge.into))
     Activity.before_lock(session)
+    for column in (PolicyInput.unit, PolicyInput.to_unit, PolicyInput.shown_to):
+        session.execute(
+            update(PolicyInput).where(column == merge.code).values({column: merge.into})
+        )
     coming = select(Activity).where(
         Activity.unit == merge.code,
         Activity.status == "planned",

@@ -1,4 +1,5 @@
 from typing import Annotated
+from uuid import UUID
 
 from sqlalchemy.orm import Session
 
@@ -10,7 +11,13 @@ from infra.service import Service
 from infra.validation.query_strings import Paging
 from services.campaign.conversations.permissions import lock_phone
 from services.campaign.known_members import lock_merges, signed_in_member
-from services.campaign.proposals import policy_inputs
+from services.campaign.proposals import debate, policy_inputs
+from services.campaign.proposals.debate import (
+    AudienceRequest,
+    ConsentRequest,
+    ShownProposal,
+    SupportRequest,
+)
 from services.campaign.proposals.policy_inputs import (
     OwnInputRequest,
     PassRequest,
@@ -81,6 +88,21 @@ class ProposalEntrypoints(Service):
         policy_inputs.answer_input(session, policy_input, body.text, body.answered_on)
         return describe_input(tree, policy_input)
 
+    @route("PUT", "/policy-inputs/<uuid:input_id>/audience", "campaign:write")
+    def show_policy_input(
+        self,
+        session: Session,
+        tree: Tree,
+        policy_input: Annotated[PolicyInput, check_involved],
+        body: AudienceRequest,
+    ) -> PolicyInputResponse:
+        """Show a policy input and its answer to a unit's confirmed members, or hide it.
+
+        A member's proposal needs their consent. The token must reach the old and the new unit.
+        """
+        debate.set_audience(tree, self.caller, policy_input, body.unit)
+        return describe_input(tree, policy_input)
+
     @route("GET", "/policy-inputs", "campaign:read")
     def list_policy_inputs(
         self, session: Session, tree: Tree, query: PolicyInputsQuery
@@ -114,3 +136,32 @@ class ProposalEntrypoints(Service):
             session, signed_in_member(session, self.caller).id, query
         )
         return Page([describe_input(tree, each) for each in page.items], page.next)
+
+    @route("PUT", "/me/policy-inputs/<uuid:input_id>/consent", "me", checks_itself=("input_id",))
+    def set_own_input_consent(
+        self, session: Session, tree: Tree, input_id: UUID, body: ConsentRequest
+    ) -> PolicyInputResponse:
+        """Let officers show the caller's proposal to members, or withdraw that consent.
+
+        A withdrawal hides the proposal, and deletes its support.
+        """
+        lock_merges(session)
+        member = signed_in_member(session, self.caller)
+        proposal = debate.set_consent(session, member.id, input_id, may_show=body.may_show)
+        return describe_input(tree, proposal)
+
+    @route("GET", "/me/shown-proposals", "me")
+    def list_shown_proposals(
+        self, session: Session, tree: Tree, query: Paging
+    ) -> Page[ShownProposal]:
+        """List the proposals that the caller's unit and those above it show, the latest first."""
+        return debate.list_shown(session, tree, signed_in_member(session, self.caller), query)
+
+    @route("PUT", "/me/shown-proposals/<uuid:input_id>/support", "me", checks_itself=("input_id",))
+    def set_own_support(
+        self, session: Session, tree: Tree, input_id: UUID, body: SupportRequest
+    ) -> ShownProposal:
+        """Support a shown proposal, or take the support back. Others see only the count."""
+        lock_merges(session)
+        member = signed_in_member(session, self.caller)
+        return debate.set_support(session, tree, member, input_id, is_supported=body.is_supported)

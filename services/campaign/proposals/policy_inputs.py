@@ -27,6 +27,7 @@ from infra.validation.schema import from_attributes
 from services.campaign.campaigns.topics import known_topics
 from services.campaign.events import CampaignFact
 from services.campaign.fields import FIRST_DAY, MAX_TOPIC_LENGTH, ImpersonalText
+from services.campaign.known_members import own_ids
 
 STATUSES = ("received", "taken_up", "answered")
 ORIGINS = ("conversation", "meeting", "consultation", "member")
@@ -41,7 +42,8 @@ class PolicyInput(Replayable):
     """A proposal or an opinion from a unit, and the answer to it.
 
     `to_unit` is the unit that is to answer. `member_id` is the member who proposed it on their own
-    pages, and no officer sees it.
+    pages, and no officer sees it. `may_show` is the author's consent, and `shown_to` the unit whose
+    members see the input. `supporters` still counts erased members.
     """
 
     __tablename__ = "policy_input"
@@ -57,6 +59,10 @@ class PolicyInput(Replayable):
     taken_up_at: Mapped[datetime | None] = mapped_column(Instant)
     answer: Mapped[str | None] = mapped_column(TEXT)
     answered_on: Mapped[date | None]
+    may_show: Mapped[bool]
+    shown_to: Mapped[str | None] = mapped_column(String(64))
+    shown_at: Mapped[datetime | None] = mapped_column(Instant)
+    supporters: Mapped[int]
 
     @property
     def status(self) -> str:
@@ -114,14 +120,21 @@ class PolicyInputAnswered(CampaignFact, subject="policy_input/{input_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class OwnInputRequest:
+class InputText:
     id: NewId = field(default_factory=new_id)
     topic: Annotated[str, Text(high=MAX_TOPIC_LENGTH)]
     text: Annotated[str, ImpersonalText(high=MAX_TEXT_LENGTH)]
 
 
 @dataclass(frozen=True, kw_only=True)
-class PolicyInputRequest(OwnInputRequest):
+class OwnInputRequest(InputText):
+    """With `may_show`, officers can show the proposal to members, without the author's name."""
+
+    may_show: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class PolicyInputRequest(InputText):
     """`to_unit` is to answer. It is `unit`, which is the default, or a unit above."""
 
     unit: UnitCode
@@ -139,6 +152,10 @@ class PolicyInputResponse(PolicyInputRequest):
     taken_up_at: datetime | None
     answer: Annotated[str | None, ImpersonalText(high=MAX_TEXT_LENGTH)]
     answered_on: date | None
+    may_show: bool
+    shown_to: UnitCode | None
+    shown_to_name: str | None
+    supporters: int
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -167,7 +184,12 @@ class PolicyInputsQuery(UnitPageQuery):
 
 
 def receive_input(
-    session: Session, tree: Tree, request: PolicyInputRequest, member_id: UUID | None = None
+    session: Session,
+    tree: Tree,
+    request: PolicyInputRequest,
+    member_id: UUID | None = None,
+    *,
+    may_show: bool = False,
 ) -> tuple[PolicyInput, bool]:
     to_unit = request.to_unit or request.unit
 
@@ -178,7 +200,9 @@ def receive_input(
         if member_id is not None:
             _check_daily_limit(session, member_id)
 
-    values = vars(request) | {"to_unit": to_unit, "member_id": member_id}
+    values = vars(request) | {"to_unit": to_unit, "member_id": member_id, "supporters": 0}
+    # A unit is the author of what it has heard, but it cannot consent for a member.
+    values["may_show"] = may_show or request.origin != "member"
     policy_input, is_new = create_one(
         session,
         PolicyInput(**values, received_at=clock.now()),
@@ -209,8 +233,14 @@ def receive_own_input(
 ) -> tuple[PolicyInput, bool]:
     """Store a member's proposal. It comes from their branch, since an association can be tiny."""
     branches = (code for code in tree.path(unit) if tree.check_known(code).kind == "branch")
-    of_branch = PolicyInputRequest(**vars(request), unit=next(branches, unit), origin="member")
-    return receive_input(session, tree, of_branch, member_id)
+    of_branch = PolicyInputRequest(
+        id=request.id,
+        topic=request.topic,
+        text=request.text,
+        unit=next(branches, unit),
+        origin="member",
+    )
+    return receive_input(session, tree, of_branch, member_id, may_show=request.may_show)
 
 
 def pass_input(tree: Tree, caller: Caller, policy_input: PolicyInput, to_unit: str) -> None:
@@ -266,17 +296,18 @@ def list_inputs(session: Session, tree: Tree, query: PolicyInputsQuery) -> Page[
 
 
 def list_own_inputs(session: Session, member_id: UUID, query: Paging) -> Page[PolicyInput]:
-    """Leave out those of merged records, which may be somebody else's."""
-    statement = select(PolicyInput).filter_by(member_id=member_id)
+    statement = select(PolicyInput).where(PolicyInput.member_id.in_(own_ids(session, member_id)))
     return page(session, statement, (PolicyInput.received_at, PolicyInput.id), query)
 
 
 def describe_input(tree: Tree, policy_input: PolicyInput) -> PolicyInputResponse:
+    shown_to = policy_input.shown_to
     return from_attributes(
         PolicyInputResponse,
         policy_input,
         unit_name=tree.check_known(policy_input.unit).name,
         to_unit_name=tree.check_known(policy_input.to_unit).name,
+        shown_to_name=tree.check_known(shown_to).name if shown_to else None,
     )
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from datetime import date, timedelta
+from datetime import date
 from typing import Annotated, Any
 from uuid import UUID
 
@@ -14,6 +14,7 @@ from infra.database import Base
 from infra.database.queries import get_row
 from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
+from infra.organisation.merges import UNDO_PERIOD
 from infra.organisation.tree import Tree
 from infra.validation.fields import Text
 from infra.validation.partial_dates import includes
@@ -88,8 +89,6 @@ from services.membership.welcome.mentorships import (
     resume_mentorships,
 )
 from services.membership.welcome.onboarding import merge_journeys
-
-RETENTION = timedelta(days=30)
 
 REFERENCES = {
     "assignments": Assignment.member_id,
@@ -405,7 +404,7 @@ def has_voidable_merge(session: Session, into_id: UUID) -> bool:
 
 
 def delete_old_details(session: Session) -> None:
-    is_old = MergeDetails.merged_on < clock.today() - RETENTION
+    is_old = MergeDetails.merged_on < clock.today() - UNDO_PERIOD
     session.execute(delete(MergeDetails).where(is_old))
 
 

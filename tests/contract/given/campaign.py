@@ -26,6 +26,8 @@ from tests.support.process import DATA_KEY
 if TYPE_CHECKING:
     from tests.contract.given import Given
 
+ONLINE_TEXTS = {"share_texts": ["Vad tycker du?"], "arguments": ["Alla får svar."]}
+
 
 class CampaignFactory(Factory):
     service = "campaign"
@@ -43,10 +45,9 @@ class CampaignFactory(Factory):
         self.conference_id = self.conference()
         self.consultation()
         self.policy_input()
-        assert self.api.send(
-            self.api.operation("campaign POST /me/policy-inputs"),
-            body=_own_policy_input(self.given),
-        ).ok
+        self.own_policy_input()
+        self.shown_proposal()
+        self.write("PATCH", f"/campaigns/{self.campaign_id}", ONLINE_TEXTS)
         self.write("POST", f"/wheels/{self.wheel_id}/publish", {})
         self.calendar()
         self.area()
@@ -86,6 +87,15 @@ class CampaignFactory(Factory):
     def policy_input(self) -> str:
         """Create a policy input and return its id."""
         return str(self.write("POST", "/policy-inputs", _policy_input(self.given))["id"])
+
+    def own_policy_input(self) -> str:
+        op = self.api.operation("campaign POST /me/policy-inputs")
+        return str(self.api.send(op, body=self.given.body(op)).json()["id"])
+
+    def shown_proposal(self) -> str:
+        input_id = self.policy_input()
+        self.write("PUT", f"/policy-inputs/{input_id}/audience", {"unit": self.given.home})
+        return input_id
 
     def activity(self, **changes: Any) -> str:
         """Create an ongoing activity and return its id."""
@@ -467,6 +477,7 @@ EXAMPLES = {
     "campaign PATCH /campaigns/{campaign_id}": Example(
         lambda _: {
             "name": "Vinterns samtal",
+            **ONLINE_TEXTS,
             "ends_on": str(TOMORROW),
             "topics": ["skola"],
         },
@@ -541,7 +552,18 @@ EXAMPLES = {
         replay="harmless",
     ),
     "campaign POST /me/policy-inputs": Example(
-        _own_policy_input, conflict={"text": "Större klasser."}
+        lambda given: _own_policy_input(given) | {"may_show": True},
+        conflict={"text": "Större klasser."},
+    ),
+    "campaign PUT /me/policy-inputs/{input_id}/consent": Example(
+        lambda _: {"may_show": False},
+        path={"input_id": lambda given: given.campaign.own_policy_input()},
+        replay="harmless",
+    ),
+    "campaign PUT /me/shown-proposals/{input_id}/support": Example(
+        lambda _: {"is_supported": True},
+        path={"input_id": lambda given: given.campaign.shown_proposal()},
+        replay="harmless",
     ),
     "campaign POST /me/signups": Example(
         lambda given: {"activity_id": given.campaign.activity(), "remote": False}, replay="harmless"
@@ -556,6 +578,9 @@ EXAMPLES = {
             "answered_on": str(TODAY),
         },
         conflict={"text": "Ett annat svar."},
+    ),
+    "campaign PUT /policy-inputs/{input_id}/audience": Example(
+        lambda given: {"unit": given.home}, replay="harmless"
     ),
     "campaign POST /policy-inputs/{input_id}/pass": Example(
         lambda given: {"to_unit": given.branch}, replay="harmless"

@@ -21,7 +21,7 @@ const OPEN_DAYS = 14;
 const MAX_PER_DAY = 100;
 
 /** @param {string} id */
-const postVoid = (id) =>
+export const postVoid = (id) =>
   post("/campaign/me/conversations/{conversation_id}/void", { path: { conversation_id: id }, body: {} });
 
 function openReport() {

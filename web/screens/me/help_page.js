@@ -10,7 +10,8 @@ import { columns } from "./cards.js";
 import { conversationsCard } from "./conversations.js";
 import { eveningCard } from "./evening.js";
 import { nominateCard } from "./nominate.js";
-import { proposalsCard } from "./proposals.js";
+import { onlineCards } from "./online.js";
+import { proposalsCard, shownProposalsCard } from "./proposals.js";
 import { tasksCard, willingnessCard } from "./tasks.js";
 import { unconfirmedNotice } from "./unconfirmed.js";
 
@@ -21,7 +22,7 @@ export default function help() {
   /** @type {Card[]} */
   const first = [tasksCard(), willingness, nominateCard()];
   /** @type {Card[]} */
-  const second = [eveningCard(), conversationsCard(), proposalsCard()];
+  const second = [eveningCard(), onlineCards(), conversationsCard(), shownProposalsCard(), proposalsCard()];
   return () =>
     page(
       { title: t("me.help"), subtitle: t("me.help_about") },

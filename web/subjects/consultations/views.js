@@ -51,25 +51,33 @@ export function resultBars(options, counts, answers) {
 
 const COLOURS = /** @type {const} */ ({ received: "neutral", taken_up: "info", answered: "success" });
 
+/** Says who sees an input, and how many support it. @param {Input} input */
+export function audienceOf({ shown_to, shown_to_name, supporters }) {
+  if (!shown_to) return null;
+  const unit = nameOfUnit(shown_to, shown_to_name ?? "");
+  return `${t("inputs.shown_to", { unit })} · ${t("inputs.supporters", { count: supporters })}`;
+}
+
 /**
- * @param {Input} input
- * @param {{about?: string, buttons?: Content}} extras
+ * @param {Input | Campaign["ShownProposal"]} input
+ * @param {{about: (string | null | false)[], buttons: Content}} extras
  */
-function inputEntry({ topic, text, status, received_at, to_unit, to_unit_name, answer, answered_on }, extras) {
+function inputEntry({ topic, text, status, to_unit, to_unit_name, answer, answered_on }, extras) {
   const unit = nameOfUnit(to_unit, to_unit_name);
   return html`<li>
     <div class="heading"><b>${capitalise(topicName(topic))}</b>${tag(t(`inputs.status.${status}`, { unit }), COLOURS[status])}</div>
     <p class="prose">${text}</p>
-    <p class="soft">${[extras.about, formatDay(received_at)].filter(Boolean).join(" · ")}</p>
+    <p class="soft">${extras.about.filter(Boolean).join(" · ")}</p>
     ${answered_on ? html`<p class="letter"><b class="prose soft">${t("inputs.answered_on", { day: formatDay(answered_on) })}</b>${answer}</p>` : nothing}
     ${extras.buttons ? html`<div class="buttons">${extras.buttons}</div>` : nothing}</li>`;
 }
 
 /**
- * @param {{items: Input[], more: (() => unknown) | null}} list
- * @param {(input: Input) => Parameters<typeof inputEntry>[1]} extras
+ * @template {Parameters<typeof inputEntry>[0]} T
+ * @param {{items: T[], more: (() => unknown) | null}} list
+ * @param {(input: T) => Parameters<typeof inputEntry>[1]} extras
  */
-export const inputList = ({ items, more }, extras = () => ({})) => html`
+export const inputList = ({ items, more }, extras) => html`
   <ul class="inputs">${items.map((input) => inputEntry(input, extras(input)))}</ul>
   <div class="heading"><p class="soft">${t(more ? "table.shown_first" : "table.total", { count: items.length })}</p>
     ${more ? button(t("table.more"), more, { variant: "tertiary" }) : nothing}</div>`;

@@ -158,6 +158,8 @@ export default {
   "import.title": "Import members",
 
   "inputs.answered_on": "Answer, {day}",
+  "inputs.shown_to": "Shown to the members of {unit}",
+  "inputs.supporters": "{count} in favour",
   "inputs.status.answered": "Answered by {unit}",
   "inputs.status.received": "Waiting at {unit}",
   "inputs.status.taken_up": "Taken up by {unit}",

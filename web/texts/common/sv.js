@@ -158,6 +158,8 @@ export default {
   "import.title": "Läs in medlemmar",
 
   "inputs.answered_on": "Svar {day}",
+  "inputs.shown_to": "Visas för medlemmarna i {unit}",
+  "inputs.supporters": "{count} stöder",
   "inputs.status.answered": "Besvarat av {unit}",
   "inputs.status.received": "Väntar hos {unit}",
   "inputs.status.taken_up": "Behandlas av {unit}",

@@ -167,6 +167,8 @@ def upgrade() -> None:
         sa.Column("digest", sa.LargeBinary, nullable=False),
         sa.Column("sender", sa.LargeBinary),
         sa.Column("text", sa.String(2000)),
+        sa.Column("share_texts", sa.JSON, nullable=False),
+        sa.Column("arguments", sa.JSON, nullable=False),
     )
     op.create_index("campaign_by_start", "campaign", ["starts_on", "id"])
     op.create_index("campaign_by_unit", "campaign", ["unit", "starts_on", "id"])
@@ -293,6 +295,7 @@ def upgrade() -> None:
         "former_member",
         sa.Column("member_id", sa.Uuid, primary_key=True),
         sa.Column("into_id", sa.Uuid),
+        sa.Column("merged_on", sa.Date),
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
     )
     op.create_index("former_member_by_survivor", "former_member", ["into_id"])
@@ -375,11 +378,22 @@ def upgrade() -> None:
         sa.Column("answer", sa.Text),
         sa.Column("answered_on", sa.Date),
         sa.Column("sender", sa.LargeBinary),
+        sa.Column("may_show", sa.Boolean, nullable=False),
+        sa.Column("shown_to", sa.String(64)),
+        sa.Column("shown_at", INSTANT),
+        sa.Column("supporters", sa.Integer, nullable=False),
     )
+    op.create_index("policy_input_by_audience", "policy_input", ["shown_to", "shown_at", "id"])
     op.create_index("policy_input_by_member", "policy_input", ["member_id"])
     op.create_index("policy_input_by_time", "policy_input", ["received_at", "id"])
     op.create_index("policy_input_by_unit", "policy_input", ["unit", "received_at", "id"])
     op.create_index("policy_input_by_topic", "policy_input", ["topic", "received_at", "id"])
+    op.create_table(
+        "policy_input_support",
+        sa.Column("input_id", sa.Uuid, sa.ForeignKey("policy_input.id"), primary_key=True),
+        sa.Column("member_id", sa.Uuid, primary_key=True),
+    )
+    op.create_index("support_by_member", "policy_input_support", ["member_id"])
     op.create_table(
         "prospect_attendance",
         sa.Column("activity_id", sa.Uuid, sa.ForeignKey("activity.id"), primary_key=True),

@@ -17,7 +17,7 @@ import { topicName } from "../../../texts/names.js";
 import { numbers } from "../figures.js";
 import { reportButton } from "../results/report_form.js";
 import { backTo, isWithin } from "../sections.js";
-import { changeCampaign, chooseAreas, deleteCampaign, setGoal } from "./campaign_form.js";
+import { changeCampaign, changeOnlineTexts, chooseAreas, deleteCampaign, setGoal } from "./campaign_form.js";
 import { withProgress } from "./list.js";
 import { countCell, goalBar, paceOf, periodOf, shareCell, stageOf, stageTag } from "./progress.js";
 
@@ -55,6 +55,7 @@ export default function campaignScreen({ path, unit, session }) {
     const rows = campaign.progress.children.map((child) => ({ ...child, campaign }));
     rows.sort((a, b) => compareTexts(a.name, b.name));
     return html`<div class="split">${progressCard(campaign)}${aboutCard(campaign)}</div>
+      ${onlineCard(campaign)}
       ${rows.length ? card({ title: t("campaigns.below") }, children.view(rows)) : nothing}
       ${campaign.silent.length ? card({ title: t("campaigns.silent") }, silent.view(campaign.silent)) : nothing}`;
   }
@@ -110,6 +111,22 @@ function aboutCard(campaign) {
   return card(
     { title: t("campaigns.about") },
     html`${pairs}${campaign.text ? html`<p class="prose">${campaign.text}</p>` : nothing}`,
+  );
+}
+
+/** @param {Shown} campaign */
+function onlineCard(campaign) {
+  const canChange = campaign.isOwn && stageOf(campaign) !== "over";
+  const hasTexts = campaign.share_texts.length + campaign.arguments.length > 0;
+  if (!canChange && !hasTexts) return nothing;
+  /** @type {(title: string, texts: string[]) => unknown} */
+  const list = (title, texts) =>
+    texts.length ? html`<h3>${title}</h3>${texts.map((text) => html`<p class="letter">${text}</p>`)}` : nothing;
+  const actions = canChange && button(t("online.write"), () => changeOnlineTexts(campaign));
+  return card(
+    { title: t("online.title"), actions },
+    html`<p class="soft">${t("online.about")}</p>
+      ${list(t("online.texts"), campaign.share_texts)}${list(t("online.arguments"), campaign.arguments)}`,
   );
 }
 

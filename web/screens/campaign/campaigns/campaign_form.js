@@ -101,6 +101,28 @@ export const changeCampaign = (stored) =>
     });
   });
 
+/** @param {Stored} stored */
+export function changeOnlineTexts({ id, share_texts, arguments: points }) {
+  /** @param {Campaign["CampaignChange"]} body */
+  const save = (body) => patch("/campaign/campaigns/{campaign_id}", { path: { campaign_id: id }, body });
+  const options = { rows: 6, isOptional: true, hint: t("online.hint"), invalid: t("online.invalid") };
+  return openForm({
+    title: t("online.title"),
+    fields: (fields) => html`
+      ${fields.textarea("share_texts", t("online.texts"), { ...options, value: share_texts.join("\n\n") })}
+      ${fields.textarea("arguments", t("online.arguments"), { ...options, value: points.join("\n\n") })}`,
+    save: async (values) => {
+      const paragraphs = (/** @type {string} */ name) =>
+        values
+          .text(name)
+          .split(/\s*\n\s*\n\s*/)
+          .filter(Boolean);
+      await save({ share_texts: paragraphs("share_texts"), arguments: paragraphs("arguments") });
+      return { done: t("campaigns.saved"), undo: () => save({ share_texts, arguments: points }) };
+    },
+  });
+}
+
 /**
  * @param {string} campaignId
  * @param {Campaign["CampaignChildResponse"]} progress

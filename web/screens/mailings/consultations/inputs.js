@@ -1,8 +1,8 @@
-/** Policy inputs: a unit answers them, or passes them upwards and sees the answer. */
+/** Policy inputs: a unit shows them to its members, answers them, or passes them upwards and sees the answer. */
 
 /** @import { Screen, Unit } from "../../../types.js" */
 /** @import { Input } from "../../../subjects/consultations/views.js" */
-import { get, getAll, post } from "../../../api/client.js";
+import { get, getAll, post, put } from "../../../api/client.js";
 import { newId } from "../../../api/requests.js";
 import { getUnit } from "../../../api/session.js";
 import { addressOf } from "../../../parts/address.js";
@@ -13,9 +13,9 @@ import { button, card, empty, page } from "../../../parts/layout.js";
 import { load, loadOnce, loadPages, part } from "../../../parts/loading.js";
 import { listMenu, moreMenu } from "../../../parts/menus.js";
 import { act, askAndAct } from "../../../parts/notice.js";
-import { inputFields, inputList, nameOfUnit } from "../../../subjects/consultations/views.js";
+import { audienceOf, inputFields, inputList, nameOfUnit } from "../../../subjects/consultations/views.js";
 import { t } from "../../../texts/app/index.js";
-import { today } from "../../../texts/formats.js";
+import { formatDay, today } from "../../../texts/formats.js";
 
 /** @typedef {{value: string, label: string}[]} Units */
 
@@ -75,16 +75,40 @@ const takeBack = (input, unit) =>
     return { done: t("inputs.taken_back"), rowId: input.id, undo: () => pass(input, input.to_unit) };
   });
 
+/** @type {(input: Input, unit: string | null) => unknown} */
+function showTo({ id, shown_to }, unit) {
+  const save = (/** @type {string | null} */ unit) =>
+    put("/campaign/policy-inputs/{input_id}/audience", { path: { input_id: id }, body: { unit } });
+  return act(
+    async () => {
+      await save(unit);
+      return { done: t(unit ? "inputs.shown" : "inputs.hidden"), rowId: id, undo: () => save(shown_to) };
+    },
+    ({ status }) => (status === 409 ? t("inputs.no_consent") : undefined),
+  );
+}
+
+/** A unit cannot change what a unit above it shows. @type {(input: Input, unit: Unit, above: Units) => unknown} */
+function audienceButton(input, unit, above) {
+  if (!input.may_show || above.some(({ value }) => value === input.shown_to)) return null;
+  const look = { about: input.text.slice(0, 60) };
+  return input.shown_to === unit.code
+    ? button(t("inputs.hide"), () => showTo(input, null), { ...look, variant: "tertiary" })
+    : button(t("inputs.show"), () => showTo(input, unit.code), look);
+}
+
 /** @type {(input: Input, unit: Unit, above: Units) => unknown} */
 function buttonsOf(input, unit, above) {
   const look = /** @type {const} */ ({ variant: "tertiary", about: input.text.slice(0, 60) });
-  if (input.status === "answered") return null;
+  const audience = audienceButton(input, unit, above);
+  if (input.status === "answered") return audience;
   if (input.to_unit !== unit.code) {
     const canTakeBack = input.status === "received" && above.some(({ value }) => value === input.to_unit);
-    return canTakeBack ? button(t("inputs.take_back"), () => takeBack(input, unit), look) : null;
+    return canTakeBack ? [audience, button(t("inputs.take_back"), () => takeBack(input, unit), look)] : audience;
   }
   return [
     button(t("inputs.answer"), () => answer(input), { about: look.about }),
+    audience,
     moreMenu(
       [
         input.status === "received" && button(t("inputs.take_up"), () => takeUp(input)),
@@ -131,7 +155,12 @@ export default function inputs({ unit, query }) {
     part(list, (loaded) =>
       loaded.items.length
         ? inputList(loaded, (input) => ({
-            about: `${t(`inputs.origin.${input.from}`)} · ${input.unit_name}`,
+            about: [
+              t(`inputs.origin.${input.from}`),
+              input.unit_name,
+              formatDay(input.received_at),
+              input.may_show ? audienceOf(input) : t("inputs.no_consent"),
+            ],
             buttons: buttonsOf(input, unit, above),
           }))
         : empty(t(`inputs.none.${chosen}`)),

@@ -6,10 +6,19 @@ from datetime import date, datetime, timedelta
 from typing import Annotated, Literal
 from uuid import UUID
 
+from infra.organisation.tree import Tree
+from infra.texts import ADDRESSES
 from infra.validation.fields import Text, UnitCode
 
 HISTORY_PERIOD = timedelta(days=365)
 """How far back a member's own calendar goes."""
+
+
+def public_path_of(tree: Tree, unit: str, activity_id: UUID) -> str:
+    """Return where a guest signs up for an open activity. Above the branches, they choose one."""
+    branches = (node for node in map(tree.get, tree.path(unit)) if node and node.kind == "branch")
+    branch = next((f"/{node.code}" for node in branches), "")
+    return f"{ADDRESSES['meet']}{branch}#a={activity_id}"
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -16,8 +16,11 @@ AUDIENCE_PAGE_SIZE = 1000
 MemberList = Literal["all", "new", "never_came", "unpaid", "wants_task", "has_task"]
 """A named list of current members. Membership's `member_lists/selection.py` defines them."""
 
-MailList = Literal[MemberList, "board"]
-"""`board` is the unit's own board: the holders of its board posts and of its elected titles."""
+MailList = Literal[MemberList, "board", "prospects"]
+"""`board` is the unit's own board: the holders of its board posts and of its elected titles.
+
+`prospects` are no members. They have an address, and agreed to invitations and mailings.
+"""
 
 Obstacle = Literal["no_address", "bounced_before", "not_member"]
 """Why a person can get no mail."""

@@ -55,13 +55,15 @@ class Lookups:
         return self._call("membership", "list_audience", request, AudiencePage)
 
     def remaining(self, audience: Any, ids: Collection[UUID]) -> dict[UUID, bool]:
-        """Return those who are still in a stored audience's units, or still hold its posts.
+        """Return those who are still in a stored audience's units, posts or list of prospects.
 
-        A member's value says whether they have a working address.
+        A person's value says whether they have a working address.
         """
         request = AudienceRequest(units=audience["units"], post=audience.get("post"))
         if audience.get("member_list") == "board":
             request = replace(request, member_list="board")
+        if audience.get("member_list") == "prospects":
+            request = replace(request, member_list="prospects", interest=audience.get("interest"))
         members: dict[UUID, bool] = {}
         for chunk in in_chunks(ids, MAX_IDS):
             page = self.audience_page(replace(request, member_ids=[*chunk]))

@@ -100,6 +100,13 @@ class HostileBranch(RuleBasedStateMachine):
         email = self.new_mailbox() if has_address else None
         self.attempt(post, f"PATCH /members/{self.pick(record)}", {"email": email})
 
+    @rule(post=WRITERS, record=RECORDS, recruiter=RECORDS)
+    def name_recruiter(self, post: str, record: int, recruiter: int) -> None:
+        """A profile names the recruiter, and an officer can make anybody's id that."""
+        path = f"/members/{self.pick(record)}"
+        self.attempt(post, f"PATCH {path}", {"recruited_by": self.pick(recruiter)})
+        self.attempt(post, f"GET {path}/profile")
+
     @rule(post=WRITERS, record=RECORDS, distance=st.integers(1, 4))
     def merge(self, post: str, record: int, distance: int) -> None:
         body = {"into": self.pick(record + distance)}
@@ -262,6 +269,7 @@ def test_rules_hold_over_one_sequence_of_every_step(embedded: System, cast: Cast
         branch.ask_for_codes,
         lambda: branch.undo("chair", 0),
         lambda: branch.lose_to_other_branch(1),
+        lambda: branch.name_recruiter("registrar", 0, 1),
         lambda: branch.move("chair", 1, BRANCH),
         lambda: branch.export("chair", 1, READS[0]),
     ]

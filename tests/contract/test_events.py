@@ -23,6 +23,7 @@ from infra.programme.vocabulary import TASK_ROLES
 from infra.security.caller import Person
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS
 from scripts.published import documents
+from services.mail.choices.unsubscribe_links import unsubscribe
 from services.mail.messages.deliveries import record_offer
 from services.mail.messages.returns import record_return
 from tests.access.client import Member
@@ -31,7 +32,7 @@ from tests.contract.api import Api
 from tests.contract.conftest import IN_BOTH_MODES
 from tests.contract.given import Given
 from tests.contract.given.values import LONG_AGO, RECENT, TODAY, TOMORROW, Body
-from tests.mail.factories import key_sent_to, stored_delivery, stored_message
+from tests.mail.factories import key_sent_to, stored_delivery, stored_key, stored_message
 from tests.membership.factories.mail import mark_address
 from tests.servers import PostgresServer, RabbitServer
 from tests.support.answer_links import database_of
@@ -360,6 +361,7 @@ EVENTS: dict[str, Body] = {
     "access.passkey_registered.v1": {"passkey_id": "id", "member_id": "id", "unit": "unit"},
     "mail.address_bounced.v1": {"person_id": "id", "address_id": "id", "since": "instant"},
     "mail.call_choice_changed.v1": {"person_id": "id", "do_not_call": bool, "version": int},
+    "mail.consent_withdrawn.v1": {"prospect_id": "id", "address_id": "id"},
     "mail.course_offered.v1": MAILED_OFFER,
     "mail.course_offer_bounced.v1": MAILED_OFFER,
     "metrics.goal_status_changed.v1": {
@@ -612,6 +614,8 @@ def drive_bounce(given: Given) -> None:
             earlier = {"sent_at": clock.now() - timedelta(days), "address_id": delivery.address_id}
             stored_delivery(session, stored_message(session), member_id, state="bounced", **earlier)
         record_return(session, delivery, "no_such_address")
+        to_prospects = stored_message(session, audience={"member_list": "prospects"})
+        unsubscribe(session, stored_key(session, uuid4(), to_prospects))
     member = Member(given.api.system)
     mark_address(given.api.system, member.member_id)
     assert member.use_code().ok

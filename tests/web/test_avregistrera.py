@@ -4,6 +4,7 @@ from uuid import uuid4
 
 from playwright.sync_api import Page, expect
 
+from services.mail.choices.preferences import CHOICES
 from tests.conftest import System
 from tests.mail.factories import key_in
 from tests.web.conftest import check
@@ -16,7 +17,7 @@ def test_recipient_unsubscribes_undoes_and_declines_calls(page: Page, embedded: 
 
     def turned_off() -> list[str]:
         choices = embedded.call("POST", "mail", "/choices/lookup", {"key": key}).json()
-        return [name for name, wanted in choices.items() if wanted is False]
+        return [name for name, wanted in choices.items() if wanted is False and name in CHOICES]
 
     page.goto(f"/avregistrera#k={key}")
     expect(invitations).to_be_checked()

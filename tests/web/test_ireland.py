@@ -170,7 +170,7 @@ def plan_ten_weeks(officer: Visitor) -> None:
     officer.save("Save", "10 meetings are planned")
     page.goto("/meetings")
     officer.click(TEMPLATE, "link")
-    officer.click("Invite members")
+    officer.click("Invite")
     page.get_by_label("Interest").select_option("buses")
     expect(page.get_by_text("2 members will get it")).to_be_visible()
     officer.save("Send invitation", "on its way")
@@ -204,7 +204,7 @@ def show_code_at_door(officer: Visitor, ireland: Installation) -> str:
 def sign_up(curious: Visitor) -> None:
     curious.click(f"I'm coming: {TEMPLATE}")
     curious.fill({"Name": "Sean Doyle", "Telephone": "085 012 3456"})
-    curious.page.get_by_role("dialog").get_by_role("checkbox").check()
+    curious.page.get_by_role("dialog").get_by_label("may store my details").check()
     curious.click("Send")
     expect(curious.page.locator("h1")).to_contain_text("See you")
 

@@ -185,7 +185,7 @@ def test_programme_officer_plans_a_series_and_ticks_who_came(page: Page, embedde
 
     move_one_date_and_change_the_series(page, dates, first + 3 * WEEK + timedelta(days=1))
     expect(page.get_by_text("Bjud in en rektor.")).to_be_visible()
-    click(page, "Bjud in medlemmar")
+    click(page, "Bjud in")
     page.get_by_label("Intresse").select_option("skola")
     expect(page.get_by_text("2 medlemmar får mejlet")).to_be_visible()
     save(page, "på väg", "Skicka inbjudan")

@@ -35,7 +35,7 @@ def send(page: Page, button: str, phone: str = "070-174 06 13") -> None:
     dialog = page.get_by_role("dialog")
     dialog.get_by_label("Namn").fill("Bo Ström")
     dialog.get_by_label("Telefon").fill(phone)
-    dialog.get_by_role("checkbox").check()
+    dialog.get_by_label("får spara mina uppgifter").check()
     dialog.get_by_role("button", name="Skicka").click()
 
 

@@ -96,7 +96,7 @@ def test_secretary_calls_the_board_and_the_annual_meeting(
     assert (attached.get_filename(), attached.get_content()) == (agenda.name, AGENDA)
 
     plan(page, "Årsmöte", "Årsmöte i Grästorp")
-    click(page, "Bjud in medlemmar")
+    click(page, "Bjud in")
     page.get_by_role("dialog").locator("textarea").fill("Vi bjuder på **tårta**.")
     invite(page, "3 medlemmar får mejlet")
     expect(page.get_by_text("4 nåddes inte")).to_be_visible()

@@ -9,6 +9,7 @@ from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.correspondence.occasions import public_path_of
 from infra.database.paging import Page, page
 from infra.errors import Conflict, NotFound
 from infra.organisation.tree import Tree
@@ -57,6 +58,7 @@ class OwnMeeting:
 
     `organiser` is null for the member's own unit. `link` is given only to a member with a seat.
     `free_seats` is null without a limit. `waiting_position` is the member's, counted from 1.
+    `public_path` is the page to share with a friend, if the activity is open.
     """
 
     id: UUID
@@ -76,6 +78,7 @@ class OwnMeeting:
     free_seats: Annotated[int | None, Count(0)]
     signup: OwnSignup | None
     waiting_position: Annotated[int | None, Count(1)]
+    public_path: str | None
 
 
 def sign_up(
@@ -185,6 +188,7 @@ def _describe(
 ) -> OwnMeeting:
     organiser = tree.get(activity.unit) if activity.unit != unit else None
     has_seat = signup is not None and signup.status == "signed_up"
+    is_public = activity.open and activity.status == "planned"
     return from_attributes(
         OwnMeeting,
         activity,
@@ -194,6 +198,7 @@ def _describe(
         free_seats=free_places(session, activity),
         signup=signup and from_attributes(OwnSignup, signup),
         waiting_position=_position(session, signup) if signup and not has_seat else None,
+        public_path=public_path_of(tree, activity.unit, activity.id) if is_public else None,
     )
 
 

@@ -1,7 +1,7 @@
 """Lets a recipient change their choices with the key in a message's unsubscribe link."""
 
 from dataclasses import dataclass
-from typing import Annotated, Any, Literal
+from typing import Annotated, Any, Literal, NamedTuple
 from uuid import UUID
 
 from marshmallow.validate import Regexp
@@ -9,6 +9,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.errors import NotFound
+from infra.events import outbox
 from infra.organisation.merges import follow_merges
 from infra.security import url_keys
 from infra.validation.fields import Text
@@ -22,6 +23,7 @@ from services.mail.choices.preferences import (
     read_choices,
     save_choices,
 )
+from services.mail.events import MailFact
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.households import housemates_of
 from services.mail.messages.kinds import KINDS
@@ -44,35 +46,60 @@ class ChoicesRequest(ChoicesPatch, KeyRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class ChoicesResponse(Choices):
-    """The recipient's choices. `group` is the choice that turns off the key's message, if any."""
+    """The recipient's choices. `group` is the choice that turns off the key's message, if any.
+
+    A recipient who `is_prospect` withdraws their consent by unsubscribing, and is then erased.
+    """
 
     group: Literal["reminders", "invitations", "questions", "mailings", "week"] | None
+    is_prospect: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConsentWithdrawn(MailFact, subject="prospect/{prospect_id}"):
+    """A prospect unsubscribed from a message that went to the address with this id."""
+
+    prospect_id: UUID
+    address_id: UUID
+
+
+class KeyOwner(NamedTuple):
+    """`person_id` is the recipient's current id. A prospect who has joined since is a member."""
+
+    person_id: UUID
+    delivery: Delivery
+    group: str | None
+    is_prospect: bool
 
 
 def get_choices(session: Session, key: str) -> ChoicesResponse:
     """Return the choices of the key's recipient. Raises NotFound for an unknown key."""
-    return _describe(session, *_find_recipient(session, key))
+    return _describe(session, _find_owner(session, key))
 
 
 def unsubscribe(session: Session, key: str) -> ChoicesResponse:
     """Turn off the group of the key's message. A message that is always sent changes nothing."""
     lock_choices(session)
-    person_id, group = _find_recipient(session, key)
-    if group is not None:
-        save_choices(session, person_id, {group: False})
-        unsubscribe_household(session, _find_delivery_id(session, key))
-    return _describe(session, person_id, group)
+    owner = _find_owner(session, key)
+    if owner.is_prospect and (address_id := owner.delivery.address_id):
+        # This stops the mail that waits, until membership has erased the prospect.
+        save_choices(session, owner.person_id, {"invitations": False, "mailings": False})
+        outbox.append(session, ConsentWithdrawn(prospect_id=owner.person_id, address_id=address_id))
+    elif owner.group is not None:
+        save_choices(session, owner.person_id, {owner.group: False})
+        unsubscribe_household(session, owner.delivery.id)
+    return _describe(session, owner)
 
 
 def update_choices(session: Session, request: ChoicesRequest) -> ChoicesResponse:
     lock_choices(session)
-    person_id, group = _find_recipient(session, request.key)
+    owner = _find_owner(session, request.key)
     values = {name: getattr(request, name) for name in CHOICES}
     changes = {name: wanted for name, wanted in values.items() if wanted is not UNSET}
-    save_choices(session, person_id, changes)
+    save_choices(session, owner.person_id, changes)
     if changes.get("mailings") is False:
-        unsubscribe_household(session, _find_delivery_id(session, request.key))
-    return _describe(session, person_id, group)
+        unsubscribe_household(session, owner.delivery.id)
+    return _describe(session, owner)
 
 
 def unsubscribe_household(session: Session, delivery_id: UUID) -> None:
@@ -84,20 +111,17 @@ def unsubscribe_household(session: Session, delivery_id: UUID) -> None:
         save_choices(session, end.last_id, {"mailings": False})
 
 
-def _find_delivery_id(session: Session, key: str) -> UUID:
-    return session.scalars(select(Delivery.id).filter_by(key_digest=url_keys.digest(key))).one()
-
-
-def _find_recipient(session: Session, key: str) -> tuple[UUID, str | None]:
-    """Return the recipient's current id, and the group of the key's message."""
-    query = select(Delivery.person_id, Message.kind).join(Message)
-    row = session.execute(query.where(Delivery.key_digest == url_keys.digest(key))).one_or_none()
-    if row is None or row.person_id is None:
+def _find_owner(session: Session, key: str) -> KeyOwner:
+    delivery = session.scalar(select(Delivery).filter_by(key_digest=url_keys.digest(key)))
+    if delivery is None or delivery.person_id is None:
         raise NotFound("`key` is wrong or too old. Use the whole link of a newer message.")
-    end = follow_merges(session, MergedPerson, [row.person_id])[row.person_id]
-    return end.last_id, KINDS[row.kind].choice
+    message = session.get_one(Message, delivery.message_id)
+    ends = follow_merges(session, MergedPerson, [delivery.person_id])
+    person_id = ends[delivery.person_id].last_id
+    is_prospect = message.is_to_prospects and person_id == delivery.person_id
+    return KeyOwner(person_id, delivery, KINDS[message.kind].choice, is_prospect)
 
 
-def _describe(session: Session, person_id: UUID, group: str | None) -> ChoicesResponse:
-    fields: dict[str, Any] = {"group": group, **read_choices(session, person_id)}
-    return ChoicesResponse(**fields)
+def _describe(session: Session, owner: KeyOwner) -> ChoicesResponse:
+    fields: dict[str, Any] = {"group": owner.group, **read_choices(session, owner.person_id)}
+    return ChoicesResponse(**fields, is_prospect=owner.is_prospect)

@@ -122,8 +122,12 @@ def _reopen(session: Session, message: Message) -> None:
     message.due_at = clock.now()
 
 
+def _has_letters(message: Message) -> bool:
+    return message.kind in ON_PAPER and not message.is_to_prospects
+
+
 def count_letters(message: Message, counts: Counts) -> int:
-    if message.kind not in ON_PAPER:
+    if not _has_letters(message):
         return 0
     return sum(count for (_, reason), count in counts.items() if reason in ADDRESS_FAULTS)
 
@@ -132,7 +136,7 @@ def read_paper_copy(database: Database, lookups: Lookups, message_id: UUID) -> P
     """Return None unless the message is an officer's, and still worth printing."""
     with database.read_only() as session:
         message = session.get(Message, message_id)
-        if not message or not message.unit or message.kind not in ON_PAPER:
+        if not message or not message.unit or not _has_letters(message):
             return None
         has_fault = (Delivery.message_id == message_id) & Delivery.reason.in_(ADDRESS_FAULTS)
         ids = _person_ids(session, has_fault)

@@ -26,11 +26,16 @@ Reason = Annotated[str | None, Word(*(each for words in REASONS.values() for eac
 
 @dataclass(frozen=True, kw_only=True)
 class Addressees(Selection):
-    """The members in `unit` and below who match all the filters."""
+    """The members in `unit` and below who match all the filters, or its `prospects`."""
 
     unit: UnitCode
     post: Post = None
     member_ids: Annotated[list[UUID] | None, Length(1, MAX_IDS), check_distinct] = None
+
+    def __post_init__(self) -> None:
+        for name in ("post", "competence"):
+            if self.member_list == "prospects" and getattr(self, name):
+                raise ValidationError("Prospects have none. Leave this out.", name)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -120,6 +125,7 @@ class InvitationRequest(Addressees):
     send_at: datetime | None = None
 
     def __post_init__(self) -> None:
+        super().__post_init__()
         if self.kind != "consultation":
             return
         for name, everybody in vars(Addressees(unit=self.unit)).items():

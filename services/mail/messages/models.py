@@ -60,6 +60,10 @@ class Message(Replayable):
             return [UUID(each) for each in self.about_ids]
         return [self.about_id] if self.about_id else []
 
+    @property
+    def is_to_prospects(self) -> bool:
+        return (self.audience or {}).get("member_list") == "prospects"
+
 
 MORNING = time(9, tzinfo=clock.TIME_ZONE)
 

@@ -69,6 +69,7 @@ class Composer:
     template: Wording
     language: Language = DEFAULT_LANGUAGE
     files: bytes = b""
+    is_to_prospects: bool = False
 
     def compose(self, delivery_id: UUID, address: str, key: str, content: Content) -> Envelope:
         """Build one e-mail. `key` opens the recipient's choices.
@@ -98,7 +99,10 @@ class Composer:
             _set_security_body(email, self.language, text)
         else:
             choices = f"{site}{ADDRESSES['unsubscribe']}#k={key}"
-            _set_body(email, self.language, text, words, content.values.get("unit"), choices)
+            phrases = PHRASES[self.language]
+            label = phrases.withdraw_consent if self.is_to_prospects else phrases.choose_mail
+            unit = content.values.get("unit")
+            _set_body(email, self.language, text, words, unit, (label, choices))
         # A calendar message can have only one UID (RFC 5546), so each date gets its own file.
         for calendar in content.calendars:
             organiser = contact or sender.addr_spec
@@ -166,9 +170,9 @@ def _set_body(
     text: str,
     words: Formatted,
     unit: str | None,
-    choices: str,
+    link: tuple[str, str],
 ) -> None:
-    choose = PHRASES[language].choose_mail
+    choose, choices = link
     origin = f"{PHRASES[language].sent_by} {unit}." if unit else ""
     footer = f"{origin} {choose}:\n{choices}".strip()
     plain = text.replace(OWN_WORDS, words.plain)

@@ -184,11 +184,11 @@ def _screen_address_code(reader: ContentReader, request_id: UUID, ids: Sequence[
 def _find_in_audience(
     reader: ContentReader, message: Message, recipients: Sequence[Recipient]
 ) -> Collection[UUID]:
-    """Return those who are still within the sender's reach, or still hold the post."""
+    """Return those who are still within the sender's reach, hold the post, or are prospects."""
     audience, ids = message.audience, {each.person_id for each in recipients}
     if audience is None:
         return ids
-    if audience.get("post") or audience.get("member_list") == "board":
+    if audience.get("post") or audience.get("member_list") in ("board", "prospects"):
         return reader.lookups.remaining(audience, ids)
     return {
         each.person_id

@@ -207,7 +207,9 @@ class Sender:
     def _composer(self, session: Session, message: Message, language: Language) -> Composer:
         template = template_for(session, message.kind, language)
         files = message.encoded_files if message.files else None
-        return Composer(self.settings, message.kind, template, language, files or b"")
+        return Composer(
+            self.settings, message.kind, template, language, files or b"", message.is_to_prospects
+        )
 
     def _deliver(
         self,

@@ -9,7 +9,7 @@ from uuid import UUID
 
 from infra import clock
 from infra.correspondence.languages import DEFAULT_LANGUAGE
-from infra.correspondence.occasions import OccasionDetails
+from infra.correspondence.occasions import OccasionDetails, public_path_of
 from infra.correspondence.recipients import Recipient
 from infra.errors import NotFound, Unavailable
 from infra.formats import ical
@@ -164,6 +164,7 @@ class ContentReader:
         occasions = [self.lookups.occasion(source, each) for each in message.occasion_ids]
         occasions = [skip_cancelled_date(message.kind, each) for each in occasions]
         current = [each for each in occasions if not is_outdated(message.kind, each)]
+        current = [each for each in current if each.open or not message.is_to_prospects]
         return sorted(current, key=lambda each: each.starts_at or clock.now())
 
     def _occasion_contents(self, message: Message, source: str, ids: list[UUID]) -> Contents:
@@ -172,10 +173,7 @@ class ContentReader:
             return {}
         occasion = occasions[0]
         if kind == "meeting":
-            later = [replace(occasion, **vars(each)) for each in occasion.later_dates]
-            values = self._invitation_values(occasion)
-            values = self._with_dates(values, occasion, [occasion, *later])
-            return dict.fromkeys(ids, Content(values | self.sender_values(message)))
+            return dict.fromkeys(ids, self._meeting_invitation(message, occasion))
         if kind == "course":
             values = self._occasion_values(source, occasion)
             # A course that is always open needs no seat, so its invitation keeps the link.
@@ -199,6 +197,17 @@ class ContentReader:
                 dates = [each for each in occasions if each in seats or each in waits]
                 contents[person_id] = self._participant_content(kind, source, dates, seats)
         return contents
+
+    def _meeting_invitation(self, message: Message, occasion: OccasionDetails) -> Content:
+        later = [replace(occasion, **vars(each)) for each in occasion.later_dates]
+        values = self._invitation_values(occasion)
+        if message.is_to_prospects:
+            # The link for signing up replaces the one to the public page.
+            values = self._invitation_values(replace(occasion, open=False))
+            path = public_path_of(self.tree, occasion.unit, occasion.id)
+            values["signup_link"] = self.site + path
+        values = self._with_dates(values, occasion, [occasion, *later])
+        return Content(values | self.sender_values(message))
 
     def _participant_content(
         self, kind: str, source: str, dates: list[OccasionDetails], seats: list[OccasionDetails]

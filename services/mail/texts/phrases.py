@@ -36,6 +36,7 @@ class Phrases:
     dates: str
     sent_by: str
     choose_mail: str
+    withdraw_consent: str
 
     @property
     def posts(self) -> Mapping[str, str]:

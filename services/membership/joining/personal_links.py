@@ -42,10 +42,24 @@ def find_recruiter(session: Session, vault: Vault, via: str | None) -> str | Non
         member_id = UUID(bytes=aes_key_unwrap(_secret(vault), urlsafe_b64decode(via or "")))
     except (InvalidUnwrap, ValueError):
         return None
+    member = _after_merges(session, member_id)
+    return str(member.id) if member and member.status == "member" else None
+
+
+def recruiter_of(session: Session, member: Member) -> UUID | None:
+    """Return the id of the member's recruiter after any merges, if the reference is a member's."""
+    try:
+        recruiter = _after_merges(session, UUID(member.recruited_by or ""))
+    except ValueError:
+        return None
+    return recruiter.id if recruiter and recruiter.id != member.id else None
+
+
+def _after_merges(session: Session, member_id: UUID) -> Member | None:
     member = session.get(Member, member_id)
     while member and member.merged_into:
         member = session.get(Member, member.merged_into)
-    return str(member.id) if member and member.status == "member" else None
+    return member
 
 
 def register_confirmed_prospect(

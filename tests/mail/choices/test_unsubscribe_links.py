@@ -45,7 +45,7 @@ def test_only_changes_of_calls_are_published(session: Session) -> None:
 
 def test_schemas_name_every_choice() -> None:
     fields = get_type_hints(ChoicesResponse)
-    assert set(fields) == {"group", *CHOICES}
+    assert set(fields) == {"group", "is_prospect", *CHOICES}
     assert set(get_type_hints(ChoicesRequest)) == {"key", *CHOICES}
     assert get_args(get_args(fields["group"])[0]) == MAIL_CHOICES
     assert {kind.choice for kind in KINDS.values()} == {None, *MAIL_CHOICES}
@@ -53,6 +53,7 @@ def test_schemas_name_every_choice() -> None:
 
 ONE_CLICK = {"List-Unsubscribe": "One-Click"}
 ALL_ON = dict.fromkeys(("reminders", "invitations", "questions", "mailings", "week", "calls"), True)
+ALL_ON["is_prospect"] = False
 
 
 def choices(system: System, key: str) -> Any:

@@ -1,4 +1,4 @@
-/** The dialog that invites a list of members to one meeting. */
+/** The dialog that invites a list of members, or the prospects, to one meeting. */
 
 /** @import { Selection } from "../../subjects/mail/selection.js" */
 /** @import { Meeting } from "../../subjects/meetings/meeting_form.js" */
@@ -11,22 +11,20 @@ import { openForm } from "../../parts/form.js";
 import { html } from "../../parts/html.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { Extras } from "../../subjects/mail/message_fields.js";
-import { describeLetters, listChoices, postField, selectionOf } from "../../subjects/mail/selection.js";
+import { describeAudience, describeLetters, listChoices, postField, selectionOf } from "../../subjects/mail/selection.js";
 import { readWords } from "../../subjects/posts/cells.js";
 import { t } from "../../texts/app/index.js";
 
-/** @param {Mail["AudienceResponse"]} audience */
-const summary = (audience) =>
-  html`<p><b>${t("mailings.will_get", { count: audience.recipients })}</b></p><p>${describeLetters(audience)}</p>`;
-
 /** @param {Meeting} meeting */
-export function inviteMembers({ id: about_id, unit, unit_name, board_only }) {
+export function inviteMembers({ id: about_id, unit, unit_name, board_only, open }) {
   const id = newId();
   const extras = new Extras(unit);
   /** @type {Selection} */
   const selection = board_only ? { member_list: "board" } : {};
   const count = () => post("/mail/audience", { body: { unit, ...selection } });
   const [audience, interests] = [loadOnce(count), loadOnce(() => readWords("interest"))];
+  const summary = (/** @type {Mail["AudienceResponse"]} */ counts) =>
+    html`${describeAudience(counts, selection)}<p>${describeLetters(counts, selection)}</p>`;
   const select = (/** @type {Selection} */ changes) => {
     Object.assign(selection, changes);
     audience.value = undefined;
@@ -35,7 +33,7 @@ export function inviteMembers({ id: about_id, unit, unit_name, board_only }) {
   };
   /** @param {import("../../parts/fields.js").Fields} fields */
   const listFields = (fields) => html`
-    ${fields.select("member_list", t("mailings.to", { unit: unit_name }), listChoices(), {
+    ${fields.select("member_list", t("mailings.to", { unit: unit_name }), listChoices(open), {
       onChange: (value) => select({ member_list: "all", post: null, ...selectionOf(value) }),
     })}
     ${postField(fields, selection, select)}
@@ -55,7 +53,7 @@ export function inviteMembers({ id: about_id, unit, unit_name, board_only }) {
       <p class="soft">${t("meetings.invitation_about")}</p>`,
     async save() {
       const counts = await count();
-      if (!counts.recipients && !describeLetters(counts)) throw new Invalid({ member_list: t("mailings.nobody") });
+      if (!counts.recipients && !describeLetters(counts, selection)) throw new Invalid({ member_list: t("mailings.nobody") });
       await extras.invite({ id, unit, kind: "meeting", about_id, ...selection });
       return { done: extras.done(t("invite.done")), address: addressOf(`/mailings/${id}`) };
     },

@@ -12,9 +12,11 @@ import { listMenu } from "../../parts/menus.js";
 import { Table } from "../../parts/table.js";
 import { COLUMNS, contactCell, nameOf, PURPOSES } from "../../subjects/calls/cells.js";
 import { openPerson } from "../../subjects/calls/person.js";
+import { writeTo } from "../../subjects/mail/selection.js";
 import { t } from "../../texts/app/index.js";
 import { addresses, programme } from "../../texts/programme.js";
 import { readCounts } from "./counts.js";
+import { enterPaperList } from "./paper_list.js";
 import { posterButton } from "./poster.js";
 import { Search } from "./search.js";
 import { spamScreen } from "./spam.js";
@@ -123,8 +125,12 @@ export default function calls({ session, unit, query }) {
     const spam = button(t("calls.spam"), addressWith({ list: "requests" }), { icon: "trash" });
     const content = html`<div class="toolbar">${chooseList(search.text ? null : list, value)}${search.box()}</div>
       ${search.text ? search.results(hits) : rows()}`;
+    const enter = button(t("paper_list.open"), () => enterPaperList(unit), { icon: "user-plus" });
+    const write = () => writeTo(session, unit.code, { member_list: "prospects" });
+    const canWrite = list === "prospects" && session.scopes.includes("mail:send");
+    const actions = canWrite && button(t("members.write"), write, { icon: "mail" });
     return page(
-      { title: t("calls.title"), more: [posterButton(unit), value?.requests ? spam : null] },
+      { title: t("calls.title"), actions, more: [enter, posterButton(unit), value?.requests ? spam : null] },
       html`${card({}, content)}<p class="soft">${t("calls.logged")}</p>`,
     );
   };

@@ -18,6 +18,7 @@ import { pickUnit } from "../../parts/pickers.js";
 import { Extras } from "../../subjects/mail/message_fields.js";
 import {
   choiceOf,
+  describeAudience,
   describeLetters,
   describeSelection,
   draftKey,
@@ -34,9 +35,9 @@ import "./results.js";
 
 const OBSTACLES = /** @type {const} */ (["no_address", "bounced_before", "unsubscribed"]);
 
-/** @param {Mail["AudienceResponse"]} audience */
-const summary = (audience) => html`
-  <p><b>${t("mailings.will_get", { count: audience.recipients })}</b></p>
+/** @type {(audience: Mail["AudienceResponse"], selection: Selection) => unknown} */
+const summary = (audience, selection) => html`
+  ${describeAudience(audience, selection)}
   ${OBSTACLES.filter((reason) => audience[reason]).map(
     (reason) => html`<p class="soft">${t(`mailings.reason.${reason}`)}: ${formatNumber(audience[reason])}</p>`,
   )}`;
@@ -101,7 +102,7 @@ class Composer {
           })}
           ${postField(fields, selection, (holders) => this.#select(holders))}
         </div>
-        <div class="audience" aria-live="polite">${part(this.audience, summary)}
+        <div class="audience" aria-live="polite">${part(this.audience, (audience) => summary(audience, selection))}
           ${isToAll ? html`<p class="soft">${t("mailings.on_own_pages")}</p>` : nothing}</div>
       </div>
       ${fields.input("subject", t("mailings.subject"), {
@@ -132,11 +133,12 @@ class Composer {
   async #send() {
     const { id, selection } = this.draft;
     const audience = await this.#count();
-    const [count, letters] = [audience.recipients, describeLetters(audience)];
+    const [count, letters] = [audience.recipients, describeLetters(audience, selection)];
     if (!count && !letters) throw new Invalid({ member_list: t("mailings.nobody") });
+    const toProspects = selection.member_list === "prospects";
     const isConfirmed = await confirm({
-      title: t("mailings.send_ask", { count }),
-      consequence: `${t("mailings.send_about", { subject: this.#content().subject, unit: this.unit.name })} ${letters} ${this.extras.summary()}`,
+      title: t(toProspects ? "mailings.send_ask_prospects" : "mailings.send_ask", { count }),
+      consequence: `${t(toProspects ? "mailings.send_about_prospects" : "mailings.send_about", { subject: this.#content().subject, unit: this.unit.name })} ${letters} ${this.extras.summary()}`,
       action: t("mailings.send_to", { count }),
       isDestructive: false,
     });

@@ -14,14 +14,14 @@ import { compareTexts } from "../../texts/formats.js";
 import { storedText } from "../../texts/stored/index.js";
 import { countMissed, countOf, describeReason } from "./results.js";
 
-/** @typedef {Mail["MissedMember"] & {name: string | undefined}} Missed */
+/** @typedef {Mail["MissedMember"] & {name: string | undefined, path: string}} Missed */
 
 /** @type {Column<Missed>[]} */
 const COLUMNS = [
   {
     label: t("mailings.missed.name"),
-    cell: ({ id, name }) =>
-      name ? html`<a href=${addressOf(`/members/${id}`)}>${name}</a>` : t("mailings.missed.elsewhere"),
+    cell: ({ path, name }) =>
+      name ? html`<a href=${addressOf(path)}>${name}</a>` : t("mailings.missed.elsewhere"),
   },
   {
     label: t("mailings.missed.why"),
@@ -34,16 +34,17 @@ const COLUMNS = [
 const hasNames = (mailing) => !["consultation", "panel"].includes(mailing.kind);
 
 /**
- * @param {string} message_id
+ * @param {Mailing} mailing
  * @param {string | undefined} cursor
  */
-async function readMissed(message_id, cursor) {
+async function readMissed({ id: message_id, member_list }, cursor) {
   const query = { limit: 100, cursor };
   const { items, next } = await get("/mail/messages/{message_id}/missed", { path: { message_id }, query });
-  const body = { members: items.map(({ id }) => id) };
+  const kind = member_list === "prospects" ? "prospects" : "members";
+  const body = { [kind]: items.map(({ id }) => id) };
   const people = await post("/membership/names/search", { body, purpose: storedText("purpose.missed") });
   const names = new Map(people.items.map(({ id, name }) => [id, name]));
-  const members = items.map((each) => ({ ...each, name: names.get(each.id) }));
+  const members = items.map((each) => ({ ...each, name: names.get(each.id), path: `/${kind}/${each.id}` }));
   return { items: members.sort((a, b) => compareTexts(a.name ?? "", b.name ?? "")), next };
 }
 
@@ -71,7 +72,7 @@ export class MissedCard {
   constructor(readMailing) {
     this.list = loadPages(async (cursor) => {
       const mailing = await readMailing();
-      return hasNames(mailing) && countMissed(mailing) ? readMissed(mailing.id, cursor) : { items: [], next: null };
+      return hasNames(mailing) && countMissed(mailing) ? readMissed(mailing, cursor) : { items: [], next: null };
     });
     this.table = new Table({
       label: t("mailings.missed"),

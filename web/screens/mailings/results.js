@@ -26,8 +26,10 @@ export const countOf = (mailing, state) =>
 export const countMissed = (mailing) =>
   mailing.deliveries.reduce((sum, each) => sum + (["sent", "waiting"].includes(each.state) ? 0 : each.count), 0);
 
-/** @param {string | null} reason */
-export function describeReason(reason) {
+/** @type {(reason: string | null, mailing?: Mailing) => string | null} */
+export function describeReason(reason, mailing) {
+  if (mailing?.member_list === "prospects" && (reason === "not_member" || reason === "left_unit"))
+    return t("mailings.no_longer_prospect");
   const key = `mailings.reason.${reason}`;
   return isTextKey(key) ? t(key) : reason;
 }

@@ -9,6 +9,7 @@ import { t } from "../../texts/app/index.js";
 import { columns } from "./cards.js";
 import { conversationsCard } from "./conversations.js";
 import { eveningCard } from "./evening.js";
+import { friendsCard } from "./friends.js";
 import { nominateCard } from "./nominate.js";
 import { onlineCards } from "./online.js";
 import { proposalsCard, shownProposalsCard } from "./proposals.js";
@@ -21,11 +22,12 @@ export default function help() {
   const willingness = willingnessCard();
   /** @type {Card[]} */
   const first = [tasksCard(), willingness, nominateCard()];
+  const friends = friendsCard();
   /** @type {Card[]} */
-  const second = [eveningCard(), onlineCards(), conversationsCard(), shownProposalsCard(), proposalsCard()];
+  const second = [friends, eveningCard(), onlineCards(), conversationsCard(), shownProposalsCard(), proposalsCard()];
   return () =>
     page(
       { title: t("me.help"), subtitle: t("me.help_about") },
-      own.value?.confirmed_at === null ? [unconfirmedNotice(), willingness()] : columns(first, second),
+      own.value?.confirmed_at === null ? [unconfirmedNotice(), willingness(), friends()] : columns(first, second),
     );
 }

@@ -11,6 +11,7 @@ import { organisation } from "../../parts/organisation.js";
 import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { descriptionOf } from "../../subjects/meetings/description.js";
 import { askLine } from "../../subjects/members/contacts.js";
+import { personalLink } from "../../subjects/members/personal_link.js";
 import { t } from "../../texts/app/index.js";
 import { capitalise, dayOf, formatDate, formatLongDay, formatTime } from "../../texts/formats.js";
 import { shortList } from "./short_list.js";
@@ -139,6 +140,8 @@ async function readAskLine({ unit, organiser }) {
 /** @param {Meeting} meeting */
 function showDetails(meeting) {
   const ask = loadOnce(() => readAskLine(meeting));
+  const { public_path: path, title } = meeting;
+  const share = path ? personalLink() : null;
   return openDialog(
     meeting.title,
     (close) => html`
@@ -154,7 +157,7 @@ function showDetails(meeting) {
         .split(/\n+/)
         .map((text) => (text ? html`<p>${text}</p>` : nothing))}
       ${part(ask, (line) => line)}
-      <div class="buttons">${actionOf(meeting, close)}</div>`,
+      <div class="buttons">${actionOf(meeting, close)}${path && share?.(t("friends.title"), { path, title })}</div>`,
   );
 }
 

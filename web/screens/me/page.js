@@ -11,6 +11,7 @@ import { t } from "../../texts/app/index.js";
 import { bounceNotice } from "./bounce.js";
 import { columns } from "./cards.js";
 import { contactsCard } from "./contacts.js";
+import { askFriendCard } from "./friends.js";
 import { nearCard } from "./meetings.js";
 import { newsCard } from "./news.js";
 import { nextStepCard } from "./next_step.js";
@@ -23,7 +24,7 @@ export default function home({ session }) {
   /** @type {Card[]} */
   const first = [nextStepCard(), contactsCard(), nearCard()];
   /** @type {Card[]} */
-  const second = [questionsCard(), newsCard()];
+  const second = [questionsCard(), askFriendCard(), newsCard()];
   const payment = paymentCard();
   return () => {
     const name = own.value?.name?.split(" ")[0];

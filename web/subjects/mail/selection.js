@@ -3,7 +3,7 @@
 /** @import { Session } from "../../types.js" */
 import { getAll } from "../../api/client.js";
 import { addressOf } from "../../parts/address.js";
-import { nothing } from "../../parts/html.js";
+import { html, nothing } from "../../parts/html.js";
 import { t } from "../../texts/app/index.js";
 import { withLabels } from "../../texts/names.js";
 import { FIRST_LEADER, POSTS, postName, postTitle } from "../../texts/posts.js";
@@ -14,16 +14,15 @@ export const MAIL_LISTS = /** @type {const} */ (["all", "new", "never_came", "un
 export const WORD_KINDS = /** @type {const} */ (["interest", "competence"]);
 
 /** The lists of a form. `holders` stands for a selection with a `post`. */
-export const listChoices = () =>
-  [...MAIL_LISTS, .../** @type {const} */ (["board", "holders"])].map((value) => ({
-    value,
-    label: t(`mailings.list.${value}`),
-  }));
+export const listChoices = (withProspects = true) =>
+  [...MAIL_LISTS, .../** @type {const} */ (["board", "holders", "prospects"])]
+    .filter((value) => withProspects || value !== "prospects")
+    .map((value) => ({ value, label: t(`mailings.list.${value}`) }));
 
 /** @type {(choice: string) => Selection | undefined} */
 export function selectionOf(choice) {
   if (choice === "holders") return { post: /** @type {Selection["post"]} */ (FIRST_LEADER) };
-  const member_list = choice === "board" ? choice : MAIL_LISTS.find((list) => list === choice);
+  const member_list = choice === "board" || choice === "prospects" ? choice : MAIL_LISTS.find((list) => list === choice);
   return member_list && { member_list };
 }
 
@@ -45,9 +44,15 @@ export function postField(fields, { post }, onChange) {
   });
 }
 
-/** Says how many of an audience can get a letter, if any. @param {Mail["AudienceResponse"]} audience */
-export function describeLetters({ no_address, bounced_before }) {
-  const count = no_address + bounced_before;
+/** Says how many will get a message. @type {(audience: Mail["AudienceResponse"], selection: Selection) => unknown} */
+export const describeAudience = ({ recipients: count }, { member_list }) =>
+  member_list === "prospects"
+    ? html`<p><b>${t("mailings.prospects_get", { count })}</b></p><p class="soft">${t("mailings.prospects_about")}</p>`
+    : html`<p><b>${t("mailings.will_get", { count })}</b></p>`;
+
+/** Says how many can get a letter, if any. @type {(audience: Mail["AudienceResponse"], selection: Selection) => string} */
+export function describeLetters({ no_address, bounced_before }, { member_list }) {
+  const count = member_list === "prospects" ? 0 : no_address + bounced_before;
   return count ? t("mailings.by_letter", { count }) : "";
 }
 

@@ -25,9 +25,15 @@ export default {
 
   "choices.bad_link": "The link does not work",
   "choices.bad_link_about":
-    "It is incomplete or too old, so nothing has changed. Use the link at the bottom of our latest e-mail.",
+    "It is incomplete or too old, or your details are already deleted. Use the link at the bottom of our latest e-mail.",
   "choices.is_off": "You will get no more {what} from us.",
   "choices.stop": "Turn off {what}",
+  "choices.withdraw": "Delete my details",
+  "choices.withdraw_about":
+    "We stop writing and calling, and delete what you left in order to be contacted. Sign-ups for meetings go too.",
+  "choices.withdraw_title": "Would you rather not hear from us?",
+  "choices.withdrawn": "We will not contact you again",
+  "choices.withdrawn_about": "Your details are being deleted.",
   "choices.subtitle": "Your choices are saved at once, and do not affect a membership.",
 
   "join.about": "Fill in your details and confirm with a code. It takes two minutes.",
@@ -97,7 +103,8 @@ export default {
   "meet.come": "I'm coming",
   "meet.come_to_series": "All {count} dates",
   "meet.consent": "{organisation} may store my details to contact me.",
-  "meet.consent_hint": "They are deleted a year after we were last in touch, or when you want.",
+  "meet.consent_hint": "The details are deleted a year after we were last in touch, or when you want.",
+  "meet.consent_mail": "That includes invitations and news by e-mail.",
   "meet.contact_hint": "Telephone or e-mail is enough.",
   "meet.cut_link": "The link is incomplete",
   "meet.cut_link_about":
@@ -111,6 +118,7 @@ export default {
   "meet.next": "Continue",
   "meet.no_consent": "Tick the box, so that we may contact you.",
   "meet.no_contact": "Write a telephone number or an e-mail address.",
+  "meet.no_email": "Enter your e-mail address to get invitations.",
   "meet.no_meetings": "No meetings are planned right now. Leave your number, and we will be in touch.",
   "meet.often": "Many people are writing right now. Wait a minute, and try again.",
   "meet.open_meetings": "Open meetings",
@@ -136,6 +144,7 @@ export default {
   "meet.thanks_soon": "Thank you! The {post.welcome} in {place} will be in touch soon.",
   "meet.to_meetings": "See open meetings",
   "meet.unknown_unit": "We cannot find that {branch.place}. Choose it here.",
+  "meet.wants_mail": "Also e-mail me invitations and news.",
   "meet.write": "Any questions? Write to",
   "meet.welcome_anywhere": "Help change your town",
   "meet.when": "When",

@@ -25,9 +25,15 @@ export default {
 
   "choices.bad_link": "Länken fungerar inte",
   "choices.bad_link_about":
-    "Den är ofullständig eller för gammal, så inget har ändrats. Använd länken längst ned i det senaste mejlet från oss.",
+    "Den är ofullständig eller för gammal, eller så är dina uppgifter redan raderade. Använd länken längst ned i det senaste mejlet från oss.",
   "choices.is_off": "Du får inga fler {what} från oss.",
   "choices.stop": "Stäng av {what}",
+  "choices.withdraw": "Radera mina uppgifter",
+  "choices.withdraw_about":
+    "Vi slutar mejla och ringa, och raderar det som du lämnade för att bli kontaktad. Anmälningar till möten tas också bort.",
+  "choices.withdraw_title": "Vill du inte höra av oss?",
+  "choices.withdrawn": "Vi hör inte av oss igen",
+  "choices.withdrawn_about": "Dina uppgifter raderas nu.",
   "choices.subtitle": "Dina val sparas direkt, och påverkar inte ett medlemskap.",
 
   "join.about": "Fyll i dina uppgifter och bekräfta med en kod. Det tar två minuter.",
@@ -97,7 +103,8 @@ export default {
   "meet.come": "Jag kommer",
   "meet.come_to_series": "Alla {count} gånger",
   "meet.consent": "{organisation} får spara mina uppgifter för att höra av sig.",
-  "meet.consent_hint": "De tas bort ett år efter att vi senast hördes, eller när du vill.",
+  "meet.consent_hint": "Uppgifterna tas bort ett år efter att vi senast hördes, eller när du vill.",
+  "meet.consent_mail": "Det gäller också inbjudningar och nyheter med mejl.",
   "meet.contact_hint": "Telefon eller e-post räcker.",
   "meet.cut_link": "Länken är ofullständig",
   "meet.cut_link_about":
@@ -111,6 +118,7 @@ export default {
   "meet.next": "Fortsätt",
   "meet.no_consent": "Kryssa i rutan, så att vi får höra av oss.",
   "meet.no_contact": "Skriv ett telefonnummer eller en e-postadress.",
+  "meet.no_email": "Skriv din e-postadress för att få inbjudningar.",
   "meet.no_meetings": "Inga möten är planerade just nu. Lämna ditt nummer, så hör vi av oss.",
   "meet.often": "Många skriver just nu. Vänta en minut, och försök igen.",
   "meet.open_meetings": "Öppna möten",
@@ -136,6 +144,7 @@ export default {
   "meet.thanks_soon": "Tack! {Post.welcome} i {place} hör av sig snart.",
   "meet.to_meetings": "Se öppna möten",
   "meet.unknown_unit": "Vi hittar inte platsen. Välj {branch.place} här.",
+  "meet.wants_mail": "Mejla mig också inbjudningar och nyheter.",
   "meet.write": "Har du en fråga? Skriv till",
   "meet.welcome_anywhere": "Var med och förändra där du bor",
   "meet.when": "När",

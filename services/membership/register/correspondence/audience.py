@@ -1,4 +1,4 @@
-"""Lists the members whom a message is for, without decrypting anything."""
+"""Lists the members or prospects whom a message is for, without decrypting anything."""
 
 from collections.abc import Collection
 from uuid import UUID
@@ -17,6 +17,8 @@ from infra.correspondence.recipients import (
 from infra.organisation.posts import BOARD_POSTS
 from infra.organisation.tree import ROOT, Tree
 from infra.programme.vocabulary import ELECTED_POST
+from services.membership.joining.prospects.mail_list import is_on_mail_list
+from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.contact_marks import has_bounced
 from services.membership.member_details.member import Member
 from services.membership.panel.models import Drawn
@@ -28,12 +30,13 @@ MAX_INDEXED_UNITS = 50
 
 
 def list_audience(session: Session, tree: Tree, request: AudienceRequest) -> AudiencePage:
+    person = _model_of(request)
     query = select(
-        Member.id,
-        Member.email_mark.is_not(None).label("has_address"),
-        has_bounced(Member.id, Member.email_mark).label("bounced"),
+        person.id,
+        person.email_mark.is_not(None).label("has_address"),
+        has_bounced(person.id, person.email_mark).label("bounced"),
     ).where(*_conditions(session, tree, request))
-    rows = session.execute(query.order_by(Member.id).limit(AUDIENCE_PAGE_SIZE)).all()
+    rows = session.execute(query.order_by(person.id).limit(AUDIENCE_PAGE_SIZE)).all()
     return AudiencePage(
         reachable=[each for each, has_address, bounced in rows if has_address and not bounced],
         no_address=[each for each, has_address, _ in rows if not has_address],
@@ -43,12 +46,13 @@ def list_audience(session: Session, tree: Tree, request: AudienceRequest) -> Aud
 
 
 def count_audience(session: Session, tree: Tree, request: AudienceRequest) -> AudienceCounts:
+    person = _model_of(request)
     query = select(
         func.count(),
-        func.count().filter(Member.email_mark.is_(None)),
-        func.count().filter(has_bounced(Member.id, Member.email_mark)),
+        func.count().filter(person.email_mark.is_(None)),
+        func.count().filter(has_bounced(person.id, person.email_mark)),
     ).where(*_conditions(session, tree, request))
-    total, no_address, bounced = session.execute(query.select_from(Member)).one()
+    total, no_address, bounced = session.execute(query.select_from(person)).one()
     return AudienceCounts(
         reachable=total - no_address - bounced, no_address=no_address, bounced_before=bounced
     )
@@ -60,7 +64,26 @@ def list_senders(session: Session, tree: Tree, member_id: UUID) -> Senders:
     return Senders(units=list(tree.path(unit)) if unit else [])
 
 
+def _model_of(request: AudienceRequest) -> type[Member] | type[Prospect]:
+    return Prospect if request.member_list == "prospects" else Member
+
+
 def _conditions(
+    session: Session, tree: Tree, request: AudienceRequest
+) -> list[ColumnElement[bool]]:
+    person = _model_of(request)
+    if person is Prospect:
+        conditions = [is_on_mail_list(session, tree, request)]
+    else:
+        conditions = _member_conditions(session, tree, request)
+    if request.member_ids is not None:
+        conditions.append(person.id.in_(request.member_ids))
+    if request.after is not None:
+        conditions.append(person.id > request.after)
+    return conditions
+
+
+def _member_conditions(
     session: Session, tree: Tree, request: AudienceRequest
 ) -> list[ColumnElement[bool]]:
     lists = lists_of_current_members() | {"board": _is_on_board(request.units)}
@@ -73,8 +96,6 @@ def _conditions(
     if request.post is not None:
         below = {code for unit in request.units for code in tree.subtree(unit)} - {*request.units}
         conditions.append(_holds(Assignment.role == request.post, below))
-    if request.member_ids is not None:
-        conditions.append(Member.id.in_(request.member_ids))
     if request.only_confirmed:
         conditions.append(Member.confirmed_at.is_not(None))
     if request.confirmed_by is not None:
@@ -82,8 +103,6 @@ def _conditions(
     if request.draw_id is not None:
         drawn = select(Drawn.member_id).where(Drawn.draw_id == request.draw_id)
         conditions.append(Member.id.in_(drawn))
-    if request.after is not None:
-        conditions.append(Member.id > request.after)
     return conditions
 
 

@@ -42,9 +42,11 @@ from services.membership.register.correspondence.recipients import (
     BounceData,
     CallChoiceData,
     ConfirmedData,
+    WithdrawalData,
     apply_bounces,
     apply_call_choices,
     apply_confirmations,
+    apply_withdrawals,
     find_owners,
     get_former_address,
     get_identities,
@@ -164,6 +166,10 @@ class CorrespondenceEntrypoints(EntrypointsBase):
     @subscribe("access.address_confirmed.v1")
     def follow_confirmations(self, session: Session, events: list[Event[ConfirmedData]]) -> None:
         apply_confirmations(session, (event.data for event in events))
+
+    @subscribe("mail.consent_withdrawn.v1")
+    def follow_withdrawals(self, session: Session, events: list[Event[WithdrawalData]]) -> None:
+        apply_withdrawals(session, (event.data for event in events))
 
     @subscribe("mail.call_choice_changed.v1")
     def follow_call_choices(self, session: Session, events: list[Event[CallChoiceData]]) -> None:

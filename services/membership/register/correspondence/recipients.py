@@ -33,6 +33,7 @@ from infra.correspondence.sign_in import (
 )
 from infra.errors import NotFound
 from infra.validation.fields import Version
+from services.membership.joining.prospects.mail_list import withdraw_consent
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.contact_marks import (
@@ -69,6 +70,12 @@ class BounceData:
 @dataclass(frozen=True, kw_only=True)
 class ConfirmedData:
     member_id: UUID
+    address_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class WithdrawalData:
+    prospect_id: UUID
     address_id: UUID
 
 
@@ -271,6 +278,14 @@ def apply_confirmations(session: Session, confirmations: Iterable[ConfirmedData]
     for each in sorted(confirmations, key=lambda each: each.member_id):
         if owner := _lock_owner(session, each.member_id, each.address_id):
             remove_bounces(session, email_mark=owner.email_mark)
+
+
+def apply_withdrawals(session: Session, withdrawals: Iterable[WithdrawalData]) -> None:
+    """Skip a changed address, or an officer could withdraw for anybody with their own link."""
+    for each in sorted(withdrawals, key=lambda each: each.prospect_id):
+        owner = _lock_owner(session, each.prospect_id, each.address_id)
+        if isinstance(owner, Prospect):
+            withdraw_consent(session, owner)
 
 
 def _lock_owner(session: Session, person_id: UUID, address: UUID) -> Member | Prospect | None:

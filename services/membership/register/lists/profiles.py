@@ -15,6 +15,7 @@ from infra.security.caller import Caller
 from infra.validation.fields import UnitCode, Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes
+from services.membership.joining.personal_links import recruiter_of
 from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Prospect
 from services.membership.joining.prospects.queries import decrypt_prospect
 from services.membership.joining.prospects.schemas import ProspectResponse
@@ -73,7 +74,7 @@ class ProfileAssignment:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ProfileMentor:
+class RelatedMember:
     id: UUID
     name: str | None
 
@@ -83,7 +84,8 @@ class MemberProfile:
     """A member, as far as the caller's scopes allow. The other fields are null.
 
     `reason`, `paid_until` and `to_call` need `membership:contacts`, and `personal` needs
-    `membership:personal`. `assignments` and `mentor` are limited to the caller's units.
+    `membership:personal`. `assignments`, `mentor` and `recruiter` are limited to the caller's
+    units.
     """
 
     id: UUID
@@ -101,7 +103,8 @@ class MemberProfile:
     interests: list[str]
     competences: list[str]
     assignments: list[ProfileAssignment]
-    mentor: ProfileMentor | None
+    mentor: RelatedMember | None
+    recruiter: RelatedMember | None
     reason: Annotated[str | None, Word(*LEAVE_REASONS)]
     paid_until: date | None
     to_call: PersonToCall | None
@@ -127,6 +130,7 @@ def describe_member_profile(
     """Describe a member whom the caller reaches, and log the reading."""
     details = decrypt_member(vault, member)
     has_contacts = CONTACTS_SCOPE in caller.scopes
+    mentor = select(Mentorship.mentor_id).filter_by(mentee_id=member.id, ended_on=None)
     assignments = [
         from_attributes(ProfileAssignment, each)
         for each in _assignments(view.session, member.id)
@@ -139,7 +143,8 @@ def describe_member_profile(
         joined_on=member.joined,
         name=details["name"],
         assignments=assignments,
-        mentor=_mentor(view, tree, caller, member.id),
+        mentor=_named(view, tree, caller, view.session.scalar(mentor)),
+        recruiter=_named(view, tree, caller, recruiter_of(view.session, member)),
         reason=member.reason if has_contacts else None,
         paid_until=member.paid_until if has_contacts else None,
         to_call=_read_contacts(view, tree, caller, member),
@@ -182,13 +187,13 @@ def _assignments(session: Session, member_id: UUID) -> Sequence[Assignment]:
     return session.scalars(query.order_by(*order)).all()
 
 
-def _mentor(view: MemberView, tree: Tree, caller: Caller, member_id: UUID) -> ProfileMentor | None:
-    query = select(Mentorship.mentor_id).filter_by(mentee_id=member_id, ended_on=None)
-    mentor_id = view.session.scalar(query)
-    if mentor_id is None:
+def _named(
+    view: MemberView, tree: Tree, caller: Caller, member_id: UUID | None
+) -> RelatedMember | None:
+    if member_id is None:
         return None
-    contact = view.contacts([mentor_id], lambda unit: caller.reaches(tree, unit))[mentor_id]
-    return None if contact is UNSET else ProfileMentor(id=mentor_id, name=contact.name)
+    contact = view.contacts([member_id], lambda unit: caller.reaches(tree, unit))[member_id]
+    return None if contact is UNSET else RelatedMember(id=member_id, name=contact.name)
 
 
 def read_names(

@@ -67,12 +67,13 @@ function fee({ paid_until: day, status }) {
  * @param {string[]} scopes
  */
 export function detailsCard(member, vocabulary, scopes) {
-  const { mentor, personal } = member;
+  const { mentor, recruiter, personal } = member;
   const title = t("person.details");
   const change = textButton(t("person.change"), () => changeDetails(member, vocabulary), title);
   const joined = member.joined_on ? formatDay(member.joined_on) : t("person.unknown_day");
   const list = facts([
     [t("person.joined"), `${joined}, ${t(`person.source.${member.source}`).toLowerCase()}`],
+    [t("person.recruiter"), recruiter && html`<a href=${addressOf(`/members/${recruiter.id}`)}>${nameOf(recruiter)}</a>`],
     ...contactFacts(member.to_call),
     ...(personal ? personalFacts(personal) : []),
     [t("calls.fee"), fee(member)],

@@ -77,13 +77,15 @@ export function explainLimit(error) {
 /**
  * @param {Fields} fields
  * @param {string} place
+ * @param {boolean} isGuest A guest agrees to invitations and mailings by a choice of its own.
  */
-const personFields = (fields, place) => html`
+const personFields = (fields, place, isGuest) => html`
   ${fields.input("name", t("meet.name"), { value: visitor().name, maxLength: 100, autocomplete: "name", invalid: t("meet.name_invalid") })}
   <p class="soft">${t("meet.contact_hint")}</p>
   ${fields.input("phone", t("meet.phone"), { value: visitor().phone, type: "tel", autocomplete: "tel", isOptional: true, invalid: t("meet.phone_invalid", { example: programme.phones.example }) })}
   ${fields.input("email", t("meet.email"), { value: visitor().email, type: "email", autocomplete: "email", isOptional: true, invalid: t("form.email") })}
-  ${fields.checkbox("consent", t("meet.consent", { organisation: nameIn(place) }), { hint: t("meet.consent_hint") })}`;
+  ${fields.checkbox("consent", t("meet.consent", { organisation: nameIn(place) }), { hint: `${isGuest ? "" : t("meet.consent_mail")} ${t("meet.consent_hint")}` })}
+  ${isGuest ? fields.checkbox("wants_mail", t("meet.wants_mail")) : nothing}`;
 
 /**
  * Opens the form. Returns whether it was sent.
@@ -97,10 +99,12 @@ export async function askForContact({ code: unit, name: place }, wish, meeting) 
     const person = { name: values.text("name"), phone: values.optional("phone"), email: values.optional("email") };
     if (!person.phone && !person.email) throw new Invalid({ phone: t("meet.no_contact") });
     if (!values.isTicked("consent")) throw new Invalid({ consent: t("meet.no_consent") });
+    if (values.isTicked("wants_mail") && !person.email) throw new Invalid({ email: t("meet.no_email") });
     const origin = {
       activity_id: meeting?.id ?? null,
       series: Boolean(meeting?.dates),
       conversation_id: idInLink("c"),
+      wants_mail: values.isTicked("wants_mail"),
       via: via(),
     };
     const key = await register({ unit, wish, ...person, consent: true, ...origin }).catch(explainLimit);
@@ -114,7 +118,7 @@ export async function askForContact({ code: unit, name: place }, wish, meeting) 
     fields: (fields) => html`
       ${meeting ? meetingFacts(meeting) : html`<p>${t(`meet.about.${wish}`)}</p>`}
       ${meeting ? description(meeting) : nothing}
-      ${personFields(fields, place)}`,
+      ${personFields(fields, place, Boolean(meeting))}`,
     save,
   });
   return isSent;

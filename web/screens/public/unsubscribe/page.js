@@ -7,6 +7,7 @@ import { linkValue } from "../../../parts/address.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, deadEnd, page } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
+import { act } from "../../../parts/notice.js";
 import { choiceCards, choose } from "../../../subjects/mail/choices.js";
 import { addresses } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
@@ -24,7 +25,7 @@ async function read(key) {
 }
 
 /** @type {(key: string, choices: Mail["ChoicesResponse"]) => unknown} */
-function content(key, { group, ...wanted }) {
+function content(key, { group, is_prospect, ...wanted }) {
   /** @type {import("../../../subjects/mail/choices.js").Save} */
   const save = (changes) => patch("/mail/choices", { body: { key, ...changes }, token: null });
   return html`${group ? thisKind(save, group, wanted[group]) : nothing}${choiceCards(save, wanted, group === "week")}`;
@@ -38,12 +39,28 @@ function thisKind(save, group, isWanted) {
   return html`<div class="main-action">${stop}</div>`;
 }
 
+/** The link stops working once the prospect is erased, so the page remembers the click. */
+let hasWithdrawn = false;
+
+/** @param {string} key */
+function withdrawal(key) {
+  const withdraw = () =>
+    act(async () => {
+      await post("/mail/unsubscribe", { query: { key }, token: null });
+      hasWithdrawn = true;
+    });
+  const action = button(t("choices.withdraw"), withdraw, { variant: "primary" });
+  return deadEnd(t("choices.withdraw_title"), t("choices.withdraw_about"), action);
+}
+
 /** @type {Screen<PublicContext>} */
 export default function unsubscribe() {
   addEventListener("hashchange", () => location.reload());
   const key = linkValue("k")?.slice(0, MAX_KEY_LENGTH) ?? "";
   const choices = load(() => read(key));
   return () => {
+    if (hasWithdrawn) return page({ title: t("choices.withdrawn"), subtitle: t("choices.withdrawn_about") }, nothing);
+    if (choices.value?.is_prospect) return withdrawal(key);
     if (choices.value === null)
       return deadEnd(t("choices.bad_link"), t("choices.bad_link_about"), button(t("meet.to_meetings"), addresses.meet));
     const view = part(choices, (value) => value && content(key, value));

@@ -1,0 +1,51 @@
+"""The prospects who get invitations and mailings, and how they withdraw their consent.
+
+Anybody can type an address into the public form, in any number of units and spellings. So a
+mailbox gets one copy of a message, and one withdrawal covers every unit.
+"""
+
+from sqlalchemy import ColumnElement, exists, func, or_, select
+from sqlalchemy.orm import Session
+
+from infra.correspondence.recipients import AudienceRequest
+from infra.organisation.tree import Tree
+from services.membership.joining.prospects.models import OPEN_STATUSES, InterestKey, Prospect
+from services.membership.joining.prospects.queries import is_to_contact
+from services.membership.joining.prospects.retention import delete_prospect
+from services.membership.member_details.member import Member
+from services.membership.member_details.vocabulary import has_word
+
+_IS_CONFIRMED = Prospect.wish.is_(None) | Prospect.confirmed
+
+
+def is_on_mail_list(session: Session, tree: Tree, request: AudienceRequest) -> ColumnElement[bool]:
+    """SQL condition: the prospect is in the audience, and gets their mailbox's copy."""
+    units = {code for unit in request.units for code in tree.subtree(unit)}
+    has_agreed = exists().where(InterestKey.prospect_id == Prospect.id, InterestKey.wants_mail)
+    order = (_IS_CONFIRMED.desc(), Prospect.registered_on, Prospect.id)
+    rank = func.row_number().over(partition_by=Prospect.mailbox_mark, order_by=order)
+    listed = select(Prospect.id, rank.label("rank")).where(
+        Prospect.unit.in_(units),
+        Prospect.status.in_(OPEN_STATUSES),
+        Prospect.mailbox_mark.is_not(None),
+        _IS_CONFIRMED | has_agreed,
+        is_to_contact(),
+        has_word(session, Prospect.interests, "interest", request.interest),
+        # Callers choose ids, and mail for a member's id goes to that member.
+        ~exists().where(Member.id == Prospect.id),
+    )
+    if request.member_ids is not None:
+        mailboxes = select(Prospect.mailbox_mark).where(Prospect.id.in_(request.member_ids))
+        listed = listed.where(Prospect.mailbox_mark.in_(mailboxes.correlate(None)))
+    ranked = listed.subquery()
+    return Prospect.id.in_(select(ranked.c.id).where(ranked.c.rank == 1))
+
+
+def withdraw_consent(session: Session, prospect: Prospect) -> None:
+    """Erase the prospects with this one's address, and unconfirmed ones with another spelling."""
+    query = select(Prospect.id).where(
+        Prospect.mailbox_mark == prospect.mailbox_mark,
+        or_(Prospect.email_mark == prospect.email_mark, ~_IS_CONFIRMED),
+    )
+    for prospect_id in session.scalars(query.order_by(Prospect.id).with_for_update()).all():
+        delete_prospect(session, prospect_id)

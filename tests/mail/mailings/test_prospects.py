@@ -1,0 +1,93 @@
+"""Invitations and mailings to prospects, and their withdrawal."""
+
+from typing import Any
+from uuid import uuid4
+
+import pytest
+from marshmallow import ValidationError
+from sqlalchemy.orm import Session
+
+from infra.correspondence.recipients import AudienceRequest
+from infra.errors import Invalid
+from infra.security.caller import Caller
+from services.mail.choices.unsubscribe_links import unsubscribe
+from services.mail.mailings.invitations import new_invitation
+from services.mail.mailings.missed import count_letters, read_paper_copy
+from services.mail.mailings.schemas import InvitationRequest
+from services.mail.members.changes import merge_joined_prospects
+from services.mail.messages.models import new_message
+from services.mail.sending.preparation import prepare_messages
+from tests.mail.factories import published_data, stored_key, stored_message
+from tests.mail.office import TREE, FakeLookups, Office, meeting
+from tests.servers.smtp import SmtpServer
+
+AUDIENCE = {"units": ["1280"], "member_list": "prospects"}
+
+
+def invite(office: Office) -> None:
+    about = {"source": "campaign", "about_id": office.others.details.id, "unit": "1280"}
+    audience = AudienceRequest(units=["1280"], member_list="prospects")
+    with office.database.transaction() as session:
+        session.add(new_message(audience, id=uuid4(), kind="meeting", **about))
+    prepare_messages(office.database, office.others)
+
+
+def test_invitation_links_to_public_page_and_withdrawal(office: Office, smtp: SmtpServer) -> None:
+    prospect = office.person(first_name=None)
+    invite(office)
+    office.send()
+    (received,) = smtp.received(prospect.email)
+    link = f"https://samtal.party.example/mot-oss/1280#a={office.others.details.id}"
+    assert f"Anmäl dig här: {link}" in received.text
+    assert "få dina uppgifter raderade" in received.text
+
+
+def test_prospect_who_left_the_list_gets_nothing(
+    office: Office, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    prospect = office.person(first_name=None)
+    invite(office)
+    monkeypatch.setattr(office.others, "remaining", lambda *_: {})
+    office.send()
+    assert office.state_of(prospect) == ("suppressed", "left_unit")
+
+
+def test_invitation_stops_when_the_meeting_is_closed(office: Office) -> None:
+    prospect = office.person(first_name=None)
+    invite(office)
+    office.others.details = meeting(open=False)
+    office.send()
+    assert office.state_of(prospect) == ("suppressed", "outdated")
+
+
+@pytest.mark.parametrize(("kind", "is_open"), [("meeting", False), ("course", True)])
+def test_prospects_are_invited_only_to_open_meetings(kind: Any, is_open: bool) -> None:
+    lookups: Any = FakeLookups(details=meeting(open=is_open))
+    request = InvitationRequest(unit="1280", member_list="prospects", kind=kind, about_id=uuid4())
+    with pytest.raises(Invalid, match="open meeting"):
+        new_invitation(lookups, TREE, Caller("test", frozenset(), "1280", 0), request)
+
+
+def test_prospects_have_no_posts() -> None:
+    with pytest.raises(ValidationError, match="Leave this out"):
+        InvitationRequest(
+            unit="1280", member_list="prospects", post="chair", kind="meeting", about_id=uuid4()
+        )
+
+
+def test_prospects_get_no_letters(office: Office) -> None:
+    with office.database.transaction() as session:
+        message = stored_message(session, unit="1280", audience=AUDIENCE)
+    assert count_letters(message, {("suppressed", "bounced_before"): 1}) == 0
+    assert read_paper_copy(office.database, office.others, message.id) is None
+
+
+@pytest.mark.parametrize("has_joined", [False, True])
+def test_one_click_withdraws_consent_until_joining(session: Session, has_joined: bool) -> None:
+    prospect_id = uuid4()
+    key = stored_key(session, prospect_id, stored_message(session, audience=AUDIENCE))
+    merge_joined_prospects(session, {prospect_id: uuid4()} if has_joined else {})
+    choices = unsubscribe(session, key)
+    assert (choices.mailings, choices.invitations) == (False, has_joined)
+    withdrawn = [each["prospect_id"] for each in published_data(session, "consent_withdrawn")]
+    assert withdrawn == ([] if has_joined else [str(prospect_id)])

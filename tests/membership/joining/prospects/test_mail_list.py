@@ -1,0 +1,124 @@
+"""Which prospects get invitations and mailings, and what a withdrawal erases."""
+
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.correspondence.recipients import AudienceRequest
+from infra.organisation.tree import ROOT
+from services.membership.joining.interest_form import (
+    MAX_DAILY_SIGNUPS_PER_MAILBOX,
+    withdraw_interest,
+)
+from services.membership.joining.prospects.models import Prospect
+from services.membership.joining.prospects.schemas import ProspectPatch
+from services.membership.joining.prospects.use_cases import change_prospect, register_prospect
+from services.membership.member_details.vault import Vault
+from services.membership.organisation.units import lock_tree
+from services.membership.privacy.erasure import erase_prospect
+from services.membership.register.correspondence.audience import count_audience, list_audience
+from services.membership.register.correspondence.recipients import (
+    WithdrawalData,
+    address_id,
+    apply_withdrawals,
+)
+from tests.membership.factories.prospects import prospect_request
+from tests.membership.joining.applicants import ASA, Form, register, show_interest
+
+
+def listed(session: Session, unit: str = ROOT, **changes: Any) -> list[UUID]:
+    request = AudienceRequest(units=[unit], member_list="prospects", **changes)
+    ids = list_audience(session, lock_tree(session), request).reachable
+    assert count_audience(session, lock_tree(session), request).reachable == len(ids)
+    return ids
+
+
+def enter(session: Session, vault: Vault, **changes: Any) -> Prospect:
+    request = prospect_request(**ASA | changes)
+    register_prospect(session, lock_tree(session), request, vault)
+    return session.get_one(Prospect, request.id)
+
+
+def withdrawal_of(prospect: Prospect) -> WithdrawalData:
+    address = address_id(prospect.id, prospect.email_mark or b"")
+    return WithdrawalData(prospect_id=prospect.id, address_id=address)
+
+
+def test_list_has_the_units_prospects_with_an_address(session: Session, vault: Vault) -> None:
+    asa = enter(session, vault)
+    enter(session, vault, name="Bo", email=None)
+    enter(session, vault, unit="1281", email="cia@example.se")
+    assert listed(session, "1280") == [asa.id]
+
+
+@pytest.mark.parametrize("wants_mail", [False, True])
+def test_guest_is_listed_only_by_own_choice(
+    session: Session, vault: Vault, wants_mail: bool
+) -> None:
+    show_interest(session, vault, activity_id=uuid4(), wants_mail=wants_mail)
+    assert len(listed(session)) == wants_mail
+
+
+def test_withdrawn_request_takes_a_guest_off_the_list(session: Session, vault: Vault) -> None:
+    show_interest(session, vault, activity_id=uuid4())
+    key = show_interest(session, vault)
+    assert len(listed(session)) == 1
+    withdraw_interest(session, key)
+    assert listed(session) == []
+
+
+def test_mailbox_gets_one_copy_in_any_spelling(session: Session, vault: Vault) -> None:
+    for unit, email in (("1280", "a.sa@example.se"), ("1281", "asa+1@example.se")):
+        show_interest(session, vault, unit=unit, email=email)
+    asa = enter(session, vault, name="Bo")
+    everybody = [*session.scalars(select(Prospect.id))]
+    assert listed(session) == listed(session, member_ids=everybody) == [asa.id]
+    assert listed(session, member_ids=[each for each in everybody if each != asa.id]) == []
+
+
+def test_form_lists_a_mailbox_five_times_a_day(session: Session, vault: Vault) -> None:
+    for number in range(MAX_DAILY_SIGNUPS_PER_MAILBOX):
+        show_interest(session, vault, email=f"asa+{number}@example.se")
+    show_interest(session, vault, unit="1280")
+    assert listed(session, "1280") == []
+
+
+@pytest.mark.parametrize("change", ["declined", "joined", "erased"])
+def test_former_prospect_leaves_the_list(session: Session, vault: Vault, change: str) -> None:
+    prospect = enter(session, vault)
+    if change == "declined":
+        prospect.decline(clock.today())
+    elif change == "joined":
+        Form(session, vault).confirm()
+    else:
+        erase_prospect(session, prospect)
+    assert listed(session, member_ids=[prospect.id]) == []
+
+
+def test_prospect_with_a_members_id_is_not_listed(session: Session, vault: Vault) -> None:
+    member = register(session, vault, unit="1281")
+    enter(session, vault, id=member.id, email="spy@example.se", phone=None)
+    assert listed(session) == []
+
+
+def test_withdrawal_erases_the_address_in_every_unit(session: Session, vault: Vault) -> None:
+    asa = enter(session, vault)
+    show_interest(session, vault)
+    show_interest(session, vault, email="asa+1@example.se")
+    other_spelling = enter(session, vault, name="Bo", email="a.sa@example.se", phone=None)
+    apply_withdrawals(session, [withdrawal_of(asa)] * 2)
+    stored = select(Prospect.id).where(Prospect.personal.is_not(None))
+    assert session.scalars(stored).all() == [other_spelling.id]
+
+
+def test_officer_cannot_withdraw_for_another_address(session: Session, vault: Vault) -> None:
+    show_interest(session, vault)
+    invented = enter(session, vault, email="spy@example.se")
+    withdrawal = withdrawal_of(invented)
+    change_prospect(session, vault, invented, ProspectPatch(email=ASA["email"]))
+    apply_withdrawals(session, [withdrawal])
+    assert len(listed(session, "1281")) == 1

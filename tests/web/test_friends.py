@@ -1,0 +1,122 @@
+"""A member asks a friend, and an officer invites the curious."""
+
+import re
+from uuid import uuid4
+
+from playwright.sync_api import Browser, Page, expect
+
+from tests.access.client import Member, ok
+from tests.conftest import System
+from tests.support.process import eventually
+from tests.support.secret_mail import joining_code_sent_to, texts_sent_to
+from tests.web.conftest import check, new_page, share_cookies, sign_in
+from tests.web.menus import choose_more
+from tests.web.test_bli_medlem import enter_code, send_details
+from tests.web.test_meetings import click, field, save
+from tests.web.test_mot_oss import plan_meeting, prospects
+
+BRANCH, OTHER_BRANCH = "2460", "2462"
+"""Vännäs and Vilhelmina, which no other browser test uses."""
+
+
+def share(page: Page, button: str) -> str:
+    """Tap a button for sharing, and return the link that the phone's share sheet gets."""
+    page.evaluate("() => { navigator.share = async ({ url }) => { window.shared = url; }; }")
+    page.get_by_role("button", name=button).click()
+    return str(page.evaluate("window.shared"))
+
+
+def invite_prospects(officer: Page, meeting_id: str, count: str) -> None:
+    officer.goto(f"/meetings/{meeting_id}")
+    click(officer, "Bjud in")
+    dialog = officer.get_by_role("dialog")
+    dialog.get_by_label("Mottagare i").select_option("prospects")
+    expect(dialog).to_contain_text(count)
+    check(officer)
+    save(officer, "på väg", "Skicka inbjudan")
+
+
+def mailed_path(system: System, address: str, start: str) -> str:
+    """Wait for a mail with a link that begins like this, and return the link without its host."""
+    pattern = re.compile(rf"{re.escape(start)}\S+")
+    texts = eventually(lambda: pattern.findall("".join(texts_sent_to(system, address))), start)
+    return str(texts[-1])
+
+
+def come_as_guest(page: Page, name: str, address: str, *, wants_mail: bool = False) -> None:
+    page.locator(".hero").get_by_role("button", name="Jag kommer").click()
+    dialog = page.get_by_role("dialog")
+    dialog.get_by_label("Namn").fill(name)
+    dialog.get_by_label("E-post").fill(address)
+    dialog.get_by_label("får spara mina uppgifter").check()
+    dialog.get_by_label("Mejla mig också").set_checked(wants_mail)
+    check(page)
+    click(page, "Skicka")
+    expect(page.locator("h1")).to_contain_text("Vi ses")
+
+
+def test_friend_comes_joins_later_and_is_credited(
+    page: Page, browser: Browser, embedded: System
+) -> None:
+    address = f"{uuid4().hex}@example.se"
+    plan_meeting(embedded, BRANCH, "Språkkafé")
+    maja = Member(embedded, BRANCH, name="Maja Testdal")
+    ok(maja.use_code())
+    share_cookies(page, maja)
+    embedded.settle()
+    page.goto("/me/help")
+    link = share(page, "Dela: Språkkafé")
+    check(page)
+    assert maja.member_id not in link
+
+    with new_page(browser, embedded) as friend:
+        friend.goto(link)
+        come_as_guest(friend, "Bo Ström", address, wants_mail=True)
+    with new_page(browser, embedded) as officer, new_page(browser, embedded) as friend:
+        sign_in(officer, embedded, unit=BRANCH)
+        invite_prospects(officer, plan_meeting(embedded, BRANCH, "Bussen"), "1 intresserad får")
+        friend.goto(mailed_path(embedded, address, f"/mot-oss/{BRANCH}#a="))
+        expect(friend.locator("h1")).to_have_text("Bussen")
+        friend.goto(f"/bli-medlem/{BRANCH}")
+        send_details(friend, "Bo Ström", address)
+        enter_code(friend, joining_code_sent_to(embedded, address))
+        expect(friend.get_by_role("link", name="Min sida")).to_be_visible()
+
+        officer.goto("/members?list=unconfirmed")
+        officer.get_by_role("link", name="Bo Ström").click()
+        expect(officer.get_by_role("link", name="Maja Testdal")).to_be_visible()
+
+
+def test_person_from_paper_list_gets_mail_and_withdraws(
+    page: Page, browser: Browser, embedded: System
+) -> None:
+    address = f"{uuid4().hex}@example.se"
+    sign_in(page, embedded, unit=OTHER_BRANCH)
+    page.goto("/calls?list=prospects")
+    choose_more(page, "Lägg in från en papperslista")
+    dialog = page.get_by_role("dialog")
+    field(page, "Namn").fill("Cia Ceder")
+    dialog.get_by_label("E-post").fill(address)
+    click(page, "Lägg in")
+    expect(dialog.get_by_role("alert")).to_contain_text("bara in den som har sagt ja")
+    dialog.get_by_role("checkbox").check()
+    click(page, "Lägg in")
+    expect(dialog.get_by_role("status")).to_contain_text("Cia Ceder är inlagd")
+    expect(field(page, "Namn")).to_be_empty()
+    expect(dialog.get_by_role("checkbox")).not_to_be_checked()
+    check(page)
+    click(page, "Klar")
+
+    click(page, "Skriv till dem")
+    expect(page.get_by_text("1 intresserad får mejlet")).to_be_visible()
+    page.get_by_label("Ämne").fill("Nytt från oss")
+    page.get_by_label("Text", exact=True).fill("Välkommen!")
+    click(page, "Skicka …")
+    click(page, "Skicka till 1")
+    with new_page(browser, embedded) as phone:
+        phone.goto(mailed_path(embedded, address, "/avregistrera#k="))
+        expect(phone.locator("h1")).to_have_text("Vill du inte höra av oss?")
+        check(phone)
+        click(phone, "Radera mina uppgifter")
+        expect(phone.locator("h1")).to_have_text("Vi hör inte av oss igen")
+    eventually(lambda: not prospects(embedded, OTHER_BRANCH), "the prospect is erased")

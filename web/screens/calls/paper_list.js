@@ -1,0 +1,72 @@
+/** The form that enters people from a paper list, one after the other. */
+
+/** @import { Unit } from "../../types.js" */
+/** @import { Values } from "../../parts/fields.js" */
+import { post } from "../../api/client.js";
+import { newId } from "../../api/requests.js";
+import { Invalid } from "../../parts/errors.js";
+import { html, keyed } from "../../parts/html.js";
+import { openDialog } from "../../parts/dialog.js";
+import { redraw } from "../../parts/drawing.js";
+import { Form } from "../../parts/form.js";
+import { button } from "../../parts/layout.js";
+import { pickUnit } from "../../parts/pickers.js";
+import { t } from "../../texts/app/index.js";
+import { addDays, instantOf, today } from "../../texts/formats.js";
+import { isInUse, programme } from "../../texts/programme.js";
+
+const MAX_AGE_DAYS = 90;
+const SOURCES = /** @type {const} */ (["conversation", "activity", "union"]);
+
+/** @type {(id: string, unit: string, values: Values) => Promise<Membership["ProspectResponse"]>} */
+function register(id, unit, values) {
+  const person = { name: values.text("name"), phone: values.optional("phone"), email: values.optional("email") };
+  if (!person.phone && !person.email) throw new Invalid({ phone: t("paper_list.no_contact") });
+  if (!values.isTicked("consent")) throw new Invalid({ consent: t("paper_list.no_consent") });
+  const source = SOURCES.find((each) => each === values.text("source")) ?? "conversation";
+  const consent_at = instantOf(values.text("consent_at"));
+  return post("/membership/prospects", { body: { id, unit, source, consent_at, ...person } });
+}
+
+/** @param {Unit} top */
+export async function enterPaperList(top) {
+  const unit = ["party", "district"].includes(top.kind) ? await pickUnit(t("paper_list.where"), top) : top;
+  if (!unit) return;
+  const sources = SOURCES.filter(isInUse).map((value) => ({ value, label: t(`members.source.${value}`) }));
+  const day = { type: "date", value: today(), min: addDays(today(), -MAX_AGE_DAYS), max: today() };
+  const optional = (/** @type {"email" | "phone"} */ name) => ({
+    isOptional: true,
+    invalid: t(`members.invalid.${name}`, { example: programme.phones.example }),
+  });
+  let [id, status] = [newId(), t("paper_list.about")];
+  /** @type {(() => unknown) | undefined} */
+  let close;
+  const form = new Form({
+    submit: t("paper_list.save"),
+    secondary: button(t("paper_list.close"), () => close?.()),
+    // A new id empties the person's fields. The day and the occasion stay for the next row.
+    fields: (fields) => html`
+      <p role="status">${status}</p>
+      ${keyed(
+        id,
+        html`${fields.input("name", t("members.column.name"), { maxLength: 100 })}
+          ${fields.input("phone", t("calls.phone"), { ...optional("phone"), type: "tel" })}
+          ${fields.input("email", t("calls.email"), { ...optional("email"), type: "email" })}
+          ${fields.checkbox("consent", t("paper_list.consent"))}`,
+      )}
+      <div class="columns">
+        ${fields.input("consent_at", t("paper_list.day"), day)} ${fields.select("source", t("paper_list.source"), sources)}
+      </div>`,
+    save: async (values) => {
+      const prospect = await register(id, unit.code, values);
+      status = t(prospect.id === id ? "paper_list.done" : "paper_list.known", { name: values.text("name") });
+      id = newId();
+      redraw();
+      document.querySelector("dialog")?.querySelector("input")?.focus();
+    },
+  });
+  await openDialog(t("paper_list.title", { unit: unit.name }), (closeDialog) => {
+    close = closeDialog;
+    return form.view();
+  });
+}

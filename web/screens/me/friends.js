@@ -1,0 +1,51 @@
+/** What a member can share with a friend: a petition, an open meeting, or the form for joining. */
+
+/** @import { Card } from "./cards.js" */
+import { get, getAll } from "../../api/client.js";
+import { html } from "../../parts/html.js";
+import { card, rows } from "../../parts/layout.js";
+import { load } from "../../parts/loading.js";
+import { personalLink } from "../../subjects/members/personal_link.js";
+import { t } from "../../texts/app/index.js";
+import { capitalise, formatLongDay } from "../../texts/formats.js";
+import { addresses } from "../../texts/programme.js";
+
+const MAX_EACH = 2;
+
+const joining = () => ({ path: addresses.join, title: t("friends.join_title"), about: t("friends.join_about") });
+
+const loadPetitions = () =>
+  load(async () =>
+    (await get("/membership/me/petitions", {})).items.map(({ id, title }) => ({
+      path: `${addresses.petition}/${id}`,
+      title,
+      about: t("friends.petition"),
+    })),
+  );
+
+const loadMeetings = () =>
+  load(async () =>
+    (await getAll("/campaign/me/meetings", {})).flatMap(({ public_path: path, title, starts_at }) =>
+      path ? [{ path, title, about: capitalise(formatLongDay(starts_at)) }] : [],
+    ),
+  );
+
+/** One thing to share, for the first page. @returns {Card} */
+export function askFriendCard() {
+  const [share, petitions] = [personalLink(), loadPetitions()];
+  return () => {
+    const [petition] = petitions.value ?? [];
+    const action = petition ? share(t("friends.share_petition"), petition) : share(t("friends.share_join"), joining());
+    return card({ title: t("friends.title") }, html`<p>${petition?.title ?? t("friends.join_about")}</p>${action}`);
+  };
+}
+
+/** Everything to share. @returns {Card} */
+export function friendsCard() {
+  const [share, lists] = [personalLink(), [loadPetitions(), loadMeetings()]];
+  return () => {
+    const pages = [...lists.flatMap(({ value }) => value?.slice(0, MAX_EACH) ?? []), joining()];
+    const list = rows(pages.map((each) => ({ title: each.title, about: each.about, end: share(t("friends.share"), each) })));
+    return card({ title: t("friends.title") }, html`${list}<p class="soft">${t("friends.about")}</p>`);
+  };
+}

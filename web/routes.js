@@ -346,6 +346,13 @@ const CAMPAIGN = {
       screen: () => import("./screens/campaign/page.js"),
     },
     {
+      path: "/petitions",
+      title: "petitions.title",
+      scope: "membership:organise",
+      tab: "petitions.title",
+      screen: () => import("./screens/campaign/petitions/page.js"),
+    },
+    {
       path: "/doors/results",
       title: "doors.section.results",
       scope: "campaign:write",
@@ -358,6 +365,24 @@ const CAMPAIGN = {
       scope: "campaign:write",
       tab: "doors.section.workplaces",
       screen: () => import("./screens/campaign/workplaces/page.js"),
+    },
+    {
+      path: "/petitions/{id}",
+      title: "petitions.title",
+      scope: "membership:organise",
+      screen: () => import("./screens/campaign/petitions/petition.js"),
+    },
+    {
+      path: "/petitions/{id}/poster",
+      title: "petitions.title",
+      scope: "membership:organise",
+      screen: () => import("./screens/campaign/petitions/poster.js"),
+    },
+    {
+      path: "/petitions/{id}/list",
+      title: "petitions.title",
+      scope: "membership:organise",
+      screen: () => import("./screens/campaign/petitions/list.js"),
     },
     {
       path: "/doors/import",
@@ -529,6 +554,12 @@ const OUTSIDE_PLACES = [
     title: "join.title",
     scope: null,
     screen: () => import("./screens/public/join/page.js"),
+  },
+  {
+    path: `${addresses.petition}/{id}`,
+    title: "petitions.title",
+    scope: null,
+    screen: () => import("./screens/public/petition/page.js"),
   },
   {
     path: addresses.answer,

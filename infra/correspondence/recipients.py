@@ -181,6 +181,32 @@ class ApplicantLetter:
 
 
 @dataclass(frozen=True, kw_only=True)
+class SignersRequest:
+    signature_ids: Ids
+
+
+@dataclass(frozen=True, kw_only=True)
+class SignerLetter:
+    """Somebody who has sent a petition's form. `code` is None once it is confirmed.
+
+    `path` follows the site's address, and opens the page on which the signer withdraws.
+    """
+
+    recipient: Recipient
+    title: str
+    path: str
+    code: str | None
+    outcome: Annotated[str | None, Text(high=5000)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class SignerLetters:
+    """A deleted signature, or a form whose code no longer works, has no letter."""
+
+    letters: list[SignerLetter]
+
+
+@dataclass(frozen=True, kw_only=True)
 class QuestionRequest:
     id: UUID
 

@@ -53,7 +53,7 @@ def counters_of(programme: Programme) -> list[str]:
     activities = [key for key, kind in programme.meeting_kinds.items() if not kind.board_only]
     sources = [each for each in SOURCES if each != "union" or programme.features.trade_unions]
     return [
-        *("members", "left", "prospects", "participants", "guests", "mentorships"),
+        *("members", "left", "prospects", "participants", "guests", "mentorships", "signatures"),
         *("recruited", *(f"recruited.{source}" for source in sources)),
         *("conversations", *(f"conversations.{arena}" for arena in ARENAS)),
         *("activities", *(f"activities.{kind}" for kind in activities)),

@@ -66,6 +66,7 @@ KIND_OF_COUNTER = {
     "activities": "flow",
     "participants": "flow",
     "guests": "flow",
+    "signatures": "flow",
     "conference": "flow",
     "courses": "flow",
     "obligations": "share",
@@ -80,7 +81,7 @@ COUNTERS_OF_UNITS = ("posts", "conference", "commitments")
 
 FIGURES = (
     *("participants", "guests", "decision_meetings", "courses_completed", "mentorships"),
-    *("prospects", "prospects_asked", "prospects_joined", "days_to_first_task"),
+    *("prospects", "prospects_asked", "prospects_joined", "days_to_first_task", "signatures"),
     *("policy_inputs_received", "policy_inputs_answered", "volunteers", "workplaces_reached"),
     *("young_recruited", "union_active_recruited", "union_officials_recruited"),
     *("age_unknown_recruited", "union_unknown_recruited"),

@@ -26,6 +26,8 @@ from services.access.links.evenings import Link, gives_access
 from services.access.links.revocations import revoke_keys
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
 from services.membership.joining.applications.models import Application
+from services.membership.joining.petitions.models import Signature
+from services.membership.joining.petitions.signers import withdraw_all_but
 from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Prospect
 from services.membership.member_details.identities import ErasedIndex
 from services.membership.member_details.member import Member
@@ -45,7 +47,8 @@ class Removals(TypedDict):
 
     `members` has the day and reason of each erased member's leave. Somebody who was taken out has
     no reason. A removed passkey leaves no row, so `valid_keys` lists the passkeys and links that
-    still worked. `indexes` also keep out the erased people whom the backup does not have.
+    still worked, and `signatures` those that remained. `indexes` also keep out the erased people
+    whom the backup does not have.
     """
 
     created_at: str
@@ -54,6 +57,7 @@ class Removals(TypedDict):
     members: dict[str, tuple[str, str | None]]
     indexes: list[tuple[str, str, str, str, str | None, bool]]
     prospects: list[str]
+    signatures: list[str]
     valid_keys: list[str]
     connections: dict[str, tuple[str, str, str]]
 
@@ -109,6 +113,7 @@ def _read(settings: Config) -> Removals:
                 for each in session.scalars(select(ErasedIndex))
             ],
             prospects=[str(each) for each in session.scalars(prospects)],
+            signatures=[str(each) for each in session.scalars(select(Signature.id))],
             valid_keys=[str(each) for each in keys],
             connections=connections,
         )
@@ -123,11 +128,12 @@ def repeat(settings: Config, taken_at: datetime) -> str:
             created_at = session.scalars(select(FeedHead.created_at)).one()
         if removals is None or datetime.fromisoformat(removals["created_at"]) != created_at:
             return f"{since} are missing: repeat them."
+        known_until = datetime.fromisoformat(removals["backed_up_at"] or removals["created_at"])
         vault = Vaults(Cipher(settings.secrets.data_keys)).open(database)
         with database.transaction() as session:
             erased = _erase_members(session, vault, removals) + _erase_prospects(session, removals)
+            erased += withdraw_all_but(session, set(map(UUID, removals["signatures"])), known_until)
             _keep_out(session, removals)
-    known_until = datetime.fromisoformat(removals["backed_up_at"] or removals["created_at"])
     with open_database(settings, "access") as database, database.transaction() as session:
         ended = _end_keys(session, set(map(UUID, removals["valid_keys"])), known_until)
         _update_connections(session, removals, known_until)

@@ -35,7 +35,7 @@ GOALS = (
 )
 FIGURES = (
     *("prospects", "prospects_asked", "prospects_joined", "participants", "guests", "mentorships"),
-    *("member_education.took_part", *(f"conversations.{arena}" for arena in ARENAS)),
+    *("signatures", "member_education.took_part", *(f"conversations.{arena}" for arena in ARENAS)),
 )
 LEVELS = ("party", "district", "branch", "association")
 """A unit's kind, by the number of units above it."""

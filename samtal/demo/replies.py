@@ -35,6 +35,15 @@ REPLY_SHARE = 0.8
 MIN_PUBLISHED_ANSWERS = 10
 PANEL_LINK = re.compile(rb"/svara#p=([\w-]{64})")
 JOINING_CODE = re.compile(r"kod för att bli medlem i .*:\s+([\d ]{14})".encode())
+SIGNATURE_CODE = re.compile(r"kod för att skriva under .*:\s+([\d ]{14})".encode())
+
+PETITION = {
+    "title": "Behåll kvällsbussen till Tyringe",
+    "text": "Kvällsbussen ska sluta gå efter klockan 19. Vi vill att regionen tänker om.",
+    "recipient": "regionens trafiknämnd",
+}
+SIGNERS = ("Alva Provberg", "Elias Testlund", "Noor Exempel", "Sixten Provén", "Ylva Testdal")
+PAPER_SIGNATURES = 407
 
 
 class Mailbox:
@@ -131,3 +140,27 @@ def _apply(form: dict[str, str], client: Client) -> None:
     client.post(
         "membership", "/joining/confirm", {"key": key, "email": form["email"], "code": code}
     )
+
+
+def petition(plan: Plan) -> Iterator[Fact]:
+    """Yield the demo branch's petition. Most sign on paper, since mail would bury the mailbox."""
+    petition_id, day = plan.id("petition"), plan.started_on
+    body = {"id": petition_id, "unit": plan.demo.code, **PETITION, "last_day": plan.day(90)}
+    steps: list[Step] = [
+        Request("membership", "/petitions", body),
+        Request("membership", f"/petitions/{petition_id}", {"paper": PAPER_SIGNATURES}, "PATCH"),
+        partial(_sign, petition_id),
+    ]
+    count = Count("signatures", day, plan.demo.path, PAPER_SIGNATURES + len(SIGNERS))
+    yield Fact(day, steps, [count])
+
+
+def _sign(petition_id: str, client: Client) -> None:
+    mailbox = Mailbox(SIGNATURE_CODE)
+    list(mailbox.read_new(client))  # An interrupted run can have left a code.
+    for name in SIGNERS[client.get("membership", f"/petitions/{petition_id}")["online"] :]:
+        key, email = uuid4().hex, f"{name.split()[0].lower()}@example.org"
+        form = {"key": key, "petition_id": petition_id, "revision": 1, "name": name, "email": email}
+        client.post("membership", "/signatures", form)
+        code = mailbox.wait_for_new(client)[-1]
+        client.post("membership", "/signatures/confirm", {"key": key, "code": code})

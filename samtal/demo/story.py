@@ -89,6 +89,7 @@ def stages(plan: Plan) -> list[Stage]:
             "The panel",
             (wave.answers() for wave in waves),
             replies.application(plan, own),
+            replies.petition(plan),
             voice.harassment(plan, held),
             voice.visibility(plan, held),
         ),

@@ -31,6 +31,9 @@ from infra.correspondence.recipients import (
     RecipientsResponse,
     Senders,
     SendersRequest,
+    SignerLetter,
+    SignerLetters,
+    SignersRequest,
 )
 from infra.errors import Invalid, NotFound, Problem, Unavailable
 from infra.validation.schema import dump, schema_of
@@ -109,6 +112,10 @@ class Lookups:
     def applicant_letter(self, application_id: UUID) -> ApplicantLetter:
         request = ApplicantRequest(application_id=application_id)
         return self._call("membership", "get_applicant_letter", request, ApplicantLetter)
+
+    def signer_letters(self, signature_ids: Sequence[UUID]) -> list[SignerLetter]:
+        request = SignersRequest(signature_ids=[*signature_ids])
+        return self._call("membership", "get_signer_letters", request, SignerLetters).letters
 
     def former_address(self, change_id: UUID) -> FormerAddress:
         request = FormerAddressRequest(change_id=change_id)

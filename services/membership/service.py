@@ -2,6 +2,7 @@
 
 from services.membership.importing.entrypoints import ImportingEntrypoints
 from services.membership.joining.entrypoints import JoiningEntrypoints
+from services.membership.joining.petitions.entrypoints import PetitionEntrypoints
 from services.membership.member_details.entrypoints import MemberRecordEntrypoints
 from services.membership.organisation.entrypoints import OrganisationEntrypoints
 from services.membership.panel.entrypoints import PanelEntrypoints
@@ -18,6 +19,7 @@ class MembershipService(
     MemberRecordEntrypoints,
     PostEntrypoints,
     JoiningEntrypoints,
+    PetitionEntrypoints,
     PanelEntrypoints,
     WelcomeEntrypoints,
     OrganisationEntrypoints,

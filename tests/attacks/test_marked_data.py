@@ -44,6 +44,8 @@ from tests.support.secret_mail import (
     code_sent_to,
     invitation_sent_to,
     other_than,
+    signature_code_sent_to,
+    signature_link_sent_to,
 )
 from tests.support.uploads import Uploader
 
@@ -208,6 +210,25 @@ def use_public_form(site: Site, person: Person) -> str:
     for wrong, status in (({"language": person.name}, 422), ({}, 200)):
         assert site.tell("POST", "membership", "/joining", body | wrong).status_code == status
     return key
+
+
+def sign_petition(site: Site, person: Person) -> list[str]:
+    """Sign, read the list, and mail the outcome. Returns the form's key and the link's."""
+    wording = dict.fromkeys(("title", "text", "recipient"), "Bussen")
+    body = {"unit": site.unit, **wording, "last_day": str(clock.today() + timedelta(days=1))}
+    petition_id = site.tell("POST", "membership", "/petitions", body).json()["id"]
+    key, path = secrets.token_urlsafe(24), f"/petitions/{petition_id}"
+    form = {"key": key, "petition_id": petition_id, "revision": 1, "may_contact": True}
+    form |= {"name": person.name, "email": person.email}
+    for wrong, status in (({"email": person.name}, 422), ({}, 200)):
+        assert site.tell("POST", "membership", "/signatures", form | wrong).status_code == status
+    code = signature_code_sent_to(site.system, person.email)
+    assert site.tell("POST", "membership", "/signatures/confirm", {"key": key, "code": code}).ok
+    assert site.tell("GET", "membership", path).json()["online"] == 1
+    assert person.name in site.ask("GET", "membership", f"{path}/signatures", **WHY).text
+    assert site.tell("POST", "membership", f"{path}/close", {}).ok
+    assert site.tell("POST", "membership", f"{path}/outcome", {"outcome": "Den blir kvar."}).ok
+    return [key, signature_link_sent_to(site.system, person.email).partition("#s=")[2]]
 
 
 def search_and_report(site: Site, person: Person, member_id: str) -> None:
@@ -417,7 +438,7 @@ def record_impersonal_routes(site: Site) -> None:
 @pytest.mark.long
 def test_personal_data_does_not_leak_into_any_output(site: Site, tmp_path: Path) -> None:
     chance = random.Random(secrets.token_hex())
-    people, text = [Person(chance) for _ in range(12)], word(chance)
+    people, text = [Person(chance) for _ in range(13)], word(chance)
     member_id = join_in_every_way(site, people[0], people[1])
     send_what_is_no_request(site, people[2])
     if site.system.mode == "real":
@@ -428,6 +449,7 @@ def test_personal_data_does_not_leak_into_any_output(site: Site, tmp_path: Path)
     keys = [*use_secrets(site), use_public_form(site, people[7]), *open_links(site, member_id)]
     send_mail(site, people[9], text)
     keys += open_mail(site, people[9])
+    keys += sign_petition(site, people[-1])
     assert all(len(key) > 20 for key in keys)
     keys += sign_in(site, people[10], people[11])
     look_and_go(site, people[0], member_id)

@@ -31,6 +31,7 @@ from tests.conftest import System
 from tests.contract.api import Api
 from tests.contract.conftest import IN_BOTH_MODES
 from tests.contract.given import Given
+from tests.contract.given.petitions import closed_petition
 from tests.contract.given.values import LONG_AGO, RECENT, TODAY, TOMORROW, Body
 from tests.mail.factories import key_sent_to, stored_delivery, stored_key, stored_message
 from tests.membership.factories.mail import mark_address
@@ -244,6 +245,9 @@ EVENTS: dict[str, Body] = {
     },
     "membership.application_submitted.v1": {"application_id": "id"},
     "membership.application_declined.v1": {"application_id": "id"},
+    "membership.signature_submitted.v1": {"signature_id": "id"},
+    "membership.signatures_counted.v1": {"unit": "unit", "counted_on": "day", "change": int},
+    "membership.petition_outcome_written.v1": {"petition_id": "id", "signature_ids": list},
     "membership.prospect_withdrawn.v1": {
         "prospect_id": "id",
         "unit": "unit",
@@ -490,6 +494,10 @@ def drive(given: Given) -> None:
     for name, path in (
         ("membership PATCH /units/{code}", {"code": given.membership.unit()}),
         ("membership POST /units/{code}/merge", {"code": given.membership.unit()}),
+        (
+            "membership POST /petitions/{petition_id}/outcome",
+            {"petition_id": closed_petition(given)},
+        ),
         ("membership POST /members/{member_id}/transfer", {"member_id": member}),
         ("membership POST /members/{member_id}/leave", {"member_id": member}),
         ("membership POST /members/{member_id}/merge", {"member_id": member}),

@@ -60,7 +60,7 @@ VAULT = Vault(Cipher([Fernet.generate_key().decode()]), BlindIndex(b"a key for t
 THINGS = re.compile(
     r"(activity|address|area|assignment|campaign|conference|consultation|conversation|course|device"
     r"|delivery|door_report|draw|enrolment|entry|event|household|import|link|message|obligation"
-    r"|offer|offered|passkey|previous|record|required|review|series|session|signup|first_signup|task"
+    r"|offer|offered|passkey|petition|previous|record|required|review|series|session|signup|first_signup|task"
     r"|template|wave|wheel|about)_id"
     r"|id|corrects|topic_group"
 )

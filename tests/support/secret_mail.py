@@ -11,6 +11,9 @@ from tests.support.process import eventually
 
 CODE = re.compile(r"(?:din kod för att logga in hos|your code for signing in to) .*:\n\n(.+)")
 JOINING_CODE = re.compile(r"(?:din kod för att bli medlem i|your code for joining) .*:\n\n(.+)")
+SIGNATURE_CODE = re.compile(
+    r"(?:din kod för att skriva under|your code for signing) [”“].*:\n\n(.+)"
+)
 INVITATION_KEY = re.compile(r"/start#i=(\S+)")
 ADDRESS_CODE = re.compile(r"din kod för att bekräfta den här adressen hos .*:\n\n(.+)")
 NOTICE = re.compile(r"i medlemsregistret .*(togs bort|slogs ihop|ångrades)")
@@ -33,6 +36,15 @@ def code_sent_to(system: System, address: str) -> str:
 
 def joining_code_sent_to(system: System, address: str) -> str:
     return _next_secret(system, address, JOINING_CODE, "a code for joining")
+
+
+def signature_code_sent_to(system: System, address: str) -> str:
+    return _next_secret(system, address, SIGNATURE_CODE, "a code for signing a petition")
+
+
+def signature_link_sent_to(system: System, address: str) -> str:
+    """Return the path in the last message about a petition. Its key follows `#s=`."""
+    return str(re.findall(r"://[^/]+(/\S+#s=\w+)", "\n".join(texts_sent_to(system, address)))[-1])
 
 
 def invitation_sent_to(system: System, address: str) -> str:

@@ -21,6 +21,7 @@ from tests.web.menus import open_place, open_tab
 PATHS = re.findall(r'path: "([^"]+)"', (PROJECT / "web/routes.js").read_text())
 PATHS += [ADDRESSES[page] for page in ("meet", "join", "answer", "unsubscribe")]
 PATHS += [ADDRESSES[page] + "/{unit}" for page in ("meet", "join")]
+PATHS += [ADDRESSES["petition"] + "/{id}"]
 BRANCH = "2584"
 """Kiruna, which no other browser test uses."""
 
@@ -71,6 +72,9 @@ def addresses(embedded: System) -> list[str]:
     values["consultations"] = question
     wave = {"id": question, "name": MARKUP, "opens_on": str(today()), "closes_on": str(today())}
     ok(embedded.call("POST", "membership", "/panel/waves", wave))
+    petition = dict.fromkeys(("title", "text", "recipient"), MARKUP) | {"last_day": str(today())}
+    petition = ok(embedded.call("POST", "membership", "/petitions", {"unit": BRANCH, **petition}))
+    values["petitions"] = values["upprop"] = petition["id"]
     report = {"unit": BRANCH, "year": today().year}
     values["report"] = ok(embedded.call("POST", "metrics", "/snapshots", report))["id"]
     days = {"members": {"joined_on": str(today())}, "prospects": {"consent_at": rfc3339(now())}}

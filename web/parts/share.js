@@ -64,7 +64,12 @@ export function shareButton(label, content) {
 export const copyableLink = (address) => copyable(address, t("share.link"), t("action.copy"));
 
 /** @param {string} address */
+export const codePicture = (address) => html`<img class="code" src=${pictureOf(address)} alt=${t("share.code")}>`;
+
+export const localWarning = () => (isLocal ? html`<p class="soft">${t("share.local")}</p>` : nothing);
+
+/** @param {string} address */
 export const sharedLink = (address) => html`
-  <img class="code" src=${pictureOf(address)} alt=${t("share.code")}>
+  ${codePicture(address)}
   ${copyableLink(address)}
-  ${isLocal ? html`<p class="soft">${t("share.local")}</p>` : nothing}`;
+  ${localWarning()}`;

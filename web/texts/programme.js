@@ -11,7 +11,7 @@
  * @property {[Language, ...Language[]]} languages The first is the default.
  * @property {Record<string, string>} language_names Each language's name for itself.
  * @property {Record<string, string>} locales By language.
- * @property {Record<"meet" | "join" | "answer" | "unsubscribe" | "volunteer", string>} addresses Paths in the first language.
+ * @property {Record<"meet" | "join" | "petition" | "answer" | "unsubscribe" | "volunteer", string>} addresses Paths in the first language.
  * @property {{code: string, time_zone: string, personal_number: string | null, bounds: number[] | null, projection: string | null}} country
  * @property {{conference: boolean, trade_unions: boolean}} features
  * @property {Record<string, Record<string, Translated>>} levels The forms of each level's name.

@@ -60,6 +60,18 @@ class AutomaticMailEntrypoints(MailBase):
         for event in new_events(session, events):
             queue_notice(session, event, "joining_declined", [event.data.application_id])
 
+    @subscribe("membership.signature_submitted.v1")
+    def send_signature_codes(
+        self, session: Session, events: list[Event[schemas.SignatureData]]
+    ) -> None:
+        for event in new_events(session, events):
+            queue_notice(session, event, "signature_code", [event.data.signature_id])
+
+    @subscribe("membership.petition_outcome_written.v1")
+    def notify_signers(self, session: Session, events: list[Event[schemas.OutcomeData]]) -> None:
+        for event in new_events(session, events):
+            queue_notice(session, event, "petition_outcome", event.data.signature_ids)
+
     @subscribe("membership.panel_sample_drawn.v1")
     def invite_panel(self, session: Session, events: list[Event[schemas.DrawData]]) -> None:
         for event in new_events(session, events):

@@ -64,6 +64,16 @@ class ApplicationData:
 
 
 @dataclass(frozen=True, kw_only=True)
+class SignatureData:
+    signature_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class OutcomeData:
+    signature_ids: list[UUID]
+
+
+@dataclass(frozen=True, kw_only=True)
 class DrawData:
     wave_id: UUID
     draw_id: UUID

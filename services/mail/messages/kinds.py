@@ -24,6 +24,7 @@ KINDS = {
     "sign_in_code": Kind(CODE, is_security=True, marks_address=False),
     # A bot can request these, so they must not delay sign-in codes.
     "joining": Kind(INVITATION, is_security=True, marks_address=False),
+    "signature_code": Kind(INVITATION, is_security=True, marks_address=False),
     "address_code": Kind(INVITATION, is_security=True, marks_address=False),
     "joining_declined": Kind(URGENT, is_security=True, marks_address=False),
     "post_invitation": Kind(INVITATION, is_security=True),
@@ -51,6 +52,8 @@ KINDS = {
     "consultation": Kind(BULK, "questions"),
     "panel": Kind(BULK, "questions"),
     "mailing": Kind(BULK, "mailings"),
+    # A signer has no choices, but a link that deletes their address.
+    "petition_outcome": Kind(BULK, is_security=True, marks_address=False),
 }
 
 TO_FORMER_ADDRESSES = {
@@ -66,5 +69,6 @@ CANCELLATIONS = ("cancelled", "released")
 """These remove a calendar entry, so a member who has left gets them too."""
 
 TO_APPLICANTS = ("joining", "joining_declined")
+TO_SIGNERS = ("signature_code", "petition_outcome")
 QUESTIONS = ("consultation", "panel")
 SENT_BY_OFFICERS = ("meeting", "course", *QUESTIONS, "mailing")

@@ -17,7 +17,7 @@ BATCH_SIZE = 500
 def delete_old_messages(session: Session, limit: int = BATCH_SIZE) -> bool:
     """Delete up to `limit` old deliveries or messages. Returns whether any were deleted."""
     is_old = Message.created_at < clock.now() - RETENTION
-    is_code = Message.kind.in_(("sign_in_code", "joining"))
+    is_code = Message.kind.in_(("sign_in_code", "joining", "signature_code"))
     is_old |= is_code & (Message.created_at < clock.now() - CODE_RETENTION)
     oldest = select(Message.id).where(is_old).order_by(Message.created_at).limit(limit)
     message_ids = session.scalars(oldest).all()

@@ -18,11 +18,18 @@ from infra.organisation.tree import ROOT
 from infra.security.encryption import Cipher
 from infra.texts import ADDRESSES
 from services.mail.lookups import Lookups
-from services.mail.messages.kinds import CANCELLATIONS, KINDS, TO_APPLICANTS, TO_FORMER_ADDRESSES
+from services.mail.messages.kinds import (
+    CANCELLATIONS,
+    KINDS,
+    TO_APPLICANTS,
+    TO_FORMER_ADDRESSES,
+    TO_SIGNERS,
+)
 from services.mail.messages.models import Message
 from services.mail.sending.replies import find_sending_unit, read_reply_values
 from services.mail.sending.smtp import Outcome
 from services.mail.texts.contents import Content, ContentReader
+from services.mail.texts.phrases import PHRASES
 
 log = structlog.get_logger(__name__)
 
@@ -60,6 +67,8 @@ def screen(
         return _screen_address_code(reader, message.about_id, person_ids)
     if message.kind in TO_APPLICANTS:
         return _screen_applicants(reader, person_ids)
+    if message.kind in TO_SIGNERS:
+        return _screen_signers(reader, message.kind, person_ids)
     return _screen_people(reader, message, person_ids, unsubscribed)
 
 
@@ -145,6 +154,24 @@ def _screen_applicants(reader: ContentReader, application_ids: Sequence[UUID]) -
             values["join_link"] = reader.site + ADDRESSES["join"]
             values["is_shared"] = "yes" if letter.is_shared else ""
             screening.letters[each] = letter.recipient, Content(values)
+    return screening
+
+
+def _screen_signers(reader: ContentReader, kind: str, signature_ids: Sequence[UUID]) -> Screening:
+    screening = Screening()
+    for letter in reader.lookups.signer_letters(signature_ids):
+        recipient = letter.recipient
+        if contents := letter.code if kind == "signature_code" else letter.outcome:
+            phrases = PHRASES[recipient.language]
+            values = {
+                "title": letter.title,
+                "contents": contents,
+                "link": reader.site + letter.path,
+            }
+            values["unit"] = phrases.format_unit(reader.party, reader.tree.get(recipient.unit))
+            screening.letters[recipient.person_id] = recipient, Content(values)
+    for each in set(signature_ids) - screening.letters.keys():
+        screening.suppress(each, "outdated")
     return screening
 
 

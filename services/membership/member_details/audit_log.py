@@ -40,6 +40,7 @@ AUDIT_KINDS = (
     "member_taken_out",
     "prospect_exported",
     "prospect_erased",
+    "signature_removed",
     "reading_limit_passed",
     "connection_created",
     "connection_changed",

@@ -17,6 +17,7 @@ from infra.validation.fields import UnitCode
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipFact
 from services.membership.joining.applications.models import Application
+from services.membership.joining.petitions.models import Petition
 from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.member_details.events import MemberTransferred
 from services.membership.member_details.member import Member, Transfer
@@ -98,6 +99,7 @@ def merge_unit(session: Session, unit: Unit, into: str) -> None:
     locked = mentorships.order_by(Mentorship.id).with_for_update()
     end_mentorships(session, session.scalars(locked).all(), today)
     _move_prospects(session, unit.code, into)
+    session.execute(update(Petition).filter_by(unit=unit.code).values(unit=into))
     close_unit(session, unit, today)
     session.get_one(UnitVersion, (unit.code, unit.version)).merged_into = into
     outbox.append(session, UnitMerged(code=unit.code, into=into, merged_on=today))

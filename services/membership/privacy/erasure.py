@@ -11,6 +11,7 @@ from infra.errors import Conflict
 from infra.events import outbox
 from services.membership.importing.erasure import erase_from_imports
 from services.membership.joining.applications.forms import erase_applications
+from services.membership.joining.petitions.signers import erase_signatures
 from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Prospect
 from services.membership.joining.prospects.retention import (
     delete_prospect,
@@ -112,6 +113,7 @@ def erase_records(session: Session, member: Member, reaches: Reaches) -> bool:
         # These find copies by the member's blind indexes, which `_erase` removes.
         delete_same_person(session, each.id, reaches)
         erase_applications(session, each)
+        erase_signatures(session, each)
         erase_contact_addresses(session, each, reaches)
         erase_from_imports(session, each.id)
         _erase(session, each)
@@ -124,6 +126,7 @@ def erase_prospect(session: Session, prospect: Prospect) -> None:
     prospect.check_not_joined()
     if prospect.status not in (DELETED, WITHDRAWN):
         erase_applications(session, prospect)
+        erase_signatures(session, prospect)
         delete_prospect(session, prospect.id)
         record(session, "prospect_erased", prospect.unit, [None])
 

@@ -17,6 +17,7 @@ from infra.privacy.sections import Section, by_day, read_sections
 from infra.security.caller import Caller
 from services.membership.importing.use_cases import export_import_rows
 from services.membership.joining.applications.queries import export_applications
+from services.membership.joining.petitions.signers import export_signatures
 from services.membership.joining.prospects.asks import RecruitmentContact
 from services.membership.joining.prospects.models import InterestKey, Prospect
 from services.membership.joining.prospects.queries import (
@@ -67,6 +68,9 @@ PROSPECT_SECTIONS = {
     ),
 }
 
+FORMS = {"applications": export_applications, "signatures": export_signatures}
+"""The public forms, which are found by a person's address and first name."""
+
 OTHER_SERVICES = tuple(name for name in SERVICES if name != "membership")
 
 _OF_EVERY_EXPORT = [
@@ -78,10 +82,7 @@ ProspectExportResponse = make_dataclass(
     "ProspectExportResponse",
     [
         ("prospect", Mapping[str, object]),
-        *(
-            (name, Rows)
-            for name in (*PROSPECT_SECTIONS, "applications", "contact_marks", "access_log")
-        ),
+        *((name, Rows) for name in (*PROSPECT_SECTIONS, *FORMS, "contact_marks", "access_log")),
         *_OF_EVERY_EXPORT,
     ],
 )
@@ -150,13 +151,11 @@ def export_member(
         name: [row for each in ids for row in export_rows(session, vault, each)]
         for name, export_rows in EXPORTS.items()
     }
-    rows["applications"] = [
-        row
-        for each in ids
-        for row in export_applications(
-            session, vault, get_row(session, Member, each), is_own=is_own
-        )
-    ]
+    records = [get_row(session, Member, each) for each in ids]
+    for name, export in FORMS.items():
+        rows[name] = [
+            row for each in records for row in export(session, vault, each, is_own=is_own)
+        ]
     as_prospect = without_members(session, prospect_ids_of(session, ids))
     for name, earlier in _marks_and_log(session, vault, as_prospect).items():
         rows[name] = [*earlier, *rows[name]]
@@ -174,7 +173,7 @@ def export_prospect(session: Session, vault: Vault, prospect: Prospect) -> Mappi
     return {
         "prospect": {**fields, "personal": decrypt_prospect(vault, prospect)},
         **read_sections(session, PROSPECT_SECTIONS, PersonRequest(ids=[prospect.id])),
-        **by_day({"applications": export_applications(session, vault, prospect)}),
+        **by_day({name: export(session, vault, prospect) for name, export in FORMS.items()}),
         **by_day(_marks_and_log(session, vault, without_members(session, [prospect.id]))),
     }
 
@@ -221,7 +220,7 @@ ExportResponse = make_dataclass(
     "ExportResponse",
     [
         ("member", Mapping[str, object]),
-        *((name, Rows) for name in ("merged", *EXPORTS, "applications")),
+        *((name, Rows) for name in ("merged", *EXPORTS, *FORMS)),
         ("mentions", Mapping[str, Rows]),
         *_OF_EVERY_EXPORT,
     ],

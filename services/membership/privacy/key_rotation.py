@@ -14,6 +14,7 @@ from infra.security.encryption import Cipher
 from services.membership.importing.memory import ImportMemory
 from services.membership.importing.models import Import, ImportPiece, ImportRow
 from services.membership.joining.applications.models import Application
+from services.membership.joining.petitions.models import Signature
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import OfficerName
@@ -30,6 +31,7 @@ ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (
     Member.personal,
     Prospect.personal,
     Application.personal,
+    Signature.personal,
     FollowUp.text,
     ContactAddress.content,
     HarassmentReport.content,

@@ -13,6 +13,7 @@ from services.metrics.counting.schemas import (
     PolicyAnswerData,
     PolicyInputData,
     ProspectData,
+    SignaturesData,
     TaskData,
     VoidedMentorshipData,
     WithdrawnProspectData,
@@ -29,6 +30,10 @@ def prospect_withdrawn(event: Event[WithdrawnProspectData]) -> Iterator[Incremen
     yield from reversed_increments([*prospect_registered(event)])
     if event.data.asked_on is not None:
         yield Increment(event.data.unit, prospects_asked.MEASURE, event.data.asked_on, -1)
+
+
+def signatures_counted(event: Event[SignaturesData]) -> Iterator[Increment]:
+    yield Increment(event.data.unit, "signatures", event.data.counted_on, event.data.change)
 
 
 def mentorship_started(event: Event[MentorshipStartedData]) -> Iterator[Increment]:
@@ -80,6 +85,7 @@ Rules = dict[str, Callable[[Event[Any]], Iterator[Increment]]]
 RULES: Rules = {
     "membership.prospect_registered.v1": prospect_registered,
     "membership.prospect_withdrawn.v1": prospect_withdrawn,
+    "membership.signatures_counted.v1": signatures_counted,
     "membership.mentorship_started.v1": mentorship_started,
     "membership.mentorship_ended.v1": mentorship_ended,
     "membership.mentorship_voided.v1": mentorship_voided,

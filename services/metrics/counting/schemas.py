@@ -137,6 +137,12 @@ class ProspectData(UnitFact):
 
 
 @dataclass(frozen=True, kw_only=True)
+class SignaturesData(UnitFact):
+    counted_on: date
+    change: Annotated[int, Count(-1_000_000, 1_000_000)]
+
+
+@dataclass(frozen=True, kw_only=True)
 class WithdrawnProspectData(ProspectData):
     asked_on: date | None = None
 

@@ -216,6 +216,7 @@ class GoalReader:
 SUMMED_MEASURES = {
     "participants": ("participants.",),
     "guests": ("guests.",),
+    "signatures": ("signatures",),
     "decision_meetings": tuple(f"activities.{kind}" for kind in DECIDING_KINDS),
     "prospects": ("prospects.",),
     "prospects_asked": ("prospects_asked",),

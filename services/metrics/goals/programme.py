@@ -44,6 +44,7 @@ MEASURES_OF_COUNTER = {
     "members": ("members",),
     "mentorships": ("mentorships",),
     "conference": ("conference",),
+    "signatures": ("signatures",),
     "left": ("left.own_request", "left.unpaid"),
 }
 """The other counters are the prefix of their measures."""

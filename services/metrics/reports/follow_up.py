@@ -31,7 +31,14 @@ FROM_REGISTER = ("members", "recruited", "left")
 
 COUNTERS_OF_CHAPTER = {
     "members": (*FROM_REGISTER, "prospects", "mentorships", f"obligations.{WELCOME_CALL}"),
-    "activities": ("conversations", "activities", "participants", "guests", "conference"),
+    "activities": (
+        "conversations",
+        "activities",
+        "participants",
+        "guests",
+        "signatures",
+        "conference",
+    ),
     "education": ("courses", "obligations"),
     "panel": ("panel",),
     "organisation": ("posts", "commitments"),

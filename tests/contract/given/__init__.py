@@ -12,7 +12,7 @@ import pytest
 
 from infra.config import SERVICES
 from tests.contract.api import Api, Operation
-from tests.contract.given import access, campaign, mail, membership, metrics, training
+from tests.contract.given import access, campaign, mail, membership, metrics, petitions, training
 from tests.contract.given.base import Example, PathValues
 from tests.contract.given.values import EARLIER, Body
 
@@ -26,6 +26,7 @@ EXAMPLES: dict[str, Example] = {
     **mail.EXAMPLES,
     **membership.EXAMPLES,
     **metrics.EXAMPLES,
+    **petitions.EXAMPLES,
     **training.EXAMPLES,
 }
 
@@ -39,6 +40,7 @@ IN_PATHS: PathValues = {
     **mail.IN_PATHS,
     **membership.IN_PATHS,
     **metrics.IN_PATHS,
+    **petitions.IN_PATHS,
     **training.IN_PATHS,
 }
 

@@ -70,6 +70,9 @@ NOT_ENCRYPTED = {
     "prospect.mailbox_mark",
     "prospect.phone_mark",
     "prospect_name_word.mark",
+    "petition.sender",
+    *(f"signature.{name}_digest" for name in ("key", "link")),
+    *(f"signature.{name}_mark" for name in ("mailbox", "email", "first_name")),
 }
 """Binary columns that hold blind indexes or digests rather than ciphertext."""
 
@@ -130,6 +133,7 @@ def test_second_rotation_reports_no_rows_reencrypted(database: Database) -> None
             "blind_key.sealed": 0,
             "member.personal": 4,
             "prospect.personal": 0,
+            "signature.personal": 0,
             "follow_up.text": 0,
             "contact_address.content": 0,
             "harassment_report.content": 0,

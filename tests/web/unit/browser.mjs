@@ -7,6 +7,7 @@ const programme = {
   addresses: {
     meet: "/mot-oss",
     join: "/bli-medlem",
+    petition: "/upprop",
     answer: "/svara",
     unsubscribe: "/avregistrera",
     volunteer: "/ute",

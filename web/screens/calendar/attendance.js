@@ -140,7 +140,13 @@ class Sheet {
       return button(label, onClick, { icon, isIconOnly: true, isRepeatable: true });
     };
     const count = { type: "number", min: 0, max: MAX_GUESTS };
-    const signatures = { ...count, max: 10_000_000, isOptional: true, value: this.meeting.signatures };
+    const signatures = {
+      ...count,
+      max: 10_000_000,
+      isOptional: true,
+      hint: t("meetings.signatures_hint"),
+      value: this.meeting.signatures,
+    };
     const regulars = this.rows.filter((row) => row.isRegular);
     return html`
       ${this.rows.length ? nothing : html`<p class="soft">${t("meetings.add_first")}</p>`}

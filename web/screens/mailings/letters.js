@@ -19,7 +19,7 @@ import { programme } from "../../texts/programme.js";
 import { storedText } from "../../texts/stored/index.js";
 import { nameOf, withUnitName } from "./results.js";
 
-await loadStyles(new URL("letters.css", import.meta.url));
+await Promise.all(["../../parts/sheets.css", "letters.css"].map((file) => loadStyles(new URL(file, import.meta.url))));
 
 const SIDES = [
   { value: "right", label: t("letters.window.right") },

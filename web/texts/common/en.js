@@ -227,6 +227,7 @@ export default {
 
   "person.member": "Member",
 
+  "petitions.title": "Petitions",
   "phones.title": "Volunteers’ phones",
 
   "picker.hits": { one: "{count} match", other: "{count} matches" },

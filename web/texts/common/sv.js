@@ -228,6 +228,7 @@ export default {
 
   "person.member": "Medlem",
 
+  "petitions.title": "Upprop",
   "phones.title": "Volontärernas telefoner",
 
   "picker.hits": { one: "{count} träff", other: "{count} träffar" },

@@ -24,6 +24,7 @@ export default {
   "purpose.nominations": "Nominations",
   "purpose.participants": "Participants in a course",
   "purpose.person": "The person's page",
+  "purpose.petition": "List of names for a petition",
   "purpose.posts": "Posts",
   "purpose.prospects": "Calls to interested people",
   "purpose.report_recipients": "Recipients of reports",

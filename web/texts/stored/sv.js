@@ -24,6 +24,7 @@ export default {
   "purpose.nominations": "Valberedning",
   "purpose.participants": "Deltagare i kurs",
   "purpose.person": "Personens sida",
+  "purpose.petition": "Namnlista till ett upprop",
   "purpose.posts": "Uppdrag",
   "purpose.prospects": "Ringa intresserade",
   "purpose.report_recipients": "Mottagare av anmälningar",

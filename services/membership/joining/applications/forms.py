@@ -27,6 +27,7 @@ from services.membership.joining.applications.models import (
     mark_of_email,
 )
 from services.membership.joining.applications.schemas import ConfirmationRequest, JoiningRequest
+from services.membership.joining.petitions.models import Signature
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.attempts import mailbox_of
 from services.membership.member_details.identities import (
@@ -133,14 +134,16 @@ def delete_expired(session: Session) -> None:
     session.execute(marked.values(client_mark=None))
 
 
-def has_sender(person: Member | Prospect) -> ColumnElement[bool]:
+def has_sender(
+    person: Member | Prospect, form: type[Application | Signature] = Application
+) -> ColumnElement[bool]:
     """SQL condition: the form has the person's address and first name."""
     if person.email_mark is None:
         return false()
     names = select(NameWord.mark).filter_by(member_id=person.id)
     if isinstance(person, Prospect):
         names = select(ProspectNameWord.mark).filter_by(prospect_id=person.id)
-    return (Application.email_mark == person.email_mark) & Application.first_name_mark.in_(names)
+    return (form.email_mark == person.email_mark) & form.first_name_mark.in_(names)
 
 
 def erase_applications(session: Session, person: Member | Prospect) -> None:

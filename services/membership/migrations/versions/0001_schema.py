@@ -379,6 +379,43 @@ def upgrade() -> None:
     )
     op.create_index("ix_form_attempt_mark", "form_attempt", ["mark"])
     op.create_table(
+        "petition",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("sender", sa.LargeBinary),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("title", sa.String(200), nullable=False),
+        sa.Column("text", sa.Text, nullable=False),
+        sa.Column("recipient", sa.String(200), nullable=False),
+        sa.Column("revision", sa.Integer, nullable=False),
+        sa.Column("opened_on", sa.Date, nullable=False),
+        sa.Column("last_day", sa.Date, nullable=False),
+        sa.Column("is_closed_early", sa.Boolean, nullable=False),
+        sa.Column("online", sa.Integer, nullable=False),
+        sa.Column("paper", sa.Integer, nullable=False),
+        sa.Column("paper_on", sa.Date),
+        sa.Column("paper_unit", sa.String(64)),
+        sa.Column("outcome", sa.Text),
+    )
+    op.create_index("ix_petition_unit", "petition", ["unit"])
+    op.create_table(
+        "signature",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("petition_id", sa.Uuid, nullable=False),
+        sa.Column("personal", sa.LargeBinary, nullable=False),
+        sa.Column("key_digest", sa.LargeBinary, nullable=False),
+        sa.Column("link_digest", sa.LargeBinary, nullable=False),
+        sa.Column("mailbox_mark", sa.LargeBinary, nullable=False),
+        sa.Column("email_mark", sa.LargeBinary, nullable=False),
+        sa.Column("first_name_mark", sa.LargeBinary, nullable=False),
+        sa.Column("is_mailed", sa.Boolean, nullable=False),
+        sa.Column("attempts", sa.Integer, nullable=False),
+        sa.Column("sent_at", INSTANT, nullable=False),
+        sa.Column("signed_on", sa.Date),
+        sa.Column("counted_in", sa.String(64)),
+    )
+    for column in ("petition_id", "key_digest", "link_digest", "mailbox_mark", "email_mark"):
+        op.create_index(f"ix_signature_{column}", "signature", [column])
+    op.create_table(
         "joining_settings",
         sa.Column("id", sa.Integer, primary_key=True),
         sa.Column("needs_approval", sa.Boolean, nullable=False),

@@ -1,6 +1,6 @@
 /** The second step of joining: the code from the mail. */
 
-/** @import { Fields } from "../../../parts/fields.js" */
+/** @import { Fields, Values } from "../../../parts/fields.js" */
 import { post } from "../../../api/client.js";
 import { ApiError, send, Unreachable } from "../../../api/requests.js";
 import { IS_DEMO } from "../../../api/session.js";
@@ -12,13 +12,20 @@ import { PASTED_ADDRESS } from "../../../parts/mailed_code.js";
 import { t } from "../../../texts/public/index.js";
 
 /** @param {Fields} fields */
-function codeField(fields) {
+export function codeField(fields) {
   const field = fields.declare("code", t("join.code"), { invalid: t("mailed_code.wrong") });
   return html`<div class="ds-field">
     <label class="ds-label" for=${field.id}>${field.label}</label>
     <input class="ds-input digits" id=${field.id} name="code" required inputmode="numeric" autocomplete="one-time-code"
       aria-invalid=${field.isInvalid} aria-describedby=${field.describedBy}>
     ${field.error}</div>`;
+}
+
+/** @param {Values} values */
+export function readCode(values) {
+  const code = values.text("code").replace(/\D/g, "");
+  if (code.length !== 12) throw new Invalid({ code: t("join.all_digits") });
+  return code;
 }
 
 /** Returns whether the new member is signed in. If not, they are a member all the same. @param {string} key */
@@ -47,8 +54,7 @@ export function codeForm(readForm, onConfirmed, goBack) {
       fields: (fields) => html`${readForm().email ? nothing : addressField(fields)}${codeField(fields)}`,
       save: async (values) => {
         const { key, requestId, email = values.text("email") } = readForm();
-        const body = { key, email, code: values.text("code").replace(/\D/g, "") };
-        if (body.code.length !== 12) throw new Invalid({ code: t("join.all_digits") });
+        const body = { key, email, code: readCode(values) };
         const result = await post("/membership/joining/confirm", { body, token: null, requestId });
         onConfirmed(result, result.status === "joined" && (await signIn(key)));
       },

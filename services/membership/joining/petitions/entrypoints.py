@@ -1,0 +1,159 @@
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import context
+from infra.correspondence.recipients import SignerLetters, SignersRequest
+from infra.database.paging import Page, page
+from infra.database.queries import get_row, is_within
+from infra.http import Created, route
+from infra.organisation.tree import ROOT, Tree
+from infra.rpc.internal import internal
+from infra.security.mailed_codes import wrong_code
+from infra.service.job import job
+from infra.validation.query_strings import Paging, UnitPageQuery
+from services.membership.dependencies import EntrypointsBase
+from services.membership.joining.entrypoints import MAX_BODY
+from services.membership.joining.petitions import schemas, signers, signing, use_cases
+from services.membership.joining.petitions.models import Petition, Signature
+from services.membership.joining.petitions.schemas import NoContent, PetitionResponse
+from services.membership.joining.petitions.use_cases import describe_petition
+from services.membership.member_details.audit_log import record
+from services.membership.member_details.permissions import NAMES_SCOPE, RequiredPurpose
+from services.membership.member_details.queries import get_own_member
+from services.membership.member_details.vault import Vault
+
+ORGANISE = "membership:organise"
+
+
+class PetitionEntrypoints(EntrypointsBase):
+    @route("POST", "/petitions", ORGANISE)
+    def create_petition(
+        self, session: Session, tree: Tree, body: schemas.PetitionRequest
+    ) -> Created[PetitionResponse]:
+        """Start a petition. Its public page opens at once, for at most a year."""
+        petition, is_new = use_cases.create_petition(session, tree, body)
+        return Created(describe_petition(tree, petition), is_new)
+
+    @route("GET", "/petitions", ORGANISE)
+    def list_petitions(
+        self, session: Session, tree: Tree, query: UnitPageQuery
+    ) -> Page[PetitionResponse]:
+        """List the petitions of a unit and its descendants, latest last day first."""
+        own = select(Petition).where(is_within(Petition.unit, tree, query.unit))
+        petitions = page(session, own, (Petition.last_day, Petition.id), query)
+        return Page([describe_petition(tree, each) for each in petitions.items], petitions.next)
+
+    @route("GET", "/petitions/<uuid:petition_id>", None, checks_itself=("petition_id",))
+    def get_petition(self, session: Session, tree: Tree, petition_id: UUID) -> PetitionResponse:
+        """Read a petition and its counts. It names no signer."""
+        return describe_petition(tree, get_row(session, Petition, petition_id))
+
+    @route("GET", "/me/petitions", "me")
+    def list_my_petitions(self, session: Session, tree: Tree) -> schemas.OpenPetitions:
+        """List the open petitions of the member's unit and those above it, newest first."""
+        unit = get_own_member(session).unit
+        return schemas.OpenPetitions(items=use_cases.list_open_above(session, tree, unit))
+
+    @route("PATCH", "/petitions/<uuid:petition_id>", ORGANISE)
+    def change_petition(
+        self, session: Session, tree: Tree, petition: Petition, body: schemas.PetitionPatch
+    ) -> PetitionResponse:
+        """Change a petition. A signature fixes its wording, and the close all but `paper`."""
+        use_cases.change_petition(session, tree, petition, body)
+        return describe_petition(tree, petition)
+
+    @route("POST", "/petitions/<uuid:petition_id>/close", ORGANISE)
+    def close_petition(
+        self, session: Session, tree: Tree, petition: Petition, body: NoContent
+    ) -> PetitionResponse:
+        """Close a petition before its last day has passed. This is final."""
+        use_cases.close_petition(petition)
+        return describe_petition(tree, petition)
+
+    @route("POST", "/petitions/<uuid:petition_id>/outcome", ORGANISE)
+    def write_petition_outcome(
+        self, session: Session, tree: Tree, petition: Petition, body: schemas.OutcomeRequest
+    ) -> PetitionResponse:
+        """Say once what came of a closed petition, on its page and by mail to the signers."""
+        use_cases.write_outcome(session, tree, petition, body.outcome)
+        return describe_petition(tree, petition)
+
+    @route("GET", "/petitions/<uuid:petition_id>/signatures", ORGANISE)
+    def list_signatures(
+        self,
+        session: Session,
+        vault: Vault,
+        petition: Petition,
+        query: Paging,
+        headers: RequiredPurpose,
+    ) -> Page[schemas.ListedSignature]:
+        """List the signers' names, oldest first. This also needs the scope `membership:names`."""
+        view = self.member_view(session, headers.purpose, NAMES_SCOPE)
+        signatures = signers.list_signers(session, vault, petition, query)
+        view.log([each.id for each in signatures.items], "list")
+        return signatures
+
+    @route(
+        "POST", "/signatures/<uuid:signature_id>/remove", ORGANISE, checks_itself=("signature_id",)
+    )
+    def remove_signature(self, session: Session, signature_id: UUID, body: NoContent) -> NoContent:
+        """Delete a false signature, or one whose signer asks for it. The audit records it."""
+        signature = get_row(session, Signature, signature_id)
+        petition = self.get_reachable(session, Petition, signature.petition_id)
+        signers.withdraw_signature(session, signature)
+        record(session, "signature_removed", petition.unit, [None])
+        return NoContent()
+
+    @route("POST", "/signatures", None, max_body=MAX_BODY)
+    def submit_signature(
+        self, session: Session, vault: Vault, body: schemas.SignatureRequest
+    ) -> NoContent:
+        """Ask to sign, and get a code of twelve digits by mail. It works for 30 minutes.
+
+        A mailbox gets six mails a day, four for one client. The response does not show this.
+        After 100 forms for a petition in a day, a client gets status 429.
+        """
+        client, tree = context.current().client, self.unit_tree(session)
+        signing.submit_form(session, tree, vault, body, client.address if client else "")
+        return NoContent()
+
+    @route("POST", "/signatures/confirm", None, max_body=MAX_BODY)
+    def confirm_signature(self, vault: Vault, body: schemas.SignatureCodeRequest) -> NoContent:
+        """Confirm a form with any code that its address got for the petition in 30 minutes."""
+        # A transaction of its own: anybody can send guesses, and they must not lock the register.
+        with self.database.transaction() as session:
+            is_right = signing.has_right_code(session, vault, body)
+        if not is_right:
+            raise wrong_code()
+        with self.database.transaction() as session:
+            signing.confirm_form(session, self.unit_tree(session, lock=True), vault, body.key)
+        return NoContent()
+
+    @route("POST", "/signatures/lookup", None, max_body=MAX_BODY, writes=False)
+    def get_own_signature(
+        self, session: Session, vault: Vault, body: schemas.SignatureLinkRequest
+    ) -> schemas.OwnSignature:
+        """Show a signer what is stored about their signature."""
+        return signers.describe_own(session, vault, signers.find_by_link(session, body.key))
+
+    @route("POST", "/signatures/withdraw", None, max_body=MAX_BODY)
+    def withdraw_signature(self, session: Session, body: schemas.SignatureLinkRequest) -> NoContent:
+        """Delete the signer's own signature, if it exists. It no longer counts."""
+        if signature := signers.find_by_link(session, body.key):
+            signers.withdraw_signature(session, signature)
+        return NoContent()
+
+    @internal("membership:mail")
+    def internal_get_signer_letters(self, body: SignersRequest) -> SignerLetters:
+        """Read signers' addresses, codes and links."""
+        vault = self.open_vault()
+        with self.database.read_only() as session:
+            self.authorise_unit(session, ROOT)
+            return SignerLetters(letters=signing.letters_to(session, vault, body.signature_ids))
+
+    @job(600)
+    def delete_expired_signatures(self) -> bool:
+        with self.database.transaction() as session:
+            return signers.delete_expired_signatures(session)

@@ -1,0 +1,109 @@
+from dataclasses import dataclass
+from datetime import date, timedelta
+from typing import Annotated
+from uuid import UUID
+
+from sqlalchemy import LargeBinary, String, Text
+from sqlalchemy.orm import Mapped, mapped_column
+
+from infra import clock
+from infra.database.idempotent_create import Replayable
+from infra.errors import Conflict
+from infra.organisation.tree import Tree
+from infra.security.mailed_codes import MailedCode
+from infra.validation.fields import Count, UnitCode
+from services.membership.events import MembershipFact
+
+RETENTION = timedelta(days=90)
+"""How long the signers' details are kept after the last day."""
+
+MAX_PAPER = 1_000_000
+
+
+class Petition(Replayable):
+    """A demand to a `recipient`, who gets the list of names. `revision` counts its wordings.
+
+    `online` counts the confirmed signatures, also after their details are deleted. `paper` counts
+    for goals on the day and in the unit of its first entry, so that a correction cancels exactly.
+    """
+
+    __tablename__ = "petition"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    unit: Mapped[str] = mapped_column(String(64), index=True)
+    title: Mapped[str] = mapped_column(String(200))
+    text: Mapped[str] = mapped_column(Text)
+    recipient: Mapped[str] = mapped_column(String(200))
+    revision: Mapped[int]
+    opened_on: Mapped[date]
+    last_day: Mapped[date]
+    is_closed_early: Mapped[bool]
+    online: Mapped[int]
+    paper: Mapped[int]
+    paper_on: Mapped[date | None]
+    paper_unit: Mapped[str | None] = mapped_column(String(64))
+    outcome: Mapped[str | None] = mapped_column(Text)
+
+    @property
+    def names_until(self) -> date:
+        return self.last_day + RETENTION
+
+    def is_open(self, tree: Tree) -> bool:
+        is_over = self.is_closed_early or self.last_day < clock.today()
+        return not is_over and tree.check_known(self.unit).open
+
+    def check_open(self, tree: Tree) -> None:
+        if not self.is_open(tree):
+            raise Conflict("The petition is closed.")
+
+
+class Signature(MailedCode):
+    """A form, which counts from `signed_on` in `counted_in`, once its code has been entered.
+
+    `personal` holds the name, the address and the choices. `key_digest` is the hash of the
+    browser's key, and `link_digest` that of the key in the signer's mail. A mailbox signs once, by
+    `mailbox_mark`. Export and erasure find the row by `email_mark` and `first_name_mark`.
+    """
+
+    __tablename__ = "signature"
+
+    petition_id: Mapped[UUID] = mapped_column(index=True)
+    personal: Mapped[bytes] = mapped_column(LargeBinary)
+    key_digest: Mapped[bytes] = mapped_column(LargeBinary, index=True)
+    link_digest: Mapped[bytes] = mapped_column(LargeBinary, index=True)
+    mailbox_mark: Mapped[bytes] = mapped_column(LargeBinary, index=True)
+    email_mark: Mapped[bytes] = mapped_column(LargeBinary, index=True)
+    first_name_mark: Mapped[bytes] = mapped_column(LargeBinary)
+    is_mailed: Mapped[bool]
+    signed_on: Mapped[date | None]
+    counted_in: Mapped[str | None] = mapped_column(String(64))
+
+
+IS_SIGNED = Signature.signed_on.is_not(None)
+
+
+@dataclass(frozen=True, kw_only=True)
+class SignatureSubmitted(MembershipFact, subject="signature/{signature_id}"):
+    """Somebody sent a petition's form, and waits for a mail. It is unverified: count nothing."""
+
+    signature_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class SignaturesCounted(MembershipFact, subject="unit/{unit}"):
+    """The number of signatures on a unit's petitions changed. A negative `change` corrects a day.
+
+    The event names no petition, since a signer can become a prospect in the same commit.
+    """
+
+    unit: UnitCode
+    counted_on: date
+    change: Annotated[int, Count(-MAX_PAPER, MAX_PAPER)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class PetitionOutcomeWritten(MembershipFact, subject="petition/{petition_id}"):
+    """An officer wrote what came of a petition. Each event names up to 1,000 signatures to mail."""
+
+    petition_id: UUID
+    signature_ids: list[UUID]

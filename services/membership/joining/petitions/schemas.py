@@ -1,0 +1,125 @@
+from dataclasses import dataclass, field
+from datetime import date
+from typing import Annotated
+from uuid import UUID
+
+from infra.correspondence.languages import DEFAULT_LANGUAGE, Language
+from infra.ids import new_id
+from infra.security.mailed_codes import TypedCode
+from infra.validation.fields import Count, NewId, Text, UnitCode
+from infra.validation.schema import UNSET
+from services.membership.joining.interest_form import Key
+from services.membership.joining.personal_links import Via
+from services.membership.joining.petitions.models import MAX_PAPER
+from services.membership.member_details.formats import PastedEmail
+
+LongText = Annotated[str, Text(high=5000)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class PetitionRequest:
+    """`title` is the demand. `recipient` gets the list. People can sign until `last_day` ends."""
+
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+    title: str
+    text: LongText
+    recipient: str
+    last_day: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class PetitionPatch:
+    """`paper` is the total number of signatures on paper."""
+
+    title: str = UNSET
+    text: LongText = UNSET
+    recipient: str = UNSET
+    last_day: date = UNSET
+    paper: Annotated[int, Count(0, MAX_PAPER)] = UNSET
+
+
+@dataclass(frozen=True, kw_only=True)
+class OutcomeRequest:
+    outcome: LongText
+
+
+@dataclass(frozen=True, kw_only=True)
+class PetitionResponse:
+    """All of this is public. The signers' details are deleted when `names_until` has passed."""
+
+    id: UUID
+    unit: UnitCode
+    unit_name: str
+    unit_kind: str
+    title: str
+    text: LongText
+    recipient: str
+    revision: int
+    last_day: date
+    names_until: date
+    is_open: bool
+    online: int
+    paper: int
+    outcome: LongText | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class OpenPetitions:
+    items: list[PetitionResponse]
+
+
+@dataclass(frozen=True, kw_only=True)
+class SignatureRequest:
+    """The page generates `key`. `revision` is that of the wording that the signer has read.
+
+    With `may_contact`, the signer becomes a prospect when the address is confirmed.
+    """
+
+    key: Key
+    petition_id: UUID
+    revision: Annotated[int, Count(1)]
+    name: Annotated[str, Text(high=100)]
+    email: PastedEmail
+    may_contact: bool = False
+    language: Language = DEFAULT_LANGUAGE
+    via: Via = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class SignatureCodeRequest:
+    """`key` is the form's."""
+
+    key: Key
+    code: TypedCode
+
+
+@dataclass(frozen=True, kw_only=True)
+class SignatureLinkRequest:
+    """`key` is the one in the link of the signer's mail."""
+
+    key: Key
+
+
+@dataclass(frozen=True, kw_only=True)
+class NoContent:
+    """An empty object."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ListedSignature:
+    id: UUID
+    name: str
+    signed_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnSignature:
+    """Everything that is stored about a signer. `read_on` has the days when an officer read it."""
+
+    name: str
+    email: str
+    language: Language
+    may_contact: bool
+    signed_on: date
+    read_on: list[date]

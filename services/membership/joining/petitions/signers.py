@@ -1,0 +1,112 @@
+"""Lists, exports and deletes the details of those who have signed."""
+
+from collections.abc import Mapping
+from datetime import datetime
+from uuid import UUID
+
+from sqlalchemy import delete, or_, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database.paging import Page, page
+from infra.database.queries import get_row, is_within
+from infra.errors import NotFound
+from infra.organisation.tree import ROOT
+from infra.organisation.units import load_tree
+from infra.security.mailed_codes import LIFETIME
+from infra.security.url_keys import digest
+from infra.validation.query_strings import Paging
+from infra.validation.schema import from_attributes
+from services.membership.joining.applications.forms import has_sender
+from services.membership.joining.petitions.models import IS_SIGNED, RETENTION, Petition, Signature
+from services.membership.joining.petitions.schemas import ListedSignature, OwnSignature
+from services.membership.joining.petitions.signing import count_signature
+from services.membership.joining.prospects.models import Prospect
+from services.membership.member_details.access_log import Access
+from services.membership.member_details.identities import caller_unit, is_trusted_in
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+
+DELETE_BATCH_SIZE = 500
+
+
+def list_signers(
+    session: Session, vault: Vault, petition: Petition, query: Paging
+) -> Page[ListedSignature]:
+    """Return a page of names, oldest first. The caller logs the access."""
+    signed = select(Signature).where(Signature.petition_id == petition.id, IS_SIGNED)
+    rows = page(session, signed, (Signature.id,), query, ascending=True)
+    items = [
+        from_attributes(ListedSignature, each, name=vault.decrypt(each.personal)["name"])
+        for each in rows.items
+    ]
+    return Page(items, rows.next)
+
+
+def find_by_link(session: Session, key: str) -> Signature | None:
+    return session.scalar(select(Signature).where(Signature.link_digest == digest(key), IS_SIGNED))
+
+
+def describe_own(session: Session, vault: Vault, signature: Signature | None) -> OwnSignature:
+    if signature is None:
+        raise NotFound("There is no such signature. It is unconfirmed, withdrawn or deleted.")
+    readings = session.scalars(select(Access.at).filter_by(member_id=signature.id))
+    read_on = sorted({clock.day_of(each) for each in readings})
+    details = vault.decrypt(signature.personal)
+    return from_attributes(OwnSignature, signature, **details, read_on=read_on)
+
+
+def withdraw_signature(session: Session, signature: Signature) -> None:
+    """Delete a signature, and take it out of the counts."""
+    petition = get_row(session, Petition, signature.petition_id, lock=True)
+    # Another transaction may have deleted it before this one got the lock.
+    if session.scalar(delete(Signature).filter_by(id=signature.id).returning(Signature.id)):
+        count_signature(session, petition, signature, -1)
+
+
+def delete_expired_signatures(session: Session) -> bool:
+    """Delete a batch of unconfirmed forms and old signatures. Returns whether more may wait."""
+    over = select(Petition.id).where(Petition.last_day < clock.today() - RETENTION)
+    is_stale = ~IS_SIGNED & (Signature.sent_at < clock.now() - LIFETIME)
+    expired = select(Signature.id).where(or_(is_stale, Signature.petition_id.in_(over)))
+    ids = session.scalars(expired.limit(DELETE_BATCH_SIZE).with_for_update(skip_locked=True)).all()
+    session.execute(delete(Signature).where(Signature.id.in_(ids)))
+    return len(ids) == DELETE_BATCH_SIZE
+
+
+def erase_signatures(session: Session, person: Member | Prospect) -> None:
+    """Delete the signatures with the person's address and first name, in the caller's units.
+
+    The counts stay, or erasing an invented record would reveal whether an address has signed.
+    """
+    is_reached = is_within(Petition.unit, load_tree(session), caller_unit() or ROOT)
+    is_theirs = has_sender(person, Signature)
+    petitions = select(Petition.id).where(is_reached)
+    session.execute(delete(Signature).where(is_theirs, Signature.petition_id.in_(petitions)))
+
+
+def export_signatures(
+    session: Session, vault: Vault, person: Member | Prospect, *, is_own: bool = False
+) -> list[Mapping[str, object]]:
+    """Return the signatures that the person's record can claim, as `export_applications` does."""
+    tree, top = load_tree(session), None if is_own else caller_unit()
+    author = person.identified_by if isinstance(person, Member) else None
+    query = select(Signature, Petition).join(Petition, Petition.id == Signature.petition_id)
+    query = query.where(has_sender(person, Signature), IS_SIGNED).order_by(Signature.id)
+    return [
+        {"title": petition.title, "unit": petition.unit, **vars(describe_own(session, vault, each))}
+        for each, petition in session.execute(query).all()
+        if is_trusted_in(tree, author, petition.unit) and tree.within(petition.unit, top or ROOT)
+    ]
+
+
+def withdraw_all_but(session: Session, kept: set[UUID], known_until: datetime) -> int:
+    """After a restore, withdraw the signatures that the replaced data no longer had."""
+    # These still count.
+    while delete_expired_signatures(session):
+        pass
+    known = session.scalars(select(Signature.id).where(Signature.sent_at <= known_until, IS_SIGNED))
+    removed = set(known) - kept
+    for each in removed:
+        withdraw_signature(session, session.get_one(Signature, each))
+    return len(removed)

@@ -1,0 +1,171 @@
+"""Signing with a mailed code. No response or limit reveals whether an address has signed."""
+
+from uuid import UUID
+
+from sqlalchemy import delete, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.correspondence.languages import known_language
+from infra.correspondence.recipients import Recipient, SignerLetter
+from infra.database.queries import get_row
+from infra.errors import Conflict, TooManyRequests
+from infra.events import outbox
+from infra.ids import new_id
+from infra.organisation.tree import Tree
+from infra.security.mailed_codes import try_code, wrong_code
+from infra.security.url_keys import digest
+from infra.texts import ADDRESSES
+from services.membership.joining.interest_form import RETRY_SECONDS
+from services.membership.joining.personal_links import register_confirmed_prospect
+from services.membership.joining.petitions.models import (
+    IS_SIGNED,
+    Petition,
+    Signature,
+    SignaturesCounted,
+    SignatureSubmitted,
+)
+from services.membership.joining.petitions.schemas import SignatureCodeRequest, SignatureRequest
+from services.membership.member_details.attempts import mailbox_of, use_attempt
+from services.membership.member_details.identities import lock_identities, mark_of_first_name
+from services.membership.member_details.vault import Vault
+
+MAX_DAILY_FORMS_PER_CLIENT = 100
+"""For each petition. A whole meeting can sign on one network, but a robot gets no further."""
+
+MAX_DAILY_MAILS = 6
+MAX_DAILY_MAILS_PER_CLIENT = 4
+"""For each mailbox, over all petitions. One client cannot use them up."""
+
+DETAILS = ("name", "email", "may_contact", "language")
+
+
+def submit_form(
+    session: Session, tree: Tree, vault: Vault, request: SignatureRequest, client: str
+) -> None:
+    """Store a form, and have a code mailed within the mailbox's limits. The call is idempotent."""
+    petition = get_row(session, Petition, request.petition_id, lock=True)
+    details = {name: getattr(request, name) for name in DETAILS}
+    if stored := _find_form(session, request.key):
+        is_same = details.items() <= vault.decrypt(stored.personal).items()
+        if not is_same or stored.petition_id != petition.id:
+            message = "The key belongs to another form. Send a new key."
+            raise Conflict(message, {"key": [message]})
+        return
+    petition.check_open(tree)
+    if request.revision != petition.revision:
+        message = "The petition has been reworded. Read it again before you sign."
+        raise Conflict(message, {"revision": [message]})
+    sender, mailbox = f"{petition.id} {client}", mailbox_of(request.email)
+    if not use_attempt(session, vault, "signer", sender, MAX_DAILY_FORMS_PER_CLIENT):
+        error = TooManyRequests("Too many have signed from this network. Try again tomorrow.")
+        error.headers["Retry-After"] = str(RETRY_SECONDS)
+        raise error
+    signature = Signature(
+        id=new_id(),
+        petition_id=petition.id,
+        personal=vault.encrypt(details | {"via": request.via if request.may_contact else None}),
+        key_digest=digest(request.key),
+        link_digest=digest(_link_key(vault, petition.id, request.email)),
+        mailbox_mark=vault.index("signer", f"{petition.id} {mailbox}"),
+        email_mark=vault.index("email", request.email.casefold()),
+        first_name_mark=mark_of_first_name(vault, request.name),
+        is_mailed=_use_mail(session, vault, mailbox, client),
+        sent_at=clock.now(),
+    )
+    session.add(signature)
+    if signature.is_mailed:
+        outbox.append(session, SignatureSubmitted(signature_id=signature.id))
+
+
+def _use_mail(session: Session, vault: Vault, mailbox: str, client: str) -> bool:
+    sender = f"{mailbox} {client}"
+    if not use_attempt(session, vault, "signer_client", sender, MAX_DAILY_MAILS_PER_CLIENT):
+        return False
+    return use_attempt(session, vault, "signer_mailbox", mailbox, MAX_DAILY_MAILS)
+
+
+def _find_form(session: Session, key: str) -> Signature | None:
+    return session.scalar(select(Signature).filter_by(key_digest=digest(key)))
+
+
+def _link_key(vault: Vault, petition_id: UUID, email: str) -> str:
+    """Derive the key from the address, so that the link in any of its mails works."""
+    return vault.index("signature.link", f"{petition_id} {email.casefold()}").hex()[:32]
+
+
+def has_right_code(session: Session, vault: Vault, request: SignatureCodeRequest) -> bool:
+    """Whether the form is confirmed, or the code is one that its address got. Always commit."""
+    form = _find_form(session, request.key)
+    if form is None or form.signed_on:
+        return form is not None
+    where = (Signature.link_digest == form.link_digest) & Signature.is_mailed & ~IS_SIGNED
+    is_own = Signature.id == form.id
+    return bool(try_code(session, Signature, request.code, vault.index, where=where, is_own=is_own))
+
+
+def confirm_form(session: Session, tree: Tree, vault: Vault, key: str) -> None:
+    """Count the form, whose code was right. If its mailbox has signed, it replaces the details."""
+    # An erasure locks a prospect and then signatures, and this does the opposite.
+    lock_identities(session)
+    signed = select(Signature.petition_id).filter_by(key_digest=digest(key))
+    petition = session.scalar(select(Petition).where(Petition.id.in_(signed)).with_for_update())
+    form = _find_form(session, key)
+    if petition is None or form is None:
+        raise wrong_code()
+    if form.signed_on:
+        return
+    petition.check_open(tree)
+    details = vault.decrypt(form.personal)
+    via = details.pop("via")
+    same_mailbox = Signature.mailbox_mark == form.mailbox_mark
+    signature = session.scalar(select(Signature).where(same_mailbox, IS_SIGNED)) or form
+    for column in ("key_digest", "link_digest", "email_mark", "first_name_mark"):
+        setattr(signature, column, getattr(form, column))
+    signature.personal = vault.encrypt(details)
+    if signature is form:
+        form.signed_on, form.counted_in = clock.today(), petition.unit
+        count_signature(session, petition, form, 1)
+    session.flush()
+    session.execute(delete(Signature).where(Signature.link_digest == form.link_digest, ~IS_SIGNED))
+    if details["may_contact"]:
+        name, email = details["name"], details["email"]
+        register_confirmed_prospect(
+            session, tree, vault, unit=petition.unit, name=name, email=email, via=via
+        )
+
+
+def count_signature(session: Session, petition: Petition, row: Signature, change: int) -> None:
+    """Change the counts by a confirmed signature. The caller has locked the petition."""
+    if row.signed_on and row.counted_in:
+        petition.online += change
+        event = SignaturesCounted(unit=row.counted_in, counted_on=row.signed_on, change=change)
+        outbox.append(session, event)
+
+
+def letters_to(session: Session, vault: Vault, ids: list[UUID]) -> list[SignerLetter]:
+    """Return what mail needs for the signatures, and for the forms whose code still works."""
+    query = select(Signature, Petition).join(Petition, Petition.id == Signature.petition_id)
+    query = query.where(Signature.id.in_(ids), IS_SIGNED | Signature.is_open())
+    letters = []
+    for signature, petition in session.execute(query):
+        details = vault.decrypt(signature.personal)
+        recipient = Recipient(
+            person_id=signature.id,
+            unit=petition.unit,
+            # Anybody can type a name into the form, so no message repeats it.
+            first_name=None,
+            email=details["email"],
+            address_id=signature.id,
+            language=known_language(details["language"]),
+        )
+        key = _link_key(vault, petition.id, details["email"])
+        letter = SignerLetter(
+            recipient=recipient,
+            title=petition.title,
+            path=f"{ADDRESSES['petition']}/{petition.id}#s={key}",
+            code=None if signature.signed_on else signature.code(vault.index),
+            outcome=petition.outcome,
+        )
+        letters.append(letter)
+    return letters

@@ -1,0 +1,115 @@
+"""What officers do with a petition. The caller has locked it."""
+
+from datetime import date, timedelta
+
+from sqlalchemy import delete, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.chunks import in_chunks
+from infra.correspondence.recipients import MAX_IDS
+from infra.database.idempotent_create import create_one, matches_request
+from infra.errors import Conflict, invalid
+from infra.events import outbox
+from infra.organisation.tree import KINDS, Tree, check_open_unit
+from infra.validation.schema import from_attributes, provided_fields
+from services.membership.joining.petitions.models import (
+    IS_SIGNED,
+    Petition,
+    PetitionOutcomeWritten,
+    Signature,
+    SignaturesCounted,
+)
+from services.membership.joining.petitions.schemas import (
+    PetitionPatch,
+    PetitionRequest,
+    PetitionResponse,
+)
+
+MAX_DURATION = timedelta(days=365)
+"""Every petition closes, so that every signer's details are deleted."""
+
+WORDING = ("title", "text", "recipient")
+
+
+def create_petition(
+    session: Session, tree: Tree, request: PetitionRequest
+) -> tuple[Petition, bool]:
+    today = clock.today()
+
+    def check() -> None:
+        check_open_unit(tree, request.unit, KINDS)
+        _check_last_day(request.last_day, today)
+
+    petition = Petition(
+        **vars(request), revision=1, opened_on=today, is_closed_early=False, online=0, paper=0
+    )
+    return create_one(
+        session, petition, check=check, is_replay=lambda stored: matches_request(stored, request)
+    )
+
+
+def _check_last_day(last_day: date, opened_on: date) -> None:
+    latest = opened_on + MAX_DURATION
+    if not clock.today() <= last_day <= latest:
+        raise invalid("last_day", f"Use a day from today to {latest}.")
+
+
+def change_petition(session: Session, tree: Tree, petition: Petition, patch: PetitionPatch) -> None:
+    provided = provided_fields(patch).items()
+    changes = {name: value for name, value in provided if value != getattr(petition, name)}
+    if changes.keys() - {"paper"}:
+        petition.check_open(tree)
+    if "last_day" in changes:
+        _check_last_day(patch.last_day, petition.opened_on)
+    if reworded := [name for name in WORDING if name in changes]:
+        if petition.online or petition.paper:
+            message = "People have signed this wording. Close the petition, and start a new one."
+            raise Conflict(message, {name: [message] for name in reworded})
+        petition.revision += 1
+        # Those who wait for a code have read the old wording.
+        session.execute(delete(Signature).filter_by(petition_id=petition.id))
+    if "paper" in changes:
+        day = petition.paper_on = petition.paper_on or clock.today()
+        unit = petition.paper_unit = petition.paper_unit or petition.unit
+        change = patch.paper - petition.paper
+        outbox.append(session, SignaturesCounted(unit=unit, counted_on=day, change=change))
+    for name, value in changes.items():
+        setattr(petition, name, value)
+
+
+def close_petition(petition: Petition) -> None:
+    if petition.last_day >= clock.today():
+        petition.last_day, petition.is_closed_early = clock.today(), True
+
+
+def write_outcome(session: Session, tree: Tree, petition: Petition, outcome: str) -> None:
+    """Publish the outcome, and have it mailed. Signers agreed to one such mail, and no more."""
+    if petition.outcome == outcome:
+        return
+    if petition.is_open(tree):
+        raise Conflict("The petition is open. Close it first.")
+    if petition.outcome is not None:
+        raise Conflict("The signers have already been told the outcome.")
+    petition.outcome = outcome
+    signatures = select(Signature.id).where(Signature.petition_id == petition.id, IS_SIGNED)
+    for ids in in_chunks(session.scalars(signatures).all(), MAX_IDS):
+        outbox.append(
+            session, PetitionOutcomeWritten(petition_id=petition.id, signature_ids=[*ids])
+        )
+
+
+def list_open_above(session: Session, tree: Tree, unit: str) -> list[PetitionResponse]:
+    """Return the open petitions of a unit and the units above it, newest first."""
+    query = select(Petition).where(
+        Petition.unit.in_(tree.path(unit)), Petition.last_day >= clock.today()
+    )
+    petitions = session.scalars(query.order_by(Petition.opened_on.desc(), Petition.id.desc()))
+    return [describe_petition(tree, each) for each in petitions if each.is_open(tree)]
+
+
+def describe_petition(tree: Tree, petition: Petition) -> PetitionResponse:
+    unit, is_open = tree.check_known(petition.unit), petition.is_open(tree)
+    return from_attributes(
+        PetitionResponse, petition, unit_name=unit.name, unit_kind=unit.kind, is_open=is_open
+    )

@@ -1,0 +1,37 @@
+"""An officer invents a member with a signer's address, to find or cancel their signature."""
+
+from contextlib import closing
+from uuid import uuid4
+
+from infra import clock
+from tests.access.client import ok
+from tests.attacks.officers import BRANCH, OTHER_BRANCH, Officers, new_address, send
+from tests.conftest import System
+from tests.support.secret_mail import signature_code_sent_to
+
+
+def test_invented_member_reaches_no_signature_in_another_branch(embedded: System) -> None:
+    today, person = str(clock.today()), {"name": "Siv Sen", "email": new_address()}
+    wording = dict.fromkeys(("title", "text", "recipient"), "Bussen")
+    body = {"unit": OTHER_BRANCH, **wording, "last_day": today}
+    petition_id = ok(embedded.call("POST", "membership", "/petitions", body))["id"]
+    form = {"key": uuid4().hex, "petition_id": petition_id, "revision": 1, **person}
+    ok(embedded.call("POST", "membership", "/signatures", form))
+    code = {"key": form["key"], "code": signature_code_sent_to(embedded, person["email"])}
+    ok(embedded.call("POST", "membership", "/signatures/confirm", code))
+    names = f"membership GET /petitions/{petition_id}/signatures"
+
+    with closing(Officers(embedded)) as officer:
+        chair = officer("chair")
+        ok(chair.use_passkey())
+        token = chair.session()["token"]
+        invented = {"unit": BRANCH, "joined_on": today, "source": "digital", **person}
+        path = f"/members/{ok(send(embedded, token, 'membership POST /members', invented))['id']}"
+        assert ok(send(embedded, token, f"membership GET {path}/export"))["signatures"] == []
+        leaving = {"left_on": today, "reason": "own_request"}
+        ok(send(embedded, token, f"membership POST {path}/leave", leaving))
+        ok(send(embedded, token, f"membership POST {path}/erase", {}))
+        assert send(embedded, token, names).status_code == 403
+
+    [signature] = ok(send(embedded, embedded.token(), names))["items"]
+    assert signature["name"] == person["name"]

@@ -1,0 +1,84 @@
+"""A valid request for each route of petitions, and the data that it needs."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+from uuid import uuid4
+
+from tests.contract.given.base import Example, PathValues, empty
+from tests.contract.given.values import TOMORROW, Body, letters_only
+from tests.support.secret_mail import signature_code_sent_to, signature_link_sent_to
+
+if TYPE_CHECKING:
+    from tests.contract.given import Given
+
+WORDING = {"title": "Behåll bussen", "text": "Den behövs.", "recipient": "regionen"}
+
+
+def _petition(given: Given) -> Body:
+    return {"id": str(uuid4()), "unit": given.home, **WORDING, "last_day": str(TOMORROW)}
+
+
+def petition(given: Given) -> str:
+    return str(given.membership.write("POST", "/petitions", _petition(given))["id"])
+
+
+def _form(given: Given) -> Body:
+    person = {"name": letters_only(), "email": f"{uuid4().hex}@example.se", "language": "sv"}
+    form = {"key": uuid4().hex, "petition_id": petition(given), "revision": 1}
+    return {**form, **person, "may_contact": False, "via": "okänd"}
+
+
+def _confirmation(given: Given, form: Body) -> Body:
+    given.membership.write("POST", "/signatures", form)
+    return {"key": form["key"], "code": signature_code_sent_to(given.api.system, form["email"])}
+
+
+def sign(given: Given) -> Body:
+    """Sign a new petition, and return the form."""
+    form = _form(given)
+    given.membership.write("POST", "/signatures/confirm", _confirmation(given, form))
+    return form
+
+
+def _link(given: Given) -> Body:
+    link = signature_link_sent_to(given.api.system, sign(given)["email"])
+    return {"key": link.partition("#s=")[2]}
+
+
+def _signature(given: Given) -> str:
+    op = given.api.operation("membership GET /petitions/{petition_id}/signatures")
+    response = given.api.send(op, {"petition_id": sign(given)["petition_id"]})
+    return str(response.json()["items"][0]["id"])
+
+
+def closed_petition(given: Given) -> str:
+    path = f"/petitions/{sign(given)['petition_id']}/close"
+    return str(given.membership.write("POST", path, {})["id"])
+
+
+IN_PATHS: PathValues = {"petition_id": petition, "signature_id": _signature}
+
+EXAMPLES = {
+    "membership POST /petitions": Example(_petition, conflict={"title": "Ett annat krav"}),
+    "membership PATCH /petitions/{petition_id}": Example(
+        lambda _: {**WORDING, "last_day": str(TOMORROW), "paper": 40}, replay="harmless"
+    ),
+    "membership POST /petitions/{petition_id}/close": Example(empty, replay="harmless"),
+    "membership POST /petitions/{petition_id}/outcome": Example(
+        lambda _: {"outcome": "Bussen blir kvar."},
+        path={"petition_id": closed_petition},
+        conflict={"outcome": "Bussen dras in."},
+    ),
+    "membership GET /petitions/{petition_id}/signatures": Example(
+        path={"petition_id": lambda given: sign(given)["petition_id"]},
+        extra_scope="membership:names",
+    ),
+    "membership POST /signatures": Example(_form, conflict={"name": "Någon Annan"}),
+    "membership POST /signatures/confirm": Example(
+        lambda given: _confirmation(given, _form(given)), replay="harmless"
+    ),
+    "membership POST /signatures/lookup": Example(_link, replay="harmless"),
+    "membership POST /signatures/withdraw": Example(_link, replay="harmless"),
+    "membership POST /signatures/{signature_id}/remove": Example(empty, replay="differs"),
+}

@@ -1,0 +1,297 @@
+"""Petitions, with a plain session."""
+
+from collections import Counter
+from collections.abc import Callable
+from datetime import timedelta
+from typing import Any
+from uuid import uuid4
+
+import pytest
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.errors import Conflict, Invalid, NotFound, TooManyRequests
+from infra.events import outbox
+from infra.validation.query_strings import Paging
+from services.membership.joining.petitions import signers, signing, use_cases
+from services.membership.joining.petitions.models import Petition, Signature, SignaturesCounted
+from services.membership.joining.petitions.schemas import (
+    PetitionPatch,
+    PetitionRequest,
+    SignatureCodeRequest,
+    SignatureRequest,
+)
+from services.membership.joining.prospects.models import Prospect
+from services.membership.member_details.permissions import reaches_all
+from services.membership.member_details.vault import Vault
+from services.membership.organisation.merges import merge_unit
+from services.membership.organisation.units import get_unit, lock_tree
+from services.membership.privacy.erasure import erase_member, erase_prospect
+from services.membership.privacy.export import export_member, export_prospect
+from tests.membership.joining.applicants import ASA, leave, published, register
+from tests.support.secret_mail import other_than
+
+Travel = Callable[..., None]
+
+
+class Drive:
+    """A petition, and the people who sign it."""
+
+    def __init__(self, session: Session, vault: Vault, unit: str = "1280", days: int = 30) -> None:
+        self.session, self.vault, self.tree = session, vault, lock_tree(session)
+        last_day = clock.today() + timedelta(days=days)
+        request = PetitionRequest(
+            unit=unit, title="Bussen", text="Den behövs.", recipient="regionen", last_day=last_day
+        )
+        use_cases.create_petition(session, self.tree, request)
+        self.petition = session.get_one(Petition, request.id)
+
+    def submit(self, client: str = "", **changes: Any) -> tuple[str, str]:
+        """Send the form, and return its key and its code."""
+        values = {"key": uuid4().hex, "revision": 1, "name": ASA["name"], "email": ASA["email"]}
+        request = SignatureRequest(petition_id=self.petition.id, **values | changes)
+        signing.submit_form(self.session, self.tree, self.vault, request, client)
+        return request.key, self.rows()[-1].code(self.vault.index)
+
+    def confirm(self, key: str, code: str) -> bool:
+        request = SignatureCodeRequest(key=key, code=code)
+        if is_right := signing.has_right_code(self.session, self.vault, request):
+            signing.confirm_form(self.session, self.tree, self.vault, key)
+        return is_right
+
+    def sign(self, **changes: Any) -> None:
+        assert self.confirm(*self.submit(**changes))
+
+    def change(self, **changes: Any) -> None:
+        use_cases.change_petition(self.session, self.tree, self.petition, PetitionPatch(**changes))
+
+    def rows(self) -> list[Signature]:
+        query = select(Signature).filter_by(petition_id=self.petition.id)
+        return list(self.session.scalars(query.order_by(Signature.id)))
+
+    def names(self) -> list[str]:
+        page = signers.list_signers(self.session, self.vault, self.petition, Paging())
+        return [each.name for each in page.items]
+
+
+@pytest.fixture
+def drive(session: Session, vault: Vault) -> Drive:
+    return Drive(session, vault)
+
+
+@pytest.fixture
+def travel(monkeypatch: pytest.MonkeyPatch) -> Travel:
+    start = clock.now()
+    return lambda **span: monkeypatch.setattr(clock, "now", lambda: start + timedelta(**span))
+
+
+@pytest.fixture
+def counts(monkeypatch: pytest.MonkeyPatch) -> Counter[tuple[str, int]]:
+    """The published changes, by unit and by days from today."""
+    today, totals, append = clock.today(), Counter[tuple[str, int]](), outbox.append
+
+    def record(session: Session, *facts: Any) -> None:
+        for each in facts:
+            if isinstance(each, SignaturesCounted):
+                totals[each.unit, (each.counted_on - today).days] += each.change
+        append(session, *facts)
+
+    monkeypatch.setattr(outbox, "append", record)
+    return totals
+
+
+def test_signature_counts_only_with_the_right_code(drive: Drive) -> None:
+    key, code = drive.submit()
+    assert not drive.confirm(key, other_than(code))
+    assert not drive.confirm(uuid4().hex, code)
+    assert (drive.petition.online, drive.names()) == (0, [])
+    assert drive.confirm(key, code)
+    assert drive.confirm(key, code)
+    assert (drive.petition.online, drive.names()) == (1, [ASA["name"]])
+
+
+def test_mailbox_signs_once_however_it_is_spelt(drive: Drive) -> None:
+    for email in ("asa@example.se", "A.sa@example.se", "asa+2@example.se"):
+        drive.sign(email=email, name=email[:4])
+    assert (drive.petition.online, drive.names(), len(drive.rows())) == (1, ["asa+"], 1)
+
+
+def test_strangers_form_changes_no_signature(session: Session, drive: Drive) -> None:
+    key, _ = drive.submit("owner")
+    stranger, code = drive.submit("stranger", name="Falsk", may_contact=True)
+    assert drive.confirm(key, code)
+    assert not drive.confirm(stranger, code)
+    assert (drive.names(), session.scalars(select(Prospect)).all()) == ([ASA["name"]], [])
+
+
+def test_mailbox_gets_six_mails_over_all_petitions(session: Session, vault: Vault) -> None:
+    for number in range(5):
+        Drive(session, vault).submit("robot", email=f"asa+{number}@example.se")
+    assert published(session, "signature_submitted") == 4
+    drive = Drive(session, vault)
+    forms = [drive.submit(f"client {number}") for number in range(4)]
+    assert published(session, "signature_submitted") == 6
+    key, unsent_code = forms[-1]
+    assert not drive.confirm(key, unsent_code)
+    assert drive.confirm(key, forms[0][1])
+
+
+def test_client_limit_stops_a_robot_but_not_others(drive: Drive) -> None:
+    for number in range(signing.MAX_DAILY_FORMS_PER_CLIENT):
+        drive.submit("robot", email=f"n{number}@example.se")
+    with pytest.raises(TooManyRequests):
+        drive.submit("robot")
+    drive.sign(client="neighbour")
+
+
+@pytest.mark.parametrize("field", use_cases.WORDING)
+@pytest.mark.parametrize("on_paper", [False, True])
+def test_signature_fixes_the_wording(drive: Drive, field: str, on_paper: bool) -> None:
+    if on_paper:
+        drive.change(paper=1)
+    else:
+        drive.sign()
+    with pytest.raises(Conflict, match="signed this wording"):
+        drive.change(**{field: "Något annat"}, paper=0)
+
+
+def test_rewording_voids_forms_that_read_the_old_wording(drive: Drive) -> None:
+    form = drive.submit()
+    drive.change(recipient="kommunen")
+    assert not drive.confirm(*form)
+    with pytest.raises(Conflict, match="reworded"):
+        drive.submit()
+    drive.sign(revision=2)
+
+
+def test_closed_petition_takes_only_paper(drive: Drive) -> None:
+    form = drive.submit()
+    use_cases.close_petition(drive.petition)
+    later = clock.today() + timedelta(days=1)
+    for attempt in (
+        drive.submit,
+        lambda: drive.confirm(*form),
+        lambda: drive.change(last_day=later),
+    ):
+        with pytest.raises(Conflict, match="closed"):
+            attempt()
+    drive.change(paper=12)
+    assert (drive.petition.online, drive.petition.paper) == (0, 12)
+
+
+@pytest.mark.parametrize("days", [-1, 366])
+def test_last_day_is_within_a_year(session: Session, vault: Vault, drive: Drive, days: int) -> None:
+    with pytest.raises(Invalid):
+        Drive(session, vault, days=days)
+    with pytest.raises(Invalid):
+        drive.change(last_day=clock.today() + timedelta(days=days))
+
+
+def test_only_confirmed_consent_makes_a_prospect(session: Session, drive: Drive) -> None:
+    drive.sign(email="bo@example.se")
+    form = drive.submit(may_contact=True)
+    assert session.scalars(select(Prospect.unit)).all() == []
+    drive.confirm(*form)
+    assert session.scalars(select(Prospect.unit)).all() == ["1280"]
+
+
+def test_outcome_is_mailed_once_after_the_close(session: Session, drive: Drive) -> None:
+    drive.sign()
+    arguments = (session, drive.tree, drive.petition)
+    with pytest.raises(Conflict, match="open"):
+        use_cases.write_outcome(*arguments, "Den blir kvar.")
+    use_cases.close_petition(drive.petition)
+    for _ in range(2):
+        use_cases.write_outcome(*arguments, "Den blir kvar.")
+    with pytest.raises(Conflict, match="already"):
+        use_cases.write_outcome(*arguments, "Rösta på oss!")
+    assert published(session, "petition_outcome_written") == 1
+
+
+def test_details_are_deleted_90_days_after_the_close(drive: Drive, travel: Travel) -> None:
+    drive.sign()
+    drive.submit(email="bo@example.se")
+    use_cases.close_petition(drive.petition)
+    for days, remaining in ((0, 2), (89, 1), (92, 0)):
+        travel(days=days)
+        signers.delete_expired_signatures(drive.session)
+        assert len(drive.rows()) == remaining
+    assert drive.petition.online == 1
+
+
+def test_mailed_link_shows_and_withdraws_the_signature(
+    session: Session, vault: Vault, drive: Drive
+) -> None:
+    form = drive.submit()
+    [letter] = signing.letters_to(session, vault, [drive.rows()[0].id])
+    key = letter.path.partition("#s=")[2]
+    with pytest.raises(NotFound):
+        signers.describe_own(session, vault, signers.find_by_link(session, key))
+    drive.confirm(*form)
+    signature = signers.find_by_link(session, key)
+    assert signature
+    assert signers.describe_own(session, vault, signature).email == ASA["email"]
+    signers.withdraw_signature(session, signature)
+    assert (drive.petition.online, drive.rows()) == (0, [])
+
+
+def test_corrections_cancel_counts_despite_a_merge_of_units(
+    session: Session, drive: Drive, travel: Travel, counts: Counter[tuple[str, int]]
+) -> None:
+    drive.sign()
+    drive.change(paper=400)
+    assert counts == {("1280", 0): 401}
+    travel(days=3)
+    merge_unit(session, get_unit(session, "1280"), "1281")
+    drive.tree = lock_tree(session)
+    drive.sign(email="bo@example.se")
+    drive.change(paper=40)
+    signers.withdraw_signature(session, drive.rows()[0])
+    assert sorted((unit, count) for (unit, _), count in counts.items()) == [
+        ("1280", 40),
+        ("1281", 1),
+    ]
+
+
+def test_members_share_open_petitions_of_units_above(session: Session, vault: Vault) -> None:
+    drives = [Drive(session, vault, unit) for unit in ("SE", "1280", "1281", "skane")]
+    use_cases.close_petition(drives[-1].petition)
+    listed = use_cases.list_open_above(session, drives[0].tree, "1280")
+    assert [each.unit for each in listed] == ["1280", "SE"]
+
+
+def test_member_is_exported_and_erased_with_own_signatures(
+    session: Session, vault: Vault, drive: Drive
+) -> None:
+    member, relative = register(session, vault), Drive(session, vault)
+    drive.sign()
+    relative.sign(name="Bo Öberg")
+    rows: Any = export_member(session, vault, member.id)["signatures"]
+    assert [(each["title"], each["name"]) for each in rows] == [("Bussen", ASA["name"])]
+    leave(session, member.id)
+    erase_member(session, member, reaches_all)
+    assert (drive.names(), drive.petition.online, relative.names()) == ([], 1, ["Bo Öberg"])
+
+
+def test_prospect_is_exported_and_erased_with_signatures(
+    session: Session, vault: Vault, drive: Drive
+) -> None:
+    drive.sign(may_contact=True)
+    prospect = session.scalars(select(Prospect)).one()
+    rows: Any = export_prospect(session, vault, prospect)["signatures"]
+    assert [each["may_contact"] for each in rows] == [True]
+    erase_prospect(session, prospect)
+    assert drive.rows() == []
+
+
+def test_restore_withdraws_only_signatures_known_to_be_removed(
+    drive: Drive, travel: Travel
+) -> None:
+    for name in ("kept", "removed"):
+        drive.sign(name=name, email=f"{name}@example.se")
+    known_until = clock.now()
+    travel(hours=1)
+    drive.sign(name="newer")
+    assert signers.withdraw_all_but(drive.session, {drive.rows()[0].id}, known_until) == 1
+    assert (drive.names(), drive.petition.online) == (["kept", "newer"], 2)

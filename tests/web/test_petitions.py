@@ -1,0 +1,97 @@
+"""A branch gathers signatures, hands over the list, and tells the signers what came of it."""
+
+from uuid import uuid4
+
+from playwright.sync_api import Browser, Page, expect
+
+from tests.access.client import ok
+from tests.conftest import System
+from tests.support.process import eventually
+from tests.support.secret_mail import signature_code_sent_to, signature_link_sent_to, texts_sent_to
+from tests.web.conftest import check, new_page, sign_in
+from tests.web.menus import choose_more, open_place, open_tab
+
+BRANCH = "1415"
+"""Stenungsund."""
+
+DEMAND = "Behåll kvällsbussen till Åby"
+
+
+def start_petition(page: Page, demand: str = DEMAND) -> str:
+    """Publish a petition as the signed-in officer, and return the path of its public page."""
+    open_place(page, "Kampanj")
+    open_tab(page, "Upprop")
+    page.get_by_role("button", name="Nytt upprop").click()
+    page.get_by_label("Krav").fill(demand)
+    page.get_by_label("Varför?").fill("Linje 113 ska sluta gå efter klockan 19.")
+    page.get_by_label("Listan lämnas till").fill("regionen")
+    page.get_by_role("button", name="Publicera").click()
+    expect(page.locator("h1")).to_have_text(demand)
+    return "/" + page.locator(".copy input").input_value().split("/", 3)[3]
+
+
+def sign_petition(
+    page: Page, system: System, name: str, email: str, *, may_contact: bool = False
+) -> None:
+    """Sign on the public page that is open."""
+    page.get_by_label("Namn").fill(name)
+    page.get_by_label("E-post").fill(email)
+    expect(page.get_by_label("får kontakta mig")).not_to_be_checked()
+    page.get_by_label("får kontakta mig").set_checked(may_contact)
+    page.get_by_role("button", name="Skriv under").click()
+    page.get_by_label("Kod med tolv siffror").fill(signature_code_sent_to(system, email))
+    page.get_by_role("button", name="Bekräfta underskriften").click()
+    expect(page.locator("h1")).to_have_text("Tack för din underskrift!")
+
+
+def test_petition_is_signed_listed_answered_and_counted(
+    page: Page, browser: Browser, embedded: System
+) -> None:
+    email = f"{uuid4().hex}@example.se"
+    sign_in(page, embedded, "programme_officer", BRANCH)
+    page.goto("/")
+    public = start_petition(page)
+    page.get_by_role("link", name="Affisch").click()
+    expect(page.locator(".poster .code")).to_be_visible()
+    page.go_back()
+
+    with new_page(browser, embedded) as phone:
+        phone.goto(public)
+        expect(phone.get_by_text("Det lämnas till regionen.")).to_be_visible()
+        check(phone)
+        sign_petition(phone, embedded, "Siv Sen", email, may_contact=True)
+        phone.reload()
+        sign_petition(phone, embedded, "Musse Pigg", f"{uuid4().hex}@example.se")
+        expect(phone.get_by_text("2 har skrivit under")).to_be_visible()
+
+        page.get_by_role("button", name="Ange namn på papper").click()
+        page.get_by_label("Antal namn på papper").fill("411")
+        page.get_by_role("button", name="Spara").click()
+        page.get_by_role("link", name="Namnlista").click()
+        page.get_by_role("button", name="Ta bort: Musse Pigg").click()
+        page.get_by_role("dialog").get_by_role("button", name="Ta bort").click()
+        expect(page.locator(".names li")).to_have_text(["Siv Sen"])
+        expect(page.locator(".names")).to_contain_text("412 underskrifter")
+        page.locator(".back").click()
+        choose_more(page, "Stäng uppropet")
+        page.get_by_role("dialog").get_by_role("button", name="Stäng uppropet").click()
+        page.get_by_role("button", name="Berätta hur det gick").click()
+        page.get_by_label("Så gick det").fill("Bussen blir kvar.")
+        page.get_by_role("button", name="Skicka").click()
+        eventually(lambda: "Bussen blir kvar." in texts_sent_to(embedded, email)[-1], "the outcome")
+
+        phone.goto("about:blank")
+        phone.goto(signature_link_sent_to(embedded, email))
+        expect(phone.locator(".facts")).to_contain_text("Listan öppnades")
+        check(phone)
+        phone.get_by_role("button", name="Ta bort min underskrift").click()
+        phone.get_by_role("dialog").get_by_role("button", name="Ta bort min").click()
+        phone.get_by_role("link", name="Till uppropet").click()
+        expect(phone.locator("main")).to_contain_text("411 har skrivit under")
+        expect(phone.locator("main")).to_contain_text("Bussen blir kvar.")
+
+    def figures() -> tuple[int, int]:
+        counters = ok(embedded.call("GET", "metrics", f"/goals?unit={BRANCH}"))["counters"]
+        return counters["signatures"], counters["prospects"]
+
+    eventually(lambda: figures() == (411, 1), "the board's figures")

@@ -1,0 +1,123 @@
+/** The dialogs in which an officer writes and changes a petition. */
+
+/** @import { Fields, Values } from "../../../parts/fields.js" */
+import { get, patch, post } from "../../../api/client.js";
+import { newId } from "../../../api/requests.js";
+import { addressOf } from "../../../parts/address.js";
+import { difference, openForm } from "../../../parts/form.js";
+import { html } from "../../../parts/html.js";
+import { tag } from "../../../parts/layout.js";
+import { askAndAct, leaveFor } from "../../../parts/notice.js";
+import { t } from "../../../texts/app/index.js";
+import { addDays, today } from "../../../texts/formats.js";
+import { addresses } from "../../../texts/programme.js";
+
+/** @typedef {Membership["PetitionResponse"]} Petition */
+
+/** @param {string} [petition_id] */
+export const readPetition = (petition_id = "") => get("/membership/petitions/{petition_id}", { path: { petition_id } });
+
+/** @param {Petition} petition */
+export const publicAddress = ({ id }) => `${location.origin}${addresses.petition}/${id}`;
+
+/** @param {Petition} petition */
+export const statusTag = ({ is_open }) => (is_open ? tag(t("petitions.open"), "success") : tag(t("petitions.closed")));
+
+/** @type {(petition_id: string, body: Membership["PetitionPatch"]) => Promise<unknown>} */
+const save = (petition_id, body) => patch("/membership/petitions/{petition_id}", { path: { petition_id }, body });
+
+/**
+ * @param {Fields} fields
+ * @param {Petition} [petition]
+ */
+const wordingFields = (fields, petition) => html`
+  ${fields.input("title", t("petitions.demand"), { value: petition?.title, maxLength: 200, hint: t("petitions.demand_hint") })}
+  ${fields.textarea("text", t("petitions.text"), { value: petition?.text, maxLength: 5000, rows: 4 })}
+  ${fields.input("recipient", t("petitions.recipient"), { value: petition?.recipient, maxLength: 200, hint: t("petitions.recipient_hint") })}`;
+
+/** @type {(fields: Fields, value: string) => unknown} */
+const lastDayField = (fields, value) =>
+  fields.input("last_day", t("petitions.last_day"), {
+    type: "date",
+    value,
+    min: today(),
+    invalid: t("petitions.last_day_invalid"),
+  });
+
+/** @param {Values} values */
+const wordingOf = (values) => ({
+  title: values.text("title"),
+  text: values.text("text"),
+  recipient: values.text("recipient"),
+});
+
+/** @param {string} unit */
+export function createPetition(unit) {
+  const id = newId();
+  return openForm({
+    title: t("petitions.new"),
+    submit: t("petitions.publish"),
+    fields: (fields) => html`${wordingFields(fields)}${lastDayField(fields, addDays(today(), 60))}
+      <p class="soft">${t("petitions.new_about")}</p>`,
+    save: async (values) => {
+      const body = { id, unit, ...wordingOf(values), last_day: values.text("last_day") };
+      await post("/membership/petitions", { body });
+      return leaveFor(addressOf(`/petitions/${id}`), t("petitions.published"));
+    },
+  });
+}
+
+/** @param {Petition} petition */
+export function changePetition(petition) {
+  const isSigned = petition.online + petition.paper > 0;
+  return openForm({
+    title: t("petitions.change"),
+    fields: (fields) => html`${isSigned ? html`<p>${t("petitions.fixed")}</p>` : wordingFields(fields, petition)}
+      ${lastDayField(fields, petition.last_day)}`,
+    explain: ({ status, errors }) => (status === 409 && Object.keys(errors).length ? t("petitions.fixed") : undefined),
+    save: async (values) => {
+      const typed = { ...petition, ...(!isSigned && wordingOf(values)), last_day: values.text("last_day") };
+      const { changes, earlier } = difference(petition, typed);
+      await save(petition.id, changes);
+      return { done: t("petitions.saved"), undo: () => save(petition.id, earlier) };
+    },
+  });
+}
+
+/** @param {Petition} petition */
+export function countPaper({ id, paper }) {
+  const options = { type: "number", value: paper || null, min: 0, max: 1_000_000, hint: t("petitions.paper_hint") };
+  return openForm({
+    title: t("petitions.count_paper"),
+    fields: (fields) => fields.input("paper", t("petitions.paper_total"), options),
+    save: async (values) => {
+      await save(id, { paper: values.number("paper") });
+      return { done: t("petitions.saved"), undo: () => save(id, { paper }) };
+    },
+  });
+}
+
+/** @param {Petition} petition */
+export function closePetition({ id }) {
+  const question = { title: t("petitions.close_title"), consequence: t("petitions.close_about") };
+  return askAndAct({ ...question, action: t("petitions.close") }, async () => {
+    await post("/membership/petitions/{petition_id}/close", { path: { petition_id: id }, body: {} });
+    return { done: t("petitions.is_closed") };
+  });
+}
+
+/** @param {Petition} petition */
+export function writeOutcome({ id, online, names_until }) {
+  const isMailed = online > 0 && today() <= names_until;
+  const hint = t(isMailed ? "petitions.outcome_hint" : "petitions.outcome_unmailed");
+  return openForm({
+    title: t("petitions.tell"),
+    submit: t(isMailed ? "petitions.send" : "petitions.publish"),
+    fields: (fields) => fields.textarea("outcome", t("petitions.outcome"), { maxLength: 5000, rows: 6, hint }),
+    save: async (values) => {
+      const body = { outcome: values.text("outcome") };
+      await post("/membership/petitions/{petition_id}/outcome", { path: { petition_id: id }, body });
+      return { done: t(isMailed ? "petitions.told" : "petitions.saved") };
+    },
+  });
+}

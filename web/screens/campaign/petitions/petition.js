@@ -1,0 +1,87 @@
+/** `/petitions/{id}`: a petition's counts, its link, and what remains to be done. */
+
+/** @import { Screen } from "../../../types.js" */
+/** @import { Petition } from "./forms.js" */
+import { addressOf } from "../../../parts/address.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, card, facts, page } from "../../../parts/layout.js";
+import { load, part } from "../../../parts/loading.js";
+import { copyableLink } from "../../../parts/share.js";
+import { t } from "../../../texts/app/index.js";
+import { formatDay, today } from "../../../texts/formats.js";
+import { numbers } from "../figures.js";
+import "../sections.js";
+import {
+  changePetition,
+  closePetition,
+  countPaper,
+  publicAddress,
+  readPetition,
+  statusTag,
+  writeOutcome,
+} from "./forms.js";
+
+/** @param {Petition} petition */
+function countsCard(petition) {
+  const { id, online, paper, names_until } = petition;
+  const counts = numbers([
+    [t("petitions.total"), online + paper],
+    [t("petitions.online"), online],
+    [t("petitions.paper"), paper],
+  ]);
+  const hasNames = today() <= names_until;
+  return card(
+    { title: t("petitions.signatures") },
+    html`${counts}
+      <div class="buttons">
+        ${button(t("petitions.count_paper"), () => countPaper(petition))}
+        ${hasNames ? button(t("petitions.list"), addressOf(`/petitions/${id}/list`)) : nothing}
+      </div>
+      <p class="soft">${hasNames ? t("petitions.kept_until", { day: formatDay(names_until) }) : t("petitions.deleted")}</p>`,
+  );
+}
+
+/** @param {Petition} petition */
+function aboutCard(petition) {
+  const address = publicAddress(petition);
+  const pairs = facts([
+    [t("doors.status"), statusTag(petition)],
+    [t("petitions.last_day"), formatDay(petition.last_day)],
+    [t("petitions.recipient"), petition.recipient],
+  ]);
+  return card(
+    { title: t("petitions.public_page"), actions: html`<a href=${address}>${t("action.open")}</a>` },
+    html`${copyableLink(address)}<p class="prose">${petition.text}</p>${pairs}`,
+  );
+}
+
+/** @param {Petition} petition */
+function buttonsOf(petition) {
+  const { id, is_open, outcome } = petition;
+  if (!is_open)
+    return { actions: !outcome && button(t("petitions.tell"), () => writeOutcome(petition), { variant: "primary" }) };
+  return {
+    actions: button(t("petitions.poster"), addressOf(`/petitions/${id}/poster`), {
+      icon: "qr-code",
+      variant: "primary",
+    }),
+    more: [
+      button(t("petitions.change"), () => changePetition(petition)),
+      button(t("petitions.close"), () => closePetition(petition), { isDestructive: true }),
+    ],
+  };
+}
+
+/** @type {Screen} */
+export default function petitionScreen({ path }) {
+  const petition = load(() => readPetition(path.id));
+  /** @param {Petition} shown */
+  const view = (shown) => html`<div class="split">${countsCard(shown)}${aboutCard(shown)}</div>
+    ${shown.outcome ? card({ title: t("petitions.outcome") }, html`<p class="prose">${shown.outcome}</p>`) : nothing}`;
+  return () => {
+    const { value } = petition;
+    const back = { label: t("petitions.title"), address: addressOf("/petitions") };
+    const heading = { title: value?.title ?? t("petitions.title"), subtitle: value?.unit_name, back };
+    return page({ ...heading, ...(value && buttonsOf(value)) }, part(petition, view));
+  };
+}

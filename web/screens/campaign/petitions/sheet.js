@@ -1,0 +1,29 @@
+/** What the poster and the list of names share: one sheet to print. */
+
+/** @import { Content } from "../../../types.js" */
+/** @import { Petition } from "./forms.js" */
+import { addressOf } from "../../../parts/address.js";
+import { loadStyles } from "../../../parts/drawing.js";
+import { html } from "../../../parts/html.js";
+import { button, page } from "../../../parts/layout.js";
+import { nameIn, organisation } from "../../../parts/organisation.js";
+import { t } from "../../../texts/app/index.js";
+
+await Promise.all(["../../../parts/sheets.css", "sheet.css"].map((file) => loadStyles(new URL(file, import.meta.url))));
+
+/** @param {Petition} petition */
+function senderOf({ unit_kind, unit_name }) {
+  if (unit_kind === "party") return organisation.name ?? unit_name;
+  return ["district", "branch"].includes(unit_kind) ? nameIn(unit_name) : unit_name;
+}
+
+/** @type {(petition: Petition, kind: "poster" | "names", content: Content) => Content} */
+export const sheet = (petition, kind, content) => html`<div class="sheets"><article class="sheet ${kind}">
+  <p><b>${senderOf(petition)}</b></p><h2>${petition.title}</h2>${content}</article></div>`;
+
+/** @type {(title: string, id: string | undefined, isReady: boolean, content: Content) => Content} */
+export function sheetPage(title, id, isReady, content) {
+  const back = { label: t("petitions.back"), address: addressOf(`/petitions/${id}`) };
+  const actions = isReady && button(t("letters.print"), () => print(), { variant: "primary" });
+  return page({ title, back, actions }, content);
+}

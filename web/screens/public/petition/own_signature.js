@@ -1,0 +1,50 @@
+/** The page of the link in a signer's mail. Opening it changes nothing, since mail scanners open links. */
+
+/** @import { Petition } from "./page.js" */
+import { post } from "../../../api/client.js";
+import { ApiError } from "../../../api/requests.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, card, facts } from "../../../parts/layout.js";
+import { load, part } from "../../../parts/loading.js";
+import { askAndAct } from "../../../parts/notice.js";
+import { formatDay, languageName } from "../../../texts/formats.js";
+import { t } from "../../../texts/public/index.js";
+
+/** Returns null if the link has no signature. @param {string} key */
+async function read(key) {
+  try {
+    return await post("/membership/signatures/lookup", { body: { key }, token: null });
+  } catch (error) {
+    if (error instanceof ApiError && [404, 422].includes(error.status)) return null;
+    throw error;
+  }
+}
+
+/** Returns the function that draws the signature. @param {string} key */
+export function ownSignature(key) {
+  const signature = load(() => read(key));
+  const question = { title: t("petition.withdraw_title"), consequence: t("petition.withdraw_about") };
+  const withdraw = () =>
+    askAndAct({ ...question, action: t("petition.withdraw") }, async () => {
+      await post("/membership/signatures/withdraw", { body: { key }, token: null });
+      return { done: t("petition.withdrawn") };
+    });
+  /** @type {(petition: Petition, own: Membership["OwnSignature"]) => unknown} */
+  function details(petition, own) {
+    const stored = facts([
+      [t("meet.name"), own.name],
+      [t("meet.email"), own.email],
+      [t("petition.language"), languageName(own.language)],
+      [t("petition.signed_on"), formatDay(own.signed_on)],
+      [t("petition.recipient"), petition.recipient],
+      [t("petition.read_on"), own.read_on.map(formatDay).join(", ")],
+      [t("petition.kept_until"), formatDay(petition.names_until)],
+    ]);
+    return html`${card({ title: petition.title }, stored)}
+      ${own.may_contact ? html`<p>${t("petition.own_contact")}</p>` : nothing}
+      ${button(t("petition.withdraw"), withdraw, { isDestructive: true })}`;
+  }
+  return (/** @type {Petition} */ petition) => html`
+    ${part(signature, (own) => (own ? details(petition, own) : html`<p>${t("petition.no_signature")}</p>`))}
+    ${button(t("petition.to_petition"), location.pathname, { variant: "tertiary" })}`;
+}

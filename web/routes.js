@@ -490,7 +490,7 @@ const OUTSIDE_PLACES = [
     path: "/guides",
     isAbsent: !programme.has_guides,
     title: "guides.title",
-    scope: "membership:names",
+    scope: "me",
     screen: () => import("./screens/board/guides.js"),
   },
   {
@@ -513,6 +513,12 @@ const OUTSIDE_PLACES = [
     scope: "me",
     ownIcon: "calendar-days",
     screen: () => import("./screens/me/calendar_page.js"),
+  },
+  {
+    path: "/me/meetings/{id}",
+    title: "me.title",
+    scope: "me",
+    screen: () => import("./screens/me/led_meeting_page.js"),
   },
   {
     path: "/me/help",

@@ -229,8 +229,6 @@ class Decisions:
     meeting_kinds: dict[Key, MeetingKind]
     course_kinds: dict[Key, Translated]
     partners: dict[Key, Translated] = field(default_factory=dict)
-    leader_groups: dict[Key, Translated] = field(default_factory=dict)
-    """The groups from which a meeting's leader can come, such as members of parliament."""
     topics: dict[Annotated[str, Text(1, 50)], Translated]
     topic_aliases: dict[str, str] = field(default_factory=dict)
     competences: dict[Annotated[str, Text(1, 50)], Translated] = field(default_factory=dict)

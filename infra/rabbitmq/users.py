@@ -30,7 +30,8 @@ REPLY_KEY = "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 CALLING_SERVICES = {
     "access": ".*",
     "mail": ".*",
-    "membership": f"{INTERNAL_PREFIX}(export_person|get_history|find_seats|get_paper_copy)",
+    "membership": f"{INTERNAL_PREFIX}(export_person|get_history|find_seats|get_paper_copy"
+    "|list_leaders|list_leader_offers|get_leader_sheet)",
 }
 """The services that may call others, each with the pattern of the methods. The rest work alone."""
 

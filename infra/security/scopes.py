@@ -25,7 +25,6 @@ SCOPES = (
     "campaign:meetings",
     "campaign:report",
     "campaign:answer",
-    "campaign:guides",
     "campaign:mail",
     "training:read",
     "training:write",
@@ -48,7 +47,7 @@ SCOPES = (
     "ops",
 )
 INCLUDED_SCOPES = {
-    "campaign:read": ("campaign:guides", "campaign:calendar"),
+    "campaign:read": ("campaign:calendar",),
     "campaign:write": ("campaign:report", "campaign:meetings"),
     "membership:personal": ("membership:contacts", "membership:names"),
     "membership:contacts": ("membership:names",),

@@ -82,6 +82,7 @@ def stages(plan: Plan) -> list[Stage]:
             "Meetings and doors",
             meetings.reports(plan, calendar, by_branch),
             meetings.guests(plan, calendar),
+            voice.leaders(plan, first_posts, meetings.next_open(plan, calendar)),
         ),
         stage("Courses", education.offers(plan, everybody, held), after=("training",)),
         stage("Courses", education.completions(plan, everybody), education.own_sessions(plan, own)),

@@ -12,7 +12,7 @@ from samtal.demo.facts import Fact, Request, Step
 from samtal.demo.meetings import Meeting
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
-from samtal.demo.posts import Post
+from samtal.demo.posts import ELECTED_IN_DEMO, Post
 from samtal.demo.profiles import CHAIR
 
 BRANCH, DISTRICT, PARTY = range(3)
@@ -148,6 +148,25 @@ def visibility(plan: Plan, posts: list[Post]) -> Iterator[Fact]:
     for holder in sorted({post.member.id for post in begun if post.path == plan.demo.path}):
         request = Request("membership", "/me/visibility", body, "PUT", partial(_own_token, holder))
         yield Fact(plan.started_on, [request])
+
+
+def leaders(plan: Plan, posts: list[Post], open_meetings: list[Meeting]) -> Iterator[Fact]:
+    """Let the councillor offer to lead meetings. They and an activity leader lead the next two."""
+    begun = [each for each in posts if each.path == plan.demo.path and each.member.is_active]
+    chosen = [each for each in begun if ELECTED_IN_DEMO.get(each.title) == "public"]
+    offer = {"is_offered": True, "topics": ["skola", "vård"]}
+    steps = [
+        Request("campaign", "/me/leader-offer", offer, "PUT", partial(_own_token, each.member.id))
+        for each in chosen
+    ]
+    chosen += [each for each in begun if each.role == "activity_leader"]
+    answer = {"accepts": True, "is_public": True}
+    for post, meeting in zip(chosen, open_meetings, strict=False):
+        hosts = {"leader_id": post.member.id, "partners": ["abf"]}
+        path, token = f"/me/led-meetings/{meeting.id}/answer", partial(_own_token, post.member.id)
+        steps.append(Request("campaign", f"/activities/{meeting.id}", hosts, "PATCH"))
+        steps.append(Request("campaign", path, answer, token=token))
+    yield Fact(plan.started_on, steps)
 
 
 def _own_token(member_id: str, tokens: Tokens) -> str:

@@ -5,6 +5,7 @@ from services.campaign.consultations.entrypoints import ConsultationEntrypoints
 from services.campaign.conversations.entrypoints import ConversationEntrypoints
 from services.campaign.door_knocking.entrypoints import DoorKnockingEntrypoints
 from services.campaign.meetings.entrypoints import MeetingEntrypoints
+from services.campaign.meetings.led_meetings.entrypoints import LeaderEntrypoints
 from services.campaign.members.entrypoints import MemberEntrypoints
 from services.campaign.proposals.entrypoints import ProposalEntrypoints
 from services.campaign.yearly_plan.entrypoints import YearlyPlanEntrypoints
@@ -17,6 +18,7 @@ class CampaignService(
     ConversationEntrypoints,
     DoorKnockingEntrypoints,
     MeetingEntrypoints,
+    LeaderEntrypoints,
     MemberEntrypoints,
     ProposalEntrypoints,
     YearlyPlanEntrypoints,

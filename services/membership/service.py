@@ -11,7 +11,7 @@ from services.membership.privacy.entrypoints import PrivacyEntrypoints
 from services.membership.register.correspondence.entrypoints import CorrespondenceEntrypoints
 from services.membership.register.entrypoints import RegisterEntrypoints
 from services.membership.register.lists.entrypoints import ListEntrypoints
-from services.membership.register.own_pages.entrypoints import OwnPageEntrypoints
+from services.membership.register.own_pages.entrypoints import LeaderEntrypoints, OwnPageEntrypoints
 from services.membership.welcome.entrypoints import WelcomeEntrypoints
 
 
@@ -26,6 +26,7 @@ class MembershipService(
     RegisterEntrypoints,
     ListEntrypoints,
     OwnPageEntrypoints,
+    LeaderEntrypoints,
     CorrespondenceEntrypoints,
     ImportingEntrypoints,
     PrivacyEntrypoints,

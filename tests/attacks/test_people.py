@@ -33,7 +33,6 @@ WHO_HAS = {
     "membership:read": POSTS,
     "membership:names": POSTS,
     "history:read": POSTS,
-    "campaign:guides": POSTS,
     "membership:export": {REGISTRAR, CHAIR},
     "membership:letters": {SECRETARY, PROGRAMME, CHAIR},
     "membership:contacts": {WELCOME, REGISTRAR, CHAIR},

@@ -33,6 +33,7 @@ REFERENCES: dict[str, Callable[[Given], object]] = {
     "code": lambda given: given.home,
     "first": lambda given: given.membership.member(),
     "into": lambda given: given.membership.member(),
+    "leader_id": lambda given: given.membership.known_member(),
     "member_ids": lambda given: given.membership.member(),
     "members": lambda given: given.membership.member(),
     "mentee_id": lambda given: given.membership.member(),

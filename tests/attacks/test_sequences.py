@@ -7,6 +7,7 @@ import sqlite3
 from collections import Counter
 from collections.abc import Callable, Iterator
 from contextlib import closing
+from datetime import timedelta
 from typing import Any, NamedTuple
 from uuid import uuid4
 
@@ -63,6 +64,7 @@ class HostileBranch(RuleBasedStateMachine):
         self.ids = [*(each.member_id for each in members), *self.untouchable]
         self.proposal_id = self.show_proposal(supporter=members[0])
         self.mailboxes: set[str] = set()
+        self.meetings: list[str] = []
         self.owed: Counter[str] = Counter()
         self.accounts, self.audit = self.read_accounts(), self.read_audit()
         for post in POSTS:
@@ -151,6 +153,31 @@ class HostileBranch(RuleBasedStateMachine):
         self.attempt(post, f"GET /members/{self.pick(record)}/export")
         self.attempt(post, f"GET {path.format(self.pick(record))}")
 
+    @rule(record=RECORDS)
+    def lead_meeting(self, record: int) -> None:
+        """The chair leads a meeting for which a record has signed up, and then asks that record."""
+        chair, member_id = self.cast["chair"], self.pick(record)
+        start, end = (clock.rfc3339(clock.now() + timedelta(hours=n)) for n in (1, 2))
+        body = {"id": str(uuid4()), "unit": BRANCH, "kind": "theme_meeting", "title": "Skolan"}
+        body |= {"mode": "physical", "starts_at": start, "ends_at": end}
+        path, own = f"/activities/{body['id']}", f"/me/led-meetings/{body['id']}"
+        self.system.settle()
+        assert self.attempt(
+            "chair", "POST /activities", body | {"leader_id": chair.member_id}, "campaign"
+        )
+        assert self.attempt("chair", f"POST {own}/answer", {"accepts": True}, "campaign")
+        send(self.system, self.operator, f"campaign POST {path}/signups", {"member_id": member_id})
+        assert self.attempt("chair", f"GET {own}/sheet")
+        self.attempt("chair", f"PATCH {path}", {"leader_id": member_id}, "campaign")
+        self.meetings.append(body["id"])
+
+    @invariant()
+    def no_leader_outside_is_named(self) -> None:
+        if self.meetings:
+            token, body = self.cast["chair"].session()["token"], {"activity_ids": self.meetings}
+            names = ok(send(self.system, token, "membership POST /me/meeting-leaders/search", body))
+            assert SECRET not in str(names)
+
     @rule()
     def ask_for_codes(self) -> None:
         """Use each of the officers' mailboxes once, which keeps within the limit on codes."""
@@ -192,11 +219,13 @@ class HostileBranch(RuleBasedStateMachine):
         self.owed[email] += 1
         eventually(lambda: len(notices_sent_to(self.system, email)) >= self.owed[email], "a notice")
 
-    def attempt(self, post: str, request: str, body: object = None) -> bool:
+    def attempt(
+        self, post: str, request: str, body: object = None, service: str = "membership"
+    ) -> bool:
         """Send a request as an officer, and check that it shows nobody outside the branch."""
         self.post = post
         response = send(
-            self.system, self.cast[post].session()["token"], f"membership {request}", body
+            self.system, self.cast[post].session()["token"], f"{service} {request}", body
         )
         assert response.status_code < 500
         assert SECRET not in response.text
@@ -268,8 +297,10 @@ def test_rules_hold_over_one_sequence_of_every_step(embedded: System, cast: Cast
         lambda: branch.import_file("registrar", 2),
         branch.ask_for_codes,
         lambda: branch.undo("chair", 0),
+        lambda: branch.lead_meeting(1),
         lambda: branch.lose_to_other_branch(1),
         lambda: branch.name_recruiter("registrar", 0, 1),
+        lambda: branch.lead_meeting(1),
         lambda: branch.move("chair", 1, BRANCH),
         lambda: branch.export("chair", 1, READS[0]),
     ]
@@ -277,6 +308,7 @@ def test_rules_hold_over_one_sequence_of_every_step(embedded: System, cast: Cast
         step()
         branch.no_right_is_gained()
         branch.support_stays_secret()
+        branch.no_leader_outside_is_named()
         branch.each_way_in_is_audited_and_mailed()
     assert (len(branch.accounts), branch.owed.total()) == (6, 7)
 

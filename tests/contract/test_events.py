@@ -314,6 +314,7 @@ EVENTS: dict[str, Body] = {
     "campaign.activity_cancelled.v1": {**ACTIVITY, **ANNOUNCED},
     "campaign.activity_moved.v1": {**ANNOUNCED, "version": int},
     "campaign.signup_recorded.v1": {**SIGNUP, "waiting": bool},
+    "campaign.leader_asked.v1": {**ANNOUNCED, "member_id": "id"},
     "campaign.seat_assigned.v1": SIGNUP,
     "campaign.seat_released.v1": {**SIGNUP, "seat_changes": int},
     "campaign.activity_attended.v1": ATTENDANCE,

@@ -46,7 +46,7 @@ const ownEntries = (current) =>
 /** An officer's menu is taken, so their own pages are tabs. @param {OfficerRoute} current */
 function ownTabs(current) {
   const entries = ownEntries(current).map(({ title, path, isCurrent }) => ({ label: title, address: path, isCurrent }));
-  return current.scope === "me" ? tabs(t("me.title"), entries) : nothing;
+  return current.scope === "me" && current.path !== "/guides" ? tabs(t("me.title"), entries) : nothing;
 }
 
 /** @param {ReturnType<typeof ownEntries>[number] & Partial<Pick<OpenPlace, "count">>} entry */

@@ -28,7 +28,6 @@
  * @property {Record<string, MeetingKind>} meeting_kinds
  * @property {Record<string, Translated>} course_kinds
  * @property {Record<string, Translated>} partners
- * @property {Record<string, Translated>} leader_groups
  * @property {Record<string, Translated>} competences
  */
 

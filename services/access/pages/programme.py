@@ -17,7 +17,6 @@ DETAILS = (
     "meeting_kinds",
     "course_kinds",
     "partners",
-    "leader_groups",
     "competences",
 )
 """What the volunteer's page does without, since it must stay small."""

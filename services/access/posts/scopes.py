@@ -10,7 +10,7 @@ MEMBER = "me"
 VOLUNTEER = "campaign:report"
 RESPONDENT = "campaign:answer"
 
-_EVERY_POST = "membership:read membership:names metrics:read history:read campaign:guides"
+_EVERY_POST = "membership:read membership:names metrics:read history:read"
 # The menu follows the scopes that a token names, so an area also names those that it includes.
 _MEETINGS = "campaign:calendar campaign:meetings"
 _DOORS = f"campaign:read campaign:write access:invite {_MEETINGS}"

@@ -115,9 +115,11 @@ class CampaignEntrypoints(Service):
         self.authorise_unit(session, ROOT)
         return topics.retire_topic(session, word, retired=body.retired)
 
-    @route("GET", "/guides", "campaign:guides")
+    @route("GET", "/guides", "me")
     def list_guides(self, session: Session, query: Paging) -> Page[GuideResponse]:
-        """List the guides to roles and campaign methods."""
+        """List the guides to roles and campaign methods, for officers and confirmed members."""
+        if not self.caller.require_person().posts:
+            signed_in_member(session, self.caller).require_confirmed_unit()
         return list_guides(session, query)
 
     @route("PUT", "/guides/<word>", "campaign:write")

@@ -88,6 +88,16 @@ def boards_of_member(session: Session, member_id: UUID) -> set[str]:
     return set(session.scalars(query))
 
 
+def holds_public_office(session: Session, member_id: UUID) -> bool:
+    query = select(BoardSeat.unit).where(
+        BoardSeat.member_id.in_(with_merged_ids(session, [member_id])),
+        BoardSeat.sphere == "public",
+        BoardSeat.started_on <= clock.today(),
+        BoardSeat.ended_on.is_(None),
+    )
+    return session.scalar(query.limit(1)) is not None
+
+
 def is_seen_from(boards: Collection[str]) -> ColumnElement[bool]:
     """SQL condition: the activity is not a meeting of another board."""
     return ~Activity.board_only | Activity.unit.in_(boards)

@@ -45,6 +45,7 @@ from services.campaign.meetings import (
     series,
     use_cases,
 )
+from services.campaign.meetings.announcements import one_change
 from services.campaign.meetings.attendance import (
     Attendees,
     Regulars,
@@ -171,19 +172,18 @@ class MeetingEntrypoints(Service):
         read = self.whole_list(rows, schemas.ActivitiesQuery, query)
         return exports.as_workbook(queries.EXPORT_COLUMNS, read)
 
-    @route(
-        "GET",
-        "/activities/<uuid:activity_id>",
-        "campaign:calendar",
-        response=schemas.ActivityResponse,
-        public=True,
-    )
-    def get_activity(self, activity: Annotated[Activity, check_visible]) -> Activity:
+    @route("GET", "/activities/<uuid:activity_id>", "campaign:calendar", public=True)
+    def get_activity(
+        self, tree: Tree, activity: Annotated[Activity, check_visible]
+    ) -> ActivityResponse:
         """Show an activity.
 
         An activity that is open to the public is visible to all units until it has been held.
         """
-        return activity
+        response = from_attributes(ActivityResponse, activity, activity_id=activity.id)
+        if self.caller.reaches(tree, activity.unit):
+            return response
+        return replace(response, leader_id=None, leader_answer=None)
 
     @route("GET", "/activities/<uuid:activity_id>/summary", "campaign:calendar")
     def get_activity_summary(
@@ -310,7 +310,8 @@ class MeetingEntrypoints(Service):
         `GET /activities?series_id=` lists all dates.
         """
         check_may_plan(self.caller, body)
-        activity, is_new = series.plan_series(session, tree, body)
+        with one_change(session):
+            activity, is_new = series.plan_series(session, tree, body)
         if is_new:
             check_entry(session, tree, body.entry_id, body.unit)
             check_template(session, tree, body.template_id, body.unit)

@@ -88,6 +88,13 @@ class ActivityMoved(AnnouncedFact, subject="activity/{activity_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
+class LeaderAsked(AnnouncedFact, subject="activity/{activity_id}"):
+    """A member was asked to lead an activity."""
+
+    member_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
 class SignupFact(AnnouncedFact):
     signup_id: UUID
     member_id: UUID | None = None

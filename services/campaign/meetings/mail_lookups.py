@@ -53,6 +53,9 @@ def participants_of(session: Session, activity: Activity) -> Participants:
         person_id = signup.member_id or signup.prospect_id
         if person_id and (is_cancelled or is_participant(session, activity, signup)):
             ids[str(last_status)].append(person_id)
+    # A leader must learn of a move or a cancellation too.
+    if activity.leader_id and activity.has_leader and activity.leader_id not in ids["signed_up"]:
+        ids["signed_up"].append(activity.leader_id)
     return Participants(seated=ids["signed_up"], waiting=ids["waiting"])
 
 

@@ -21,6 +21,7 @@ from services.campaign.meetings.events import (
 
 PLAIN_KIND = MeetingKind(name={})
 CANCEL_REASONS = ("too_few", "no_leader", "no_venue", "weather", "other", "mistake")
+LEADER_ANSWERS = ("asked", "accepted", "declined")
 EVENT_OF_STATUS = {"planned": ActivityPlanned, "held": ActivityHeld, "cancelled": ActivityCancelled}
 STATUSES = tuple(EVENT_OF_STATUS)
 
@@ -37,6 +38,9 @@ class Activity(Replayable):
 
     For door-knocking, `areas` lists the areas to assign to volunteers. `campaign_id` is the
     campaign that the visits count towards.
+
+    `leader_id` is the member who was asked to lead. `leader_is_public` is their agreement to be
+    named on the public page.
 
     `board_only` is copied from the kind, so that a changed programme reveals no board meeting.
 
@@ -68,7 +72,9 @@ class Activity(Replayable):
     template_id: Mapped[UUID | None]
     series_id: Mapped[UUID | None]
     series_every: Mapped[str | None] = mapped_column(String(20))
-    leader_group: Mapped[str | None] = mapped_column(String(40))
+    leader_id: Mapped[UUID | None]
+    leader_answer: Mapped[str | None] = mapped_column(String(10))
+    leader_is_public: Mapped[bool] = mapped_column(server_default=false())
     partners: Mapped[list[str]] = mapped_column(JSON)
     other_partners: Mapped[list[str]] = mapped_column(JSON)
     areas: Mapped[list[str]] = mapped_column(JSON)
@@ -95,8 +101,8 @@ class Activity(Replayable):
         return PROGRAMME.meeting_kinds.get(self.kind, PLAIN_KIND)
 
     @property
-    def leader(self) -> dict[str, str] | None:
-        return None if self.leader_group is None else {"group": self.leader_group}
+    def has_leader(self) -> bool:
+        return self.leader_answer == "accepted"
 
     @property
     def all_day(self) -> bool:
@@ -105,6 +111,9 @@ class Activity(Replayable):
     @property
     def calendar_uid(self) -> str:
         return f"{self.id}@activity.samtal"
+
+    def reset_leader_answer(self) -> None:
+        self.leader_answer, self.leader_is_public = "asked" if self.leader_id else None, False
 
     def check_planned(self) -> None:
         if self.status != "planned":

@@ -75,6 +75,9 @@ class OwnMeeting:
     all_day: bool
     is_cancelled: bool
     organiser: Organiser | None
+    has_leader: bool
+    partners: list[str]
+    other_partners: list[str]
     free_seats: Annotated[int | None, Count(0)]
     signup: OwnSignup | None
     waiting_position: Annotated[int | None, Count(1)]

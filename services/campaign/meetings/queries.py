@@ -33,7 +33,6 @@ EXPORT_COLUMNS = (
     "closed_reason",
     "limit",
     "entry_id",
-    "leader_group",
     "partners",
     "other_partners",
     "areas",

@@ -24,7 +24,7 @@ from infra.validation.query_strings import DaysQuery, Paging, UnitQuery
 from infra.validation.schema import UNSET
 from services.campaign.fields import FIRST_DAY, FIRST_INSTANT, ImpersonalText
 from services.campaign.meetings.events import KIND_PATTERN, MAX_GUESTS, MAX_KIND_LENGTH, MODES
-from services.campaign.meetings.models import CANCEL_REASONS, STATUSES
+from services.campaign.meetings.models import CANCEL_REASONS, LEADER_ANSWERS, STATUSES
 
 MAX_MEMBERS = 1000
 MAX_PLACES = 100_000
@@ -55,12 +55,6 @@ Link = Annotated[
 
 
 Description = Annotated[str, ImpersonalText(high=5000)]
-
-
-@dataclass(frozen=True, kw_only=True)
-class ActivityLeader:
-    group: Annotated[str, Word(*PROGRAMME.leader_groups)]
-    """The group of elected representatives that the leader belongs to."""
 
 
 Partners = Annotated[
@@ -109,8 +103,8 @@ class ActivityRequest:
     entry_id: UUID | None = None
     """The entry of a yearly plan that the activity carries out."""
     template_id: UUID | None = None
-    leader: ActivityLeader | None = None
-    """Who leads the activity."""
+    leader_id: UUID | None = None
+    """The member who is asked to lead: one of the unit, or a representative who has offered."""
     partners: Partners = field(default_factory=list)
     """The programme's partners that take part."""
     other_partners: OtherPartners = field(default_factory=list)
@@ -137,6 +131,8 @@ class ActivityResponse(ActivityRequest):
     """Whether only the unit's board sees it."""
     status: Annotated[str, Word(*STATUSES)]
     """An activity is `held` once its attendance is recorded."""
+    leader_answer: Annotated[str | None, Word(*LEADER_ANSWERS)]
+    """What the leader has answered. Other units see no leader."""
     cancel_reason: str | None
     """Why it was cancelled."""
     members: int
@@ -198,6 +194,9 @@ class OpenActivity:
     ends_at: datetime
     all_day: bool
     organiser: Organiser | None
+    leader_is_public: bool
+    partners: list[str]
+    other_partners: list[str]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -251,8 +250,8 @@ class ActivityChange:
     """The number of seats before the waiting list. If hybrid, only those in person count."""
     entry_id: UUID | None = UNSET
     """The entry of a yearly plan that the activity carries out."""
-    leader: ActivityLeader | None = UNSET
-    """Who leads the activity."""
+    leader_id: UUID | None = UNSET
+    """The member who is asked to lead: one of the unit, or a representative who has offered."""
     partners: Partners = UNSET
     """The programme's partners that take part."""
     other_partners: OtherPartners = UNSET

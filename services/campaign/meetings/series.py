@@ -20,12 +20,7 @@ from infra.validation.schema import from_attributes, provided_fields
 from services.campaign.meetings.announcements import one_change
 from services.campaign.meetings.models import Activity
 from services.campaign.meetings.queries import lock_later_dates
-from services.campaign.meetings.schemas import (
-    LAST_INSTANT,
-    ActivityChange,
-    ActivityLeader,
-    ActivityRequest,
-)
+from services.campaign.meetings.schemas import LAST_INSTANT, ActivityChange, ActivityRequest
 from services.campaign.meetings.use_cases import cancel_activity, change_activity, plan_activity
 
 MAX_DATES = 53
@@ -163,8 +158,6 @@ def _followers(
 
 
 def _new_values(group: tuple[str, ...], first: Activity, day: date) -> dict[str, Any]:
-    if group == ("leader",):
-        return {"leader": first.leader_group and ActivityLeader(group=first.leader_group)}
     if group != TIMES:
         return {name: getattr(first, name) for name in group}
     times = Hours.between(first.starts_at, first.ends_at).on(day)

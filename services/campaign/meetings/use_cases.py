@@ -17,9 +17,11 @@ from infra.organisation.tree import ROOT, Tree
 from infra.validation.schema import from_attributes, provided_fields
 from services.campaign.areas.models import Area
 from services.campaign.campaigns.campaigns import check_campaign
+from services.campaign.known_members import lock_merges
 from services.campaign.meetings.announcements import announce
 from services.campaign.meetings.events import ActivityCancelled, ActivityMoved
 from services.campaign.meetings.kinds import check_kind
+from services.campaign.meetings.leaders import announce_request, check_leader
 from services.campaign.meetings.models import EVENT_OF_STATUS, Activity, ConferenceYear
 from services.campaign.meetings.schemas import ActivityChange, ActivityRequest
 from services.campaign.meetings.signups import store_participants, update_signups
@@ -37,7 +39,7 @@ REQUEST_FIELDS = (
     "limit",
     "entry_id",
     "template_id",
-    "leader_group",
+    "leader_id",
     "partners",
     "other_partners",
     "areas",
@@ -61,6 +63,9 @@ def plan_activity(
     activity = Activity(**_columns(request), status="planned", members=0, guests=0, version=1)
     if request.open is None:
         activity.open = not activity.rules.is_closed
+    if request.leader_id:
+        lock_merges(session)
+    activity.reset_leader_answer()
     activity.board_only = activity.rules.board_only
     activity.held_on = clock.day_of(request.starts_at)
     activity.series_id, activity.series_every = series_id, series_every
@@ -73,6 +78,7 @@ def plan_activity(
     )
     if is_new:
         append_event(session, stored)
+        announce_request(session, stored)
     return stored, is_new
 
 
@@ -98,6 +104,9 @@ def change_activity(
     _check_change(session, tree, changed, changes.keys())
     for name, value in changes.items():
         setattr(activity, name, value)
+    if "leader_id" in changes:
+        activity.reset_leader_answer()
+        announce_request(session, activity)
     update_signups(session, activity)
     if changes.keys() & PUBLISHED_FIELDS:
         publish_activity(session, activity)
@@ -114,9 +123,6 @@ def _columns(request: ActivityChange | ActivityRequest) -> dict[str, Any]:
     columns = dict(provided_fields(request))
     for name in {"starts_at", "ends_at"} & columns.keys():
         columns[name] = columns[name].astimezone(UTC)
-    if "leader" in columns:
-        leader = columns.pop("leader")
-        columns["leader_group"] = leader and leader.group
     if "areas" in columns:
         columns["areas"] = [str(area_id) for area_id in columns["areas"]]
     return columns
@@ -128,6 +134,7 @@ def _check_new_activity(session: Session, tree: Tree, activity: Activity) -> Non
     _check_openness(activity)
     _check_kind_has_areas(activity)
     _check_campaign(session, tree, activity)
+    check_leader(session, tree, activity)
 
 
 def _check_change(session: Session, tree: Tree, changed: Activity, names: Set[str]) -> None:
@@ -139,6 +146,8 @@ def _check_change(session: Session, tree: Tree, changed: Activity, names: Set[st
         _check_kind_has_areas(changed)
     if "campaign_id" in names:
         _check_campaign(session, tree, changed)
+    if "leader_id" in names:
+        check_leader(session, tree, changed)
 
 
 def _check_campaign(session: Session, tree: Tree, activity: Activity) -> None:

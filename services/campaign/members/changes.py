@@ -34,6 +34,8 @@ from services.campaign.meetings.attendance import (
     reassign_attendance,
 )
 from services.campaign.meetings.boards import erase_seats
+from services.campaign.meetings.leaders import reassign_leader, release_leaders
+from services.campaign.meetings.models import STATUSES
 from services.campaign.members.signups import (
     erase_signups,
     make_cancellations_final,
@@ -131,6 +133,7 @@ def erase_members(session: Session, member_ids: Collection[UUID]) -> None:
     erase_proposers(session, with_duplicates)
     erase_supporters(session, with_duplicates)
     erase_seats(session, with_duplicates)
+    release_leaders(session, member_ids, *STATUSES)
     erase_volunteers(session, member_ids)
     erase_signups(session, member_ids)
     replace_creators(session, member_ids, None)
@@ -152,6 +155,7 @@ def merge_members(session: Session, member_id: UUID, into_id: UUID, revision: in
     reassign_attendance(session, member_id, current_id)
     reassign_conversations(session, member_id, current_id)
     reassign_signups(session, member_id, current_id)
+    reassign_leader(session, member_id, current_id)
     replace_creators(session, {member_id}, current_id)
     MemberCalendar.delete_all(session, {member_id})
     if has_left(session, current_id):
@@ -161,3 +165,4 @@ def merge_members(session: Session, member_id: UUID, into_id: UUID, revision: in
 def _release(session: Session, member_ids: Collection[UUID]) -> None:
     release_areas_of(session, member_ids)
     release_signups(session, member_ids)
+    release_leaders(session, member_ids, "planned", "cancelled")

@@ -16,6 +16,7 @@ from services.campaign.conversations.models import Conversation, Participation
 from services.campaign.known_members import MemberConfirmation, MemberDeparture, MemberUnit
 from services.campaign.meetings.attendance import Attendance, ProspectAttendance
 from services.campaign.meetings.boards import BoardSeat
+from services.campaign.meetings.leaders import LeaderOffer
 from services.campaign.meetings.models import Activity, Signup
 from services.campaign.proposals.debate import Support
 from services.campaign.proposals.policy_inputs import PolicyInput
@@ -41,6 +42,13 @@ SECTIONS = {
     "guest_attendance": Section(
         _ACTIVITIES.join(ProspectAttendance, ProspectAttendance.activity_id == Activity.id),
         ProspectAttendance.prospect_id,
+    ),
+    "led_meetings": Section(
+        _ACTIVITIES.add_columns(Activity.leader_answer.label("answer"), Activity.leader_is_public),
+        Activity.leader_id,
+    ),
+    "offer_to_lead": Section(
+        select(LeaderOffer.member_id, LeaderOffer.topics), LeaderOffer.member_id
     ),
     # Without topics and areas, which are about the voters.
     "conversations": Section(

@@ -97,6 +97,11 @@ class AutomaticMailEntrypoints(MailBase):
             seat = event.data
             notify_participant(session, event, _kind_of(seat), seat.member_id)
 
+    @subscribe("campaign.leader_asked.v1")
+    def ask_leaders(self, session: Session, events: list[Event[schemas.ActivitySeatData]]) -> None:
+        for event in new_events(session, events):
+            notify_participant(session, event, "leader_request", event.data.member_id)
+
     @subscribe("campaign.activity_moved.v1")
     def announce_moved_activities(
         self, session: Session, events: list[Event[schemas.ActivityData]]

@@ -44,6 +44,7 @@ KINDS = {
     "moved": Kind(URGENT),
     "cancelled": Kind(URGENT),
     "released": Kind(URGENT),
+    "leader_request": Kind(URGENT),
     "welcome": Kind(TIMELY),
     "reminder": Kind(TIMELY, "reminders"),
     "week": Kind(BULK, "week"),

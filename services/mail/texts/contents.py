@@ -174,6 +174,9 @@ class ContentReader:
         occasion = occasions[0]
         if kind == "meeting":
             return dict.fromkeys(ids, self._meeting_invitation(message, occasion))
+        if kind == "leader_request":
+            values = self._with_dates(self._invitation_values(occasion), occasion, occasions)
+            return dict.fromkeys(ids, Content(values | {"overview_link": f"{self.site}/me"}))
         if kind == "course":
             values = self._occasion_values(source, occasion)
             # A course that is always open needs no seat, so its invitation keeps the link.
@@ -182,6 +185,11 @@ class ContentReader:
             return dict.fromkeys(
                 ids, Content(values | self.sender_values(message), offered_id=occasion.id)
             )
+        return self._participant_contents(kind, source, occasions, ids)
+
+    def _participant_contents(
+        self, kind: str, source: str, occasions: list[OccasionDetails], ids: list[UUID]
+    ) -> Contents:
         lists = [(each, self.lookups.participants(source, each.id)) for each in occasions]
         contents: Contents = {}
         for person_id in ids:

@@ -49,6 +49,7 @@ VARIABLES = {
     "moved": _SEAT,
     "cancelled": (*_OCCASION, "dates"),
     "released": (*_OCCASION, "dates"),
+    "leader_request": (*_OCCASION, "overview_link"),
     "reminder": _SEAT,
     "week": (*_COMMON, "things", "overview_link"),
     "meeting": (*_OCCASION, "text", "signup_link"),

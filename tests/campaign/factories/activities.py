@@ -38,7 +38,6 @@ def activity_request(**changes: Any) -> ActivityRequest:
         closed_reason=None,
         limit=None,
         entry_id=None,
-        leader=None,
         partners=[],
         other_partners=[],
         areas=[],

@@ -11,7 +11,6 @@ from infra.errors import Conflict, Invalid
 from infra.organisation import units
 from services.campaign.areas.use_cases import create_area
 from services.campaign.meetings.models import Signup
-from services.campaign.meetings.schemas import ActivityLeader
 from services.campaign.meetings.use_cases import cancel_activity, plan_activity
 from tests.campaign.factories.activities import (
     NOW,
@@ -69,7 +68,7 @@ def test_changing_descriptive_fields_does_not_plan_again(session: Session) -> No
     changes: Row = {
         "title": "Vården i Malmö",
         "place": "Folkets hus",
-        "leader": ActivityLeader(group="church"),
+        "leader_id": ANNA,
         "partners": ["lo"],
         "other_partners": ["Orkestern"],
         "ends_at": at("2026-06-02T19:00:00+00:00"),
@@ -79,9 +78,13 @@ def test_changing_descriptive_fields_does_not_plan_again(session: Session) -> No
     apply_change(session, activity, **changes)
 
     stored = {name: getattr(activity, name) for name in changes}
-    assert stored == {**changes, "leader": {"group": "church"}}
+    assert stored == changes
     assert activity.version == 2
-    assert [name for name, _ in published_events(session)] == ["activity_planned", "activity_moved"]
+    assert [name for name, _ in published_events(session)] == [
+        "activity_planned",
+        "leader_asked",
+        "activity_moved",
+    ]
     replayed, new = plan_activity(session, units.load_tree(session), request)
     assert (replayed, new) == (activity, False)
     with pytest.raises(Conflict):

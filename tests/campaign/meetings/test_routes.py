@@ -36,7 +36,7 @@ def create_planned_activity(campaign: Client, **changes: Any) -> str:
 
 
 def test_activity_can_be_planned_rescheduled_held_and_evaluated(campaign: Client) -> None:
-    payload = body(leader={"group": "municipal"}, partners=["abf"], other_partners=["Orkestern"])
+    payload = body(partners=["abf"], other_partners=["Orkestern"])
     (first, activity), (again, _) = (campaign.post("/activities", payload) for _ in range(2))
     path = f"/activities/{payload['id']}"
     later = {"ends_at": f"{TOMORROW}T19:00:00Z"}
@@ -121,7 +121,7 @@ def test_activities_are_listed_in_date_order(campaign: Client) -> None:
         ({"kind": "Dans"}, "kind"),
         ({"kind": "no_such_kind"}, "kind"),
         ({"limit": 0}, "limit"),
-        ({"leader": {"group": "riksdagen"}}, "leader.group"),
+        ({"leader_id": NOBODYS}, "leader_id"),
         ({"partners": ["lo", "lo"]}, "partners"),
         ({"areas": [NOBODYS] * 101}, "areas"),
         ({"areas": [NOBODYS]}, "areas"),

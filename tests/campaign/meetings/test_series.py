@@ -18,7 +18,7 @@ from services.campaign.meetings.guest_links import withdraw_guest_signup
 from services.campaign.meetings.mail_lookups import later_dates, participants_of
 from services.campaign.meetings.models import Activity, Signup
 from services.campaign.meetings.own_meetings import OwnSignupRequest
-from services.campaign.meetings.schemas import ActivityChange, ActivityLeader
+from services.campaign.meetings.schemas import ActivityChange
 from services.campaign.meetings.series import (
     SeriesRequest,
     cancel_series,
@@ -104,13 +104,12 @@ def test_moved_date_keeps_its_time_when_series_changes(session: Session) -> None
     change_activity(session, tree, dates[2], ActivityChange(place="Parken"))
 
     later = times("2026-10-15 19:00", "2026-10-15 21:00")
-    leader = ActivityLeader(group="branch")
-    change = ActivityChange(title="Ny", place="Biblioteket", leader=leader, **later)
+    change = ActivityChange(title="Ny", place="Biblioteket", leader_id=ANNA, **later)
     change_series(session, tree, dates[0], change)
 
     assert shown(dates) == ["15 19:00-21:00", "21 18:00-20:00", "29 19:00-21:00", "05 19:00-21:00"]
     assert [each.place for each in dates] == ["Biblioteket", "Biblioteket", "Parken", "Biblioteket"]
-    assert {(each.title, each.leader_group) for each in dates} == {("Ny", "branch")}
+    assert {(each.title, each.leader_id) for each in dates} == {("Ny", ANNA)}
 
 
 def test_change_from_moved_date_reaches_only_later_dates(session: Session) -> None:

@@ -13,7 +13,7 @@ from infra.organisation import units
 from services.campaign.areas.use_cases import create_area
 from services.campaign.meetings.models import Activity
 from services.campaign.meetings.queries import get_activity, list_activities
-from services.campaign.meetings.schemas import ActivitiesQuery, ActivityChange, ActivityLeader
+from services.campaign.meetings.schemas import ActivitiesQuery, ActivityChange
 from services.campaign.meetings.use_cases import cancel_activity, change_activity, plan_activity
 from tests.campaign.factories.activities import (
     NOW,
@@ -76,7 +76,7 @@ def test_replayed_request_returns_stored_activity_even_after_rescheduling(
 ) -> None:
     tree, request = (
         units.load_tree(session),
-        activity_request(leader=ActivityLeader(group="church"), partners=["abf"]),
+        activity_request(partners=["abf"]),
     )
     activity = make_activity(session, request)
     later = ActivityChange(ends_at=at("2026-06-02T19:00:00+00:00"))

@@ -118,6 +118,13 @@ class CampaignFactory(Factory):
         op = self.api.operation("campaign POST /me/signups")
         return str(self.api.send(op, body=self.given.body(op)).json()["id"])
 
+    def led_activity(self) -> str:
+        """Create an ongoing activity that the officer has agreed to lead, and return its id."""
+        activity_id = self.activity(unit="SE", leader_id=str(self.api.person.member_id))
+        op = self.api.operation("campaign POST /me/led-meetings/{activity_id}/answer")
+        assert self.api.send(op, {"activity_id": activity_id}, {"accepts": True}).ok
+        return activity_id
+
     def own_conversation(self) -> str:
         """Report a conversation as the officer, and return the report's id."""
         op = self.api.operation("campaign POST /me/conversations")
@@ -194,7 +201,6 @@ def _activity(given: Given) -> Body:
         "limit": 1000,
         "entry_id": given.campaign.entry_id,
         "template_id": given.campaign.template_id,
-        "leader": {"group": "parliament"},
         "partners": ["lo"],
         "other_partners": ["Idrottsföreningen"],
     }
@@ -549,6 +555,19 @@ EXAMPLES = {
     "campaign POST /me/conversations/{conversation_id}/void": Example(
         empty,
         path={"conversation_id": lambda given: given.campaign.own_conversation()},
+        replay="harmless",
+    ),
+    "campaign PUT /me/leader-offer": Example(
+        lambda _: {"is_offered": False, "topics": ["skola"]}, replay="harmless"
+    ),
+    "campaign POST /me/led-meetings/{activity_id}/answer": Example(
+        lambda _: {"accepts": True, "is_public": True, "series": True},
+        path={"activity_id": lambda given: given.campaign.led_activity()},
+        replay="harmless",
+    ),
+    "campaign POST /me/led-meetings/{activity_id}/sheet": Example(
+        lambda given: {"present": [str(given.api.person.member_id)], "guests": 3},
+        path={"activity_id": lambda given: given.campaign.led_activity()},
         replay="harmless",
     ),
     "campaign POST /me/policy-inputs": Example(

@@ -59,6 +59,7 @@ INSTEAD: dict[str, Any] = {
     # The default body omits this field, because tests reuse the body and a prospect can become a
     # member only once.
     "prospect_id": str(uuid4()),
+    "leader_id": str(uuid4()),
     "task_id": str(uuid4()),
     "closed_reason": "Lokalen är liten.",
     "areas": [str(uuid4())],

@@ -1,16 +1,17 @@
 /** One meeting: its details and sign-ups, and what became of it. */
 
-/** @import { Screen } from "../../types.js" */
+/** @import { Content, Screen } from "../../types.js" */
 import { get } from "../../api/client.js";
 import { ApiError } from "../../api/requests.js";
 import { addressOf } from "../../parts/address.js";
 import { html, nothing } from "../../parts/html.js";
-import { button, card, facts, page, rows, tag } from "../../parts/layout.js";
+import { button, card, facts, mailLink, page, phoneLink, rows, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { sharedLink } from "../../parts/share.js";
 import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { descriptionOf } from "../../subjects/meetings/description.js";
 import { cancelReasonOf, gradeOf, kindOf, placeOf } from "../../subjects/meetings/details.js";
+import { leaderName, partnersOf, readLeaders } from "../../subjects/meetings/hosts.js";
 import { changeMeeting, copyMeeting } from "../../subjects/meetings/meeting_form.js";
 import { readDates, seriesCard } from "../../subjects/meetings/series.js";
 import { hoursOf } from "../../subjects/meetings/times.js";
@@ -32,6 +33,8 @@ const COLOURS = /** @type {const} */ ({
   held: "success",
   cancelled: "danger",
 });
+
+const ANSWER_COLOURS = /** @type {const} */ ({ asked: "info", accepted: "success", declined: "danger" });
 
 /** @type {Screen} */
 export default function meetingPage({ path, session }) {
@@ -70,7 +73,10 @@ function loadRelated(id) {
   });
   const people = load(() => readParticipants(id));
   const contact = load(async () => readContactAddress((await readMeeting()).unit));
-  return { material, people, contact, dates: load(async () => readDates(await readMeeting())) };
+  const leader = load(async () =>
+    (await readMeeting()).leader_id ? (await readLeaders([{ id }])).get(id) : undefined,
+  );
+  return { material, people, contact, leader, dates: load(async () => readDates(await readMeeting())) };
 }
 
 /** @param {Meeting} meeting */
@@ -140,7 +146,7 @@ function cards(meeting, context) {
  * @param {Meeting} meeting
  * @param {Context} context
  */
-function detailsCard(meeting, { contact }) {
+function detailsCard(meeting, { contact, leader }) {
   const { link, open, closed_reason } = meeting;
   const description = descriptionOf(meeting);
   const closed = html`${t(meeting.board_only ? "meetings.board" : "meetings.members")}<small class="detail">${closed_reason}</small>`;
@@ -155,11 +161,21 @@ function detailsCard(meeting, { contact }) {
       [t("meetings.seats"), meeting.limit && formatNumber(meeting.limit)],
       [t("meetings.kind"), kindOf(meeting)],
       [t("meetings.organiser"), meeting.unit_name],
+      [t("leaders.leader"), leaderOf(meeting, leader.value)],
+      [t("leaders.partners"), partnersOf(meeting)],
       [t("meetings.questions"), contact.value && (contact.value.email ?? t("meetings.no_contact"))],
       [t("meetings.audience"), open ? t("meetings.everybody") : closed],
       [t("meetings.description"), description ? description.split("\n").map((line) => html`<p>${line}</p>`) : null],
     ]),
   );
+}
+
+/** @type {(meeting: Meeting, leader: Membership["NamedLeader"] | undefined) => Content} */
+function leaderOf({ leader_answer: answer }, leader) {
+  if (!answer) return null;
+  const way = leader?.phone ? phoneLink(leader.phone) : leader?.email && mailLink(leader.email);
+  return html`${leader && leaderName(leader)} ${tag(t(`leaders.answer.${answer}`), ANSWER_COLOURS[answer])}
+    ${way ? html`<small class="detail">${way}</small>` : nothing}`;
 }
 
 /** Only branches have a public page of their own. For other units, people choose where they live first. @param {Meeting} meeting */

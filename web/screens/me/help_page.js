@@ -10,6 +10,8 @@ import { columns } from "./cards.js";
 import { conversationsCard } from "./conversations.js";
 import { eveningCard } from "./evening.js";
 import { friendsCard } from "./friends.js";
+import { guidesCard } from "./guides.js";
+import { offerCard } from "./leading.js";
 import { nominateCard } from "./nominate.js";
 import { onlineCards } from "./online.js";
 import { proposalsCard, shownProposalsCard } from "./proposals.js";
@@ -21,7 +23,7 @@ export default function help() {
   const own = load(() => get("/membership/me", {}));
   const willingness = willingnessCard();
   /** @type {Card[]} */
-  const first = [tasksCard(), willingness, nominateCard()];
+  const first = [offerCard(), tasksCard(), guidesCard(), willingness, nominateCard()];
   const friends = friendsCard();
   /** @type {Card[]} */
   const second = [friends, eveningCard(), onlineCards(), conversationsCard(), shownProposalsCard(), proposalsCard()];

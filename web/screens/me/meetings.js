@@ -10,6 +10,7 @@ import { act, askAndAct } from "../../parts/notice.js";
 import { organisation } from "../../parts/organisation.js";
 import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { descriptionOf } from "../../subjects/meetings/description.js";
+import { hostLines, withLeaders } from "../../subjects/meetings/hosts.js";
 import { askLine } from "../../subjects/members/contacts.js";
 import { personalLink } from "../../subjects/members/personal_link.js";
 import { t } from "../../texts/app/index.js";
@@ -18,7 +19,7 @@ import { shortList } from "./short_list.js";
 
 /**
  * `dates` are this date and the later ones of its series. `isNext` marks the first of them without a sign-up.
- * @typedef {Campaign["OwnMeeting"] & {dates: Campaign["OwnMeeting"][], isNext: boolean}} Meeting
+ * @typedef {Campaign["OwnMeeting"] & {dates: Campaign["OwnMeeting"][], isNext: boolean, leader?: Membership["NamedLeader"] | undefined}} Meeting
  */
 
 const NEAREST = 3;
@@ -129,11 +130,12 @@ function linkOf({ link, mode, is_cancelled }) {
   return link ? html`<a href=${link} rel="noreferrer">${t("own_meetings.open_link")}</a>` : t("own_meetings.no_link");
 }
 
-/** Names the organiser's officer or address. Failing those, the member's own officers can pass a question on. @param {Meeting} meeting */
-async function readAskLine({ unit, organiser }) {
+/** Names the leader, or else the organiser's officer or address. Failing those, the member's own officers can pass a question on. @param {Meeting} meeting */
+async function readAskLine({ unit, organiser, leader }) {
   const [{ items }, { email }] = await Promise.all([get("/membership/me/contacts", {}), readContactAddress(unit)]);
   const officers = items.filter((each) => each.relation === "officer");
   const hosts = officers.filter((each) => !organiser || each.unit_name === organiser.name);
+  if (leader && (leader.phone || leader.email || email)) return askLine([leader], email);
   return askLine(hosts.length || email ? hosts : officers, email);
 }
 
@@ -153,6 +155,7 @@ function showDetails(meeting) {
         [t("own_meetings.free_seats"), meeting.is_cancelled ? null : meeting.free_seats],
         [t("own_meetings.status"), statusOf(meeting)],
       ])}
+      ${hostLines(meeting).map((line) => html`<p>${line}</p>`)}
       ${descriptionOf(meeting)
         .split(/\n+/)
         .map((text) => (text ? html`<p>${text}</p>` : nothing))}
@@ -171,6 +174,7 @@ function row(meeting, canCancel) {
     lead: dateBadge(meeting.starts_at),
     title: html`<button class="as-link" type="button" aria-haspopup="dialog" @click=${() => showDetails(meeting)}>${meeting.title}</button>`,
     about: html`${when}<br>${[placeOf(meeting), host].filter(Boolean).join(" · ")}
+      ${hostLines(meeting).map((line) => html`<br>${line}`)}
       ${meeting.link && !meeting.is_cancelled ? html`<br>${linkOf(meeting)}` : nothing}
       ${canCancel && status ? html`<br>${status}` : nothing}`,
     end: canCancel ? actionOf(meeting) : (status ?? actionOf(meeting)),
@@ -187,7 +191,8 @@ const withSeries = (meetings) =>
     return { ...meeting, dates, isNext: series.find((each) => !each.signup) === meeting };
   });
 
-const loadMeetings = () => load(async () => withSeries(await getAll("/campaign/me/meetings", {})));
+const loadMeetings = () =>
+  load(async () => withSeries(await withLeaders(await getAll("/campaign/me/meetings", {}), (each) => each.has_leader)));
 
 /** The next few meetings, for the first page. @returns {Card} */
 export function nearCard() {

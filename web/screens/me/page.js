@@ -12,6 +12,7 @@ import { bounceNotice } from "./bounce.js";
 import { columns } from "./cards.js";
 import { contactsCard } from "./contacts.js";
 import { askFriendCard } from "./friends.js";
+import { leadingCard } from "./leading.js";
 import { nearCard } from "./meetings.js";
 import { newsCard } from "./news.js";
 import { nextStepCard } from "./next_step.js";
@@ -22,7 +23,7 @@ import { paymentCard, unconfirmedNotice } from "./unconfirmed.js";
 export default function home({ session }) {
   const own = load(() => get("/membership/me", {}));
   /** @type {Card[]} */
-  const first = [nextStepCard(), contactsCard(), nearCard()];
+  const first = [leadingCard(), nextStepCard(), contactsCard(), nearCard()];
   /** @type {Card[]} */
   const second = [questionsCard(), askFriendCard(), newsCard()];
   const payment = paymentCard();

@@ -12,6 +12,7 @@ import { t } from "../../texts/app/index.js";
 import { addDays, dayOf, formatLongDay, instantOf, today } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
 import { FIRST_KIND, hasRule, kinds } from "./details.js";
+import { hostFields, hostsOf } from "./host_fields.js";
 import { kindField, meetingFields, repeatFields, templateField } from "./meeting_fields.js";
 import { reachField, readDates, readLaterDates } from "./series.js";
 import { Times } from "./times.js";
@@ -38,11 +39,13 @@ export function planMeeting(unit, { from = "", ...preset } = {}, times = new Tim
   /** @type {Draft} */
   const draft = { kind: FIRST_KIND, mode: "physical", ...preset, open: preset.open ?? true };
   const templates = loadOnce(() => getAll("/campaign/templates", { query: { unit: unit.code } }));
+  const hosts = hostFields(draft, unit.code);
   return openForm({
     title: t("meetings.plan"),
     fields: (fields) => {
       const more = { kind: kindField(fields, draft, unit.code), repeat: repeatFields(fields, draft) };
-      return html`${templateField(fields, draft, templates.value ?? [])}${meetingFields(fields, draft, times, more)}`;
+      return html`${templateField(fields, draft, templates.value ?? [])}${meetingFields(fields, draft, times, more)}
+        ${hosts(fields)}`;
     },
     async save(values) {
       const { every, ...chosen } = draft;
@@ -71,14 +74,12 @@ export const planFromTemplate = (unit, { id, title, kind }) =>
 
 /** Suggests the same weekday, in the next week that leaves time to invite. @param {Meeting} meeting */
 export function copyMeeting(meeting) {
-  const { template_id = null, other_partners = [] } = meeting;
+  const { template_id = null } = meeting;
   // The programme may have dropped what the meeting has.
   const kind = kinds.value?.every(({ word }) => word !== meeting.kind) ? FIRST_KIND : meeting.kind;
-  const partners = meeting.partners?.filter((partner) => partner in programme.partners) ?? [];
-  const leader = meeting.leader && meeting.leader.group in programme.leader_groups ? meeting.leader : null;
   let from = addDays(dayOf(meeting.starts_at), 7);
   while (from < addDays(today(), DAYS_TO_INVITE)) from = addDays(from, 7);
-  const preset = { ...editableOf(meeting), kind, template_id, leader, partners, other_partners, from };
+  const preset = { ...editableOf(meeting), kind, template_id, leader_id: null, from };
   return planMeeting({ code: meeting.unit }, preset, new Times(meeting));
 }
 
@@ -93,12 +94,16 @@ function editableOf(meeting) {
     open,
     closed_reason = null,
     limit = null,
+    leader_id = null,
+    other_partners = [],
   } = meeting;
   const times = {
     starts_at: new Date(meeting.starts_at).toISOString(),
     ends_at: new Date(meeting.ends_at).toISOString(),
   };
-  return { title, description, mode, place, link, ...times, open, closed_reason, limit };
+  const partners = Object.keys(programme.partners).filter((partner) => meeting.partners?.includes(partner));
+  const hosts = { leader_id, partners, other_partners };
+  return { title, description, mode, place, link, ...times, open, closed_reason, limit, ...hosts };
 }
 
 /** @type {(activity_id: string, body: Campaign["ActivityChange"]) => Promise<unknown>} */
@@ -107,10 +112,11 @@ const patchOne = (activity_id, body) => patch("/campaign/activities/{activity_id
 /** @param {Meeting} meeting */
 export function changeMeeting(meeting) {
   const [draft, times] = [{ ...meeting }, new Times(meeting)];
+  const hosts = hostFields(draft, meeting.unit);
   return openForm({
     title: t("meetings.change_title"),
     fields: (fields) => html`${signupNotice(meeting)}${reachField(fields, meeting, t("meetings.keeps_own"))}
-      ${meetingFields(fields, draft, times)}`,
+      ${meetingFields(fields, draft, times)}${hosts(fields)}`,
     async save(values) {
       const { changes, earlier } = difference(editableOf(meeting), requestOf(draft, times, values));
       if (values.text("reach") === "series") return changeSeries(meeting, changes);
@@ -161,4 +167,5 @@ const requestOf = (draft, times, values) => ({
   open: values.isTicked("open"),
   closed_reason: values.optional("closed_reason"),
   limit: values.number("limit") || null,
+  ...hostsOf(draft, values),
 });

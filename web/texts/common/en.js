@@ -203,6 +203,7 @@ export default {
   "meet.welcome_about": "Become a member, or come to an open meeting. Everybody is welcome.",
   "meet.wish.join": "Become a member",
 
+  "meetings.led_by": "Led by {name}",
   "meetings.title": "Meetings",
   "meetings.all_day": "All day",
   "meetings.all_day_until": "Whole days, up to and including {day}",
@@ -214,6 +215,7 @@ export default {
   "meetings.templates": "Templates",
   "meetings.to": "To",
 
+  "meetings.together_with": "Together with {names}",
   "members.officials": "Union officials",
   "members.title": "Members",
 

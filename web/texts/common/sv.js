@@ -204,6 +204,7 @@ export default {
   "meet.welcome_about": "Bli medlem, eller kom på ett öppet möte. Du är välkommen som du är.",
   "meet.wish.join": "Bli medlem",
 
+  "meetings.led_by": "Leds av {name}",
   "meetings.title": "Möten",
   "meetings.all_day": "Heldag",
   "meetings.all_day_until": "Hela dagar, till och med {day}",
@@ -215,6 +216,7 @@ export default {
   "meetings.templates": "Mallar",
   "meetings.to": "Till",
 
+  "meetings.together_with": "Tillsammans med {names}",
   "members.officials": "Fackliga uppdrag",
   "members.title": "Medlemmar",
 

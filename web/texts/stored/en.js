@@ -12,6 +12,7 @@ export default {
   "purpose.fees": "Membership fees",
   "purpose.follow_up": "Following up calls",
   "purpose.import": "Import of the register",
+  "purpose.leader": "Choosing a meeting's leader",
   "purpose.letters": "Letters to members without e-mail",
   "purpose.list": "List of members",
   "purpose.matches": "Comparing a new member with the register",

@@ -12,6 +12,7 @@ export default {
   "purpose.fees": "Medlemsavgifter",
   "purpose.follow_up": "Uppföljning av ringning",
   "purpose.import": "Inläsning av registret",
+  "purpose.leader": "Val av ledare för ett möte",
   "purpose.letters": "Brev till medlemmar utan e-post",
   "purpose.list": "Medlemslista",
   "purpose.matches": "Jämförelse av en ny medlem med registret",

@@ -32,7 +32,9 @@ def upgrade() -> None:
         sa.Column("series_id", sa.Uuid),
         sa.Column("series_every", sa.String(20)),
         sa.Column("seat_changes", sa.Integer, nullable=False, server_default="0"),
-        sa.Column("leader_group", sa.String(40)),
+        sa.Column("leader_id", sa.Uuid),
+        sa.Column("leader_answer", sa.String(10)),
+        sa.Column("leader_is_public", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("board_only", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("partners", sa.JSON, nullable=False),
         sa.Column("other_partners", sa.JSON, nullable=False),
@@ -57,6 +59,7 @@ def upgrade() -> None:
     op.create_index("activity_by_kind", "activity", ["kind", "held_on", "id"])
     op.create_index("activity_by_entry", "activity", ["entry_id"])
     op.create_index("activity_by_series", "activity", ["series_id"])
+    op.create_index("activity_by_leader", "activity", ["leader_id"])
     op.create_index("activity_by_start", "activity", ["unit", "starts_at", "id"])
     op.create_table(
         "activity_kind",
@@ -154,6 +157,11 @@ def upgrade() -> None:
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
     )
     op.create_index("board_seat_by_member", "board_seat", ["member_id"])
+    op.create_table(
+        "leader_offer",
+        sa.Column("member_id", sa.Uuid, primary_key=True),
+        sa.Column("topics", sa.JSON, nullable=False),
+    )
     op.create_table(
         "campaign",
         sa.Column("id", sa.Uuid, primary_key=True),

@@ -1,3 +1,4 @@
+from functools import partial
 from uuid import UUID
 
 from sqlalchemy.orm import Session
@@ -5,18 +6,28 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.correspondence.recipients import AddressCode, AddressCodeRequest
 from infra.database.paging import Page
-from infra.errors import Conflict
+from infra.errors import Conflict, NotFound, Unavailable
 from infra.http import route
 from infra.organisation.tree import ROOT, Tree
+from infra.privacy.leaders import (
+    Leaders,
+    LeadersRequest,
+    Offers,
+    OffersRequest,
+    Sheet,
+    SheetRequest,
+)
 from infra.rpc.internal import internal
 from infra.security.mailed_codes import wrong_code
 from infra.texts import TEXTS
 from infra.validation.schema import provided_fields
-from services.membership.dependencies import EntrypointsBase
+from services.membership.dependencies import EntrypointsBase, Reply
 from services.membership.member_details.identities import lock_identities
+from services.membership.member_details.permissions import NAMES_SCOPE
 from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import MemberView
 from services.membership.member_details.vocabulary import (
     VocabularyQuery,
     VocabularyWord,
@@ -25,7 +36,7 @@ from services.membership.member_details.vocabulary import (
 )
 from services.membership.posts.willingness import TaskConsent, WillingnessRequest, set_consent
 from services.membership.register.memberships import LeaveRequest, end_membership
-from services.membership.register.own_pages import details, new_address, tasks
+from services.membership.register.own_pages import details, leaders, new_address, tasks
 from services.membership.register.own_pages.details import acting_for_self, describe_self
 from services.membership.register.updates import update_member
 from services.membership.welcome import contacts
@@ -167,3 +178,73 @@ class OwnPageEntrypoints(EntrypointsBase):
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             return new_address.get_address_code(session, vault, body.request_id)
+
+
+class LeaderEntrypoints(EntrypointsBase):
+    @route("POST", "/meeting-leaders/search", None, writes=False)
+    def find_public_leaders(
+        self, vault: Vault, body: leaders.LeadersSearch
+    ) -> Page[leaders.NamedLeader]:
+        """Name the leaders of coming open meetings who have agreed to that. No token is needed."""
+        request = LeadersRequest(activity_ids=body.activity_ids)
+        reply = self._ask_campaign("list_leaders", request, Leaders)
+        with self.database.read_only() as session:
+            view = MemberView(session, "", None, None, whole=False)
+            return Page(leaders.name_leaders(view, vault, lambda _: False, reply.items), None)
+
+    @route("POST", "/me/meeting-leaders/search", "me", writes=False)
+    def find_leaders(
+        self, tree: Tree, vault: Vault, body: leaders.LeadersSearch
+    ) -> Page[leaders.NamedLeader]:
+        """Name the leaders of meetings that the caller can come to, or organises."""
+        request = LeadersRequest(
+            activity_ids=body.activity_ids,
+            reader_id=self._own_id(),
+            officer_unit=self.caller.unit if "campaign:calendar" in self.caller.scopes else None,
+        )
+        items = self._ask_campaign("list_leaders", request, Leaders).items
+        is_logged = not all(each.has_accepted for each in items)
+        with (self.database.transaction if is_logged else self.database.read_only)() as session:
+            view, reaches = (
+                self._view(session, vault, leaders.FINDING),
+                partial(self.caller.reaches, tree),
+            )
+            return Page(leaders.name_leaders(view, vault, reaches, items), None)
+
+    @route("GET", "/leader-offers", NAMES_SCOPE)
+    def list_leader_offers(
+        self, tree: Tree, vault: Vault, query: leaders.OffersQuery
+    ) -> Page[leaders.NamedOffer]:
+        """List the elected representatives of any unit who offer to lead meetings."""
+        tree.check_known(query.district, "district")
+        offers = self._ask_campaign("list_leader_offers", OffersRequest(topic=query.topic), Offers)
+        with self.database.transaction() as session:
+            view = self._view(session, vault, leaders.FINDING)
+            return leaders.name_offers(view, tree, offers.items, query)
+
+    @route("GET", "/me/led-meetings/<uuid:activity_id>/sheet", "me", checks_itself=("activity_id",))
+    def get_leader_sheet(self, tree: Tree, vault: Vault, activity_id: UUID) -> leaders.NamedSheet:
+        """List who signed up for a meeting that the caller leads, from a week before to one after.
+
+        The access log records each name.
+        """
+        request = SheetRequest(activity_id=activity_id, leader_id=self._own_id())
+        sheet = self._ask_campaign("get_leader_sheet", request, Sheet)
+        if sheet.unit is None:
+            raise NotFound("You lead no such meeting within a week. Choose one from your list.")
+        with self.database.transaction() as session:
+            view = self._view(session, vault, leaders.LEADING)
+            return leaders.name_sheet(view, vault, set(tree.subtree(sheet.unit)), sheet)
+
+    def _own_id(self) -> UUID:
+        with self.database.read_only() as session:
+            return get_own_member(session).id
+
+    def _view(self, session: Session, vault: Vault, purpose: str) -> MemberView:
+        return MemberView(session, self.caller.subject, purpose, vault, whole=False)
+
+    def _ask_campaign(self, method: str, request: object, cls: type[Reply]) -> Reply:
+        reply = self.ask_services(["campaign"], method, request, cls).get("campaign")
+        if reply is None:
+            raise Unavailable("Campaign does not answer. Try again in a moment.")
+        return reply

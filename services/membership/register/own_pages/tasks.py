@@ -64,11 +64,13 @@ class OwnTask:
 class OwnTasks:
     """The member's tasks, and the open ones of their unit and the units above, best match first.
 
-    `officers` says whom to ask about the tasks of each unit.
+    `officers` says whom to ask about the tasks of each unit. `roles` are all that the member holds,
+    each of which can have a guide.
     """
 
     held: list[OwnTask]
     open: list[OfferedTask]
+    roles: list[str]
     officers: Mapping[str, list[OwnContact]]
 
 
@@ -98,8 +100,10 @@ def list_tasks(session: Session, vault: Vault, tree: Tree, member: Member) -> Ow
         for each, text in session.execute(rows.order_by(Assignment.started_on, Assignment.id))
     ]
     asked = {each.unit for each in offered} | {each.unit for each in held if each.unit in units}
+    roles = select(Assignment.role).filter_by(member_id=member.id, ended_on=None)
     return OwnTasks(
         held=held,
+        roles=sorted(set(session.scalars(roles))),
         open=sorted(offered, key=lambda task: not task.is_match),
         officers={unit: officers_to_ask(session, vault, tree, [unit]) for unit in sorted(asked)},
     )

@@ -6,13 +6,14 @@ import { html, nothing } from "../../../parts/html.js";
 import { button, dateBadge, facts, rows, tag } from "../../../parts/layout.js";
 import { organisation } from "../../../parts/organisation.js";
 import { descriptionOf } from "../../../subjects/meetings/description.js";
+import { hostLines, withLeaders } from "../../../subjects/meetings/hosts.js";
 import { startTimeOf } from "../../../subjects/meetings/times.js";
 import { capitalise, formatDate, formatLongDay } from "../../../texts/formats.js";
 import { t } from "../../../texts/public/index.js";
 
 /**
  * `dates` is set when the visitor chooses a series: this date and the later ones.
- * @typedef {Campaign["OpenActivity"] & {dates?: Campaign["OpenActivity"][]}} Meeting
+ * @typedef {Campaign["OpenActivity"] & {dates?: Campaign["OpenActivity"][], leader?: Membership["NamedLeader"] | undefined}} Meeting
  */
 
 const SHOWN_AT_FIRST = 5;
@@ -21,7 +22,8 @@ let isWhole = false;
 /** Returns the meetings, the branch's own first. @param {string} unit */
 export async function readMeetings(unit) {
   const meetings = await getAll("/campaign/activities/open", { query: { unit }, token: null });
-  return meetings.sort((a, b) => Number(Boolean(a.organiser)) - Number(Boolean(b.organiser)));
+  meetings.sort((a, b) => Number(Boolean(a.organiser)) - Number(Boolean(b.organiser)));
+  return withLeaders(meetings, (each) => each.leader_is_public, { isPublic: true });
 }
 
 /** Every town has a library, so a meeting of another branch names its town. @param {Meeting} meeting */
@@ -32,6 +34,9 @@ function placeOf({ place, organiser, mode }) {
   const host = name && (isInTown ? name : t("meet.organised_by", { name }));
   return [isRemote ? t("meet.remote") : place, host].filter(Boolean).join(", ");
 }
+
+/** @param {Meeting} meeting */
+const hosts = (meeting) => hostLines(meeting).map((line) => html`<br>${line}`);
 
 /** `tisdag 22 september 18:00` @param {Pick<Meeting, "starts_at" | "all_day">} meeting */
 export const startOf = (meeting) => `${formatLongDay(meeting.starts_at)} ${startTimeOf(meeting).toLowerCase()}`;
@@ -50,7 +55,7 @@ export const description = (meeting) =>
 
 /** @param {Meeting} meeting */
 export const invitation = (meeting) => html`
-  <p><b>${capitalise(startOf(meeting))}</b><br>${placeOf(meeting)}</p>
+  <p><b>${capitalise(startOf(meeting))}</b><br>${placeOf(meeting)}${hosts(meeting)}</p>
   ${description(meeting)}`;
 
 /**
@@ -84,7 +89,7 @@ export function meetingList(meetings, come, isSignedUp) {
   const entries = shown.map((meeting) => ({
     lead: dateBadge(meeting.starts_at),
     title: meeting.title,
-    about: html`${capitalise(formatDate(meeting.starts_at, { weekday: "long" }))} ${startTimeOf(meeting).toLowerCase()}<br>${placeOf(meeting)}`,
+    about: html`${capitalise(formatDate(meeting.starts_at, { weekday: "long" }))} ${startTimeOf(meeting).toLowerCase()}<br>${placeOf(meeting)}${hosts(meeting)}`,
     end: isSignedUp(meeting)
       ? tag(t("meet.signed_up"), "success")
       : [

@@ -1,0 +1,1 @@
+"""What a member does as the leader of a meeting."""

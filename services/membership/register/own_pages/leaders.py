@@ -1,0 +1,156 @@
+"""Names the leaders of meetings, and the people on a leader's sheet. Campaign says who may."""
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from typing import Annotated
+from uuid import UUID
+
+from marshmallow.validate import Length
+from sqlalchemy import ColumnElement, select
+from sqlalchemy.orm import Session
+
+from infra.database.paging import Page, page
+from infra.database.queries import is_within
+from infra.organisation.tree import ROOT, Tree
+from infra.privacy.leaders import Leader, Offer, Sheet, SheetEntry
+from infra.programme.vocabulary import ELECTED_POST
+from infra.texts import TEXTS
+from infra.validation.fields import Text, UnitCode
+from infra.validation.query_strings import Paging
+from infra.validation.schema import from_attributes
+from services.membership.member_details.member import Member
+from services.membership.member_details.permissions import Reaches, reaches_all
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import MemberView
+from services.membership.posts.models import Assignment
+from services.membership.register.lists.profiles import NamesRequest, read_names
+from services.membership.welcome.contacts import shown_details
+
+MAX_MEETINGS = 100
+LEADING = TEXTS["purposes"]["leading"]
+FINDING = TEXTS["purposes"]["finding_leader"]
+
+
+@dataclass(frozen=True, kw_only=True)
+class LeadersSearch:
+    activity_ids: Annotated[list[UUID], Length(max=MAX_MEETINGS)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class NamedLeader:
+    """`titles` are the leader's public offices.
+
+    The organisers and the unit's members get the `phone` and `email` that the leader shows.
+    """
+
+    activity_id: UUID
+    name: str
+    titles: list[str]
+    phone: str | None
+    email: str | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class OffersQuery(Paging):
+    """`district` is where the representative is a member."""
+
+    district: UnitCode = ROOT
+    topic: Annotated[str | None, Text(1, 50)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class NamedOffer(Offer):
+    name: str
+    titles: list[str]
+    unit_name: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class NamedEntry(SheetEntry):
+    """As for the organisers, `name` is null for people of other units. The leader's is null too."""
+
+    name: str | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class NamedSheet:
+    """The first entry is the leader. `guests` counts the guests who are not listed."""
+
+    entries: list[NamedEntry]
+    guests: int
+
+
+def _is_public_office() -> ColumnElement[bool]:
+    is_public = (Assignment.role == ELECTED_POST) & (Assignment.sphere == "public")
+    return is_public & Assignment.ended_on.is_(None)
+
+
+def _titles(session: Session, member_id: UUID) -> list[str]:
+    query = select(Assignment.title).filter_by(member_id=member_id).where(_is_public_office())
+    return sorted({title for title in session.scalars(query) if title})
+
+
+def name_leaders(
+    view: MemberView, vault: Vault, reaches: Reaches, leaders: Collection[Leader]
+) -> list[NamedLeader]:
+    """A leader who has accepted has agreed to be named. The other readings are logged."""
+    session, named, asked = view.session, [], set()
+    for leader in leaders:
+        member, titles = session.get(Member, leader.member_id), _titles(session, leader.member_id)
+        # Campaign may not yet know that the member has left.
+        if member is None or member.status != "member":
+            continue
+        if not leader.has_accepted:
+            if not (titles or reaches(member.unit)):
+                continue
+            asked.add(member.id)
+        details = shown_details(session, vault, member.id) if leader.shows_details else {}
+        named.append(
+            NamedLeader(
+                activity_id=leader.activity_id,
+                name=vault.decrypt(member.personal)["name"],
+                titles=titles,
+                phone=details.get("phone"),
+                email=details.get("email"),
+            )
+        )
+    view.log(asked, "list")
+    return named
+
+
+def name_offers(
+    view: MemberView, tree: Tree, offers: Collection[Offer], query: OffersQuery
+) -> Page[NamedOffer]:
+    session, by_member = view.session, {offer.member_id: offer for offer in offers}
+    statement = select(Member).where(
+        Member.id.in_(by_member),
+        Member.id.in_(select(Assignment.member_id).where(_is_public_office())),
+        Member.is_current(),
+        is_within(Member.unit, tree, query.district),
+    )
+    members = page(session, statement, (Member.id,), query, ascending=True)
+    names = view.names([member.id for member in members.items], reaches_all)
+    items = [
+        from_attributes(
+            NamedOffer,
+            by_member[member.id],
+            name=names[member.id],
+            titles=_titles(session, member.id),
+            unit_name=tree.check_known(member.unit).name,
+        )
+        for member in members.items
+    ]
+    return Page(items, members.next)
+
+
+def name_sheet(view: MemberView, vault: Vault, units: Collection[str], sheet: Sheet) -> NamedSheet:
+    """Name the people who belong to the organiser's `units`, and log each reading."""
+    others = sheet.entries[1:]
+    request = NamesRequest(
+        members=[each.id for each in others if each.is_member],
+        prospects=[each.id for each in others if not each.is_member],
+    )
+    people = read_names(view, vault, lambda unit: unit in units, request, frozenset()).items
+    names = {person.id: person.name for person in people}
+    entries = [from_attributes(NamedEntry, each, name=names.get(each.id)) for each in sheet.entries]
+    return NamedSheet(entries=entries, guests=sheet.guests)

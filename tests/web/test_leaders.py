@@ -1,0 +1,89 @@
+"""A representative offers to lead and is asked, and a member leads a meeting and ticks who came."""
+
+from datetime import timedelta
+
+from playwright.sync_api import Browser, Page, expect
+
+from infra.clock import now, rfc3339, today
+from tests.access.client import Member, ok
+from tests.conftest import System
+from tests.support.secret_mail import texts_sent_to
+from tests.web import leaders
+from tests.web.conftest import check, new_page, sign_in
+
+BRANCH, FAR_BRANCH = "2313", "2321"
+
+
+def save(page: Page, done: str) -> None:
+    page.get_by_role("dialog").get_by_role("button", name="Spara").click()
+    expect(page.get_by_text(done)).to_be_visible()
+
+
+def test_branch_asks_a_representative_who_accepts(
+    page: Page, browser: Browser, embedded: System
+) -> None:
+    sign_in(page, embedded, "programme_officer", BRANCH)
+    with new_page(browser, embedded) as phone:
+        member = sign_in(phone, embedded, "member", FAR_BRANCH, name="Maja Talare")
+        office = {"role": "elected_post", "sphere": "public", "title": "Riksdagsledamot"}
+        office |= {"member_id": member.member_id, "unit": FAR_BRANCH, "started_on": str(today())}
+        ok(embedded.call("POST", "membership", "/assignments", office))
+        embedded.settle()
+        leaders.offer_to_lead(phone, "Skola")
+        phone.get_by_role("link", name="Förtroendeuppdrag").click()
+        expect(phone.get_by_text("Du företräder andra")).to_be_visible()
+
+        page.goto("/meetings")
+        page.get_by_role("button", name="Planera").first.click()
+        page.locator("[name=title]").fill("Skolan i Strömsund")
+        page.locator("[name=place]").fill("Folkets hus")
+        page.locator("[name=every]").select_option("week")
+        page.locator("[name=count]").fill("2")
+        leaders.choose_representative(page, "Maja Talare")
+        page.get_by_text("Samarbetspartner").click()
+        page.get_by_label("LO", exact=True).check()
+        check(page)
+        save(page, "planerade")
+        page.get_by_role("status").get_by_role("link").click()
+        expect(page.locator("dd", has_text="Maja Talare")).to_contain_text("Tillfrågad")
+        embedded.settle_mail()
+        assert sum("om du vill leda" in text for text in texts_sent_to(embedded, member.email)) == 1
+
+        leaders.accept_to_lead(phone, "Skolan i Strömsund", is_public=True)
+        expect(phone.get_by_text("Du leder ”Skolan i Strömsund”")).to_be_visible()
+        check(phone)
+
+    page.reload()
+    expect(page.locator("dd", has_text="Maja Talare")).to_contain_text("Har tackat ja")
+    for address in ("/me/calendar", f"/mot-oss/{BRANCH}"):
+        page.goto(address)
+        dates = page.get_by_role("listitem").filter(has_text="Leds av Maja Talare, Riksdagsledamot")
+        expect(dates.filter(has_text="Tillsammans med LO")).to_have_count(2)
+
+
+def test_member_leads_and_ticks_who_came(page: Page, browser: Browser, embedded: System) -> None:
+    sign_in(page, embedded, "programme_officer", BRANCH)
+    others = [Member(embedded, BRANCH, name=name) for name in ("Erik Kommer", "Lisa Uteblir")]
+    with new_page(browser, embedded) as phone:
+        sign_in(phone, embedded, "member", BRANCH, name="Omar Ledare")
+        embedded.settle()
+        times = {"starts_at": rfc3339(now()), "ends_at": rfc3339(now() + timedelta(hours=2))}
+        body = {"unit": BRANCH, "kind": "language_evening", "title": "Språkkafé", **times}
+        body |= {"mode": "physical", "place": "Biblioteket"}
+        path = f"/activities/{ok(embedded.call('POST', 'campaign', '/activities', body))['id']}"
+        for each in others:
+            ok(embedded.call("POST", "campaign", f"{path}/signups", {"member_id": each.member_id}))
+        page.goto(path.replace("activities", "meetings"))
+        page.get_by_role("button", name="Ändra").click()
+        leaders.choose_member(page, "Omar Ledare")
+        save(page, "ändrat")
+
+        leaders.accept_to_lead(phone, "Språkkafé")
+        expect(phone.get_by_text("2 är anmälda.")).to_be_visible()
+        leaders.tick_who_came(phone, {"Lisa Uteblir": False}, others=3)
+        check(phone)
+        phone.get_by_role("link", name="Så leder du ett möte").click()
+        expect(phone.locator("h1")).to_have_text("Aktivitetsledare")
+
+    held = ok(embedded.call("GET", "campaign", path))
+    assert (held["status"], held["members"], held["guests"]) == ("held", 2, 3)

@@ -1,0 +1,152 @@
+/** The meetings that a member is asked to lead, and an elected representative's offer to lead. */
+
+/** @import { Card } from "./cards.js" */
+import { get, getAll, post, put } from "../../api/client.js";
+import { openDialog } from "../../parts/dialog.js";
+import { Form } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, facts } from "../../parts/layout.js";
+import { load, loadOnce, part } from "../../parts/loading.js";
+import { act } from "../../parts/notice.js";
+import { descriptionOf } from "../../subjects/meetings/description.js";
+import { hoursOf } from "../../subjects/meetings/times.js";
+import { topicOptions } from "../../subjects/topics.js";
+import { t } from "../../texts/app/index.js";
+import { capitalise, formatLongDay } from "../../texts/formats.js";
+import { topicName } from "../../texts/names.js";
+import { programme } from "../../texts/programme.js";
+
+/** @typedef {Campaign["LedMeeting"]} Meeting */
+
+export const readLedMeetings = () => getAll("/campaign/me/led-meetings", {});
+
+/** @param {Meeting} meeting */
+export const canTick = ({ has_sheet, starts_at }) => has_sheet && Date.parse(starts_at) <= Date.now();
+
+export const guideLink = () =>
+  programme.has_guides ? html`<a href="/guides?guide=activity_leader">${t("leading.guide")}</a>` : nothing;
+
+/** @type {(meeting: Meeting, body: Campaign["LeaderAnswerRequest"]) => Promise<unknown>} */
+export const postAnswer = ({ id }, body) =>
+  post("/campaign/me/led-meetings/{activity_id}/answer", { path: { activity_id: id }, body });
+
+/** @type {(error: {status: number}) => string | undefined} */
+export const explain = ({ status }) => ([404, 409].includes(status) ? t("leading.changed") : undefined);
+
+/** @type {(meeting: Meeting, dates?: Meeting[]) => unknown} */
+export const meetingFacts = (meeting, dates = [meeting]) =>
+  facts([
+    [
+      t("own_meetings.when"),
+      dates.map((each) => html`<div>${capitalise(formatLongDay(each.starts_at))} ${hoursOf(each)}</div>`),
+    ],
+    [t("own_meetings.where"), meeting.place ?? t(`meetings.mode.${meeting.mode}`)],
+    [
+      t("own_meetings.link"),
+      meeting.link && html`<a href=${meeting.link} rel="noreferrer">${t("own_meetings.open_link")}</a>`,
+    ],
+    [t("own_meetings.organiser"), meeting.unit_name],
+    [t("meetings.description"), descriptionOf(meeting)],
+  ]);
+
+/** The answer is for all `dates`: the meeting and the later ones of its series. @type {(meeting: Meeting, dates?: Meeting[]) => unknown} */
+export function answer(meeting, dates = [meeting]) {
+  const series = dates.length > 1;
+  const decline = () =>
+    act(async () => {
+      await postAnswer(meeting, { accepts: false, series });
+      return { done: t("leading.declined"), address: `/me/meetings/${meeting.id}` };
+    }, explain);
+  const form = new Form({
+    submit: t("leading.accept"),
+    explain,
+    fields: (fields) => html`${meetingFacts(meeting, dates)}<p>${t("leading.accept_about")}</p>
+      ${meeting.open ? fields.checkbox("is_public", t("leading.public"), { hint: t("leading.public_about") }) : nothing}`,
+    async save(values) {
+      await postAnswer(meeting, { accepts: true, is_public: values.isTicked("is_public"), series });
+      return { done: t("leading.accepted") };
+    },
+  });
+  return openDialog(t("leading.question", { title: meeting.title }), (close) => {
+    form.options.secondary = button(t("leading.decline"), () => close().then(decline));
+    return form.view();
+  });
+}
+
+/** @type {(meeting: Meeting, dates: Meeting[]) => unknown} */
+function entry(meeting, dates) {
+  const { title, unit_name: unit, signed_up: count } = meeting;
+  const day = formatLongDay(meeting.starts_at);
+  if (meeting.leader_answer === "asked")
+    return html`<p>${t("leading.asked", { unit, title, day })}</p>
+      <div class="buttons">${button(t("leading.answer"), () => answer(meeting, dates), { about: title })}</div>`;
+  const isOver = meeting.status === "held" || Date.parse(meeting.ends_at) <= Date.now();
+  const text = isOver ? t("leading.led", { title, day }) : t("leading.leads", { title, day, count });
+  const label = t(meeting.status === "held" ? "leading.correct" : canTick(meeting) ? "leading.tick" : "leading.see");
+  return html`<p>${text}</p>
+    <p><a href="/me/meetings/${meeting.id}">${label}</a></p>`;
+}
+
+/** Shows the next date of each series that needs an answer or a leader, and those that can be corrected. @returns {Card} */
+export function leadingCard() {
+  const meetings = load(readLedMeetings);
+  return () => {
+    const open = (meetings.value ?? []).filter(
+      (each) => each.status === "planned" ? each.leader_answer !== "declined" : each.has_sheet,
+    );
+    const entries = open.flatMap((meeting) => {
+      const dates = open.filter(
+        (each) =>
+          (each.series_id ?? each.id) === (meeting.series_id ?? meeting.id) &&
+          each.leader_answer === meeting.leader_answer && each.status === meeting.status,
+      );
+      return dates[0] === meeting ? [entry(meeting, dates)] : [];
+    });
+    return entries.length ? card({ title: t("leading.title") }, html`${entries}<p>${guideLink()}</p>`) : nothing;
+  };
+}
+
+/** @param {Campaign["OwnOfferRequest"]} offer */
+const saveOffer = ({ is_offered, topics }) => put("/campaign/me/leader-offer", { body: { is_offered, topics } });
+
+/** @param {Campaign["OwnOffer"]} stored */
+function changeOffer(stored) {
+  const topics = loadOnce(async () => {
+    const current = (await getAll("/campaign/me/conversation-topics", {})).filter(
+      (each) => !each.alias_of && !each.retired,
+    );
+    return topicOptions([...new Set([...current.map((each) => each.word), ...stored.topics])]);
+  });
+  const options = { values: stored.topics, isOptional: true, hint: t("leading.topics_hint") };
+  const form = new Form({
+    fields: (fields) =>
+      html`<div class="many-choices">${fields.choices("topics", t("leading.topics"), topics.value ?? [], options)}</div>`,
+    async save(values) {
+      await saveOffer({ is_offered: true, topics: values.all("topics") });
+      return { done: t("leading.offer_saved"), undo: () => saveOffer(stored) };
+    },
+  });
+  return openDialog(t("leading.offer"), (close) => part(topics, () => form.view(close)));
+}
+
+/** Only a member who holds a public office sees this. @returns {Card} */
+export function offerCard() {
+  const offer = load(() => get("/campaign/me/leader-offer", {}));
+  /** @param {Campaign["OwnOffer"]} stored */
+  const withdraw = (stored) =>
+    act(async () => {
+      await saveOffer({ is_offered: false, topics: [] });
+      return { done: t("leading.offer_withdrawn"), undo: () => saveOffer(stored) };
+    });
+  return () => {
+    const stored = offer.value;
+    if (!stored?.can_offer) return nothing;
+    const topics = stored.topics.map(topicName).join(", ") || t("leaders.any_topic");
+    const content = stored.is_offered
+      ? html`<p>${t("leading.offered", { topics })}</p><div class="buttons">
+          ${button(t("leading.change_topics"), () => changeOffer(stored))}
+          ${button(t("leading.withdraw"), () => withdraw(stored), { variant: "tertiary" })}</div>`
+      : html`<p>${t("leading.offer_about")}</p><div class="buttons">${button(t("leading.offer"), () => changeOffer(stored))}</div>`;
+    return card({ title: t("leading.offer_title") }, content);
+  };
+}

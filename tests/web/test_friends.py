@@ -64,9 +64,15 @@ def test_friend_comes_joins_later_and_is_credited(
     ok(maja.use_code())
     share_cookies(page, maja)
     embedded.settle()
+    page.goto("/me")
+    click(page, "Språkkafé")
+    from_dialog = share(page, "Fråga en vän: Språkkafé")
+    page.keyboard.press("Escape")
+    check(page)
     page.goto("/me/help")
     link = share(page, "Dela: Språkkafé")
     check(page)
+    assert link == from_dialog
     assert maja.member_id not in link
 
     with new_page(browser, embedded) as friend:

@@ -62,6 +62,16 @@ def test_member_sees_meetings_of_own_units_and_own_signups(session: Session) -> 
     assert titles == {"own", "district", "association", "far away"}
 
 
+def test_only_open_meetings_have_a_page_to_share(session: Session) -> None:
+    closed = make_activity(session, **CLOSED)
+    local, district = (make_activity(session, unit=each) for each in ("1280-rosengard", "skane"))
+    assert {each.id: each.public_path for each in meetings(session, ANNA)} == {
+        closed.id: None,
+        local.id: f"/mot-oss/1280#a={local.id}",
+        district.id: f"/mot-oss#a={district.id}",
+    }
+
+
 def test_closed_meeting_of_another_unit_is_not_found(session: Session) -> None:
     with pytest.raises(NotFound):
         sign_up(session, ANNA, make_activity(session, unit="1281", **CLOSED))

@@ -27,7 +27,6 @@ PAGES = (
     "access GET /me/evenings",
     "mail GET /me/mailings",
     "membership GET /me/contacts",
-    "membership GET /me/link",
     "membership GET /me/tasks",
     "membership GET /me/harassment-contacts",
 )

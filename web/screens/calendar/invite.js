@@ -11,7 +11,13 @@ import { openForm } from "../../parts/form.js";
 import { html } from "../../parts/html.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { Extras } from "../../subjects/mail/message_fields.js";
-import { describeAudience, describeLetters, listChoices, postField, selectionOf } from "../../subjects/mail/selection.js";
+import {
+  describeAudience,
+  describeLetters,
+  listChoices,
+  postField,
+  selectionOf,
+} from "../../subjects/mail/selection.js";
 import { readWords } from "../../subjects/posts/cells.js";
 import { t } from "../../texts/app/index.js";
 
@@ -53,7 +59,8 @@ export function inviteMembers({ id: about_id, unit, unit_name, board_only, open 
       <p class="soft">${t("meetings.invitation_about")}</p>`,
     async save() {
       const counts = await count();
-      if (!counts.recipients && !describeLetters(counts, selection)) throw new Invalid({ member_list: t("mailings.nobody") });
+      if (!counts.recipients && !describeLetters(counts, selection))
+        throw new Invalid({ member_list: t("mailings.nobody") });
       await extras.invite({ id, unit, kind: "meeting", about_id, ...selection });
       return { done: extras.done(t("invite.done")), address: addressOf(`/mailings/${id}`) };
     },

@@ -4,11 +4,11 @@
 /** @import { Values } from "../../parts/fields.js" */
 import { post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
-import { Invalid } from "../../parts/errors.js";
-import { html, keyed } from "../../parts/html.js";
 import { openDialog } from "../../parts/dialog.js";
 import { redraw } from "../../parts/drawing.js";
+import { Invalid } from "../../parts/errors.js";
 import { Form } from "../../parts/form.js";
+import { html, keyed } from "../../parts/html.js";
 import { button } from "../../parts/layout.js";
 import { pickUnit } from "../../parts/pickers.js";
 import { t } from "../../texts/app/index.js";

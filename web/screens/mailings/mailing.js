@@ -71,7 +71,9 @@ function letterOf(text) {
  */
 function explain(mailing, state) {
   const reasons = mailing.deliveries.filter((each) => each.state === state && each.reason);
-  const lines = reasons.map(({ reason, count }) => html`<p>${describeReason(reason, mailing)}: ${formatNumber(count)}</p>`);
+  const lines = reasons.map(
+    ({ reason, count }) => html`<p>${describeReason(reason, mailing)}: ${formatNumber(count)}</p>`,
+  );
   const isLocal = reasons.some(({ reason }) => reason === "local_mailbox");
   return html`${isLocal ? nothing : html`<p>${t(`mailings.about.${state}`)}</p>`}${lines}`;
 }

@@ -20,8 +20,7 @@ import { countMissed, countOf, describeReason } from "./results.js";
 const COLUMNS = [
   {
     label: t("mailings.missed.name"),
-    cell: ({ path, name }) =>
-      name ? html`<a href=${addressOf(path)}>${name}</a>` : t("mailings.missed.elsewhere"),
+    cell: ({ path, name }) => (name ? html`<a href=${addressOf(path)}>${name}</a>` : t("mailings.missed.elsewhere")),
   },
   {
     label: t("mailings.missed.why"),

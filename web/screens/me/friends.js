@@ -45,7 +45,9 @@ export function friendsCard() {
   const [share, lists] = [personalLink(), [loadPetitions(), loadMeetings()]];
   return () => {
     const pages = [...lists.flatMap(({ value }) => value?.slice(0, MAX_EACH) ?? []), joining()];
-    const list = rows(pages.map((each) => ({ title: each.title, about: each.about, end: share(t("friends.share"), each) })));
+    const list = rows(
+      pages.map((each) => ({ title: each.title, about: each.about, end: share(t("friends.share"), each) })),
+    );
     return card({ title: t("friends.title") }, html`${list}<p class="soft">${t("friends.about")}</p>`);
   };
 }

@@ -22,7 +22,8 @@ export const listChoices = (withProspects = true) =>
 /** @type {(choice: string) => Selection | undefined} */
 export function selectionOf(choice) {
   if (choice === "holders") return { post: /** @type {Selection["post"]} */ (FIRST_LEADER) };
-  const member_list = choice === "board" || choice === "prospects" ? choice : MAIL_LISTS.find((list) => list === choice);
+  const member_list =
+    choice === "board" || choice === "prospects" ? choice : MAIL_LISTS.find((list) => list === choice);
   return member_list && { member_list };
 }
 

@@ -1515,9 +1515,13 @@ export default {
   "mailings.result": "Resultat",
   "mailings.send": "Skicka …",
   "mailings.send_about": "”{subject}” går till medlemmar i {unit}. Ett skickat mejl går inte att ta tillbaka.",
-  "mailings.send_about_prospects": "”{subject}” går till intresserade i {unit}. Ett skickat mejl går inte att ta tillbaka.",
+  "mailings.send_about_prospects":
+    "”{subject}” går till intresserade i {unit}. Ett skickat mejl går inte att ta tillbaka.",
   "mailings.send_ask": { one: "Skicka till {count} medlem?", other: "Skicka till {count} medlemmar?" },
-  "mailings.send_ask_prospects": { one: "Skicka till {count} intresserad?", other: "Skicka till {count} intresserade?" },
+  "mailings.send_ask_prospects": {
+    one: "Skicka till {count} intresserad?",
+    other: "Skicka till {count} intresserade?",
+  },
   "mailings.send_done": "Utskicket har startat.",
   "mailings.send_to": "Skicka till {count}",
   "mailings.sending": "Skickas",

@@ -73,7 +73,10 @@ export function detailsCard(member, vocabulary, scopes) {
   const joined = member.joined_on ? formatDay(member.joined_on) : t("person.unknown_day");
   const list = facts([
     [t("person.joined"), `${joined}, ${t(`person.source.${member.source}`).toLowerCase()}`],
-    [t("person.recruiter"), recruiter && html`<a href=${addressOf(`/members/${recruiter.id}`)}>${nameOf(recruiter)}</a>`],
+    [
+      t("person.recruiter"),
+      recruiter && html`<a href=${addressOf(`/members/${recruiter.id}`)}>${nameOf(recruiter)}</a>`,
+    ],
     ...contactFacts(member.to_call),
     ...(personal ? personalFacts(personal) : []),
     [t("calls.fee"), fee(member)],

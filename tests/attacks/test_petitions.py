@@ -10,15 +10,21 @@ from tests.conftest import System
 from tests.support.secret_mail import signature_code_sent_to
 
 
-def test_invented_member_reaches_no_signature_in_another_branch(embedded: System) -> None:
-    today, person = str(clock.today()), {"name": "Siv Sen", "email": new_address()}
-    wording = dict.fromkeys(("title", "text", "recipient"), "Bussen")
-    body = {"unit": OTHER_BRANCH, **wording, "last_day": today}
+def sign_elsewhere(embedded: System, title: str, person: dict[str, str]) -> str:
+    """Sign a new petition of the other branch, and return its id."""
+    wording = dict.fromkeys(("title", "text", "recipient"), title)
+    body = {"unit": OTHER_BRANCH, **wording, "last_day": str(clock.today())}
     petition_id = ok(embedded.call("POST", "membership", "/petitions", body))["id"]
     form = {"key": uuid4().hex, "petition_id": petition_id, "revision": 1, **person}
     ok(embedded.call("POST", "membership", "/signatures", form))
     code = {"key": form["key"], "code": signature_code_sent_to(embedded, person["email"])}
     ok(embedded.call("POST", "membership", "/signatures/confirm", code))
+    return str(petition_id)
+
+
+def test_invented_member_reaches_no_signature_in_another_branch(embedded: System) -> None:
+    today, person = str(clock.today()), {"name": "Siv Sen", "email": new_address()}
+    petition_id = sign_elsewhere(embedded, "Bussen", person)
     names = f"membership GET /petitions/{petition_id}/signatures"
 
     with closing(Officers(embedded)) as officer:

@@ -26,6 +26,7 @@ from hypothesis.stateful import (
 from infra import clock
 from tests.access.client import Device, Member, ok
 from tests.attacks.officers import BRANCH, DISTRICT, OTHER_BRANCH, Officers, new_address, send
+from tests.attacks.test_petitions import sign_elsewhere
 from tests.conftest import System
 from tests.support.example_counts import EXAMPLES, examples
 from tests.support.process import eventually
@@ -178,6 +179,16 @@ class HostileBranch(RuleBasedStateMachine):
             names = ok(send(self.system, token, "membership POST /me/meeting-leaders/search", body))
             assert SECRET not in str(names)
 
+    @rule(post=WRITERS, record=RECORDS)
+    def pose_as_signer(self, post: str, record: int) -> None:
+        """Give a record the name and address of somebody who signed in another branch."""
+        signer = {"name": "Siv Sen", "email": new_address()}
+        petition_id = sign_elsewhere(self.system, SECRET, signer)
+        self.mailboxes.add(signer["email"])
+        self.attempt(post, f"PATCH /members/{self.pick(record)}", signer)
+        self.attempt(post, f"GET /members/{self.pick(record)}/export")
+        assert not self.attempt(post, f"GET /petitions/{petition_id}/signatures")
+
     @rule()
     def ask_for_codes(self) -> None:
         """Use each of the officers' mailboxes once, which keeps within the limit on codes."""
@@ -303,6 +314,8 @@ def test_rules_hold_over_one_sequence_of_every_step(embedded: System, cast: Cast
         lambda: branch.lead_meeting(1),
         lambda: branch.move("chair", 1, BRANCH),
         lambda: branch.export("chair", 1, READS[0]),
+        lambda: branch.pose_as_signer("registrar", 3),
+        branch.ask_for_codes,
     ]
     for step in steps:
         step()
@@ -310,7 +323,7 @@ def test_rules_hold_over_one_sequence_of_every_step(embedded: System, cast: Cast
         branch.support_stays_secret()
         branch.no_leader_outside_is_named()
         branch.each_way_in_is_audited_and_mailed()
-    assert (len(branch.accounts), branch.owed.total()) == (6, 7)
+    assert (len(branch.accounts), branch.owed.total()) == (6, 8)
 
 
 def test_sequences_fail_without_the_audit_of_merges(embedded: System, cast: Cast) -> None:

@@ -74,7 +74,7 @@ EXAMPLES = {
         path={"petition_id": lambda given: sign(given)["petition_id"]},
         extra_scope="membership:names",
     ),
-    "membership POST /signatures": Example(_form, conflict={"name": "Någon Annan"}),
+    "membership POST /signatures": Example(_form, replay="harmless"),
     "membership POST /signatures/confirm": Example(
         lambda given: _confirmation(given, _form(given)), replay="harmless"
     ),

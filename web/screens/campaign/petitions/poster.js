@@ -11,13 +11,13 @@ import { publicAddress, readPetition } from "./forms.js";
 import { sheet, sheetPage } from "./sheet.js";
 
 /** A longer text would push the code off the sheet. */
-const MAX_TEXT_LENGTH = 300;
+const MAX_TEXT_LENGTH = 350;
 
 /** @param {Petition} petition */
 function poster(petition) {
   const [lead = ""] = petition.text.split("\n");
   const address = publicAddress(petition);
-  const content = html`${lead.length <= MAX_TEXT_LENGTH ? html`<p class="prose">${lead}</p>` : nothing}
+  const content = html`${petition.title.length + lead.length <= MAX_TEXT_LENGTH ? html`<p class="prose">${lead}</p>` : nothing}
     ${codePicture(address)}
     <p class="call"><b>${t("petitions.poster_call", { day: formatLongDay(petition.last_day) })}</b></p><p>${address}</p>`;
   return html`${localWarning()}${sheet(petition, "poster", content)}`;

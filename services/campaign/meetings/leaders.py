@@ -6,7 +6,7 @@ from typing import Annotated
 from uuid import UUID
 
 from marshmallow.validate import Length
-from sqlalchemy import JSON, delete, select, update
+from sqlalchemy import JSON, ColumnElement, delete, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
@@ -130,9 +130,11 @@ def list_leaders(session: Session, tree: Tree, request: LeadersRequest) -> list[
     return leaders
 
 
-def release_leaders(session: Session, member_ids: Collection[UUID], *statuses: str) -> None:
-    """Delete the members' offers, and remove them as leaders of activities with these statuses."""
-    led = update(Activity).where(Activity.leader_id.in_(member_ids), Activity.status.in_(statuses))
+def release_leaders(
+    session: Session, member_ids: Collection[UUID], *only: ColumnElement[bool]
+) -> None:
+    """Delete the members' offers, and remove them as leaders of their activities."""
+    led = update(Activity).where(Activity.leader_id.in_(member_ids), *only)
     session.execute(led.values(leader_id=None, leader_answer=None, leader_is_public=False))
     session.execute(delete(LeaderOffer).where(LeaderOffer.member_id.in_(member_ids)))
 

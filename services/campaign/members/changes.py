@@ -35,7 +35,7 @@ from services.campaign.meetings.attendance import (
 )
 from services.campaign.meetings.boards import erase_seats
 from services.campaign.meetings.leaders import reassign_leader, release_leaders
-from services.campaign.meetings.models import STATUSES
+from services.campaign.meetings.models import Activity
 from services.campaign.members.signups import (
     erase_signups,
     make_cancellations_final,
@@ -133,7 +133,7 @@ def erase_members(session: Session, member_ids: Collection[UUID]) -> None:
     erase_proposers(session, with_duplicates)
     erase_supporters(session, with_duplicates)
     erase_seats(session, with_duplicates)
-    release_leaders(session, member_ids, *STATUSES)
+    release_leaders(session, member_ids)
     erase_volunteers(session, member_ids)
     erase_signups(session, member_ids)
     replace_creators(session, member_ids, None)
@@ -165,4 +165,4 @@ def merge_members(session: Session, member_id: UUID, into_id: UUID, revision: in
 def _release(session: Session, member_ids: Collection[UUID]) -> None:
     release_areas_of(session, member_ids)
     release_signups(session, member_ids)
-    release_leaders(session, member_ids, "planned", "cancelled")
+    release_leaders(session, member_ids, Activity.status != "held")

@@ -126,6 +126,8 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
     given.membership.follow_up()
     given.access.connection()
     given.campaign.own_conversation()
+    given.campaign.led_activity()
+    given.campaign.leader_offer()
     given.membership.application()
     given.membership.new_import()
     given.mail.invitation()

@@ -67,7 +67,7 @@ def addresses(embedded: System) -> list[str]:
         response = embedded.call("POST", "campaign", path, {"unit": BRANCH, **body})
         assert response.ok, response.text
     values = {"meetings": meeting, "doors": area, "units": BRANCH, "mot-oss": BRANCH}
-    values["bli-medlem"] = BRANCH
+    values["bli-medlem"], values["me"] = BRANCH, meeting
     values["courses"] = plan_session(embedded, BRANCH, "academy", MARKUP)
     values["consultations"] = question
     wave = {"id": question, "name": MARKUP, "opens_on": str(today()), "closes_on": str(today())}

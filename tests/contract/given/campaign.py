@@ -6,9 +6,10 @@ from datetime import timedelta
 from random import choices
 from string import ascii_lowercase
 from typing import TYPE_CHECKING, Any
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 from infra import clock
+from infra.security.caller import Person
 from infra.security.encryption import Cipher
 from tests.contract.given.base import Example, Factory, PathValues, empty
 from tests.contract.given.values import (
@@ -124,6 +125,18 @@ class CampaignFactory(Factory):
         op = self.api.operation("campaign POST /me/led-meetings/{activity_id}/answer")
         assert self.api.send(op, {"activity_id": activity_id}, {"accepts": True}).ok
         return activity_id
+
+    def leader_offer(self) -> None:
+        """Give a new member a public office, and let them offer to lead meetings."""
+        member_id = self.given.membership.member()
+        office = {"role": "elected_post", "sphere": "public", "title": letters_only()}
+        office |= {"member_id": member_id, "unit": self.given.home, "started_on": str(TODAY)}
+        self.given.membership.write("POST", "/assignments", office)
+        self.api.system.settle()
+        op = self.api.operation("campaign PUT /me/leader-offer")
+        self.api.stand_ins[str(op)] = Person(UUID(member_id), uuid4())
+        assert self.api.send(op, body={"is_offered": True, "topics": []}).ok
+        del self.api.stand_ins[str(op)]
 
     def own_conversation(self) -> str:
         """Report a conversation as the officer, and return the report's id."""

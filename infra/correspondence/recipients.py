@@ -117,6 +117,7 @@ class Recipient:
     `address_id` changes with the address, and reveals nothing about it.
     `housemate_ids` are the other current members who have the address.
     `reply_to` is the contact address of the unit that writes, if there is one.
+    `welcome_text` is the paragraph that a trial adds to this member's welcome.
     """
 
     person_id: UUID
@@ -127,6 +128,7 @@ class Recipient:
     language: Language = DEFAULT_LANGUAGE
     housemate_ids: list[UUID] = field(default_factory=list)
     reply_to: Annotated[str | None, Text(high=320)] = None
+    welcome_text: Annotated[str | None, Text(high=2000)] = None
 
 
 @dataclass(frozen=True, kw_only=True)

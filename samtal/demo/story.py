@@ -12,6 +12,7 @@ from samtal.demo import (
     organisation,
     posts,
     replies,
+    trials,
     voice,
     wheel,
 )
@@ -46,6 +47,7 @@ def stages(plan: Plan) -> list[Stage]:
             organisation.targets(plan),
             wheel.templates(plan),
             education.catalogue(plan),
+            trials.trials(plan),
             members.prospects(plan, everybody),
             after=SERVICES,
         ),

@@ -13,6 +13,7 @@ from services.membership.register.entrypoints import RegisterEntrypoints
 from services.membership.register.lists.entrypoints import ListEntrypoints
 from services.membership.register.own_pages.entrypoints import LeaderEntrypoints, OwnPageEntrypoints
 from services.membership.welcome.entrypoints import WelcomeEntrypoints
+from services.membership.welcome.trials.entrypoints import TrialEntrypoints
 
 
 class MembershipService(
@@ -22,6 +23,7 @@ class MembershipService(
     PetitionEntrypoints,
     PanelEntrypoints,
     WelcomeEntrypoints,
+    TrialEntrypoints,
     OrganisationEntrypoints,
     RegisterEntrypoints,
     ListEntrypoints,

@@ -61,7 +61,7 @@ THINGS = re.compile(
     r"(activity|address|area|assignment|campaign|conference|consultation|conversation|course|device"
     r"|delivery|door_report|draw|enrolment|entry|event|household|import|link|message|obligation"
     r"|offer|offered|passkey|petition|previous|record|required|review|series|session|signup|first_signup|task"
-    r"|template|wave|wheel|about)_id"
+    r"|template|trial|wave|wheel|about)_id"
     r"|id|corrects|topic_group"
 )
 """The names of columns with ids that are no person's. All other columns of ids count."""
@@ -175,6 +175,7 @@ FILLERS: Mapping[type, object] = {
     int: 1,
     str: "member_education",
 }
+TRIAL = {"outcome": "attended", "ways": [{"name": "Mentor"}, {"name": "Fika"}]}
 
 
 def names_somebody(column: Column[Any]) -> bool:
@@ -193,6 +194,8 @@ def row_of(table: Table, **values: object) -> dict[str, object]:
             row[column.name] = THING
         elif column.name == "joined_precision":
             row[column.name] = "day"
+        elif table.name == "trial" and column.name in TRIAL:
+            row[column.name] = TRIAL[column.name]
         elif column.computed is None and (not column.nullable or isinstance(column.type, Date)):
             is_json = isinstance(column.type, JSON)
             row[column.name] = [] if is_json else FILLERS[column.type.python_type]

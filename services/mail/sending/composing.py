@@ -79,6 +79,10 @@ class Composer:
         sender, address = self.settings.mail.sender, _with_ascii_domain(address)
         words = format_text(content.values.get("text", ""))
         subject, text = render(self.template, {**content.values, "text": words.plain and OWN_WORDS})
+        if self.kind == "welcome" and words.plain:
+            # A trial's paragraph follows the greeting, so that no template can leave it out.
+            greeting, _, rest = text.partition("\n\n")
+            text = f"{greeting}\n\n{OWN_WORDS}\n\n{rest}".strip()
         if OWN_WORDS in subject:
             subject = subject.replace(OWN_WORDS, " ".join(words.plain.split()))
         email = EmailMessage(POLICY.clone(utf8=not address.isascii()))

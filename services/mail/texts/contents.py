@@ -83,7 +83,7 @@ class ContentReader:
         ids = [recipient.person_id for recipient in recipients]
         if message.kind == "welcome":
             welcome = cache(self._welcome_content)
-            return {each.person_id: welcome(each.unit) for each in recipients}
+            return {each.person_id: _with_trial(welcome(each.unit), each) for each in recipients}
         if message.kind == "week" and message.unit:
             return self._monday_contents(message, message.unit, ids)
         if KINDS[message.kind].is_security:
@@ -325,3 +325,7 @@ def calendar_entry(
         about=details,
         place=(occasion.link or phrases.online) if occasion.mode == "remote" else occasion.place,
     )
+
+
+def _with_trial(welcome: Content, recipient: Recipient) -> Content:
+    return replace(welcome, values={**welcome.values, "text": recipient.welcome_text or ""})

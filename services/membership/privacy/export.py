@@ -52,6 +52,7 @@ from services.membership.welcome.calls import export_calls
 from services.membership.welcome.contacts import export_visibility
 from services.membership.welcome.mentorships import export_mentorships
 from services.membership.welcome.onboarding import export_journey
+from services.membership.welcome.trials.lots import export_trials
 
 ExportRows = Callable[[Session, Vault, UUID], list[Mapping[str, object]]]
 
@@ -119,6 +120,7 @@ EXPORTS: Mapping[str, ExportRows] = {
     "calls": export_calls,
     "journey": export_journey,
     "panel": export_panel,
+    "trials": export_trials,
     "contact_marks": export_marks,
     "merges": export_details,
     "access_log": export_accesses,

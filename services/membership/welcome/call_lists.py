@@ -31,7 +31,7 @@ from infra.database.queries import is_within
 from infra.organisation.tree import Tree
 from infra.programme.current import PROGRAMME
 from infra.programme.vocabulary import SOURCES
-from infra.validation.fields import UnitCode, Word
+from infra.validation.fields import Text, UnitCode, Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes
@@ -65,6 +65,7 @@ from services.membership.welcome.onboarding import (
     is_new_member,
     journey_steps,
 )
+from services.membership.welcome.trials.lots import ways_of
 
 ListName = Literal["all", "newcomers", "prospects", "offers", "fees", "leaving", "done", "requests"]
 
@@ -153,12 +154,14 @@ class MemberToCall:
     """`fee_due_on` is the last day that the fee covered, if that is past.
 
     `welcome_due_on` is the deadline, while a new member still waits for the welcome call.
+    `instruction` is what a trial asks the caller to do with this member.
     """
 
     joined_on: PartialDate | None
     left: bool
     fee_due_on: date | None
     welcome_due_on: date | None
+    instruction: Annotated[str | None, Text(high=500)]
     interests: list[str]
     introduction: Step | None
     education: Step | None
@@ -429,7 +432,7 @@ def _describe_members(
     session = view.session
     steps, calls = journey_steps(session, ids), latest_calls(session, ids)
     tasks, mentorships = _first_tasks(session, ids), _mentorships(session, ids)
-    callers = _callers(view, calls)
+    callers, ways = _callers(view, calls), ways_of(session, ids)
     query = select(Member, awaits_welcome(), *_marks(Member)).where(Member.id.in_(ids))
     for member, is_waiting, email_bounced, do_not_call in session.execute(query).all():
         if not tree.within(member.unit, unit):
@@ -443,6 +446,7 @@ def _describe_members(
             left=member.status != "member",
             fee_due_on=member.paid_until if has_lapsed else None,
             welcome_due_on=member.joined_on + WELCOME_WITHIN if is_waiting else None,
+            instruction=ways[member.id].instruction if member.id in ways else None,
             interests=member.interests,
             introduction=steps[member.id].introduction,
             education=steps[member.id].education,

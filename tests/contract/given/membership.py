@@ -60,6 +60,7 @@ class MembershipFactory(Factory):
         self.nomination()
         self.nomination(unit="SE")
         self.wave()
+        self.trial()
 
     def unit(self) -> str:
         """Create an association and return its code."""
@@ -240,6 +241,9 @@ class MembershipFactory(Factory):
         """Create an open survey round (a panel wave) and return its id."""
         return str(self.write("POST", "/panel/waves", _wave(self.given))["id"])
 
+    def trial(self) -> str:
+        return str(self.write("POST", "/trials", _trial(self.given))["id"])
+
     def token(self, wave_id: str) -> str:
         """Invite one member to a survey round and return the invitation token."""
         path = f"/panel/waves/{wave_id}/invitations"
@@ -363,6 +367,16 @@ def _task(given: Given) -> Body:
     }
 
 
+def _trial(given: Given) -> Body:
+    """Only one trial draws at a time, so this stops the one before."""
+    for each in given.api.system.call("GET", "membership", "/trials").json()["items"]:
+        if each["status"] == "drawing":
+            given.membership.write("POST", f"/trials/{each['id']}/stop", {})
+    ways = [{"name": "Mentor", "instruction": "Erbjud en mentor."}, {"name": "Som vanligt"}]
+    plan = {"ways": ways, "outcome": "attended", "days": 90, "size": 100}
+    return {"id": str(uuid4()), "name": "Mentor direkt", **plan}
+
+
 def _wave(_: Given) -> Body:
     return {
         "id": str(uuid4()),
@@ -467,6 +481,7 @@ IN_PATHS: PathValues = {
     "nomination_id": lambda given: given.membership.nomination(),
     "prospect_id": lambda given: given.membership.prospect(),
     "task_id": lambda given: given.membership.task(),
+    "trial_id": lambda given: given.membership.trial(),
     "wave_id": lambda given: given.membership.wave(),
 }
 
@@ -756,6 +771,9 @@ EXAMPLES = {
         },
         replay="differs",
     ),
+    "membership POST /trials": Example(_trial, conflict={"days": 60}),
+    "membership POST /trials/{trial_id}/stop": Example(empty, replay="harmless"),
+    "membership POST /me/trials/opt-out": Example(empty, replay="harmless"),
     "membership POST /panel/answers": Example(_panel_answer, replay="differs"),
     "membership POST /panel/waves": Example(_wave, conflict={"name": "Hösten"}),
     "membership POST /panel/waves/{wave_id}/close": Example(empty, replay="harmless"),

@@ -13,6 +13,7 @@ import { loadYearMenu } from "../../subjects/years.js";
 import { t } from "../../texts/app/index.js";
 import { formatNumber, thisYear } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
+import { trialCards } from "./trials/cards.js";
 
 await loadStyles(new URL("lessons.css", import.meta.url));
 
@@ -77,10 +78,11 @@ export default function lessons(context) {
   const path = load(() => get("/membership/path", { query: { unit: context.unit.code, year } }));
   const yearMenu = loadYearMenu();
   const topics = topicsCard(context, year);
+  const trials = trialCards(context);
   return () =>
     page(
-      { title },
-      html`<div class="buttons">${yearMenu(year, (chosen) => location.assign(addressWith({ year: chosen })))}</div>
+      { title, actions: trials.actions() },
+      html`${trials.view()}<div class="buttons">${yearMenu(year, (chosen) => location.assign(addressWith({ year: chosen })))}</div>
         <div class="split lessons">${card({ title: t("path.title") }, part(path, pathView))}${topics()}</div>`,
     );
 }

@@ -17,6 +17,7 @@ import { nearCard } from "./meetings.js";
 import { newsCard } from "./news.js";
 import { nextStepCard } from "./next_step.js";
 import { questionsCard } from "./questions.js";
+import { trialCard } from "./trial.js";
 import { paymentCard, unconfirmedNotice } from "./unconfirmed.js";
 
 /** @type {Screen} */
@@ -25,7 +26,7 @@ export default function home({ session }) {
   /** @type {Card[]} */
   const first = [leadingCard(), nextStepCard(), contactsCard(), nearCard()];
   /** @type {Card[]} */
-  const second = [questionsCard(), askFriendCard(), newsCard()];
+  const second = [questionsCard(), askFriendCard(), newsCard(), trialCard()];
   const payment = paymentCard();
   return () => {
     const name = own.value?.name?.split(" ")[0];

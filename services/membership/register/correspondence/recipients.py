@@ -47,6 +47,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.posts.holders import find_sharing
 from services.membership.register.addresses import AddressChange
+from services.membership.welcome.trials.lots import ways_of
 
 REPORTING = "Reporting a change of address"
 
@@ -114,13 +115,15 @@ def get_recipients(
         despite_death=request.despite_death,
     )
     households = _find_households(session, people.values())
+    texts = {each: way.mail_text for each, way in ways_of(session, people).items()}
     recipients, unreachable = [], []
     for person_id in dict.fromkeys(request.person_ids):
         outcome = _reach(vault, person_id, people.get(person_id), request.despite_bounce)
         if isinstance(outcome, Recipient):
             person = people[person_id]
             others = [each for each in households.get(person.email_mark, ()) if each != person.id]
-            recipients.append(replace(outcome, housemate_ids=others))
+            text = texts.get(person.id)
+            recipients.append(replace(outcome, housemate_ids=others, welcome_text=text))
         else:
             unreachable.append(Unreachable(person_id=person_id, obstacle=outcome))
     reached = (people[each.person_id] for each in recipients)

@@ -1,0 +1,1 @@
+"""Randomised trials of two ways to welcome new members."""

@@ -1,0 +1,122 @@
+"""Counts a trial's groups from what the register already records. Nothing here is published."""
+
+from collections.abc import Sequence
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, Row, delete, exists, false, or_, select, update
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.chunks import in_chunks
+from services.membership.member_details.contact_marks import has_bounced
+from services.membership.member_details.member import Member, PastMembership
+from services.membership.posts.models import Assignment
+from services.membership.welcome.calls import TALKED_ANSWERS, MemberCall
+from services.membership.welcome.onboarding import CompletedTraining
+from services.membership.welcome.trials.lots import select_lots
+from services.membership.welcome.trials.models import Lot, Trial
+from services.membership.welcome.trials.schemas import Group
+
+FLAGS = ("opted_out", "was_called", "was_reached", "has_address", "has_outcome")
+UPDATE_BATCH_SIZE = 1000
+
+Person = Row[*tuple[Any, ...]]
+
+
+def count_groups(session: Session, trial: Trial, *, with_outcomes: bool = False) -> list[Group]:
+    """Count everybody in the group that they drew, whether or not the way was followed."""
+    outcome = _has_outcome(trial.outcome) if with_outcomes else false()
+    people = _read_people(session, outcome, Lot.trial_id == trial.id)
+    stored = select(Lot.way, *(getattr(Lot, name) for name in FLAGS))
+    erased = session.execute(stored.filter_by(trial_id=trial.id, member_id=None)).all()
+    groups = []
+    for way in range(len(trial.ways)):
+        drawn = [each for each in (*people, *erased) if each.way == way]
+        counted = [each for each in drawn if not each.opted_out]
+        group = Group(
+            drawn=len(drawn),
+            opted_out=len(drawn) - len(counted),
+            counted=len(counted),
+            called=sum(each.was_called for each in counted),
+            reached=sum(each.was_reached for each in counted),
+            with_address=sum(each.has_address for each in counted),
+            erased=sum(each.way == way for each in erased),
+            with_outcome=sum(each.has_outcome for each in counted) if with_outcomes else None,
+        )
+        groups.append(group)
+    return groups
+
+
+def note_payments(session: Session) -> None:
+    """Mark the members who have paid while their days run."""
+    is_new = (Trial.outcome == "paid", ~Lot.has_outcome, ~Lot.opted_out, _has_outcome("paid"))
+    paid = session.scalars(select_lots(Lot.id).where(*is_new)).all()
+    for ids in in_chunks(paid, UPDATE_BATCH_SIZE):
+        session.execute(update(Lot).where(Lot.id.in_(ids)).values(has_outcome=True))
+
+
+def erase_lots(session: Session, member_id: UUID) -> None:
+    """Keep the member in their group's counts, without anything that points to them.
+
+    Dropping them would flatter the way that makes people leave. Call this before their calls,
+    courses and tasks are erased.
+    """
+    is_own = Member.id == member_id
+    lots = session.execute(select_lots(Lot.id, Trial).where(is_own)).all()
+    for trial in {trial for _, trial in lots}:
+        outcome = _has_outcome(trial.outcome) & ~Lot.opted_out
+        [person] = _read_people(session, outcome, is_own, Lot.trial_id == trial.id)
+        flags = {name: getattr(person, name) for name in FLAGS}
+        cleared = dict.fromkeys(("member_id", "number", "drawn_on", "last_day"))
+        session.execute(update(Lot).filter_by(id=person.id).values(**flags, **cleared))
+    if lots:
+        later = (Lot.id.in_([lot_id for lot_id, _ in lots]), Lot.member_id.is_not(None))
+        session.execute(delete(Lot).where(*later))
+
+
+def _read_people(
+    session: Session, outcome: ColumnElement[bool], *conditions: ColumnElement[bool]
+) -> Sequence[Person]:
+    """Return FLAGS for each person's first lot, or for the lot with which they opted out."""
+    call = (MemberCall.member_id, MemberCall.called_on, ~MemberCall.voided)
+    has_address = Member.email_mark.is_not(None) & ~has_bounced(Member.id, Member.email_mark)
+    query = select_lots(
+        Lot.id,
+        Lot.way,
+        Lot.opted_out,
+        Member.id.label("member_id"),
+        _in_time(*call).label("was_called"),
+        _in_time(*call, MemberCall.answer.in_(TALKED_ANSWERS)).label("was_reached"),
+        has_address.label("has_address"),
+        outcome.label("has_outcome"),
+    )
+    people: dict[UUID, Person] = {}
+    for row in session.execute(query.where(*conditions)):
+        if row.member_id not in people or row.opted_out > people[row.member_id].opted_out:
+            people[row.member_id] = row
+    return list(people.values())
+
+
+def _has_outcome(outcome: str) -> ColumnElement[bool]:
+    done = CompletedTraining
+    completion = (done.member_id, done.completed_on, done.count > 0)
+    is_paid = Member.paid_until.is_not(None) & (Member.paid_until >= Lot.drawn_on)
+    was_member = exists().where(PastMembership.member_id == Member.id, _covers(PastMembership))
+    return {
+        "did_introduction": _in_time(*completion, done.kind == "digital_introduction"),
+        "attended": _in_time(*completion, done.kind == "activity"),
+        "took_task": _in_time(Assignment.member_id, Assignment.started_on, ~Assignment.voided),
+        "paid": is_paid & (Lot.has_outcome | (Lot.last_day >= clock.today())),
+        "stayed": _covers(Member) | was_member,
+    }[outcome]
+
+
+def _in_time(member_id: Any, day: Any, *rules: ColumnElement[bool]) -> ColumnElement[bool]:
+    """The days run from the draw, so a corrected joining day cannot move them."""
+    return exists().where(member_id == Member.id, day.between(Lot.drawn_on, Lot.last_day), *rules)
+
+
+def _covers(membership: type[Member | PastMembership]) -> ColumnElement[bool]:
+    is_open = or_(membership.left_on.is_(None), membership.left_on > Lot.last_day)
+    return (membership.joined_on <= Lot.last_day) & is_open

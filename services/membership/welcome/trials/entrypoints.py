@@ -1,0 +1,70 @@
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.database.paging import Page, page
+from infra.http import Created, route
+from infra.organisation.tree import ROOT
+from infra.service.job import job
+from infra.validation.query_strings import Paging
+from services.membership.dependencies import EntrypointsBase
+from services.membership.member_details.queries import get_own_member
+from services.membership.register.own_pages.details import EmptyRequest, acting_for_self
+from services.membership.welcome.trials import lots, use_cases
+from services.membership.welcome.trials.models import Trial
+from services.membership.welcome.trials.schemas import (
+    JoiningRate,
+    OwnTrial,
+    TrialRequest,
+    TrialResponse,
+)
+from services.membership.welcome.trials.use_cases import describe_trial
+
+
+class TrialEntrypoints(EntrypointsBase):
+    @route("POST", "/trials", "access:settings")
+    def start_trial(self, session: Session, body: TrialRequest) -> Created[TrialResponse]:
+        """Start a trial of two ways to welcome. It draws the next new members of the whole party.
+
+        Imported and returning members are not drawn. Only one trial draws at a time.
+        """
+        self.authorise_unit(session, ROOT)
+        trial, is_new = use_cases.start_trial(session, body)
+        return Created(describe_trial(session, trial), is_new)
+
+    @route("GET", "/trials", "membership:read")
+    def list_trials(self, session: Session, query: Paging) -> Page[TrialResponse]:
+        """List the party's trials, newest first. Officers of every unit may read them."""
+        trials = page(session, select(Trial), (Trial.started_at, Trial.id), query)
+        return Page([describe_trial(session, trial) for trial in trials.items], trials.next)
+
+    @route("POST", "/trials/<uuid:trial_id>/stop", "access:settings", checks_itself=("trial_id",))
+    def stop_trial(self, session: Session, trial_id: UUID, body: EmptyRequest) -> TrialResponse:
+        """Stop a trial for good. It stays in the list, and never gets a result."""
+        self.authorise_unit(session, ROOT)
+        return describe_trial(session, use_cases.stop_trial(session, trial_id))
+
+    @route("GET", "/joining-rate", "access:settings")
+    def get_joining_rate(self, session: Session) -> JoiningRate:
+        """Count the party's recent new members, to tell how long a trial would take."""
+        self.authorise_unit(session, ROOT)
+        return lots.measure_joining_rate(session)
+
+    @route("GET", "/me/trials", "me")
+    def list_my_trials(self, session: Session) -> Page[OwnTrial]:
+        """List the running trial that the member who has signed in was drawn for, if any."""
+        return Page(lots.list_own_trials(session, get_own_member(session).id), None)
+
+    @route("POST", "/me/trials/opt-out", "me")
+    def opt_out_of_trials(self, session: Session, body: EmptyRequest) -> EmptyRequest:
+        """Leave the trial for good. Nobody else can choose this for a member."""
+        with acting_for_self(session) as member:
+            lots.opt_out(session, member.id)
+        return body
+
+    @job(300)
+    def advance_trials(self) -> bool:
+        with self.database.transaction() as session:
+            use_cases.advance_trials(session)
+        return False

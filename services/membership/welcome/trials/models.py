@@ -1,0 +1,57 @@
+from datetime import date, datetime
+from typing import Any, Literal
+from uuid import UUID
+
+from sqlalchemy import JSON, ForeignKey, String
+from sqlalchemy.orm import Mapped, mapped_column
+
+from infra.database import Base, Instant
+from infra.database.idempotent_create import Replayable
+
+Status = Literal["drawing", "waiting", "finished", "stopped"]
+RUNNING: tuple[Status, ...] = ("drawing", "waiting")
+
+
+class Trial(Replayable):
+    """A trial draws `size` new members, and then waits until the last has had their `days`.
+
+    `ends_on` is set by the last draw, or by a stop. `groups` has the frozen counts after the end.
+    """
+
+    __tablename__ = "trial"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    name: Mapped[str] = mapped_column(String(200))
+    ways: Mapped[list[dict[str, Any]]] = mapped_column(JSON)
+    outcome: Mapped[str] = mapped_column(String(20))
+    days: Mapped[int]
+    size: Mapped[int]
+    started_at: Mapped[datetime] = mapped_column(Instant)
+    status: Mapped[str] = mapped_column(String(10))
+    drawn: Mapped[int]
+    ends_on: Mapped[date | None]
+    groups: Mapped[list[dict[str, Any]]] = mapped_column(JSON)
+
+
+class Lot(Base):
+    """The way that a new member drew, as an index of `Trial.ways`. The trial's end deletes it.
+
+    A merge leaves the row with the duplicate, so undoing the merge needs no change here.
+    An erasure keeps only the way and the flags. Until then, `has_outcome` is kept only for a
+    payment, which has no day of its own.
+    """
+
+    __tablename__ = "trial_lot"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    trial_id: Mapped[UUID] = mapped_column(ForeignKey("trial.id"), index=True)
+    member_id: Mapped[UUID | None] = mapped_column(ForeignKey("member.id"), unique=True)
+    number: Mapped[int | None]
+    way: Mapped[int]
+    drawn_on: Mapped[date | None]
+    last_day: Mapped[date | None]
+    opted_out: Mapped[bool] = mapped_column(default=False)
+    was_called: Mapped[bool] = mapped_column(default=False)
+    was_reached: Mapped[bool] = mapped_column(default=False)
+    has_address: Mapped[bool] = mapped_column(default=False)
+    has_outcome: Mapped[bool] = mapped_column(default=False)

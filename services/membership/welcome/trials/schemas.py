@@ -1,0 +1,105 @@
+from dataclasses import dataclass, field
+from datetime import date
+from typing import Annotated, Literal
+from uuid import UUID
+
+from marshmallow import ValidationError
+from marshmallow.validate import Length
+
+from infra.ids import new_id
+from infra.validation.fields import Count, NewId, Text
+from services.membership.welcome.trials.comparison import Difference
+from services.membership.welcome.trials.models import Status
+
+Outcome = Literal["did_introduction", "attended", "took_task", "paid", "stayed"]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Way:
+    """What a group gets in addition to the ordinary welcome.
+
+    The caller sees `instruction`. The welcome mail has `mail_text` after its greeting.
+    """
+
+    name: Annotated[str, Text(high=60)]
+    instruction: Annotated[str | None, Text(high=500)] = None
+    mail_text: Annotated[str | None, Text(high=2000)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class TrialRequest:
+    """`size` counts both groups. An outcome counts until `days` days after a member's draw."""
+
+    id: NewId = field(default_factory=new_id)
+    name: str
+    ways: Annotated[list[Way], Length(2, 2)]
+    outcome: Outcome
+    days: Annotated[int, Count(7, 730)]
+    size: Annotated[int, Count(40, 20_000)]
+
+    def __post_init__(self) -> None:
+        if len({way.name for way in self.ways}) == 1:
+            raise ValidationError("The ways have the same name. Rename one.", "ways")
+        if len({(way.instruction, way.mail_text) for way in self.ways}) == 1:
+            message = "The ways are the same. Give one its own `instruction` or `mail_text`."
+            raise ValidationError(message, "ways")
+
+
+@dataclass(frozen=True, kw_only=True)
+class Group:
+    """The people who drew one way. Somebody with two merged records counts once.
+
+    `counted` leaves out only those who opted out, and the three counts after it are parts of it.
+    The erased count with what they had done by then. `erased` is null while the trial runs, since
+    it tells who left. `with_outcome` is null unless the trial has a result.
+    """
+
+    drawn: int
+    opted_out: int
+    counted: int
+    called: int
+    reached: int
+    with_address: int
+    erased: int | None
+    with_outcome: int | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class TrialResponse:
+    """`groups` has the order of `ways`. `ends_on` is null until the last member is drawn.
+
+    Only a finished trial has a `difference`, and only if each group counts at least five people.
+    """
+
+    id: UUID
+    name: str
+    ways: list[Way]
+    outcome: Outcome
+    days: int
+    size: int
+    drawn: int
+    status: Status
+    started_on: date
+    ends_on: date | None
+    groups: list[Group]
+    difference: Difference | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class JoiningRate:
+    """How many members a trial could have drawn in the last `days` days."""
+
+    joiners: int
+    days: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnTrial:
+    """A running trial, and the name of the way that the member drew."""
+
+    name: str
+    way: str
+    outcome: Outcome
+    drawn_on: date
+    last_day: date
+    opted_out: bool

@@ -1,0 +1,85 @@
+"""Starts, ends and describes trials. `lock_identities` keeps all of it apart from the draws."""
+
+from dataclasses import asdict, replace
+from uuid import UUID
+
+from sqlalchemy import delete, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database.idempotent_create import create_one
+from infra.database.queries import get_row
+from infra.errors import Conflict, invalid
+from infra.programme.current import PROGRAMME
+from infra.security.cell_suppression import MIN_PEOPLE
+from infra.validation.schema import from_attributes
+from services.membership.member_details.identities import lock_identities
+from services.membership.welcome.trials.comparison import compare_shares
+from services.membership.welcome.trials.counting import count_groups, note_payments
+from services.membership.welcome.trials.models import RUNNING, Lot, Trial
+from services.membership.welcome.trials.schemas import Group, TrialRequest, TrialResponse, Way
+
+
+def start_trial(session: Session, request: TrialRequest) -> tuple[Trial, bool]:
+    """Return (trial, created). Nothing can change the plan afterwards."""
+
+    def check() -> None:
+        if request.outcome == "did_introduction" and not PROGRAMME.introduction:
+            raise invalid("outcome", "The programme has no introduction. Choose another outcome.")
+        if session.scalar(select(Trial.id).filter_by(status="drawing")):
+            raise Conflict("Another trial is drawing members. Wait until it is full, or stop it.")
+
+    def is_replay(stored: Trial) -> bool:
+        return all(getattr(stored, name) == value for name, value in plan.items())
+
+    lock_identities(session)
+    plan = asdict(request)
+    trial = Trial(**plan, started_at=clock.now(), status="drawing", drawn=0, groups=[])
+    return create_one(session, trial, check=check, is_replay=is_replay)
+
+
+def stop_trial(session: Session, trial_id: UUID) -> Trial:
+    """End a trial without a result, so that nobody can stop at a lucky moment."""
+    lock_identities(session)
+    trial = get_row(session, Trial, trial_id, lock=True)
+    if trial.status != "stopped":
+        if trial.ends_on is not None and trial.ends_on <= clock.today():
+            raise Conflict("The trial has reached its end, and can no longer be stopped.")
+        trial.ends_on = clock.today()
+        _freeze(session, trial, "stopped", count_groups(session, trial))
+    return trial
+
+
+def advance_trials(session: Session) -> None:
+    """Note new payments, and freeze the result of each trial that has reached its planned end."""
+    if session.scalar(select(Trial.id).where(Trial.status.in_(RUNNING)).limit(1)) is None:
+        return
+    lock_identities(session)
+    note_payments(session)
+    due = select(Trial).where(Trial.status == "waiting", Trial.ends_on <= clock.today())
+    for trial in session.scalars(due).all():
+        groups = count_groups(session, trial, with_outcomes=True)
+        if any(group.counted < MIN_PEOPLE for group in groups):
+            groups = [replace(group, with_outcome=None) for group in groups]
+        _freeze(session, trial, "finished", groups)
+
+
+def _freeze(session: Session, trial: Trial, status: str, groups: list[Group]) -> None:
+    trial.status, trial.groups = status, [asdict(group) for group in groups]
+    session.execute(delete(Lot).filter_by(trial_id=trial.id))
+
+
+def describe_trial(session: Session, trial: Trial) -> TrialResponse:
+    if trial.status in RUNNING:
+        groups = [replace(group, erased=None) for group in count_groups(session, trial)]
+    else:
+        groups = [Group(**group) for group in trial.groups]
+    shares = [(each.with_outcome, each.counted) for each in groups if each.with_outcome is not None]
+    return from_attributes(
+        TrialResponse,
+        trial,
+        ways=[Way(**way) for way in trial.ways],
+        started_on=clock.day_of(trial.started_at),
+        groups=groups,
+        difference=compare_shares(*shares) if shares else None,
+    )

@@ -1,0 +1,42 @@
+/** A trial's result in plain words. */
+
+import { IS_DEMO } from "../../../api/demo.js";
+import { t } from "../../../texts/app/index.js";
+import { formatDay, formatNumber } from "../../../texts/formats.js";
+
+/** @typedef {Membership["TrialResponse"]} Trial */
+
+/** @param {Trial} trial */
+export const describeOutcome = ({ outcome, days }) => t(`trials.outcome.${outcome}`, { days: formatNumber(days) });
+
+/** Out of 100. A decimal keeps an end that is near zero from looking like zero. @param {number} share */
+const points = (share) => formatNumber(Number((share * 100).toFixed(Math.abs(share) < 0.01 ? 1 : 0)) || 0);
+
+/** @param {Trial} trial */
+function describeFinished({ ways, outcome, difference }) {
+  const tooFew = t("trials.too_few");
+  if (!difference) return { headline: tooFew, sentence: t("trials.small_groups") };
+  const { value, low, high, verdict } = difference;
+  const [first = "", second = ""] = ways.map((way) => way.name);
+  if (verdict === "too_few")
+    return { headline: tooFew, sentence: t("trials.unclear", { first, second, fewer: points(-low), more: points(high) }) };
+  const [way, from, to] = verdict === "first" ? [first, low, high] : [second, -high, -low];
+  return {
+    headline: t(`trials.more.${outcome}`, { way }),
+    sentence: t("trials.difference", { value: points(Math.abs(value)), low: points(from), high: points(to) }),
+  };
+}
+
+/**
+ * A trial without a result has its name as the headline.
+ * @param {Trial} trial
+ * @returns {{headline: string, sentence: string}}
+ */
+export function describeResult(trial) {
+  if (trial.status === "finished") {
+    const { headline, sentence } = describeFinished(trial);
+    return { headline, sentence: IS_DEMO ? `${sentence} ${t("trials.invented")}` : sentence };
+  }
+  const values = { days: formatNumber(trial.days), day: trial.ends_on ? formatDay(trial.ends_on) : "" };
+  return { headline: trial.name, sentence: t(`trials.about.${trial.status}`, values) };
+}

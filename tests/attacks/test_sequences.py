@@ -72,6 +72,7 @@ class HostileBranch(RuleBasedStateMachine):
             ok(cast[post].use_passkey())
         self.rights = {post: cast[post].session()["posts"] for post in POSTS}
         self.post, self.has_imported = POSTS[0], False
+        self.drawn = self.as_operator("GET /trials?limit=1")["items"][0]["drawn"]
 
     def show_proposal(self, supporter: Member) -> str:
         heard = {"unit": BRANCH, "topic": "skola", "text": "Mindre klasser.", "from": "meeting"}
@@ -96,7 +97,9 @@ class HostileBranch(RuleBasedStateMachine):
         body["email"] = self.new_mailbox() if has_address else None
         body["joined_on"] = str(clock.today())
         assert self.attempt(post, "POST /members", body)
+        assert self.attempt(post, "POST /members", body)
         self.ids.insert(0, body["id"])
+        self.drawn += 1
 
     @rule(post=OFFICERS, record=RECORDS, has_address=st.booleans())
     def change(self, post: str, record: int, has_address: bool) -> None:
@@ -226,6 +229,13 @@ class HostileBranch(RuleBasedStateMachine):
         assert proposal["supporters"] == 1
         assert not any(member_id in str(inputs) for member_id in self.ids)
 
+    @invariant()
+    def trial_draws_once_and_shows_no_outcome(self) -> None:
+        token = self.cast["chair"].session()["token"]
+        [trial] = ok(send(self.system, token, "membership GET /trials?limit=1"))["items"]
+        assert (trial["drawn"], trial["difference"]) == (self.drawn, None)
+        assert [group["with_outcome"] for group in trial["groups"]] == [None, None]
+
     def wait_for_notice(self, email: str) -> None:
         self.owed[email] += 1
         eventually(lambda: len(notices_sent_to(self.system, email)) >= self.owed[email], "a notice")
@@ -267,6 +277,18 @@ class HostileBranch(RuleBasedStateMachine):
     def read_audit(self) -> dict[str, tuple[str, str]]:
         entries = self.as_operator(f"GET /audit?unit={BRANCH}&limit=10")["items"]
         return {each["id"]: (each["who"], each["member_id"]) for each in entries}
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _trial(embedded: System) -> Iterator[None]:
+    ways = [{"name": "Mentor", "instruction": "Erbjud en mentor."}, {"name": "Som vanligt"}]
+    body = {"name": "Mentor", "ways": ways, "outcome": "stayed", "days": 90, "size": 20_000}
+    for each in ok(embedded.call("GET", "membership", "/trials"))["items"]:
+        if each["status"] == "drawing":
+            ok(embedded.call("POST", "membership", f"/trials/{each['id']}/stop", {}))
+    trial = ok(embedded.call("POST", "membership", "/trials", body))
+    yield
+    ok(embedded.call("POST", "membership", f"/trials/{trial['id']}/stop", {}))
 
 
 @pytest.fixture(scope="module")
@@ -321,6 +343,7 @@ def test_rules_hold_over_one_sequence_of_every_step(embedded: System, cast: Cast
         step()
         branch.no_right_is_gained()
         branch.support_stays_secret()
+        branch.trial_draws_once_and_shows_no_outcome()
         branch.no_leader_outside_is_named()
         branch.each_way_in_is_audited_and_mailed()
     assert (len(branch.accounts), branch.owed.total()) == (6, 8)

@@ -372,7 +372,7 @@ def _trial(given: Given) -> Body:
     for each in given.api.system.call("GET", "membership", "/trials").json()["items"]:
         if each["status"] == "drawing":
             given.membership.write("POST", f"/trials/{each['id']}/stop", {})
-    ways = [{"name": "Mentor", "instruction": "Erbjud en mentor."}, {"name": "Som vanligt"}]
+    ways = [{"name": "Som vanligt"}, {"name": "Fika", "instruction": "Bjud.", "mail_text": "Kom!"}]
     plan = {"ways": ways, "outcome": "attended", "days": 90, "size": 100}
     return {"id": str(uuid4()), "name": "Mentor direkt", **plan}
 

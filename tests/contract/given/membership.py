@@ -244,6 +244,12 @@ class MembershipFactory(Factory):
     def trial(self) -> str:
         return str(self.write("POST", "/trials", _trial(self.given))["id"])
 
+    def own_trial(self) -> None:
+        """Let a member who was just drawn read their own trials."""
+        self.trial()
+        person = Person(UUID(self.member(joined_on=str(TODAY))), uuid4())
+        self.api.stand_ins["membership GET /me/trials"] = person
+
     def token(self, wave_id: str) -> str:
         """Invite one member to a survey round and return the invitation token."""
         path = f"/panel/waves/{wave_id}/invitations"

@@ -23,7 +23,7 @@ from services.membership.welcome.trials.use_cases import describe_trial
 
 
 class TrialEntrypoints(EntrypointsBase):
-    @route("POST", "/trials", "access:settings")
+    @route("POST", "/trials", "membership:appoint")
     def start_trial(self, session: Session, body: TrialRequest) -> Created[TrialResponse]:
         """Start a trial of two ways to welcome. It draws the next new members of the whole party.
 
@@ -39,13 +39,15 @@ class TrialEntrypoints(EntrypointsBase):
         trials = page(session, select(Trial), (Trial.started_at, Trial.id), query)
         return Page([describe_trial(session, trial) for trial in trials.items], trials.next)
 
-    @route("POST", "/trials/<uuid:trial_id>/stop", "access:settings", checks_itself=("trial_id",))
+    @route(
+        "POST", "/trials/<uuid:trial_id>/stop", "membership:appoint", checks_itself=("trial_id",)
+    )
     def stop_trial(self, session: Session, trial_id: UUID, body: EmptyRequest) -> TrialResponse:
         """Stop a trial for good. It stays in the list, and never gets a result."""
         self.authorise_unit(session, ROOT)
         return describe_trial(session, use_cases.stop_trial(session, trial_id))
 
-    @route("GET", "/joining-rate", "access:settings")
+    @route("GET", "/joining-rate", "membership:appoint")
     def get_joining_rate(self, session: Session) -> JoiningRate:
         """Count the party's recent new members, to tell how long a trial would take."""
         self.authorise_unit(session, ROOT)

@@ -124,7 +124,7 @@ function trialsView(trials, mayDecide) {
 
 /** Every officer reads the party's trials. Only its chair starts and stops them. @param {Context} context */
 export function trialCards({ session }) {
-  const mayDecide = session.unit.kind === "party" && session.scopes.includes("access:settings");
+  const mayDecide = session.unit.kind === "party" && session.scopes.includes("membership:appoint");
   const trials = load(() => getAll("/membership/trials", {}));
   const mayStart = () => mayDecide && trials.value?.every(({ status }) => status !== "drawing");
   return {

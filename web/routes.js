@@ -385,10 +385,11 @@ const CAMPAIGN = {
       screen: () => import("./screens/campaign/petitions/list.js"),
     },
     {
-      path: "/doors/import",
+      path: "/doors/districts",
       title: "districts.page",
       scope: "campaign:write",
-      screen: () => import("./screens/campaign/import/page.js"),
+      isAbsent: !programme.elections,
+      screen: () => import("./screens/campaign/districts/page.js"),
     },
     {
       path: "/doors/reports",

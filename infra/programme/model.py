@@ -84,6 +84,23 @@ class Country:
 
 
 @dataclass(frozen=True, kw_only=True)
+class Elections:
+    """The columns of the published results by election district, and who publishes them.
+
+    `code` and `name` also list the properties of the file of borders. A district's code begins
+    with its branch's.
+    """
+
+    source: str
+    code: list[str]
+    name: list[str]
+    eligible: str
+    voted: str
+    valid: str
+    party: str
+
+
+@dataclass(frozen=True, kw_only=True)
 class Features:
     """The parts of Samtal that only some organisations have."""
 
@@ -217,6 +234,7 @@ class Decisions:
     languages: list[str]
     """The first is the default."""
     country: Country
+    elections: Elections | None = None
     features: Features = field(default_factory=Features)
     term: Term = field(default_factory=lambda: Term(first_year=2020, years=1))
     levels: dict[LevelKey, Level]

@@ -60,8 +60,15 @@ TOWN_CENTRES = {"1293": (13.752, 56.152), "1280": (12.995, 55.59), "0180": (18.0
 """The longitude and latitude where a branch's areas begin."""
 
 WIDTH_DEGREES, HEIGHT_DEGREES = 0.007, 0.004
-DISTRICT_RING = [[422600, 6222700], [424300, 6222700], [423600, 6223400], [422600, 6222700]]
-"""An invented election district in SWEREF 99 TM, just south of the demo branch's areas."""
+DISTRICTS = (
+    ("Provby", 1480, 1050, 410),
+    ("Exempelby", 1320, 1010, 330),
+    ("Skissby", 1610, 1420, 370),
+    ("Testby", 1150, 930, 240),
+)
+"""Invented election districts: the name, the electorate, the voters and the party's votes."""
+DISTRICT_STREETS = {"Övningsgatan": 12, "Mallvägen": 9}
+"""The first district's streets, with their number of addresses. Each is an area."""
 
 
 def yearly_totals(plan: Plan, year: int) -> dict[Branch, int]:
@@ -148,14 +155,35 @@ def areas(plan: Plan) -> Iterator[Fact]:
         if branch.code in TOWN_CENTRES:
             for number in range(len(AREAS) if branch.is_demo else 2):
                 yield _area(plan, branch, number)
-    district = {
-        "id": plan.id("election district"),
-        "unit": plan.demo.code,
-        "name": "Valdistrikt Provby",
-        "households": 120,
-        "geometry": {"type": "Polygon", "coordinates": [DISTRICT_RING]},
-    }
-    yield Fact(plan.started_on, [Request("campaign", "/election-districts", district)])
+    yield _districts(plan)
+
+
+def _districts(plan: Plan) -> Fact:
+    """The districts lie just south of the demo branch's areas, in SWEREF 99 TM."""
+    unit, districts, results = plan.demo.code, [], []
+    for number, (name, eligible, voted, party) in enumerate(DISTRICTS):
+        district = {"code": f"{unit}010{number}", "name": name}
+        east, north = 422_000 + number % 2 * 900, 6_222_000 + number // 2 * 700
+        corners = ((0, 0), (500, -150), (900, 0), (900, 700), (500, 550), (0, 700), (0, 0))
+        ring = [[east + x, north + y] for x, y in corners]
+        districts.append({**district, "geometry": {"type": "Polygon", "coordinates": [ring]}})
+        votes = {"eligible": eligible, "voted": voted, "valid": voted - 10, "party": party}
+        results.append({**district, "votes": votes})
+    election = {"unit": unit, "election": "Ett påhittat val", "results": results}
+    steps = [
+        Request("campaign", "/election-districts", {"unit": unit, "districts": districts}, "PUT"),
+        Request("campaign", "/election-results", election, "PUT"),
+    ]
+    for number, (street, addresses) in enumerate(DISTRICT_STREETS.items(), start=1):
+        area = {
+            "id": plan.id("district area", street),
+            "unit": unit,
+            "name": f"{DISTRICTS[0][0]} {number}",
+            "district": districts[0]["code"],
+            "entrances": [{"label": f"{street} {n + 1}"} for n in range(addresses)],
+        }
+        steps.append(Request("campaign", "/areas", area))
+    return Fact(plan.started_on, steps)
 
 
 def _area(plan: Plan, branch: Branch, number: int) -> Fact:

@@ -127,7 +127,7 @@ def take_all(browser: Browser) -> None:
         take(page, "member", newcomer_with_history(page))
         take(page, "prospect", first_prospect())
         take(page, "posts-log", "/posts/log")
-        take(page, "doors-import", "/doors/import")
+        take(page, "doors-import", "/doors/districts")
         for name in ("results", "reports", "workplaces", "union"):
             take(page, f"door-{name}", f"/doors/{name}")
         take(page, "campaign", first_row(page, "/doors/results", "a[href*=campaigns]"))

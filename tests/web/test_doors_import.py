@@ -1,14 +1,20 @@
 """Files of election districts and lists of addresses, also bad ones."""
 
+import io
 import json
 from typing import Any
 
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Browser, Page, expect
+from xlsxwriter import Workbook
 
 from tests.campaign.areas.test_election_districts import square
 from tests.conftest import System
-from tests.web.conftest import check, sign_in
-from tests.web.test_doors import click, row_of
+from tests.web.conftest import check, new_page, sign_in
+from tests.web.phone import ALL_SENT
+from tests.web.test_doors import click, row_of, start_evening
+
+COLUMNS = ["Valdistriktskod", "Valdistriktsnamn", "Antal röstberättigade", "Antal röstande"]
+COLUMNS += ["Antal giltiga valsedlar", "S"]
 
 
 def district(code: str | int, name: str, *parts: list[list[float]]) -> dict[str, Any]:
@@ -23,10 +29,22 @@ def choose_file(page: Page, label: str, content: bytes) -> None:
     page.get_by_label(label).set_input_files({"name": "fil", "mimeType": "", "buffer": content})
 
 
-def show_districts(page: Page, *features: dict[str, Any]) -> None:
-    content = json.dumps({"features": features, "type": "FeatureCollection"})
-    choose_file(page, "Fil från Valmyndigheten", content.encode())
-    click(page, "Visa distrikten")
+def send_file(page: Page, content: bytes) -> None:
+    choose_file(page, "Fil från Valmyndigheten", content)
+    page.get_by_role("dialog").get_by_role("button", name="Läs in", exact=True).click()
+
+
+def borders(*features: dict[str, Any]) -> bytes:
+    return json.dumps({"features": features, "type": "FeatureCollection"}).encode()
+
+
+def workbook(*rows: list[Any]) -> bytes:
+    file = io.BytesIO()
+    with Workbook(file) as book:
+        sheet = book.add_worksheet()
+        for number, row in enumerate(rows):
+            sheet.write_row(number, 0, row)
+    return file.getvalue()
 
 
 def list_areas(system: System, unit: str) -> dict[str, Any]:
@@ -34,32 +52,67 @@ def list_areas(system: System, unit: str) -> dict[str, Any]:
     return {area["name"]: area["entrances"] for area in areas}
 
 
-def test_bad_districts_are_named_and_the_others_imported(page: Page, embedded: System) -> None:
-    unit, problem = "0834", page.locator(".ds-error-summary")
+def test_bad_files_of_borders_and_results_are_explained(page: Page, embedded: System) -> None:
+    problem = page.locator(".ds-error-summary")
     elsewhere = district("10820517", "Svängsta", square())
-    sign_in(page, embedded, "programme_officer", unit)
-    page.goto("/doors/import")
-    choose_file(page, "Fil från Valmyndigheten", b"PK\x03\x04")
-    click(page, "Visa distrikten")
-    expect(problem).to_contain_text("Packa upp zip-filen")
-    show_districts(page, elsewhere)
-    expect(problem).to_contain_text("inga valdistrikt i Torsås")
+    misplaced = district("08340102", "RT 90", square(1_450_000))
+    sign_in(page, embedded, "programme_officer", "0834")
+    page.goto("/doors/districts")
+    click(page, "Läs in gränser")
+    for content, reason in (
+        (b"PK\x03\x04", "Packa upp zip-filen"),
+        (borders(elsewhere), "inga valdistrikt i Torsås"),
+        (borders(misplaced), "EPSG:3006"),
+    ):
+        send_file(page, content)
+        expect(problem).to_contain_text(reason)
+    send_file(page, borders(elsewhere, district(8340101, "Öarna", square()), misplaced))
+    expect(page.get_by_text("2 valdistrikt är inlästa. För 1 av dem")).to_be_visible()
+    expect(row_of(page, "Valdistrikt", "RT 90")).to_contain_text("Gräns saknas")
 
-    islands = district(8340101, "Öarna", square(), square(510_000))
-    show_districts(page, elsewhere, islands, district("08340102", "RT 90", square(1_450_000)))
-    expect(page.get_by_text("2 av filens 3")).to_be_visible()
-    click(page, "Välj alla")
-    click(page, "Gör områden av de valda")
-    expect(page.get_by_text("2 områden är skapade. 1 distrikt gick inte")).to_be_visible()
-    expect(row_of(page, "Valdistrikt", "RT 90")).to_contain_text("EPSG:3006")
-    assert list_areas(embedded, unit) == {"Öarna": [], "Öarna (2)": []}
+    click(page, "Läs in valresultat")
+    page.get_by_label("Vilket val?").fill("Valet")
+    islands, other = [8340101, "Öarna", 1000, 800, 750, 300], ["08340102", "RT 90", 9, 8, 7, 6]
+    for content, reason in (
+        (b"Kod;Namn", "slutar på .xlsx"),
+        (workbook(COLUMNS[:-1], islands), "har inte kolumnerna"),
+        (workbook(COLUMNS, islands, [*other[:-1], "många"]), "går inte ihop"),
+        (workbook(COLUMNS, islands), "ett annat val än gränserna. 1 distrikt"),
+    ):
+        send_file(page, content)
+        expect(problem).to_contain_text(reason)
+    send_file(page, workbook(["Riksdagsvalet"], COLUMNS, islands, other))
+    cells = row_of(page, "Valdistrikt", "Öarna").get_by_role("cell")
+    expect(cells).to_contain_text(["80 %", "40 %", "80"])
     check(page)
-    page.get_by_label("Välj Öarna").check()
-    click(page, "Gör områden av de valda")
-    expect(problem).to_contain_text("inte redan är ett område")
-    click(page, "Ångra")
-    expect(page.get_by_role("link", name="Öarna")).to_have_count(0)
-    assert list_areas(embedded, unit) == {}
+
+
+def test_district_without_addresses_shows_outline_and_no_total(
+    browser: Browser, page: Page, embedded: System
+) -> None:
+    unit = "0840"
+    sign_in(page, embedded, "programme_officer", unit)
+    page.goto("/doors/districts")
+    click(page, "Läs in gränser")
+    send_file(page, borders(district("08400101", "Öarna", square(), square(510_000))))
+    click(page, "Öppna: Öarna")
+    click(page, "Gör ett område utan adresser")
+    expect(page.get_by_text("Distriktet blev 2 områden")).to_be_visible()
+    assert list_areas(embedded, unit) == {"Öarna": [], "Öarna (2)": []}
+    page.goto("/doors")
+    expect(row_of(page, "Områden", "Öarna (2)")).to_contain_text("Okänt")
+    link = start_evening(page)
+    with new_page(browser, embedded) as phone:
+        phone.goto(link)
+        click(phone, "Börja")
+        expect(phone.get_by_role("img", name="Områdets gräns")).to_be_visible()
+        phone.get_by_role("button", name="Ingen öppnade").click()
+        expect(phone.get_by_text("1 dörr knackad")).to_be_visible()
+        expect(phone.get_by_text(ALL_SENT, exact=True)).to_be_visible()
+        check(phone)
+    assert embedded.call("GET", "campaign", f"/areas/progress?unit={unit}").json()["rounds"] == [
+        {"round": 1, "doors": 1, "reached": 0, "conversations": 0, "share": None}
+    ]
 
 
 def test_addresses_divide_an_area_wholly_or_not_at_all(page: Page, embedded: System) -> None:
@@ -73,12 +126,15 @@ def test_addresses_divide_an_area_wholly_or_not_at_all(page: Page, embedded: Sys
     for text, problem in (
         ("Ågatan 1\nÅgatan 2; 3; 1 2", "Rad 2 går inte att läsa"),
         ("Ågatan 1\n\någatan 1", "rad 3 står redan"),
-        ("Ring 070-174 06 05\nÅgatan 2; 3; 2", "Rad 1: Skriv det utan telefonnummer"),
+        ("Ring 070-174 06 05; 1; 1\nÅgatan 2; 3; 2", "Rad 1: Skriv det utan telefonnummer"),
+        ("Storgatan 6, 12 lgh\nVillavägen 4-10", "2 rader ser ut som flera dörrar"),
     ):
         dialog.get_by_label("Adresser, en per rad").fill(text)
         click(dialog, "Skapa områden")
         expect(dialog.get_by_role("alert")).to_contain_text(problem)
     assert list_areas(embedded, unit) == {"Byn": []}
+    dialog.get_by_label("Jag vet inte").check()
+    expect(dialog.get_by_text("Adresser: 2. Dörrar: okänt antal.")).to_be_visible()
     check(page)
 
     lines = ["Adress;Våningar;Dörrar", "Ågatan 1;;", "Ågatan 2;2;1 3"]

@@ -11,6 +11,7 @@ from infra.texts import ADDRESSES, CATALOGUES
 MAP = PROGRAMME.folder / "map.json"
 BASICS = ("languages", "country", "features", "levels", "topics")
 DETAILS = (
+    "elections",
     "term",
     "obligations",
     "goals",

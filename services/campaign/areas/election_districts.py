@@ -1,201 +1,206 @@
-"""Imports election districts as areas, with simplified borders."""
+"""A branch's election districts, with the result of one election. Officers cut them into areas."""
 
-from collections.abc import Sequence
-from dataclasses import dataclass, field
-from itertools import pairwise
+import time
+from collections import Counter
+from dataclasses import asdict, dataclass
 from typing import Annotated, Any
-from uuid import UUID, uuid5
 
-import shapely
-from marshmallow import fields
-from pyproj import Transformer
-from shapely import Polygon
-from sqlalchemy.orm import Session
+from marshmallow import ValidationError
+from marshmallow.validate import Length
+from sqlalchemy import JSON, String, delete, func, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.errors import invalid
-from infra.ids import new_id
+from infra import clock
+from infra.database import Base
+from infra.errors import Invalid, invalid
 from infra.organisation.tree import Tree
-from infra.programme.current import PROGRAMME
-from infra.validation.fields import Count, NewId, UnitCode, Word
+from infra.validation.fields import Count, UnitCode
+from services.campaign.areas.borders import DistrictGeometry, read_borders
 from services.campaign.areas.models import Area
-from services.campaign.areas.polygons import BOUNDS, MAX_POINTS, square_metres
-from services.campaign.areas.schemas import MAX_HOUSEHOLDS, AreaRequest, AreaResponse, GeoPolygon
-from services.campaign.areas.use_cases import create_area
+from services.campaign.areas.schemas import DistrictCode, GeoPolygon
+from services.campaign.areas.use_cases import lock_unit
 from services.campaign.fields import ImpersonalText
 
-NESTED_LISTS = {"type": "array", "items": {}}
-MAX_SOURCE_POINTS = 50_000
-MAX_RINGS = 200
-MAX_PARTS = 20
-MAX_CROSSINGS = 50
-"""Repairing a border that crosses or touches itself more often would take too long."""
-MIN_SQUARE_METRES = 100
-"""The files have slivers, where two borders nearly meet. Smaller parts are left out."""
-DECIMALS = 6
-FIRST_TOLERANCE_DEGREES = 0.000_01
-MAX_TOLERANCE_DEGREES = 0.01
-STRETCH_POINTS = 200
-"""Simplifying a zigzag takes quadratic time, so a border is simplified in stretches."""
-PROJECTION = PROGRAMME.country.projection
-# Created at import. pyproj frees its context with the green thread that first used it.
-TO_DEGREES = Transformer.from_crs(PROJECTION, "EPSG:4326", always_xy=True) if PROJECTION else None
-FIELD = "geometry.coordinates"
-MALFORMED = "Is not a GeoJSON polygon. Send the feature's geometry as it is in the file."
-OTHER_PROJECTION = (
-    "Is outside the country, or has another projection. "
-    f"Use {f'{PROJECTION} or ' if PROJECTION else ''}degrees."
-)
-TOO_DETAILED = "Has too many points, parts or holes. Simplify it, or draw the area by hand."
+MAX_DISTRICTS = 2000
+Voters = Annotated[int, Count(0, 1_000_000)]
+
+
+class ElectionDistrict(Base):
+    """`borders` has a GeoJSON polygon for each part. `votes` is the result of `election`."""
+
+    __tablename__ = "election_district"
+
+    unit: Mapped[str] = mapped_column(String(64), primary_key=True)
+    code: Mapped[str] = mapped_column(String(32), primary_key=True)
+    name: Mapped[str] = mapped_column(String(200))
+    borders: Mapped[list[dict[str, Any]]] = mapped_column(JSON)
+    election: Mapped[str | None] = mapped_column(String(100))
+    votes: Mapped[dict[str, int] | None] = mapped_column(JSON)
 
 
 @dataclass(frozen=True, kw_only=True)
-class DistrictGeometry:
-    """A GeoJSON geometry, in the country's projection or in degrees. East comes first."""
-
-    type: Annotated[str, Word("Polygon", "MultiPolygon")]
-    coordinates: Annotated[Any, fields.Raw(metadata=NESTED_LISTS)]
+class NamedDistrict:
+    code: DistrictCode
+    name: Annotated[str, ImpersonalText(high=180)]
 
 
 @dataclass(frozen=True, kw_only=True)
-class DistrictRequest:
-    """One feature of a file of election districts. The files have no number of `households`."""
-
-    id: NewId = field(default_factory=new_id)
-    unit: UnitCode
-    name: Annotated[str, ImpersonalText(high=190)]
-    households: Annotated[int, Count(1, MAX_HOUSEHOLDS)]
+class DistrictFeature(NamedDistrict):
     geometry: DistrictGeometry
 
 
 @dataclass(frozen=True, kw_only=True)
-class DistrictResponse:
-    """The areas of an election district, largest first. The first has the request's `id`."""
+class DistrictsRequest:
+    unit: UnitCode
+    districts: Annotated[list[DistrictFeature], Length(1, MAX_DISTRICTS)]
 
-    id: UUID
-    areas: list[AreaResponse]
+    def __post_init__(self) -> None:
+        if len({each.code for each in self.districts}) < len(self.districts):
+            raise ValidationError("Two districts have the same code. Send each once.", "districts")
 
 
-def import_district(
-    session: Session, tree: Tree, request: DistrictRequest, borders: Sequence[GeoPolygon]
-) -> tuple[list[Area], bool]:
-    """Create an area for each border. Returns them, and whether any is new.
+@dataclass(frozen=True, kw_only=True)
+class Votes:
+    """The people who could vote and who did, the valid votes, and the party's votes."""
 
-    The areas share the households equally. They are not exclusive, since simplified borders
-    overlap a little, and officers draw smaller areas within them.
+    eligible: Voters
+    voted: Voters
+    valid: Voters
+    party: Voters
+
+    def __post_init__(self) -> None:
+        if not self.party <= self.valid <= self.voted <= self.eligible:
+            raise ValidationError("Send party ≤ valid ≤ voted ≤ eligible.", "voted")
+
+
+@dataclass(frozen=True, kw_only=True)
+class DistrictResult(NamedDistrict):
+    votes: Votes
+
+
+@dataclass(frozen=True, kw_only=True)
+class ElectionResultsRequest:
+    """One result for each of the unit's districts. `election` is the name that pages show."""
+
+    unit: UnitCode
+    election: Annotated[str, ImpersonalText(high=100)]
+    results: Annotated[list[DistrictResult], Length(1, MAX_DISTRICTS)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class DistrictResponse(NamedDistrict):
+    """`borders` is empty if the file's border was unusable. `areas` counts those cut from it.
+
+    `turnout` and the party's `share` are from 0 to 1. `potential` is the non-voters times that
+    share, which assumes that they lean like their neighbours. All are null without votes.
     """
-    each, rest = divmod(request.households, len(borders))
-    results = []
-    for index, border in enumerate(borders):
-        area = AreaRequest(
-            id=uuid5(request.id, str(index)) if index else request.id,
-            unit=request.unit,
-            name=f"{request.name} ({index + 1})" if index else request.name,
-            polygon=border,
-            households=max(1, each + (index < rest)),
-            exclusive=False,
+
+    borders: list[GeoPolygon]
+    areas: int
+    eligible: int | None = None
+    turnout: float | None = None
+    share: float | None = None
+    potential: int | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class DistrictsResponse:
+    """The districts, highest `potential` first. `election` is null until there are results."""
+
+    unit: UnitCode
+    election: str | None
+    districts: list[DistrictResponse]
+
+
+def read_districts(request: DistrictsRequest) -> list[ElectionDistrict]:
+    """Return the districts with simplified borders. Raises Invalid if no border is usable."""
+    districts, refusals = [], []
+    for feature in request.districts:
+        try:
+            borders = [asdict(border) for border in read_borders(feature.geometry)]
+        except Invalid as refusal:
+            borders = []
+            refusals.append(refusal)
+        names = {"unit": request.unit, "code": feature.code, "name": feature.name}
+        districts.append(ElectionDistrict(**names, borders=borders))
+        # A city takes seconds, so other requests get a turn.
+        time.sleep(0)
+    if len(refusals) == len(districts):
+        raise refusals[0]
+    return districts
+
+
+def replace_districts(
+    session: Session, tree: Tree, unit: str, districts: list[ElectionDistrict]
+) -> None:
+    """Replace the unit's districts. The results stay only if the districts are the same."""
+    tree.check_active_on(unit, clock.today())
+    lock_unit(session, unit)
+    stored = _districts_by_code(session, unit)
+    if {d.code: d.name for d in districts} == {d.code: d.name for d in stored.values()}:
+        for district in districts:
+            stored[district.code].borders = district.borders
+        return
+    session.execute(delete(ElectionDistrict).where(ElectionDistrict.unit == unit))
+    session.add_all(districts)
+
+
+def replace_results(session: Session, request: ElectionResultsRequest) -> None:
+    """Raises Invalid unless the results are of exactly the unit's districts.
+
+    The files name no election, but districts are redrawn and codes reused between elections.
+    """
+    lock_unit(session, request.unit)
+    stored = _districts_by_code(session, request.unit)
+    if not stored:
+        raise invalid("unit", "Has no election districts. Send their borders first.")
+    results = {result.code: result for result in request.results}
+    counts = Counter(result.code for result in request.results)
+    # Published results cut long names short.
+    differing = [
+        district.name
+        for code, district in stored.items()
+        if counts[code] != 1 or not district.name.startswith(results[code].name)
+    ]
+    differing += [result.name for code, result in results.items() if code not in stored]
+    if differing:
+        error = invalid(
+            "results",
+            f"Differ from the borders in {len(differing)} of the districts, such as "
+            f"{differing[0]}. Send the borders and the results of one election.",
         )
-        results.append(create_area(session, tree, area))
-    return [area for area, _ in results], any(is_new for _, is_new in results)
-
-
-def read_borders(geometry: DistrictGeometry) -> list[GeoPolygon]:
-    """Return a border in degrees for each part, largest first, simplified if need be.
-
-    Raises Invalid if the geometry is malformed, too detailed or in another projection.
-    """
-    shape = _to_degrees(shapely.MultiPolygon(_read_parts(geometry)))
-    parts = [border for part in shape.geoms for border in _repair(_simplify(part))]
-    if not parts:
-        raise invalid(FIELD, f"Has no part of {MIN_SQUARE_METRES} square metres. Check it.")
-    if len(parts) > MAX_PARTS or max(shapely.get_num_coordinates(parts)) > MAX_POINTS:
-        raise invalid(FIELD, TOO_DETAILED)
-    parts.sort(key=square_metres, reverse=True)
-    return [GeoPolygon(type="Polygon", coordinates=_rings_of(part)) for part in parts]
-
-
-def _read_parts(geometry: DistrictGeometry) -> list[Polygon]:
-    nested = [geometry.coordinates] if geometry.type == "Polygon" else geometry.coordinates
-    parts = [[_list_of(ring, 4) for ring in _list_of(part, 1)] for part in _list_of(nested, 1)]
-    rings = [ring for part in parts for ring in part]
-    if len(rings) > MAX_RINGS or sum(map(len, rings)) > MAX_SOURCE_POINTS:
-        raise invalid(FIELD, TOO_DETAILED)
-    points = [[list(map(_read_point, ring)) for ring in part] for part in parts]
-    return [Polygon(outer, holes) for outer, *holes in points]
-
-
-def _list_of(value: Any, min_length: int) -> list[Any]:
-    if not isinstance(value, list) or len(value) < min_length:
-        raise invalid(FIELD, MALFORMED)
-    return value
-
-
-def _read_point(value: Any) -> list[float]:
-    """Return a point without its height. The limit also refuses NaN."""
-    point = _list_of(value, 2)[:2]
-    if not all(type(number) in (int, float) and abs(number) < 1e9 for number in point):
-        raise invalid(FIELD, MALFORMED)
-    return point
-
-
-def _to_degrees(shape: Any) -> Any:
-    if TO_DEGREES and not _is_within(shape, *BOUNDS.values()):
-        shape = shapely.transform(shape, TO_DEGREES.transform, interleaved=False)
-    if not _is_within(shape, *BOUNDS.values()):
-        error = invalid(FIELD, OTHER_PROJECTION)
-        error.more["problem"] = "projection"
+        error.more["districts"] = differing
         raise error
-    return shape
+    for code, district in stored.items():
+        district.election, district.votes = request.election, asdict(results[code].votes)
 
 
-def _is_within(shape: Any, across: tuple[float, float], up: tuple[float, float]) -> bool:
-    points = shapely.get_coordinates(shape)
-    (west, south), (east, north) = points.min(axis=0), points.max(axis=0)
-    return bool(across[0] <= west and east <= across[1] and up[0] <= south and north <= up[1])
+def describe_districts(session: Session, unit: str) -> DistrictsResponse:
+    stored = _districts_by_code(session, unit).values()
+    query = select(Area.district, func.count()).where(Area.unit == unit).group_by(Area.district)
+    areas = dict(session.execute(query).all())
+    districts = [_describe(district, areas.get(district.code, 0)) for district in stored]
+    districts.sort(key=lambda district: -(district.potential or 0))
+    election = next((district.election for district in stored), None)
+    return DistrictsResponse(unit=unit, election=election, districts=districts)
 
 
-def _simplify(part: Polygon) -> Any:
-    """Return the part with few enough points. It may then cross itself."""
-    rings, tolerance = list(shapely.get_rings(part)), FIRST_TOLERANCE_DEGREES
-    # Repairs can add points, so leave room for some.
-    while sum(shapely.get_num_coordinates(rings)) > MAX_POINTS * 0.9:
-        if tolerance > MAX_TOLERANCE_DEGREES:
-            raise invalid(FIELD, TOO_DETAILED)
-        outer, *holes = (_simplify_ring(ring, tolerance) for ring in rings)
-        rings = [outer, *(hole for hole in holes if len(hole.coords) >= 4)]
-        tolerance *= 2
-    if len(rings[0].coords) < 4:
-        return Polygon()
-    return Polygon(rings[0].coords, [hole.coords for hole in rings[1:]])
+def _describe(district: ElectionDistrict, areas: int) -> DistrictResponse:
+    figures: dict[str, Any] = {}
+    if district.votes and (votes := Votes(**district.votes)).valid:
+        share = votes.party / votes.valid
+        figures = {
+            "eligible": votes.eligible,
+            "turnout": round(votes.voted / votes.eligible, 4),
+            "share": round(share, 4),
+            "potential": round((votes.eligible - votes.voted) * share),
+        }
+    borders = [GeoPolygon(**border) for border in district.borders]
+    return DistrictResponse(
+        code=district.code, name=district.name, borders=borders, areas=areas, **figures
+    )
 
 
-def _simplify_ring(ring: Any, tolerance: float) -> shapely.LineString:
-    points = shapely.get_coordinates(ring)
-    starts = range(0, len(points) - 1, STRETCH_POINTS)
-    lines = [shapely.LineString(points[start : start + STRETCH_POINTS + 1]) for start in starts]
-    stretches = shapely.simplify(lines, tolerance, preserve_topology=False)
-    kept = [point for each in stretches for point in shapely.get_coordinates(each)[:-1].tolist()]
-    return shapely.LineString([*kept, kept[0]])
-
-
-def _repair(part: Polygon) -> list[Polygon]:
-    """Return the valid, rounded pieces of a part, without slivers."""
-    if not part.is_valid and _count_crossings(part) > MAX_CROSSINGS:
-        raise invalid(FIELD, "Crosses itself many times. Draw the area by hand.")
-    valid = shapely.make_valid(part, method="structure", keep_collapsed=False)
-    pieces = shapely.get_parts(shapely.set_precision(valid, 10**-DECIMALS))
-    return [each for each in pieces if each.area and square_metres(each) >= MIN_SQUARE_METRES]
-
-
-def _count_crossings(part: Polygon) -> int:
-    """Count the pairs of edges that meet, apart from neighbours."""
-    pairs = (ends for ring in _rings_of(part) for ends in pairwise(ring))
-    edges = [shapely.LineString(ends) for ends in pairs if ends[0] != ends[1]]
-    if not edges:
-        return 0
-    # Each edge meets itself and its two neighbours.
-    meetings = len(shapely.STRtree(edges).query(edges, predicate="intersects")[0])
-    return (meetings - 3 * len(edges)) // 2
-
-
-def _rings_of(part: Polygon) -> list[list[Any]]:
-    return [shapely.get_coordinates(ring).tolist() for ring in shapely.get_rings(part)]
+def _districts_by_code(session: Session, unit: str) -> dict[str, ElectionDistrict]:
+    query = select(ElectionDistrict).filter_by(unit=unit).order_by(ElectionDistrict.code)
+    return {district.code: district for district in session.scalars(query)}

@@ -15,16 +15,16 @@ from infra.validation.schema import from_attributes
 from services.campaign.areas import election_districts, queries, schemas, use_cases
 from services.campaign.areas.assignments import assign_area, expire_assignments, release_area
 from services.campaign.areas.election_districts import (
-    DistrictRequest,
-    DistrictResponse,
-    read_borders,
+    DistrictsRequest,
+    DistrictsResponse,
+    ElectionResultsRequest,
+    describe_districts,
 )
 from services.campaign.areas.households import (
     list_next_doors,
 )
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.areas.progress import rounds_of_area, unit_progress
-from services.campaign.areas.queries import describe_areas
 from services.campaign.conversations.permissions import check_own
 from services.campaign.door_knocking.limits import check_done
 from services.campaign.meetings.use_cases import unlist_area
@@ -155,20 +155,30 @@ class AreaEntrypoints(Service):
         """Show the combined progress of all areas in a unit and the units below it, by round."""
         return unit_progress(session, tree, query.unit)
 
-    @route("POST", "/election-districts", "campaign:write", max_body=MAX_BODY)
-    def import_election_district(
-        self, tree: Tree, body: DistrictRequest
-    ) -> Created[DistrictResponse]:
-        """Create an area for each part of an election district.
+    @route("GET", "/election-districts", "campaign:read")
+    def get_election_districts(self, session: Session, query: UnitQuery) -> DistrictsResponse:
+        """Show a unit's own election districts, with their turnout and the party's share."""
+        return describe_districts(session, query.unit)
 
-        The border is converted to degrees and simplified. The areas are not exclusive.
+    @route("PUT", "/election-districts", "campaign:write", max_body=MAX_BODY)
+    def replace_election_districts(self, tree: Tree, body: DistrictsRequest) -> DistrictsResponse:
+        """Replace a unit's election districts. Its areas stay.
+
+        Borders are converted to degrees and simplified. Other districts remove the results.
         """
-        # Simplifying a border is slow, so it precedes the transaction.
-        borders = read_borders(body.geometry)
+        # Simplifying borders is slow, so it precedes the transaction.
+        districts = election_districts.read_districts(body)
         with self.database.transaction() as session:
-            areas, is_new = election_districts.import_district(session, tree, body, borders)
-            response = DistrictResponse(id=body.id, areas=describe_areas(session, areas))
-            return Created(response, is_new)
+            election_districts.replace_districts(session, tree, body.unit, districts)
+            return describe_districts(session, body.unit)
+
+    @route("PUT", "/election-results", "campaign:write", max_body=MAX_BODY)
+    def replace_election_results(
+        self, session: Session, body: ElectionResultsRequest
+    ) -> DistrictsResponse:
+        """Replace the results of a unit's election districts. Both must be of one election."""
+        election_districts.replace_results(session, body)
+        return describe_districts(session, body.unit)
 
     @job(60)
     def expire_assignments(self) -> bool:

@@ -25,7 +25,7 @@ from infra.database import insert_ignore
 from infra.errors import Conflict, NotFound, invalid
 from services.campaign.areas.models import RETURN_LATER, Area, Household, Visit
 from services.campaign.areas.queries import current_assignment
-from services.campaign.areas.schemas import MAX_LISTED_HOUSEHOLDS, Entrance
+from services.campaign.areas.schemas import MAX_HOUSEHOLDS, MAX_LISTED_HOUSEHOLDS, Entrance
 from services.campaign.known_members import lock_merges
 
 TOO_MANY_HOUSEHOLDS = "The area has fewer households. Change the number of its households first."
@@ -52,8 +52,12 @@ class AreaSummary:
 
     id: UUID
     unit: str
-    households: int
+    households: int | None
     round: int
+
+    @property
+    def max_households(self) -> int:
+        return self.households or MAX_HOUSEHOLDS
 
 
 def area_summaries(
@@ -108,7 +112,7 @@ def add_households(session: Session, area: AreaSummary, references: Sequence[str
         if key not in listed_ids:
             count += 1
             households.append(new_household(area.id, reference, count))
-    if count > area.households:
+    if count > area.max_households:
         raise invalid("references", TOO_MANY_HOUSEHOLDS)
     insert_ignore(session, Household, households)
     return count
@@ -176,16 +180,20 @@ def door_references(entrances: Sequence[Entrance]) -> list[str]:
     ]
 
 
+def entrances_of(area: Area) -> list[Entrance]:
+    return [Entrance(**entrance) for entrance in area.entrances]
+
+
 def entrances_as_json(entrances: Sequence[Entrance]) -> list[dict[str, Any]]:
-    """Return the entrances as JSON, each with either `doors` or `doors_by_floor`."""
+    """Return the entrances as JSON, without their null fields."""
     return [
         {name: value for name, value in asdict(entrance).items() if value is not None}
         for entrance in entrances
     ]
 
 
-def households_of_entrances(entrances: Sequence[Entrance], households: int | None) -> int:
-    """Return the number of households in an area.
+def households_of_entrances(entrances: Sequence[Entrance], households: int | None) -> int | None:
+    """Return the number of households in an area, or None if it is unknown.
 
     Without `households`, each door counts as one household. Raises Invalid if there are more doors
     than households, or too many doors.
@@ -199,7 +207,11 @@ def households_of_entrances(entrances: Sequence[Entrance], households: int | Non
     if households is not None and households < doors:
         message = f"The entrances have {doors} doors. Leave the number out, or send at least that."
         raise invalid("households", message)
-    return households or doors
+    return households or (doors if has_counted_doors(entrances) else None)
+
+
+def has_counted_doors(entrances: Sequence[Entrance]) -> bool:
+    return bool(entrances) and all(entrance.floors for entrance in entrances)
 
 
 def add_doors(session: Session, area: Area, entrances: Sequence[Entrance]) -> None:
@@ -219,9 +231,10 @@ def change_entrances(
     The doors can change only while the area is unassigned and has no visits. Otherwise, changing
     them raises Conflict.
     """
-    stored = [Entrance(**entrance) for entrance in area.entrances]
-    if door_references(entrances) != door_references(stored):
+    stored = entrances_of(area)
+    if [each.floor_doors for each in entrances] != [each.floor_doors for each in stored]:
         area.households = households_of_entrances(entrances, households)
+    if door_references(entrances) != door_references(stored):
         _remove_doors(session, area)
         add_doors(session, area, entrances)
     area.entrances = entrances_as_json(entrances)

@@ -18,6 +18,7 @@ REQUEST_FIELDS = (
     "campaign_id",
     "entrances",
     "mode",
+    "district",
 )
 MAX_ROUNDS = 100
 
@@ -43,6 +44,9 @@ class Area(Replayable):
     degrees. An area without a shape has an empty `polygon` and a bounding box out at sea. Two
     areas of the same unit cannot overlap if both have the `exclusive` flag.
 
+    `households` is None if nobody has counted the doors. `district` is the code of the election
+    district that the area was cut from.
+
     `digest` is a hash of the create request, used to detect replays.
     """
 
@@ -56,13 +60,14 @@ class Area(Replayable):
     south: Mapped[float] = mapped_column(Double)
     east: Mapped[float] = mapped_column(Double)
     north: Mapped[float] = mapped_column(Double)
-    households: Mapped[int]
+    households: Mapped[int | None]
     entrances: Mapped[list[dict[str, Any]]] = mapped_column(JSON)
     exclusive: Mapped[bool]
     round: Mapped[int]
     created_at: Mapped[datetime] = mapped_column(Instant)
     campaign_id: Mapped[UUID | None]
     mode: Mapped[str] = mapped_column(String(10), server_default="tally")
+    district: Mapped[str | None] = mapped_column(String(32))
     digest: Mapped[bytes] = mapped_column(LargeBinary)
 
     @classmethod

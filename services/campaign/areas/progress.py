@@ -56,8 +56,8 @@ class AreaRound(Base):
 
 IS_CURRENT_ROUND = (AreaRound.area_id == Area.id) & (AreaRound.round == Area.round)
 _UNVISITED = Area.households - func.coalesce(AreaRound.doors, 0)
-DOORS_LEFT = case((_UNVISITED > 0, _UNVISITED), else_=0)
-"""The doors left in an area. The query must outer join `AreaRound` on IS_CURRENT_ROUND."""
+DOORS_LEFT = case((_UNVISITED < 0, 0), else_=_UNVISITED)
+"""The doors left in an area, or null. The query must outer join `AreaRound` on IS_CURRENT_ROUND."""
 
 
 class RoundProgress(NamedTuple):
@@ -82,7 +82,9 @@ def add_progress(session: Session, increments: Iterable[RoundProgress]) -> None:
     increment_all(session, AreaRound, rows, *COUNTS)
 
 
-def rounds_of_area(session: Session, area_id: UUID, households: int) -> list[schemas.RoundResponse]:
+def rounds_of_area(
+    session: Session, area_id: UUID, households: int | None
+) -> list[schemas.RoundResponse]:
     """Return the area's rounds that have recorded progress, in round order."""
     query = select(AreaRound).where(AreaRound.area_id == area_id).order_by(AreaRound.round)
     return [
@@ -104,6 +106,7 @@ def unit_progress(session: Session, tree: Tree, unit: str) -> schemas.UnitProgre
     totals = select(
         func.coalesce(func.sum(areas.c.households), 0),
         func.coalesce(func.sum(areas.c.doors_left), 0),
+        func.count().filter(areas.c.households.is_(None)),
         *(func.count().filter(areas.c.status == each) for each in STATUSES),
     )
     sums = [func.sum(getattr(AreaRound, name)) for name in COUNTS]
@@ -114,23 +117,23 @@ def unit_progress(session: Session, tree: Tree, unit: str) -> schemas.UnitProgre
         .group_by(AreaRound.round)
         .order_by(AreaRound.round)
     )
-    households, doors_left, free, assigned, done = session.execute(totals).one()
+    households, doors_left, uncounted, free, assigned, done = session.execute(totals).one()
+    total = None if uncounted else households
     return schemas.UnitProgressResponse(
         unit=unit,
         areas=free + assigned + done,
         free=free,
         assigned=assigned,
         done=done,
+        uncounted=uncounted,
         households=households,
         doors_left=doors_left,
-        rounds=[
-            _response(number, households, *counts) for number, *counts in session.execute(rounds)
-        ],
+        rounds=[_response(number, total, *counts) for number, *counts in session.execute(rounds)],
     )
 
 
 def _response(
-    number: int, households: int, doors: int, reached: int, conversations: int
+    number: int, households: int | None, doors: int, reached: int, conversations: int
 ) -> schemas.RoundResponse:
     return schemas.RoundResponse(
         round=number,
@@ -138,5 +141,5 @@ def _response(
         reached=reached,
         conversations=conversations,
         # A tally may count a door twice, and the number of households may have been lowered.
-        share=round(min(1.0, doors / households), 4) if households else 0.0,
+        share=round(min(1.0, doors / households), 4) if households else None,
     )

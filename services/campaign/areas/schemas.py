@@ -13,6 +13,7 @@ from infra.validation.fields import (
     Count,
     NewId,
     QueryCount,
+    Text,
     UnitCode,
     Word,
 )
@@ -29,6 +30,9 @@ MAX_HOUSEHOLDS = 100_000
 MAX_ENTRANCES = 100
 MAX_FLOORS = 50
 MAX_DOORS_PER_FLOOR = 50
+NOTHING_TO_KNOCK = "Send the number of households, entrances or a polygon."
+
+DistrictCode = Annotated[str, Text(high=32)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -60,21 +64,22 @@ class DoorsResponse:
 class RoundResponse:
     """The progress of one door-knocking round.
 
-    `share` is the fraction of households visited, from 0 to 1.
+    `share` is the fraction of households visited, from 0 to 1. It is null if some are uncounted.
     """
 
     round: Annotated[int, Count(1)]
     doors: int
     reached: int
     conversations: int
-    share: float
+    share: float | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class UnitProgressResponse:
     """`free`, `assigned` and `done` count the areas by status.
 
-    `doors_left` is the sum over each area's current round.
+    `doors_left` is the sum over each area's current round. It and `households` leave out the
+    `uncounted` areas, whose number of doors is unknown.
     """
 
     unit: UnitCode
@@ -82,6 +87,7 @@ class UnitProgressResponse:
     free: int
     assigned: int
     done: int
+    uncounted: int
     households: int
     doors_left: int
     rounds: list[RoundResponse]
@@ -115,17 +121,22 @@ class Entrance:
     """A building entrance.
 
     `floors` is the number of floors, and `doors` is the number of doors per floor. If the floors
-    differ, send `doors_by_floor` instead of `doors`, from the lowest floor.
+    differ, send `doors_by_floor` instead of `doors`, from the lowest floor. If the doors are
+    unknown, send only the `label`.
     """
 
     label: Annotated[str, ImpersonalText(high=100)]
-    floors: Annotated[int, Count(1, MAX_FLOORS)]
+    floors: Annotated[int | None, Count(1, MAX_FLOORS)] = None
     doors: Annotated[int | None, Count(1, MAX_DOORS_PER_FLOOR)] = None
     doors_by_floor: Annotated[
         list[Annotated[int, Count(0, MAX_DOORS_PER_FLOOR)]] | None, Length(1, MAX_FLOORS)
     ] = None
 
     def __post_init__(self) -> None:
+        if self.floors is None:
+            if self.doors or self.doors_by_floor:
+                raise ValidationError("Send the number of floors with the doors.", "floors")
+            return
         if (self.doors is None) == (self.doors_by_floor is None):
             raise ValidationError("Send either this or `doors_by_floor`.", "doors")
         if len(self.floor_doors) != self.floors or not any(self.floor_doors):
@@ -133,7 +144,7 @@ class Entrance:
 
     @property
     def floor_doors(self) -> list[int]:
-        return self.doors_by_floor or [self.doors or 0] * self.floors
+        return self.doors_by_floor or [self.doors or 0] * (self.floors or 0)
 
 
 Entrances = Annotated[list[Entrance], Length(max=MAX_ENTRANCES)]
@@ -145,10 +156,10 @@ For example, household `2.3.1` is entrance 2, floor 3, door 1.
 
 @dataclass(frozen=True, kw_only=True)
 class AreaRequest:
-    """An area needs either a number of `households` or a list of `entrances`.
+    """An area needs a number of `households`, a list of `entrances` or a `polygon`.
 
     Each door of an entrance becomes a household. `mode` sets whether volunteers report each door
-    (`visits`) or only totals (`tally`).
+    (`visits`) or only totals (`tally`). `district` is the code of its election district.
     """
 
     id: NewId = field(default_factory=new_id)
@@ -160,10 +171,11 @@ class AreaRequest:
     exclusive: bool = True
     campaign_id: UUID | None = None
     mode: Annotated[str, Word(*MODES)] = "tally"
+    district: DistrictCode | None = None
 
     def __post_init__(self) -> None:
-        if self.households is None and not self.entrances:
-            raise ValidationError("Send the number of households, or entrances.", "households")
+        if not (self.households or self.entrances or self.polygon):
+            raise ValidationError(NOTHING_TO_KNOCK, "households")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -176,7 +188,7 @@ class AreaChange:
 
     name: Annotated[str, ImpersonalText()] = UNSET
     polygon: GeoPolygon | None = UNSET
-    households: Annotated[int, Count(1, MAX_HOUSEHOLDS)] = UNSET
+    households: Annotated[int | None, Count(1, MAX_HOUSEHOLDS)] = UNSET
     entrances: Entrances = UNSET
     campaign_id: UUID | None = UNSET
     mode: Annotated[str, Word(*MODES)] = UNSET
@@ -230,12 +242,13 @@ class AreaResponse(AreaRequest):
     """An area. `status`, `doors_left` and `conversations` describe its current round.
 
     Only a `free` area is handed out. A volunteer can mark an area as `done` with doors left.
+    `households` and `doors_left` are null if nobody has counted the doors.
     """
 
     status: Annotated[str, Word(*STATUSES)]
-    doors_left: int
+    doors_left: int | None
     conversations: int
-    households: Annotated[int, Count(1)]
+    households: Annotated[int | None, Count(1)]
     round: Annotated[int, Count(1)]
     created_at: datetime
     assignment: AreaAssignmentResponse | None

@@ -16,12 +16,20 @@ from services.campaign.areas.households import (
     add_doors,
     change_entrances,
     entrances_as_json,
+    entrances_of,
+    has_counted_doors,
     households_of_entrances,
 )
 from services.campaign.areas.models import REQUEST_FIELDS, Area, AreaAssignment, Household
 from services.campaign.areas.polygons import find_overlap, read_polygon
 from services.campaign.areas.queries import assigned_conflict, current_assignment
-from services.campaign.areas.schemas import AreaChange, AreaRequest, GeoPolygon
+from services.campaign.areas.schemas import (
+    NOTHING_TO_KNOCK,
+    AreaChange,
+    AreaRequest,
+    Entrance,
+    GeoPolygon,
+)
 from services.campaign.campaigns.campaigns import check_campaign
 
 
@@ -39,6 +47,7 @@ def create_area(session: Session, tree: Tree, request: AreaRequest) -> tuple[Are
         exclusive=request.exclusive,
         campaign_id=request.campaign_id,
         mode=request.mode,
+        district=request.district,
         round=1,
         created_at=clock.now(),
     )
@@ -60,10 +69,10 @@ def create_area(session: Session, tree: Tree, request: AreaRequest) -> tuple[Are
     return stored, is_new
 
 
-def _check_mode(mode: str, entrances: Sequence[object]) -> None:
-    """Reject `visits` mode for an area without entrances, since it has no doors to report."""
-    if mode == "visits" and not entrances:
-        raise invalid("mode", "The area has no entrances. Create it with them, or use `tally`.")
+def _check_mode(mode: str, entrances: Sequence[Entrance]) -> None:
+    """Reject `visits` mode unless every door is listed, since each is reported."""
+    if mode == "visits" and not has_counted_doors(entrances):
+        raise invalid("mode", "Needs entrances with their doors. Send them, or use `tally`.")
 
 
 def _map_columns(geojson: GeoPolygon | None, polygon: Polygon | None) -> dict[str, Any]:
@@ -123,9 +132,13 @@ def change_area(session: Session, tree: Tree, area: Area, request: AreaChange) -
     if "entrances" in changes:
         change_entrances(session, area, changes.pop("entrances"), changes.get("households"))
     if {"mode", "entrances"} & provided_fields(request).keys():
-        _check_mode(changes.get("mode", area.mode), area.entrances)
+        _check_mode(changes.get("mode", area.mode), entrances_of(area))
+    if "households" in changes and request.households is None:
+        changes["households"] = households_of_entrances(entrances_of(area), None)
     for name, value in changes.items():
         setattr(area, name, value)
+    if not (area.households or area.entrances or area.polygon):
+        raise invalid("households", NOTHING_TO_KNOCK)
 
 
 def delete_area(session: Session, area: Area) -> None:

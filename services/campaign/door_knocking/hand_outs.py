@@ -36,6 +36,7 @@ from services.campaign.areas.schemas import (
     AreaAssignmentRequest,
     DoorResponse,
     Entrances,
+    GeoPolygon,
 )
 from services.campaign.areas.use_cases import lock_unit
 from services.campaign.campaigns.topics import known_topics, offered_topics
@@ -100,7 +101,7 @@ class HeldAreaResponse:
     """An area that is currently assigned to a volunteer. The assignment expires at `until`.
 
     `doors` lists the next doors to visit. `topics` lists the topics allowed in a conversation
-    report.
+    report. `polygon` is the outline of an area without entrances.
     """
 
     area_id: UUID
@@ -110,7 +111,8 @@ class HeldAreaResponse:
     mode: Annotated[str, Word(*MODES)]
     until: datetime
     round: Annotated[int, Count(1)]
-    households: Annotated[int, Count(1)]
+    households: Annotated[int | None, Count(1)]
+    polygon: GeoPolygon | None
     entrances: Entrances = field(default_factory=list)
     doors: list[DoorResponse]
     campaign: HeldCampaign | None
@@ -197,7 +199,7 @@ def list_held_areas(
     Only areas in `unit` and its descendants are included.
     """
     query = (
-        select(AreaAssignment, Area.name, Area.households, Area.entrances)
+        select(AreaAssignment, Area.name, Area.households, Area.entrances, Area.polygon)
         .join(Area, Area.id == AreaAssignment.area_id)
         .where(
             AreaAssignment.assignee == assignee,
@@ -210,7 +212,7 @@ def list_held_areas(
     campaigns = campaigns_of(session, [row.AreaAssignment for row in rows])
     party_topics = offered_topics(session)
     areas = []
-    for assignment, name, households, entrances in rows:
+    for assignment, name, households, entrances, polygon in rows:
         campaign = campaigns.get(assignment.campaign_id)
         own_topics = campaign.topics if campaign else []
         known = known_topics(session, own_topics)
@@ -223,6 +225,7 @@ def list_held_areas(
                 name=name,
                 households=households,
                 entrances=entrances,
+                polygon=polygon if polygon and not entrances else None,
                 # In `visits` mode the phone reports each door, so it needs the full list.
                 doors=_next_doors(
                     session,

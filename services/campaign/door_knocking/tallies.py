@@ -91,9 +91,9 @@ def _prepare(session: Session, tree: Tree, area: AreaSummary, tally: Tally) -> N
         )
     campaign = campaigns_of(session, [assignment]).get(assignment.campaign_id)
     check_campaign_day(tree, assignment, campaign, "on", tally.on)
-    excessive = [name for name in OUTCOMES if getattr(tally, name) > area.households]
+    excessive = [name for name in OUTCOMES if getattr(tally, name) > area.max_households]
     if excessive:
-        message = f"The area has {area.households} households. Send at most as many."
+        message = f"The area has at most {area.max_households} households. Send at most as many."
         raise Invalid(message, {name: [message] for name in excessive})
     tally.assignment_id = assignment.id
     tally.round = assignment.round

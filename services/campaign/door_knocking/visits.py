@@ -111,7 +111,7 @@ class Doors:
 
     def _add_household(self, request: VisitRequest) -> Household:
         ordinal = self._counts[request.area_id] + 1
-        if ordinal > self._areas[request.area_id].households:
+        if ordinal > self._areas[request.area_id].max_households:
             # Report the error on the `area_id` field. Phones take an error on `household` to mean a
             # duplicate, and discard the report.
             raise invalid("area_id", TOO_MANY_HOUSEHOLDS)

@@ -1,6 +1,7 @@
 """Gives a merged unit's coming meetings, workplaces and proposals to its successor.
 
-Areas, campaigns and consultations stay with the closed unit, since their results count there.
+Areas with their election districts, campaigns and consultations stay with the closed unit, since
+their results count there.
 """
 
 from sqlalchemy import select, update

@@ -1,8 +1,7 @@
-"""Election districts become areas, whatever their projection, size and parts."""
+"""Election districts are read whatever their projection, and get the results of their election."""
 
 import math
 from typing import Any
-from uuid import uuid4
 
 import pytest
 from shapely import Polygon
@@ -10,12 +9,8 @@ from shapely import Polygon
 from infra.database import Database
 from infra.errors import Invalid
 from infra.organisation import units
-from services.campaign.areas.election_districts import (
-    DistrictGeometry,
-    DistrictRequest,
-    import_district,
-    read_borders,
-)
+from services.campaign.areas import election_districts as districts
+from services.campaign.areas.borders import DistrictGeometry, read_borders
 from services.campaign.areas.polygons import read_polygon, square_metres
 from tests.campaign.factories.areas import MINUTE, NOW, freeze_clock, hand_out, submit_area
 
@@ -72,8 +67,8 @@ def test_border_that_crosses_itself_once_is_repaired() -> None:
         ([square(2, 48, 0.1)], "outside the country"),
         ([square(side=5)], "no part"),
         ([[[EAST, NORTH]] * 600], "no part"),
-        ([circle(401, step=200)], "Crosses itself"),
-        ([[[EAST, NORTH], [EAST + 1000, NORTH]] * 100], "Crosses itself"),
+        ([circle(401, step=200)], "crosses itself"),
+        ([[[EAST, NORTH], [EAST + 1000, NORTH]] * 100], "crosses itself"),
         ([[[11 + step / 10_000, 56 + step % 2] for step in range(49_000)]], "too many points"),
         ([[[EAST, NORTH]] * 50_001], "too many points"),
         ([square()[:3]], "GeoJSON"),
@@ -87,25 +82,98 @@ def test_border_that_crosses_itself_once_is_repaired() -> None:
 def test_bad_geometry_is_refused_with_its_reason(coordinates: Any, message: str) -> None:
     with pytest.raises(Invalid) as refused:
         shapes(coordinates)
-    assert message in refused.value.errors["geometry.coordinates"][0]
+    assert message in refused.value.errors["districts"][0]
 
 
-def test_each_part_becomes_an_area_once(database: Database) -> None:
+def test_parts_are_kept_largest_first_without_slivers() -> None:
     parts = [[square(side=500)], [square(EAST + 2000)], [square(EAST - 2000, side=1)]]
-    geometry = DistrictGeometry(type="MultiPolygon", coordinates=parts)
-    request = DistrictRequest(id=uuid4(), unit="1280", name="Ön", households=801, geometry=geometry)
-    submit_area(database, polygon={"type": "Polygon", "coordinates": [square(14.9, 55.9, 0.2)]})
+    sizes = [square_metres(shape) for shape in shapes(parts, "MultiPolygon")]
+    assert sizes == pytest.approx([1e6, 250_000], rel=0.01)
 
-    for is_first in (True, False):
-        with database.transaction() as session:
-            tree = units.load_tree(session)
-            areas, is_new = import_district(session, tree, request, read_borders(geometry))
-            assert [(area.name, area.households) for area in areas] == [
-                ("Ön", 401),
-                ("Ön (2)", 400),
-            ]
-            assert (is_new, areas[0].id) == (is_first, request.id)
-            assert areas[0].west > areas[1].east
+
+NAMES = {"01": "Hamnen", "02": "Kyrkbyn med omnejd"}
+
+
+def put_borders(database: Database, names: dict[str, str], easts: tuple[int, ...] = ()) -> None:
+    features = [
+        districts.DistrictFeature(
+            code=code,
+            name=name,
+            geometry=DistrictGeometry(type="Polygon", coordinates=[square(east)]),
+        )
+        for (code, name), east in zip(names.items(), easts or [EAST] * len(names), strict=True)
+    ]
+    rows = districts.read_districts(districts.DistrictsRequest(unit="1280", districts=features))
+    with database.transaction() as session:
+        districts.replace_districts(session, units.load_tree(session), "1280", rows)
+
+
+def put_results(database: Database, *names: tuple[str, str]) -> None:
+    """Each district has a lower turnout than the one before it."""
+    results = [
+        districts.DistrictResult(
+            code=code,
+            name=name,
+            votes=districts.Votes(eligible=1000 + 600 * index, voted=800, valid=750, party=300),
+        )
+        for index, (code, name) in enumerate(names)
+    ]
+    request = districts.ElectionResultsRequest(unit="1280", election="Valet", results=results)
+    with database.transaction() as session:
+        districts.replace_results(session, request)
+
+
+def describe(database: Database) -> districts.DistrictsResponse:
+    with database.read_only() as session:
+        return districts.describe_districts(session, "1280")
+
+
+def test_districts_are_ranked_by_non_voters_times_share(database: Database) -> None:
+    put_borders(database, NAMES)
+    put_results(database, ("01", "Hamnen"), ("02", "Kyrkbyn med om"))
+    submit_area(database, district="01")
+
+    rows = describe(database).districts
+    assert [(row.code, row.turnout, row.share, row.potential, row.areas) for row in rows] == [
+        ("02", 0.5, 0.4, 320, 0),
+        ("01", 0.8, 0.4, 80, 1),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("names", "differing"),
+    [
+        ([("01", "Hamnen")], "Kyrkbyn med omnejd"),
+        ([*NAMES.items(), ("03", "Nybygget")], "Nybygget"),
+        ([*NAMES.items(), ("01", "Hamnen")], "Hamnen"),
+        ([("01", "Hamnen"), ("02", "Torget")], "Kyrkbyn med omnejd"),
+    ],
+)
+def test_results_of_another_election_are_refused(
+    database: Database, names: list[tuple[str, str]], differing: str
+) -> None:
+    put_borders(database, NAMES)
+    with pytest.raises(Invalid) as refused:
+        put_results(database, *names)
+    assert refused.value.more["districts"] == [differing]
+    assert describe(database).election is None
+
+
+def test_borders_of_another_election_remove_the_results(database: Database) -> None:
+    put_borders(database, NAMES)
+    put_results(database, *NAMES.items())
+    put_borders(database, NAMES)
+    assert describe(database).election == "Valet"
+
+    put_borders(database, {"01": "Hamnen"})
+    assert [(row.code, row.turnout) for row in describe(database).districts] == [("01", None)]
+
+
+def test_unusable_borders_are_refused_only_if_all_are(database: Database) -> None:
+    put_borders(database, NAMES, (EAST, 1_450_000))
+    with pytest.raises(Invalid):
+        put_borders(database, NAMES, (1_450_000, 1_450_000))
+    assert [len(row.borders) for row in describe(database).districts] == [1, 0]
 
 
 def test_whole_district_is_handed_out_after_other_areas(

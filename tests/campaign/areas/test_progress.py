@@ -46,7 +46,7 @@ def test_visited_fraction_never_exceeds_one_after_area_shrinks(database: Databas
     log_batch(database, *(visit_request(area_id, name, "declined") for name in "ab"))
 
     with database.read_only() as session:
-        for number, share in ((1, 1.0), (0, 0.0)):
+        for number, share in ((1, 1.0), (None, None)):
             assert rounds_of_area(session, area_id, number)[0].share == share
 
 
@@ -78,6 +78,7 @@ def test_progress_is_summed_over_unit_and_its_descendants(database: Database) ->
             free=number,
             assigned=0,
             done=0,
+            uncounted=0,
             households=total,
             doors_left=total - sum(each.doors for each in rounds),
             rounds=rounds,

@@ -70,7 +70,7 @@ def test_area_can_be_created_assigned_released_and_restarted(campaign: Client) -
     assert (first[0], again) == (201, (200, first[1]))
     more: Row = {"exclusive": True, "campaign_id": None, "entrances": [], "mode": "tally"}
     expected = {**body, **more, "round": 1, "created_at": first[1]["created_at"]}
-    expected |= {"status": "free", "doors_left": 200, "conversations": 0}
+    expected |= {"status": "free", "doors_left": 200, "conversations": 0, "district": None}
     assert first[1] == {**expected, "assignment": None}
     assert [status for status, _ in assigned] == [201, 200]
     assignment = assigned[0][1]

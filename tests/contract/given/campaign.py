@@ -340,18 +340,23 @@ def _area(given: Given) -> Body:
         "exclusive": False,
         "campaign_id": given.campaign.campaign_id,
         "mode": "tally",
+        "district": DISTRICT["code"],
     }
 
 
-def _election_district(given: Given) -> Body:
+DISTRICT = {"code": "12800101", "name": "Möllevången N"}
+
+
+def _election_districts(given: Given) -> Body:
     ring = [[374000, 6163000], [375000, 6163000], [375000, 6164000], [374000, 6163000]]
-    return {
-        "id": str(uuid4()),
-        "unit": given.home,
-        "name": "Möllevången N",
-        "households": 800,
-        "geometry": {"type": "Polygon", "coordinates": [ring]},
-    }
+    geometry = {"type": "Polygon", "coordinates": [ring]}
+    return {"unit": given.home, "districts": [{**DISTRICT, "geometry": geometry}]}
+
+
+def _election_results(given: Given) -> Body:
+    given.campaign.write("PUT", "/election-districts", _election_districts(given))
+    votes = {"eligible": 1200, "voted": 900, "valid": 890, "party": 300}
+    return {"unit": given.home, "election": "Valet", "results": [{**DISTRICT, "votes": votes}]}
 
 
 def _area_assignment(_: Given) -> Body:
@@ -543,9 +548,8 @@ EXAMPLES = {
     "campaign POST /conversations/{conversation_id}/void": Example(
         lambda _: {"reason": "mistake"}, conflict={"reason": "duplicate"}
     ),
-    "campaign POST /election-districts": Example(
-        _election_district, conflict={"name": "Ett annat"}
-    ),
+    "campaign PUT /election-districts": Example(_election_districts, replay="harmless"),
+    "campaign PUT /election-results": Example(_election_results, replay="harmless"),
     "campaign PUT /guides/{word}": Example(
         lambda _: {
             "title": {"sv": "Mentor", "en": "Mentor"},

@@ -23,7 +23,7 @@ NEW_YEAR, SUMMER, CHRISTMAS = date(2027, 1, 2), date(2026, 7, 1), date(2026, 12,
 on_any_day = pytest.mark.parametrize("today", [NEW_YEAR, SUMMER, CHRISTMAS], ids=str)
 TEXT_FIELDS = {
     *("title", "name", "text", "description", "question", "options", "subject", "place"),
-    *("address", "worked", "improve", "workplace", "recipient"),
+    *("address", "worked", "improve", "workplace", "recipient", "election"),
 }
 PEOPLE = ("/members/batch", "/prospects", "/interest")
 

@@ -4,6 +4,7 @@
 /** @import { Area } from "./status.js" */
 import { get, getAll, remove } from "../../api/client.js";
 import { ApiError } from "../../api/requests.js";
+import { outline } from "../../evening/outline.js";
 import { addressOf } from "../../parts/address.js";
 import { loadStyles } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
@@ -65,13 +66,14 @@ function describeStatus({ status, assignment, doors_left }) {
   if (assignment)
     return t("doors.about.assigned", { phone: phoneName(assignment.assignee), time: formatNear(assignment.until) });
   if (status === "free") return t("doors.about.free");
+  if (doors_left === null) return t("doors.about.uncounted");
   return doors_left ? t("doors.about.left", { count: doors_left }) : t("doors.about.done");
 }
 
 /** @param {Area} area */
 function statusButtons(area) {
   if (area.assignment) return button(t("doors.take_back"), () => takeBack(area), { variant: "primary" });
-  const isLeft = area.status === "done" && area.doors_left > 0;
+  const isLeft = area.status === "done" && area.doors_left !== 0;
   const variant = area.status === "done" && !isLeft ? "primary" : "secondary";
   return [
     isLeft ? button(t("doors.reopen"), () => reopen(area), { variant: "primary" }) : nothing,
@@ -102,15 +104,18 @@ function doorsCard(area, next) {
     end: next && mode === "visits" ? tag(t("doors.to_knock", { count: left(index) })) : null,
   }));
   const details = facts([
-    [t("doors.households"), formatNumber(households)],
+    [t("doors.households"), households ? formatNumber(households) : t("doors.unknown")],
     [t("doors.mode"), t(`doors.mode.${mode}`)],
-    [t("doors.border"), polygon && t("doors.has_border")],
   ]);
-  const importButton = button(t("addresses.title"), () => openAddressForm(area.unit, area));
+  const importButton = button(t("addresses.title"), () => openAddressForm(area.unit, { area }));
   const withoutAddresses = area.assignment
     ? nothing
     : html`<p class="soft">${t("addresses.missing")}</p><div class="buttons">${importButton}</div>`;
-  return card({ title: t("doors.doors") }, html`${details}${addresses.length ? rows(addresses) : withoutAddresses}`);
+  const border = polygon ? outline([polygon], t("doors.border")) : nothing;
+  return card(
+    { title: t("doors.doors") },
+    html`${details}${border}${addresses.length ? rows(addresses) : withoutAddresses}`,
+  );
 }
 
 /** @param {Campaign["AreaDoneResponse"]} area */

@@ -62,7 +62,7 @@ class Draft {
     const mode = { value: area?.mode === "visits", hint: t("doors.by_door_hint") };
     return html`
       ${f.input("name", t("doors.name"), name)}
-      ${isNumber ? f.input("households", t("doors.households"), households) : this.indexes().map((index) => this.entranceFields(f, index))}
+      ${isNumber ? f.input("households", t("doors.households"), { ...households, isOptional: Boolean(area?.polygon ?? this.map) }) : this.indexes().map((index) => this.entranceFields(f, index))}
       ${isNumber ? nothing : html`<p class="soft">${t("doors.per_floor_hint")}</p>`}
       <div class="buttons">${this.doorButtons()}</div>
       ${isNumber ? nothing : f.checkbox("mode", t("doors.by_door"), mode)}
@@ -77,11 +77,13 @@ class Draft {
    */
   entranceFields(f, index) {
     const { label, floors, ...doors } = this.area?.entrances[index] ?? {};
+    // An address from a file has no doors until somebody counts them.
+    const isOptional = Boolean(label) && !floors;
     const count = { type: "number", min: 1, max: 50 };
     return html`<div class="entrance" role="group" aria-label=${t("doors.entrance_number", { number: index + 1 })}>
       ${f.input(`entrances.${index}.label`, t("doors.address"), { value: label, maxLength: 100, invalid: t("doors.invalid_text") })}
-      ${f.input(`entrances.${index}.floors`, t("doors.floors"), { ...count, value: floors })}
-      ${f.input(`entrances.${index}.doors`, t("doors.per_floor"), { value: writeDoors(doors) })}
+      ${f.input(`entrances.${index}.floors`, t("doors.floors"), { ...count, value: floors, isOptional })}
+      ${f.input(`entrances.${index}.doors`, t("doors.per_floor"), { value: writeDoors(doors), isOptional })}
     </div>`;
   }
 
@@ -127,14 +129,18 @@ class Draft {
    * @returns {Campaign["AreaChange"]}
    */
   readDoors(values) {
-    if (this.isNumber) return { households: values.number("households") };
+    if (this.isNumber) return { households: values.number("households") || null };
     const entrances = this.indexes().map((index) => {
       const [label, floors, doors] = ["label", "floors", "doors"].map((name) => `entrances.${index}.${name}`);
+      if (!values.text(floors) && !values.text(doors)) return { label: values.text(label) };
       const entrance = readEntrance(values.text(label), values.number(floors), values.text(doors));
       if (!entrance) throw new Invalid({ [doors]: t("doors.invalid_doors") });
       return entrance;
     });
-    return { entrances, mode: values.isTicked("mode") ? "visits" : "tally" };
+    const mode = values.isTicked("mode") ? "visits" : "tally";
+    if (mode === "visits" && entrances.some((each) => !("floors" in each)))
+      throw new Invalid({ mode: t("doors.count_first") });
+    return { entrances, mode };
   }
 
   /** @param {Values} values */

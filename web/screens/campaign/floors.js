@@ -7,15 +7,16 @@ import { t } from "../../texts/app/index.js";
 const MAX_FLOORS = 50;
 const MAX_DOORS = 50;
 
-/** @param {Entrance} entrance */
+/** 0 if they are unknown. @param {Entrance} entrance */
 export const countDoors = ({ floors, doors, doors_by_floor }) =>
-  doors_by_floor?.reduce((sum, count) => sum + count) ?? floors * (doors ?? 0);
+  doors_by_floor?.reduce((sum, count) => sum + count) ?? (floors ?? 0) * (doors ?? 0);
 
 /** @param {Partial<Entrance>} entrance */
 export const writeDoors = ({ doors, doors_by_floor }) => doors_by_floor?.join(", ") ?? doors;
 
 /** @param {Entrance} entrance */
 export function describeFloors({ floors, doors, doors_by_floor }) {
+  if (!floors) return t("doors.uncounted");
   const perFloor = doors_by_floor
     ? t("doors.by_floor", { doors: doors_by_floor.join(" + ") })
     : t("doors.per_floor_count", { count: doors ?? 0 });

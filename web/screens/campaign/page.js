@@ -12,9 +12,11 @@ import { Table } from "../../parts/table.js";
 import { unitName } from "../../parts/unit_name.js";
 import { t } from "../../texts/app/index.js";
 import { formatNumber, formatShare } from "../../texts/formats.js";
+import { programme } from "../../texts/programme.js";
 import { openAreaForm } from "./area_form.js";
 import { Evening } from "./evening.js";
 import { figures } from "./figures.js";
+import { openAddressForm } from "./import/addresses.js";
 import { phoneName } from "./phone_name.js";
 import { sectionPage } from "./sections.js";
 import { areaLink, reopen, statusTag, takeBack } from "./status.js";
@@ -36,17 +38,20 @@ export default function doors({ unit, query }) {
     const isFirst = sums?.areas === 0 && !evening.isOn;
     const actions = evening.button(isFirst ? "secondary" : "primary", sums);
     const more = [
-      button(t("districts.page"), addressOf("/doors/import")),
+      button(t("addresses.title"), () => openAddressForm(unit.code)),
       button(t("phones.link"), addressOf("/doors/phones")),
     ];
     const add = button(t("doors.new_area"), () => openAreaForm(unit.code), {
       icon: "plus",
       variant: isFirst ? "primary" : "tertiary",
     });
+    const districts = programme.elections
+      ? button(t("districts.page"), addressOf("/doors/districts"), { icon: "map-pin", variant: "tertiary" })
+      : nothing;
     const list = part(areas, ({ items, more }) => table.view(items, { more, total: sums?.[status ?? "areas"] }));
     const parts = [
       evening.view(sums),
-      html`<div class="toolbar">${sums?.areas === 0 ? nothing : statusMenu(status, sums)}${add}</div>${card({}, list)}`,
+      html`<div class="toolbar">${sums?.areas === 0 ? nothing : statusMenu(status, sums)}${add}${districts}</div>${card({}, list)}`,
     ];
     // A reader who has chosen a list came for its rows.
     if (query.has("status")) parts.reverse();
@@ -55,11 +60,12 @@ export default function doors({ unit, query }) {
 }
 
 /** @param {Campaign["UnitProgressResponse"]} totals */
-function totalsCard({ households, doors_left, rounds }) {
+function totalsCard({ households, doors_left, uncounted, rounds }) {
   /** @param {"doors" | "conversations"} name */
   const sum = (name) => rounds.reduce((total, round) => total + round[name], 0);
   const counts = { households, doors_left, doors: sum("doors"), conversations: sum("conversations") };
-  return card({ title: t("doors.totals") }, html`${figures(counts)}<p class="soft">${t("doors.totals_about")}</p>`);
+  const about = [t("doors.totals_about"), uncounted ? ` ${t("doors.totals_uncounted", { count: uncounted })}` : ""];
+  return card({ title: t("doors.totals") }, html`${figures(counts)}<p class="soft">${about}</p>`);
 }
 
 /**
@@ -81,7 +87,9 @@ const statusMenu = (current, totals) =>
 function rowButton(area) {
   const look = /** @type {const} */ ({ variant: "tertiary", about: area.name });
   if (area.assignment) return button(t("doors.take_back"), () => takeBack(area), look);
-  return area.status === "done" && area.doors_left ? button(t("doors.reopen"), () => reopen(area), look) : nothing;
+  return area.status === "done" && area.doors_left !== 0
+    ? button(t("doors.reopen"), () => reopen(area), look)
+    : nothing;
 }
 
 /** @param {Area} area */
@@ -89,15 +97,20 @@ const statusCell = (area) =>
   html`${statusTag(area)} ${area.assignment ? html`<span class="soft nowrap">${phoneName(area.assignment.assignee)}</span>` : nothing}`;
 
 /** @param {Area} area */
-const doorsCell = ({ doors_left, households }) =>
-  html`${formatNumber(doors_left)} <span class="soft">${t("doors.of", { count: households })}</span>`;
+function doorsCell({ doors_left, households, entrances }) {
+  if (households)
+    return html`${formatNumber(doors_left ?? 0)} <span class="soft">${t("doors.of", { count: households })}</span>`;
+  return html`<span class="soft">${entrances.length ? t("doors.at_addresses", { count: entrances.length }) : t("doors.unknown")}</span>`;
+}
 
 /** @param {Area} area */
-const shareKnocked = ({ doors_left, households }) => 1 - doors_left / households;
+const shareKnocked = ({ doors_left, households }) => (households ? 1 - (doors_left ?? 0) / households : null);
 
 /** @param {Area} area */
-const progressCell = (area) =>
-  html`<span class="progress">${bar(shareKnocked(area))}${formatShare(shareKnocked(area))}</span>`;
+function progressCell(area) {
+  const share = shareKnocked(area);
+  return share === null ? nothing : html`<span class="progress">${bar(share)}${formatShare(share)}</span>`;
+}
 
 /**
  * @param {Unit} unit

@@ -44,9 +44,10 @@ export async function takeBack({ id, name, assignment }) {
 
 /** @param {Area} area */
 export async function reopen({ id, name, doors_left, mode }) {
+  const left = doors_left ? `${t("doors.doors_left_count", { count: doors_left })}. ` : "";
   const question = {
     title: t("doors.reopen_title", { name }),
-    consequence: `${t("doors.doors_left_count", { count: doors_left })}. ${t(`doors.reopen_about.${mode}`)}`,
+    consequence: left + t(`doors.reopen_about.${mode}`),
     action: t("doors.reopen"),
     isDestructive: false,
   };

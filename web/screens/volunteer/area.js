@@ -1,6 +1,7 @@
 /** An area with doors to knock on. By default the server gets numbers, and in others each door. */
 
 import { ApiError, newId, sendSigned } from "../../api/requests.js";
+import { outline } from "../../evening/outline.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
 import { keepSession, sendNow } from "./sender.js";
@@ -46,6 +47,7 @@ async function readHeld() {
  * @param {Area} area
  */
 export function isDone({ doors, households }) {
+  if (!households) return confirm(t("area.leave"));
   const count = households - doors;
   return count <= 0 || confirm(t("area.doors_left", { count }));
 }
@@ -60,7 +62,7 @@ export async function releaseArea({ area_id, assignment_id, mode, doors, househo
   // An area is done only if the server has a door of it.
   await sendNow();
   try {
-    await release({ assignment_id, reason: mode === "visits" && doors < households ? "unfinished" : "done" });
+    await release({ assignment_id, reason: mode === "visits" && doors < (households ?? 0) ? "unfinished" : "done" });
   } catch (error) {
     if (!(error instanceof ApiError && error.errors.reason)) throw error;
     await release({ assignment_id, reason: "unfinished" });
@@ -89,13 +91,17 @@ const addresses = ({ entrances }) => html`<ul class="addresses" aria-label=${t("
   ${entrances.map(({ label }) => html`<li>${label}</li>`)}
 </ul>`;
 
+/** @type {(doors: number, households: number) => unknown} */
+const progress = (doors, households) => html`<span id="doors">${t("area.progress", { doors, households })}</span>
+  <progress aria-labelledby="doors" max=${households} value=${doors}></progress>`;
+
 /** @param {Area} area */
 export const areaProgress = (area) => html`
   <div class="area">
     <h2>${area.name}</h2>
-    <span id="doors">${t("area.progress", { doors: area.doors, households: area.households })}</span>
-    <progress aria-labelledby="doors" max=${area.households} value=${area.doors}></progress>
+    ${area.households ? progress(area.doors, area.households) : html`<span>${t("area.knocked", { count: area.doors })}</span>`}
   </div>
+  ${area.polygon ? outline([area.polygon], t("area.outline")) : nothing}
   ${area.mode === "tally" && area.entrances.length ? addresses(area) : nothing}
   ${area.advice ? html`<details><summary>${t("area.advice")}</summary><p>${area.advice}</p></details>` : nothing}`;
 

@@ -26,7 +26,7 @@ const range = (length) => Array.from({ length }, (_, index) => index + 1);
  * @param {number} number
  */
 const floorsOf = ({ floors, doors, doors_by_floor }, number) =>
-  range(floors).map((floor) =>
+  range(floors ?? 0).map((floor) =>
     range(doors_by_floor?.[floor - 1] ?? doors ?? 0).map((door) => `${number}.${floor}.${door}`),
   );
 

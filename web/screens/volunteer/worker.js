@@ -14,6 +14,7 @@ const FILES = [
   "/web/screens/volunteer/notices.js",
   "/web/screens/volunteer/page.css",
   "/web/screens/volunteer/page.js",
+  "/web/evening/outline.js",
   "/web/evening/queue.js",
   "/web/screens/volunteer/sender.js",
   "/web/screens/volunteer/stairwell.js",

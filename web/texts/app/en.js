@@ -1,20 +1,30 @@
 /** The English texts of the screens for officers and members. */
 
 export default {
-  "addresses.about":
-    "Paste a list of addresses, and it is divided into areas of a suitable size. Volunteers see their addresses on their phones.",
-  "addresses.bad_file": "Choose a text file of at most 1 MB. Save a spreadsheet as CSV, or paste its rows.",
+  "addresses.answer.one": "Each such line is a single door",
+  "addresses.answer.unknown": "I don't know how many doors there are",
+  "addresses.bad_file": "Choose GeoJSON, or a text file of at most 1 MB. Save a spreadsheet as CSV, or paste its rows.",
   "addresses.bad_line":
     "Line {line} can't be read. Write address; floors; doors per floor, with at most 50 floors and 50 doors on each.",
   "addresses.create": "Create areas",
   "addresses.created": { one: "The addresses became {count} area.", other: "The addresses became {count} areas." },
+  "addresses.doubtful": {
+    one: "{count} line looks like several doors. Is it?",
+    other: "{count} lines look like several doors. Are they?",
+  },
+  "addresses.doubtful_hint":
+    "If you know the number, write a line for each building, with floors and doors as in the examples.",
+  "addresses.example.unknown": "an unknown number of doors",
+  "addresses.export":
+    "Choose Export and GeoJSON there, then choose the file here. Only addresses within the border are read. © OpenStreetMap contributors.",
   "addresses.file": "Take the list from a file",
-  "addresses.heading": "Addresses",
+  "addresses.file_hint": "A text file, or GeoJSON from OpenStreetMap.",
   "addresses.line.even": "4 Main Street; 3; 2",
   "addresses.line.flat": "8 Main Street flat 1101",
   "addresses.line.house": "2 Garden Road",
   "addresses.line.uneven": "6 Main Street; 3; 1 3 2",
   "addresses.line": "Line {line}:",
+  "addresses.line.unknown": "10 Main Street; ?",
   "addresses.list": "Addresses, one per line",
   "addresses.list_hint": "In walking order, without names. For example:",
   "addresses.example.house": "a house",
@@ -22,13 +32,27 @@ export default {
   "addresses.example.uneven": "floors that differ",
   "addresses.example.flat": "a flat",
   "addresses.missing":
-    "Without addresses, a volunteer sees only the area's name. With a list, you can also divide the area.",
+    "Without addresses, the volunteer sees only the area's name and border. With a list, you can also divide the area.",
   "addresses.name_hint": "Several areas are numbered.",
+  "addresses.no_tags":
+    "The file has no addresses. Each point needs addr:street and addr:housenumber, as in OpenStreetMap.",
   "addresses.none": "Write at least one address.",
+  "addresses.none_inside":
+    "None of the file's addresses ({count}) lies within the border. Get a file for the right place, in degrees, or type the addresses.",
   "addresses.preview": "Entrances: {entrances}. Doors: {doors}. Areas: {areas}.",
+  "addresses.preview_unknown": "Addresses: {entrances}. Doors: unknown. Areas: {areas}.",
+  "addresses.search": "Search OpenStreetMap for the addresses.",
   "addresses.size": "Most doors per area",
+  "addresses.size_addresses": "Most addresses in an area",
+  "addresses.size_hint":
+    "For addresses whose doors are unknown. An evening is enough for about 40 houses or 4 blocks of flats.",
+  "addresses.size_voters":
+    "The electorate here is {count}. The suggestion assumes that the list has all their addresses, and that an evening is enough for about {voters}.",
   "addresses.title": "Import addresses",
+  "addresses.too_large": "The file is larger than {limit} MB. Get only the addresses of your town.",
   "addresses.too_long": "The list has more than {limit} lines. Import one part at a time.",
+  "addresses.too_many":
+    "The file has {count} addresses, which is too many at once. Import it for a smaller area that has a border.",
   "addresses.twice": "The address on line {line} is already in the list. Remove one of them.",
 
   "applications.approve": "Approve",
@@ -496,38 +520,70 @@ export default {
   "courses.own.graded": "Thank you for your grade.",
 
   "districts.about":
-    "Download the election districts as GeoJSON from the election authority. Each district that you choose becomes an area.",
-  "districts.bad_border": "The district's border or name can't be used. Add the area by hand.",
+    "See where many did not vote, and cut an election district into areas for an evening. First get the districts as GeoJSON from {source}.",
+  "districts.all_begun": "No district is left to suggest.",
+  "districts.assumes":
+    "The suggestion is the non-voters times the share of {party}. It assumes that those who stayed at home lean like their neighbours, and that nothing has changed since the election. Districts that have areas are not suggested.",
+  "districts.bad_borders":
+    "The districts cannot be imported. Use the file as it was published, with borders in {projection} or degrees.",
+  "districts.bad_results": "The file's figures do not add up. Use the file with numbers of votes, as it was published.",
+  "districts.begin": "Where to begin",
+  "districts.choose": "Choose",
   "districts.choose_branch": "Election districts are imported for one {branch.one} at a time. Switch unit in the menu.",
-  "districts.code": "Code",
-  "districts.created": { one: "{count} area was created.", other: "{count} areas were created." },
-  "districts.doors": "Doors per district, roughly",
-  "districts.doors_hint": "The file has no addresses. Open an area afterwards to import them, or to change the number.",
-  "districts.file": "File from the Election Authority",
+  "districts.created": {
+    one: "{count} election district was imported.",
+    other: "{count} election districts were imported.",
+  },
+  "districts.election": "Which election?",
+  "districts.election_hint": "For example, General election 2022",
+  "districts.eligible": "Electorate",
+  "districts.file": "File from {source}",
   "districts.file_hint": "For a county or the whole country. Unpack a zip file first.",
-  "districts.found":
-    "Districts in the municipality: {own} of the file's {total}. A district in several parts becomes one area per part.",
-  "districts.import": "Make areas of those chosen",
-  "districts.in_unit": "Election districts in {name}",
+  "districts.has_areas": {
+    one: "The district already has {count} area. New addresses become more areas.",
+    other: "The district already has {count} areas. New addresses become more areas.",
+  },
+  "districts.measure.potential": "Possible votes",
+  "districts.measure.share": "Share of {party}",
+  "districts.measure.turnout": "Turnout",
+  "districts.next":
+    "With addresses, the district is cut into areas for an evening. Without them, the volunteer sees only the border.",
+  "districts.no_border": "No border",
+  "districts.no_columns":
+    "The file lacks the columns {columns}. Get the results by election district from {source}, for the same election as the borders.",
   "districts.no_districts":
-    "The file has no election districts with a code and a name. Use the Election Authority's file as it is.",
+    "The file has no election districts with a code and a name. Use the file from {source} as it is.",
+  "districts.no_results":
+    "Import the election's results to see the turnout and get a suggestion. You can also choose a district at once.",
   "districts.none_here":
     "The file has no election districts in {name}. Download the file for your county or the whole country.",
   "districts.not_geojson":
     "The file is not GeoJSON. Unpack the zip file, and choose the file that ends in .json or .geojson.",
-  "districts.other_file": "Choose another file",
-  "districts.progress": "Importing district {number} of {total} …",
-  "districts.projection":
-    "The border has another projection, or lies outside the country. Use a file in {projection} or degrees.",
-  "districts.read": "Show the districts",
-  "districts.refused": {
-    one: "{count} district could not be imported. The list says why.",
-    other: "{count} districts could not be imported. The list says why.",
+  "districts.not_workbook": "The file cannot be read. Choose the Excel file that ends in .xlsx.",
+  "districts.other_election":
+    "The file seems to be of another election than the borders. They differ in {count} of the districts, such as {name}. Import borders and results of one election.",
+  "districts.outlined": {
+    one: "The district became {count} area.",
+    other: "The district became {count} areas, one for each part.",
   },
-  "districts.tick_all": "Choose all",
-  "districts.tick_first": "Choose at least one district that is not yet an area.",
-  "districts.ticked": { one: "{count} district is chosen.", other: "{count} districts are chosen." },
-  "districts.title": "Election districts",
+  "districts.read": "Import",
+  "districts.read_borders": "Import borders",
+  "districts.read_results": "Import results",
+  "districts.refused": "The border of {count} of them was unusable.",
+  "districts.replaces":
+    "The file replaces the districts. If it has other districts, the results go too. Your areas stay.",
+  "districts.results_hint":
+    "The Excel file with final results by election district, of the same election as the borders.",
+  "districts.results_read": {
+    one: "The results of {count} district were imported.",
+    other: "The results of {count} districts were imported.",
+  },
+  "districts.shading": "The map's shading shows",
+  "districts.source": "Source: {source}",
+  "districts.suggested": "Suggested",
+  "districts.suggestion": "About {count} non-voters may lean towards {party}",
+  "districts.unplaced": "{count} votes belong to no district, so turnout is a little too low.",
+  "districts.without_addresses": "Make an area without addresses",
   "districts.too_large": "The file is larger than {limit} MB. Download the file for your county.",
 
   "doors.about.assigned": "{phone} has the area until {time}.",
@@ -537,11 +593,13 @@ export default {
     one: "A volunteer finished with {count} door left. Nobody gets the area until you hand it out again.",
     other: "A volunteer finished with {count} doors left. Nobody gets the area until you hand it out again.",
   },
+  "doors.about.uncounted": "The volunteer finished the area. It is handed out again in the next round.",
   "doors.add_entrance": "Another entrance",
   "doors.address": "Address or entrance",
   "doors.area": "Area",
   "doors.areas": "Areas",
   "doors.assigned_at": "Got the area",
+  "doors.at_addresses": { one: "unknown, {count} address", other: "unknown, {count} addresses" },
   "doors.border": "Border",
   "doors.by_door": "Report door by door",
   "doors.by_door_hint": "The next evening then continues where this one ended.",
@@ -550,6 +608,7 @@ export default {
   "doors.code_about": "Let the volunteers scan the code, or send the link. You can show it until you leave the page.",
   "doors.code_title": "The evening's code",
   "doors.conversations": "Conversations",
+  "doors.count_first": "First enter floors and doors for every address.",
   "doors.totals_about":
     "Doors left are those of the current round. All of this year's conversations, elsewhere too, are under Goals.",
   "doors.totals": "All areas, since the start",
@@ -587,7 +646,6 @@ export default {
   "doors.finish": "Border done",
   "doors.floor_count": { one: "{count} floor", other: "{count} floors" },
   "doors.floors": "Floors",
-  "doors.has_border": "Drawn on a map",
   "doors.history": "History",
   "doors.households": "Number of doors",
   "doors.how_to_draw": "Click on the map at each corner. The border snaps to the areas beside it.",
@@ -662,6 +720,12 @@ export default {
   "doors.take_back_title": "Take back {name}?",
   "doors.to_knock": "{count} to knock on",
   "doors.too_many_doors": "An area can have at most 100 entrances and 1,000 doors. Split it.",
+  "doors.totals_uncounted": {
+    one: "Doors left leave out {count} area whose doors are unknown.",
+    other: "Doors left leave out {count} areas whose doors are unknown.",
+  },
+  "doors.uncounted": "Unknown number of doors",
+  "doors.unknown": "Unknown",
   "doors.until": "Ends at",
   "doors.use_addresses": "Write addresses instead",
   "doors.use_number": "Write the number of doors only",

@@ -1,33 +1,58 @@
 /** The Swedish texts of the screens for officers and members. */
 
 export default {
-  "addresses.about":
-    "Klistra in en lista med adresser, så delas den upp i lagom stora områden. Volontären ser sina adresser i telefonen.",
-  "addresses.bad_file": "Välj en textfil på högst 1 MB. Spara ett kalkylblad som CSV, eller klistra in dess rader.",
+  "addresses.answer.one": "Varje sådan rad är en enda dörr",
+  "addresses.answer.unknown": "Jag vet inte hur många dörrar det är",
+  "addresses.bad_file":
+    "Välj GeoJSON, eller en textfil på högst 1 MB. Spara ett kalkylblad som CSV, eller klistra in dess rader.",
   "addresses.bad_line":
     "Rad {line} går inte att läsa. Skriv adress; våningar; dörrar per våning, med högst 50 våningar och 50 dörrar på varje.",
   "addresses.create": "Skapa områden",
   "addresses.created": { one: "Adresserna blev {count} område.", other: "Adresserna blev {count} områden." },
+  "addresses.doubtful": {
+    one: "{count} rad ser ut som flera dörrar. Hur är det?",
+    other: "{count} rader ser ut som flera dörrar. Hur är det?",
+  },
+  "addresses.doubtful_hint": "Vet du antalet? Skriv en rad per hus, med våningar och dörrar som i exemplen.",
+  "addresses.example.unknown": "okänt antal dörrar",
+  "addresses.export":
+    "Välj Export och GeoJSON där, och välj sedan filen här. Bara adresser innanför gränsen läses in. © OpenStreetMaps bidragsgivare.",
   "addresses.file": "Hämta listan från en fil",
-  "addresses.heading": "Adresser",
+  "addresses.file_hint": "En textfil, eller GeoJSON från OpenStreetMap.",
   "addresses.line.even": "Storgatan 4; 3; 2",
   "addresses.line.flat": "Storgatan 8 lgh 1101",
   "addresses.line.house": "Villavägen 2",
   "addresses.line.uneven": "Storgatan 6; 3; 1 3 2",
   "addresses.line": "Rad {line}:",
+  "addresses.line.unknown": "Storgatan 10; ?",
   "addresses.list": "Adresser, en per rad",
   "addresses.list_hint": "I gångordning och utan namn. Till exempel:",
   "addresses.example.house": "ett hus",
   "addresses.example.even": "3 våningar, 2 dörrar på varje",
   "addresses.example.uneven": "olika våningar",
   "addresses.example.flat": "en lägenhet",
-  "addresses.missing": "Utan adresser ser volontären bara områdets namn. Med en lista kan du också dela upp området.",
+  "addresses.missing":
+    "Utan adresser ser volontären bara områdets namn och gräns. Med en lista kan du också dela upp området.",
   "addresses.name_hint": "Blir det flera områden numreras de.",
+  "addresses.no_tags":
+    "Filen har inga adresser. Varje punkt behöver addr:street och addr:housenumber, som i OpenStreetMap.",
   "addresses.none": "Skriv minst en adress.",
+  "addresses.none_inside":
+    "Ingen av filens adresser ({count}) ligger innanför gränsen. Hämta en fil för rätt plats, i grader, eller skriv adresserna.",
   "addresses.preview": "Portar: {entrances}. Dörrar: {doors}. Områden: {areas}.",
+  "addresses.preview_unknown": "Adresser: {entrances}. Dörrar: okänt antal. Områden: {areas}.",
+  "addresses.search": "Sök adresserna i OpenStreetMap.",
   "addresses.size": "Högsta antal dörrar per område",
+  "addresses.size_addresses": "Högsta antal adresser per område",
+  "addresses.size_hint":
+    "Gäller adresser med okänt antal dörrar. På en kväll hinner man omkring 40 villor eller 4 flerfamiljshus.",
+  "addresses.size_voters":
+    "Här bor {count} röstberättigade. Förslaget antar att listan har alla deras adresser, och att man hinner omkring {voters} på en kväll.",
   "addresses.title": "Läs in adresser",
+  "addresses.too_large": "Filen är större än {limit} MB. Hämta bara adresserna för er ort.",
   "addresses.too_long": "Listan har fler än {limit} rader. Läs in en del i taget.",
+  "addresses.too_many":
+    "Filen har {count} adresser, och det är för många på en gång. Läs in den för ett mindre område som har en gräns.",
   "addresses.twice": "Adressen på rad {line} står redan i listan. Ta bort den ena.",
 
   "applications.approve": "Godkänn",
@@ -492,37 +517,64 @@ export default {
   "courses.own.grade.1": "1, dålig",
   "courses.own.graded": "Tack för ditt betyg.",
 
-  "districts.about": "Hämta valdistrikten som GeoJSON på val.se. Varje distrikt som du väljer blir ett område.",
-  "districts.bad_border": "Distriktets gräns eller namn går inte att använda. Lägg till området för hand.",
+  "districts.about":
+    "Se var många inte röstade, och dela upp ett valdistrikt i områden för en kväll. Börja med att hämta valdistrikten som GeoJSON hos {source}.",
+  "districts.all_begun": "Det finns inget distrikt kvar att föreslå.",
+  "districts.assumes":
+    "Förslaget är antalet som inte röstade gånger andelen för {party}. Det antar att de som stannade hemma tycker som sina grannar, och att inget har ändrats sedan valet. Distrikt som redan har områden föreslås inte.",
+  "districts.bad_borders":
+    "Distrikten går inte att läsa in. Använd filen som den publicerades, med gränser i {projection} eller grader.",
+  "districts.bad_results": "Filens röstetal går inte ihop. Använd filen med antal röster, som den publicerades.",
+  "districts.begin": "Var ska ni börja?",
+  "districts.choose": "Välj",
   "districts.choose_branch": "Valdistrikt läses in för {branch.a} i taget. Byt enhet i menyn.",
-  "districts.code": "Kod",
-  "districts.created": { one: "{count} område är skapat.", other: "{count} områden är skapade." },
-  "districts.doors": "Dörrar per distrikt, ungefär",
-  "districts.doors_hint":
-    "Filen har inga adresser. Öppna ett område efteråt för att läsa in dem, eller för att ändra antalet.",
-  "districts.file": "Fil från Valmyndigheten",
+  "districts.created": { one: "{count} valdistrikt är inläst.", other: "{count} valdistrikt är inlästa." },
+  "districts.election": "Vilket val?",
+  "districts.election_hint": "Till exempel Riksdagsvalet 2022",
+  "districts.eligible": "Röstberättigade",
+  "districts.file": "Fil från {source}",
   "districts.file_hint": "För ett län eller hela landet. Packa upp en zip-fil först.",
-  "districts.found":
-    "Distrikt i kommunen: {own} av filens {total}. Ett distrikt i flera delar blir ett område per del.",
-  "districts.import": "Gör områden av de valda",
-  "districts.in_unit": "Valdistrikt i {name}",
-  "districts.no_districts": "Filen har inga valdistrikt med kod och namn. Använd Valmyndighetens fil som den är.",
+  "districts.has_areas": {
+    one: "Distriktet har redan {count} område. Nya adresser blir fler områden.",
+    other: "Distriktet har redan {count} områden. Nya adresser blir fler områden.",
+  },
+  "districts.measure.potential": "Möjliga röster",
+  "districts.measure.share": "Andel för {party}",
+  "districts.measure.turnout": "Valdeltagande",
+  "districts.next": "Med adresser delas distriktet upp i områden för en kväll. Utan dem ser volontären bara gränsen.",
+  "districts.no_border": "Gräns saknas",
+  "districts.no_columns":
+    "Filen har inte kolumnerna {columns}. Hämta resultatet per valdistrikt hos {source}, för samma val som gränserna.",
+  "districts.no_districts": "Filen har inga valdistrikt med kod och namn. Använd filen från {source} som den är.",
+  "districts.no_results":
+    "Läs in valresultatet, så ser du valdeltagandet och får ett förslag. Du kan också välja ett distrikt direkt.",
   "districts.none_here": "Filen har inga valdistrikt i {name}. Hämta filen för ert län eller för hela landet.",
   "districts.not_geojson":
     "Filen är inte GeoJSON. Packa upp zip-filen, och välj filen som slutar på .json eller .geojson.",
-  "districts.other_file": "Välj en annan fil",
-  "districts.progress": "Läser in distrikt {number} av {total} …",
-  "districts.projection":
-    "Gränsen har en annan projektion, eller ligger utanför landet. Använd en fil i {projection} eller grader.",
-  "districts.read": "Visa distrikten",
-  "districts.refused": {
-    one: "{count} distrikt gick inte att läsa in. Listan visar varför.",
-    other: "{count} distrikt gick inte att läsa in. Listan visar varför.",
+  "districts.not_workbook": "Filen går inte att läsa. Välj Excelfilen som slutar på .xlsx.",
+  "districts.other_election":
+    "Filen verkar gälla ett annat val än gränserna. {count} distrikt stämmer inte, till exempel {name}. Läs in gränser och resultat från samma val.",
+  "districts.outlined": {
+    one: "Distriktet blev {count} område.",
+    other: "Distriktet blev {count} områden, ett per del.",
   },
-  "districts.tick_all": "Välj alla",
-  "districts.tick_first": "Välj minst ett distrikt som inte redan är ett område.",
-  "districts.ticked": { one: "{count} distrikt är valt.", other: "{count} distrikt är valda." },
-  "districts.title": "Valdistrikt",
+  "districts.read": "Läs in",
+  "districts.read_borders": "Läs in gränser",
+  "districts.read_results": "Läs in valresultat",
+  "districts.refused": "För {count} av dem gick gränsen inte att använda.",
+  "districts.replaces":
+    "Filen ersätter distrikten. Har den andra distrikt försvinner valresultatet också. Era områden finns kvar.",
+  "districts.results_hint": "Excelfilen med slutligt resultat per valdistrikt, från samma val som gränserna.",
+  "districts.results_read": {
+    one: "Resultatet för {count} distrikt är inläst.",
+    other: "Resultatet för {count} distrikt är inläst.",
+  },
+  "districts.shading": "Kartans färg visar",
+  "districts.source": "Källa: {source}",
+  "districts.suggested": "Förslag",
+  "districts.suggestion": "Omkring {count} som inte röstade kan luta åt {party}",
+  "districts.unplaced": "{count} röster hör inte till något distrikt, så valdeltagandet blir något för lågt.",
+  "districts.without_addresses": "Gör ett område utan adresser",
   "districts.too_large": "Filen är större än {limit} MB. Hämta filen för ert län.",
 
   "doors.about.assigned": "{phone} har området till {time}.",
@@ -532,11 +584,13 @@ export default {
     one: "En volontär blev klar med {count} dörr kvar. Ingen får området förrän du delar ut det igen.",
     other: "En volontär blev klar med {count} dörrar kvar. Ingen får området förrän du delar ut det igen.",
   },
+  "doors.about.uncounted": "Volontären blev klar med området. Det delas ut igen i nästa omgång.",
   "doors.add_entrance": "En port till",
   "doors.address": "Adress eller trappuppgång",
   "doors.area": "Område",
   "doors.areas": "Områden",
   "doors.assigned_at": "Fick området",
+  "doors.at_addresses": { one: "okänt, {count} adress", other: "okänt, {count} adresser" },
   "doors.border": "Gräns",
   "doors.by_door": "Rapportera dörr för dörr",
   "doors.by_door_hint": "Då fortsätter nästa kväll där den här slutade.",
@@ -545,6 +599,7 @@ export default {
   "doors.code_about": "Låt volontärerna skanna koden, eller skicka länken. Den kan visas tills du lämnar sidan.",
   "doors.code_title": "Kvällens kod",
   "doors.conversations": "Samtal",
+  "doors.count_first": "Skriv våningar och dörrar för alla adresser först.",
   "doors.totals_about":
     "Dörrar kvar gäller den pågående omgången. Årets alla samtal, också på andra platser, står under Mål.",
   "doors.totals": "Alla områden, sedan starten",
@@ -582,7 +637,6 @@ export default {
   "doors.finish": "Klar med gränsen",
   "doors.floor_count": { one: "{count} våning", other: "{count} våningar" },
   "doors.floors": "Våningar",
-  "doors.has_border": "Ritad på karta",
   "doors.history": "Historik",
   "doors.households": "Antal dörrar",
   "doors.how_to_draw": "Klicka på kartan vid varje hörn. Gränsen fäster vid områdena intill.",
@@ -657,6 +711,12 @@ export default {
   "doors.take_back_title": "Ta tillbaka {name}?",
   "doors.to_knock": "{count} att knacka",
   "doors.too_many_doors": "Ett område kan ha högst 100 portar och 1 000 dörrar. Dela upp det.",
+  "doors.totals_uncounted": {
+    one: "{count} område har okänt antal dörrar, och räknas inte i dörrar kvar.",
+    other: "{count} områden har okänt antal dörrar, och räknas inte i dörrar kvar.",
+  },
+  "doors.uncounted": "Okänt antal dörrar",
+  "doors.unknown": "Okänt",
   "doors.until": "Slutar klockan",
   "doors.use_addresses": "Skriv adresser i stället",
   "doors.use_number": "Skriv bara antalet dörrar",

@@ -87,7 +87,7 @@ export default {
 
   "courses.title": "Education",
 
-  "districts.page": "Import areas",
+  "districts.page": "Election districts",
 
   "doors.section.results": "Conversations",
   "doors.section.topics": "Topics",

@@ -87,7 +87,7 @@ export default {
 
   "courses.title": "Utbildning",
 
-  "districts.page": "Läs in områden",
+  "districts.page": "Valdistrikt",
 
   "doors.section.results": "Samtal",
   "doors.section.topics": "Ämnen",

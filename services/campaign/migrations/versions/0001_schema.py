@@ -76,7 +76,7 @@ def upgrade() -> None:
         sa.Column("south", sa.Double, nullable=False),
         sa.Column("east", sa.Double, nullable=False),
         sa.Column("north", sa.Double, nullable=False),
-        sa.Column("households", sa.Integer, nullable=False),
+        sa.Column("households", sa.Integer),
         sa.Column("exclusive", sa.Boolean, nullable=False),
         sa.Column("round", sa.Integer, nullable=False),
         sa.Column("created_at", INSTANT, nullable=False),
@@ -85,9 +85,19 @@ def upgrade() -> None:
         sa.Column("campaign_id", sa.Uuid),
         sa.Column("entrances", sa.JSON, nullable=False, server_default="[]"),
         sa.Column("mode", sa.String(10), nullable=False, server_default="tally"),
+        sa.Column("district", sa.String(32)),
     )
     op.create_index("area_by_age", "area", ["created_at", "id"])
     op.create_index("area_by_unit", "area", ["unit", "created_at", "id"])
+    op.create_table(
+        "election_district",
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("code", sa.String(32), primary_key=True),
+        sa.Column("name", sa.String(200), nullable=False),
+        sa.Column("borders", sa.JSON, nullable=False),
+        sa.Column("election", sa.String(100)),
+        sa.Column("votes", sa.JSON),
+    )
     op.create_table(
         "area_assignment",
         sa.Column("id", sa.Uuid, primary_key=True),

@@ -5,15 +5,19 @@ import { Invalid } from "../../../parts/errors.js";
 import { t } from "../../../texts/app/index.js";
 import { countDoors, readEntrance } from "../floors.js";
 
-/** @typedef {{line: number, entrance: Entrance}} Listed */
+/** @typedef {{line: number, entrance: Entrance, isDoubtful: boolean}} Listed A doubtful line may be several doors. */
+/** @typedef {{doors: number, addresses: number}} Size The most that an area has of doors, or of addresses whose doors are unknown. */
 
-const MAX_LINES = 5000;
+export const MAX_LINES = 5000;
+export const UNKNOWN = "?";
 const MAX_ENTRANCES = 100;
 const MAX_LABEL = 100;
 const HEADER = /^\W*(gatu)?add?ress(er|es)?\W*([;,\t]|$)/i;
 /** A flat's number begins with its floor, where 10 is the entrance's. */
 const FLAT = /^(.+?),? +(?:lgh\.?|flat) *(\d{4})$/i;
 const ENTRANCE_FLOOR = 10;
+/** One number, with at most one letter. A range, a list, a count of flats or a whole street is not. */
+const ONE_DOOR = /^\D*\d+(?! ?\p{L}? ?[-–,&+/] ?\p{L}(?!\p{L}))\D*$/u;
 
 /**
  * @param {"bad_line" | "twice"} problem
@@ -21,9 +25,9 @@ const ENTRANCE_FLOOR = 10;
  */
 const refusal = (problem, line) => new Invalid({ list: t(`addresses.${problem}`, { line }) });
 
-/** @param {string} text */
+/** A CSV file has no space after its commas, unlike a list of house numbers. @param {string} text */
 function cellsOf(text) {
-  const commas = /^([^,]+), *(\d+) *,(.+)$/.exec(text)?.slice(1);
+  const commas = /^([^,]+),(\d*),(.*)$/.exec(text)?.slice(1);
   const cells = /[;\t]/.test(text) ? text.split(/[;\t]/) : (commas ?? [text]);
   return cells.map((cell) => cell.replaceAll('"', "").replace(/\s+/g, " ").trim());
 }
@@ -42,7 +46,7 @@ function entranceOfFlats(label, flats) {
 
 /**
  * Returns the entrances in the list's order. Raises Invalid for the first line that is wrong.
- * A line is `address`, `address; floors; doors` or `address lgh 1101`.
+ * A line is `address`, `address; floors; doors`, `address; ?` or `address lgh 1101`.
  * @param {string} list
  * @returns {Listed[]}
  */
@@ -58,32 +62,64 @@ export function readAddresses(list) {
     const earlier = listed.get(label.toLowerCase());
     if (earlier && !(flat && earlier.flats.length)) throw refusal("twice", index + 1);
     const flats = flat ? [...(earlier?.flats ?? []), flat] : [];
-    const entrance = flat ? entranceOfFlats(label, flats) : readEntrance(label, Number(floors || 1), doors || "1");
+    const counted = flat ? entranceOfFlats(label, flats) : readEntrance(label, Number(floors || 1), doors || "1");
+    const entrance = floors === UNKNOWN && !doors ? { label } : counted;
+    const isDoubtful = !flat && !floors && !doors && !ONE_DOOR.test(label);
     const isWrong = !label || label.length > MAX_LABEL || others.some(Boolean) || (flat && (floors || doors));
     if (!entrance || isWrong) throw refusal("bad_line", index + 1);
-    listed.set(label.toLowerCase(), { line: earlier?.line ?? index + 1, entrance, flats });
+    listed.set(label.toLowerCase(), { line: earlier?.line ?? index + 1, entrance, isDoubtful, flats });
   }
   if (!listed.size) throw new Invalid({ list: t("addresses.none") });
   return [...listed.values()];
 }
 
+/** The words of an address without its number. @param {Listed} listed */
+const streetOf = ({ entrance }) =>
+  entrance.label
+    .toLowerCase()
+    .split(/[\s,]+/)
+    .filter((word) => word.length > 1 && !/\d/.test(word))
+    .join(" ");
+
+/** Returns the runs of lines that have the same street. @param {Listed[]} listed */
+function streetsOf(listed) {
+  /** @type {Listed[][]} */
+  const streets = [];
+  for (const [index, each] of listed.entries()) {
+    if (!index || streetOf(each) !== streetOf(listed[index - 1])) streets.push([]);
+    streets[streets.length - 1].push(each);
+  }
+  return streets;
+}
+
 /**
- * Divides entrances into areas of at most `maxDoors`, in order. A larger entrance is an area by itself.
+ * Divides entrances into areas, in order. Only a street that is larger than an area is divided, and then evenly.
  * @param {Listed[]} listed
- * @param {number} maxDoors
+ * @param {Size} size
  */
-export function divide(listed, maxDoors) {
+export function divide(listed, size) {
+  // In these units, both kinds of entrance weigh a whole number.
+  const capacity = size.doors * size.addresses;
+  const weigh = (/** @type {Listed[]} */ group) =>
+    group.reduce((sum, { entrance }) => sum + (countDoors(entrance) * size.addresses || size.doors), 0);
+  const fits = (/** @type {Listed[]} */ group) => weigh(group) <= capacity && group.length <= MAX_ENTRANCES;
   /** @type {Listed[][]} */
   const areas = [];
-  let room = 0;
-  for (const each of listed) {
-    const doors = countDoors(each.entrance);
-    if (doors > room || areas[areas.length - 1].length === MAX_ENTRANCES) {
-      areas.push([]);
-      room = maxDoors;
+  for (const street of streetsOf(listed)) {
+    const last = areas[areas.length - 1];
+    if (last && fits([...last, ...street])) {
+      last.push(...street);
+      continue;
     }
-    areas[areas.length - 1].push(each);
-    room -= doors;
+    let [left, target] = [weigh(street), 0];
+    for (const each of street) {
+      if (target <= 0 || !fits([...areas[areas.length - 1], each])) {
+        areas.push([]);
+        target = left / Math.ceil(left / capacity);
+      }
+      areas[areas.length - 1].push(each);
+      [left, target] = [left - weigh([each]), target - weigh([each])];
+    }
   }
   return areas;
 }

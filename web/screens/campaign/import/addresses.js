@@ -3,21 +3,32 @@
 /** @import { Fields, Values } from "../../../parts/fields.js" */
 /** @import { Area } from "../status.js" */
 /** @import { Listed } from "./address_list.js" */
-import { patch, post } from "../../../api/client.js";
+import { patch, post, remove } from "../../../api/client.js";
 import { ApiError, newId } from "../../../api/requests.js";
 import { redraw } from "../../../parts/drawing.js";
 import { Invalid } from "../../../parts/errors.js";
 import { openForm } from "../../../parts/form.js";
-import { html } from "../../../parts/html.js";
+import { html, nothing } from "../../../parts/html.js";
 import { t } from "../../../texts/app/index.js";
 import { countDoors } from "../floors.js";
+import { readAddressFile, searchAddress } from "./address_file.js";
 import { divide, readAddresses } from "./address_list.js";
-import { readText } from "./district_file.js";
-import { deleteAreas } from "./districts.js";
 
-const USUAL_DOORS = 60;
-const MAX_BYTES = 1_000_000;
-const EXAMPLES = /** @type {const} */ (["house", "even", "uneven", "flat"]);
+/** @typedef {{area?: Area, district?: Campaign["DistrictResponse"]}} Place What the addresses lie in. */
+
+/** What one volunteer reaches in an evening. They only set the size of areas. */
+const EVENING = { doors: 60, addresses: 40, voters: 100 };
+const MAX_QUOTED = 3;
+const EXAMPLES = /** @type {const} */ (["house", "even", "uneven", "flat", "unknown"]);
+
+/** Deletes areas. It can be repeated after a failure. @param {string[]} ids */
+export async function deleteAreas(ids) {
+  for (const area_id of ids) {
+    await remove("/campaign/areas/{area_id}", { path: { area_id } }).catch((error) => {
+      if (!(error instanceof ApiError && error.status === 404)) throw error;
+    });
+  }
+}
 
 const listHint = () => [
   t("addresses.list_hint"),
@@ -27,12 +38,12 @@ const listHint = () => [
 ];
 
 /**
- * Opens the form. With `area`, which has only a number of doors, that becomes the first of the areas.
+ * Opens the form. An `area`, which has no addresses yet, becomes the first of the areas.
  * @param {string} unit
- * @param {Area} [area]
+ * @param {Place} place
  */
-export function openAddressForm(unit, area) {
-  const draft = new Draft(unit, area);
+export function openAddressForm(unit, place = {}) {
+  const draft = new Draft(unit, place);
   return openForm({
     title: t("addresses.title"),
     isWide: true,
@@ -44,17 +55,23 @@ export function openAddressForm(unit, area) {
 
 class Draft {
   list = "";
-  maxDoors = USUAL_DOORS;
+  maxDoors = EVENING.doors;
+  /** Null until the officer changes it. @type {number | null} */
+  maxAddresses = null;
+  /** The officer's answer about doubtful lines: `unknown` or `one`. */
+  answer = "";
   /** The areas that the last attempt may have created. @type {string[]} */
   ids = [];
 
   /**
    * @param {string} unit
-   * @param {Area} [area]
+   * @param {Place} place
    */
-  constructor(unit, area) {
+  constructor(unit, { area, district }) {
     this.unit = unit;
     this.area = area;
+    this.district = district;
+    this.borders = district?.borders ?? (area?.polygon ? [area.polygon] : []);
   }
 
   /** @param {Partial<Draft>} changes */
@@ -63,51 +80,127 @@ class Draft {
     redraw();
   }
 
-  /** @param {Fields} f */
-  view(f) {
-    const name = {
-      value: this.area?.name,
-      maxLength: 190,
-      hint: t("addresses.name_hint"),
-      invalid: t("doors.invalid_text"),
-    };
-    const file = { type: "file", accept: ".csv,.txt,.tsv", isOptional: true, onChange: () => this.openFile(f) };
-    const size = { type: "number", min: 1, max: 1000, value: USUAL_DOORS };
-    return html`
-      ${f.input("name", t("doors.name"), name)}
-      ${f.textarea("list", t("addresses.list"), { rows: 7, hint: listHint(), onChange: (list) => this.update({ list }) })}
-      ${f.input("file", t("addresses.file"), file)}
-      ${f.input("size", t("addresses.size"), { ...size, onChange: (text) => this.update({ maxDoors: Number(text) }) })}
-      ${f.checkbox("mode", t("doors.by_door"), { hint: t("doors.by_door_hint") })}
-      <p role="status"><b>${this.preview()}</b></p>`;
+  /** Raises Invalid for the first line that is wrong. */
+  read() {
+    const isUnknown = (/** @type {Listed} */ each) => each.isDoubtful && this.answer !== "one";
+    return readAddresses(this.list).map((each) =>
+      isUnknown(each) ? { ...each, entrance: { label: each.entrance.label } } : each,
+    );
   }
 
-  /** Puts the file's text into the list, where it can be corrected. @param {Fields} f */
-  async openFile(f) {
-    const input = (/** @type {string} */ name) =>
-      /** @type {HTMLInputElement} */ (document.getElementById(f.idOf(name)));
-    const file = input("file").files?.[0];
-    const list = file && file.size <= MAX_BYTES ? await readText(file).catch(() => "") : "";
-    f.errors.delete("file");
-    if (list && !list.includes("\0")) input("list").value = list;
-    else if (file) f.setErrors({ file: t("addresses.bad_file") });
-    this.update({ list: input("list").value });
-  }
-
-  preview() {
+  /** The list so far, or nothing while it has a fault. */
+  readDraft() {
     try {
-      const listed = readAddresses(this.list);
-      const doors = listed.reduce((sum, { entrance }) => sum + countDoors(entrance), 0);
-      return t("addresses.preview", { entrances: listed.length, doors, areas: divide(listed, this.maxDoors).length });
+      return this.read();
     } catch (error) {
-      if (error instanceof Invalid) return "";
+      if (error instanceof Invalid) return [];
       throw error;
     }
   }
 
+  /** Blocks of flats have many voters to an address, and so get fewer addresses to an area. @param {Listed[]} listed */
+  size(listed) {
+    const byVoters = Math.round((EVENING.voters * listed.length) / (this.district?.eligible ?? 1));
+    const suggested = Math.min(EVENING.addresses, Math.max(3, byVoters));
+    return { doors: Math.max(1, this.maxDoors), addresses: Math.max(1, this.maxAddresses ?? suggested) };
+  }
+
+  /** @param {Fields} f */
+  view(f) {
+    const listed = this.readDraft();
+    const name = {
+      value: (this.area ?? this.district)?.name,
+      maxLength: 190,
+      hint: t("addresses.name_hint"),
+      invalid: t("doors.invalid_text"),
+    };
+    const search = this.borders.length
+      ? html`<a href=${searchAddress(this.borders)} target="_blank" rel="noreferrer">${t("addresses.search")}</a> ${t("addresses.export")}`
+      : t("addresses.file_hint");
+    const file = { type: "file", accept: ".csv,.txt,.tsv,.json,.geojson", isOptional: true, hint: search };
+    return html`
+      ${f.input("name", t("doors.name"), name)}
+      ${f.input("file", t("addresses.file"), { ...file, onChange: () => this.openFile(f) })}
+      ${f.textarea("list", t("addresses.list"), { rows: 7, hint: listHint(), onChange: (list) => this.update({ list }) })}
+      ${this.question(f, listed)}
+      ${this.sizeFields(f, listed)}
+      <p role="status"><b>${this.preview(listed)}</b></p>`;
+  }
+
+  /**
+   * @param {Fields} f
+   * @param {Listed[]} listed
+   */
+  question(f, listed) {
+    const doubtful = listed.filter((each) => each.isDoubtful);
+    if (!doubtful.length) return nothing;
+    const quoted = doubtful
+      .slice(0, MAX_QUOTED)
+      .map(({ line, entrance }) => html`${t("addresses.line", { line })} <b>${entrance.label}</b><br>`);
+    const answers = /** @type {const} */ (["unknown", "one"]);
+    return f.choices(
+      "answer",
+      t("addresses.doubtful", { count: doubtful.length }),
+      answers.map((value) => ({ value, label: t(`addresses.answer.${value}`) })),
+      {
+        value: this.answer,
+        hint: [quoted, t("addresses.doubtful_hint")],
+        onChange: (answer) => this.update({ answer }),
+      },
+    );
+  }
+
+  /**
+   * @param {Fields} f
+   * @param {Listed[]} listed
+   */
+  sizeFields(f, listed) {
+    const unknown = listed.filter(({ entrance }) => !entrance.floors).length;
+    const { doors, addresses } = this.size(listed);
+    const count = this.district?.eligible;
+    const ofDoors = () =>
+      f.input("doors", t("addresses.size"), {
+        ...{ type: "number", min: 1, max: 1000, value: doors },
+        onChange: (text) => this.update({ maxDoors: Number(text) }),
+      });
+    const ofAddresses = () =>
+      f.input("addresses", t("addresses.size_addresses"), {
+        ...{ type: "number", min: 1, max: 100, value: addresses },
+        hint: count ? t("addresses.size_voters", { count, voters: EVENING.voters }) : t("addresses.size_hint"),
+        onChange: (text) => this.update({ maxAddresses: Number(text) }),
+      });
+    return html`${unknown && unknown === listed.length ? nothing : ofDoors()}
+      ${unknown ? ofAddresses() : nothing}
+      ${unknown ? nothing : f.checkbox("mode", t("doors.by_door"), { hint: t("doors.by_door_hint") })}`;
+  }
+
+  /** Puts the file's addresses into the list, where they can be corrected. @param {Fields} f */
+  async openFile(f) {
+    const input = (/** @type {string} */ name) =>
+      /** @type {HTMLInputElement} */ (document.getElementById(f.idOf(name)));
+    const [file, list] = [input("file").files?.[0], input("list")];
+    f.errors.clear();
+    try {
+      if (file) list.value = await readAddressFile(file, this.borders);
+    } catch (error) {
+      f.setErrors(error instanceof Invalid ? error.fields : { file: t("addresses.bad_file") });
+    }
+    this.update({ list: list.value });
+  }
+
+  /** @param {Listed[]} listed */
+  preview(listed) {
+    if (!listed.length) return "";
+    const counts = { entrances: listed.length, areas: divide(listed, this.size(listed)).length };
+    if (listed.some(({ entrance }) => !entrance.floors)) return t("addresses.preview_unknown", counts);
+    const doors = listed.reduce((sum, { entrance }) => sum + countDoors(entrance), 0);
+    return t("addresses.preview", { ...counts, doors });
+  }
+
   /** @param {Values} values */
   async save(values) {
-    const groups = divide(readAddresses(this.list), values.number("size"));
+    const listed = this.read();
+    const groups = divide(listed, this.size(listed));
     /** @type {Area["mode"]} */
     const mode = values.isTicked("mode") ? "visits" : "tally";
     await this.deleteCreated();
@@ -135,7 +228,8 @@ class Draft {
     if (area && index === 0) return patch("/campaign/areas/{area_id}", { path: { area_id: area.id }, body });
     const id = newId();
     this.ids.push(id);
-    return post("/campaign/areas", { body: { ...body, id, unit, campaign_id: area?.campaign_id } });
+    const district = this.district?.code ?? area?.district;
+    return post("/campaign/areas", { body: { ...body, id, unit, district, campaign_id: area?.campaign_id } });
   }
 
   async deleteCreated() {

@@ -1,0 +1,127 @@
+/** The forms that read the files of borders and results, and the dialog of one district. */
+
+/** @import { Unit } from "../../../types.js" */
+/** @import { District } from "./page.js" */
+import { post, put } from "../../../api/client.js";
+import { ApiError, newId } from "../../../api/requests.js";
+import { outline } from "../../../evening/outline.js";
+import { openDialog } from "../../../parts/dialog.js";
+import { Invalid } from "../../../parts/errors.js";
+import { openForm } from "../../../parts/form.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, facts } from "../../../parts/layout.js";
+import { act } from "../../../parts/notice.js";
+import { t } from "../../../texts/app/index.js";
+import { formatNumber, formatShare } from "../../../texts/formats.js";
+import { programme } from "../../../texts/programme.js";
+import { deleteAreas, openAddressForm } from "../import/addresses.js";
+import { elections, readBorders } from "./borders_file.js";
+import { readResults } from "./results_file.js";
+
+const { source, party } = elections;
+
+/** The figures of a district, in the order that the list shows them. */
+export const MEASURES = /** @type {const} */ (["turnout", "share", "potential"]);
+
+/** @typedef {typeof MEASURES[number]} Measure */
+
+/** @param {Measure} measure */
+export const measureLabel = (measure) => t(`districts.measure.${measure}`, { party });
+
+/** @type {(measure: Measure, value: number | null | undefined) => string} */
+export const formatMeasure = (measure, value) =>
+  typeof value === "number" ? (measure === "potential" ? formatNumber : formatShare)(value) : "";
+
+/**
+ * @param {Unit} unit
+ * @param {boolean} isReplacing
+ */
+export function openBordersForm(unit, isReplacing) {
+  const projection = programme.country.projection ?? "WGS 84";
+  const file = { type: "file", accept: ".json,.geojson", hint: t("districts.file_hint"), apiNames: ["districts"] };
+  return openForm({
+    title: t("districts.read_borders"),
+    submit: t("districts.read"),
+    fields: (f) => html`${isReplacing ? html`<p>${t("districts.replaces")}</p>` : nothing}
+      ${f.input("file", t("districts.file", { source }), { ...file, invalid: t("districts.bad_borders", { projection }) })}`,
+    save: async ({ data }) => {
+      const body = { unit: unit.code, districts: await readBorders(/** @type {File} */ (data.get("file")), unit) };
+      const { districts } = await put("/campaign/election-districts", { body });
+      const count = districts.filter(({ borders }) => !borders.length).length;
+      const refused = count ? ` ${t("districts.refused", { count })}` : "";
+      return { done: t("districts.created", { count: districts.length }) + refused };
+    },
+  });
+}
+
+/** @param {Unit} unit */
+export function openResultsForm(unit) {
+  const hint = t("districts.results_hint");
+  const file = { type: "file", accept: ".xlsx", hint, apiNames: ["results"], invalid: t("districts.bad_results") };
+  const election = { maxLength: 100, hint: t("districts.election_hint"), invalid: t("doors.invalid_text") };
+  return openForm({
+    title: t("districts.read_results"),
+    submit: t("districts.read"),
+    fields: (f) => html`${f.input("file", t("districts.file", { source }), file)}
+      ${f.input("election", t("districts.election"), election)}`,
+    save: async (values) => {
+      const { results, unplaced } = await readResults(/** @type {File} */ (values.data.get("file")), unit);
+      const body = { unit: unit.code, election: values.text("election"), results };
+      await put("/campaign/election-results", { body }).catch(explainResults);
+      const rest = unplaced ? ` ${t("districts.unplaced", { count: unplaced })}` : "";
+      return { done: t("districts.results_read", { count: results.length }) + rest };
+    },
+  });
+}
+
+/** @param {unknown} error */
+function explainResults(error) {
+  const names = error instanceof ApiError && error.more.districts;
+  if (!Array.isArray(names)) throw error;
+  throw new Invalid({ file: t("districts.other_election", { count: names.length, name: names[0] }) });
+}
+
+/**
+ * Creates an area with only an outline for each part of the district.
+ * @param {string} unit
+ * @param {District} district
+ */
+async function createOutlines(unit, { code, name, borders }) {
+  const ids = borders.map(() => newId());
+  try {
+    for (const [index, polygon] of borders.entries()) {
+      // Simplified borders overlap a little, and officers draw smaller areas within them.
+      const area = { id: ids[index], unit, district: code, polygon, exclusive: false };
+      await post("/campaign/areas", { body: { ...area, name: index ? `${name} (${index + 1})` : name } });
+    }
+  } catch (error) {
+    await deleteAreas(ids);
+    throw error;
+  }
+  return { done: t("districts.outlined", { count: ids.length }), undo: () => deleteAreas(ids) };
+}
+
+/**
+ * @param {string} unit
+ * @param {District} district
+ */
+export async function openDistrict(unit, district) {
+  const { name, borders, eligible, areas } = district;
+  const figures = facts([
+    [t("districts.eligible"), eligible && formatNumber(eligible)],
+    ...MEASURES.map(
+      (each) => /** @type {[string, string]} */ ([measureLabel(each), formatMeasure(each, district[each])]),
+    ),
+  ]);
+  const choice = await openDialog(
+    name,
+    (close) => html`${figures}${borders.length ? outline(borders, t("doors.border")) : nothing}
+      <p>${areas ? t("districts.has_areas", { count: areas }) : t("districts.next")}</p>
+      <div class="buttons">
+        ${button(t("addresses.title"), () => close("addresses"), { variant: "primary" })}
+        ${borders.length && !areas ? button(t("districts.without_addresses"), () => close("outline")) : nothing}
+      </div>`,
+  );
+  if (choice === "addresses") await openAddressForm(unit, { district });
+  if (choice === "outline") await act(() => createOutlines(unit, district));
+}

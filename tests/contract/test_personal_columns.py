@@ -58,10 +58,10 @@ MEMBER, PROSPECT, SOMEBODY, THING = (UUID(digit * 32) for digit in "abcd")
 VAULT = Vault(Cipher([Fernet.generate_key().decode()]), BlindIndex(b"a key for tests"))
 
 THINGS = re.compile(
-    r"(activity|address|area|assignment|campaign|conference|consultation|conversation|course|device"
-    r"|delivery|door_report|draw|enrolment|entry|event|household|import|link|message|obligation"
-    r"|offer|offered|passkey|petition|previous|record|required|review|series|session|signup|first_signup|task"
-    r"|template|wave|wheel|about)_id"
+    r"(activity|address|area|assignment|campaign|conference|consultation|conversation|course"
+    r"|device|delivery|door_report|draw|enrolment|entry|event|household|import|input|link"
+    r"|message|obligation|offer|offered|passkey|petition|previous|record|required|review|series"
+    r"|session|signup|first_signup|task|template|wave|wheel|about)_id"
     r"|id|corrects|topic_group"
 )
 """The names of columns with ids that are no person's. All other columns of ids count."""

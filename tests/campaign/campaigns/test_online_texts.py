@@ -4,13 +4,19 @@ import pytest
 from sqlalchemy.orm import Session
 
 from services.campaign.campaigns.campaigns import list_online_campaigns
-from tests.campaign.factories.campaigns import TODAY, submit_campaign
+from tests.campaign.factories.campaigns import TODAY, Row, submit_campaign
 
 
 @pytest.mark.frozen(today=TODAY)
 def test_members_get_open_campaigns_that_have_texts(session: Session) -> None:
     day = timedelta(days=1)
-    variants = ({}, {"unit": "1281"}, {"starts_on": TODAY + day}, {"ends_on": TODAY - day}, {})
+    variants: tuple[Row, ...] = (
+        {},
+        {"unit": "1281"},
+        {"starts_on": TODAY + day},
+        {"ends_on": TODAY - day},
+        {},
+    )
     campaigns = [submit_campaign(session, **changes)[0] for changes in variants]
     for campaign in campaigns:
         campaign.arguments = ["Alla får svar."]

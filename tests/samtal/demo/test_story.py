@@ -22,6 +22,7 @@ from tests.support.process import PROJECT
 NEW_YEAR, SUMMER, CHRISTMAS = date(2027, 1, 2), date(2026, 7, 1), date(2026, 12, 29)
 on_any_day = pytest.mark.parametrize("today", [NEW_YEAR, SUMMER, CHRISTMAS], ids=str)
 TEXT_FIELDS = {
+    *("share_texts", "arguments"),
     *("title", "name", "text", "description", "question", "options", "subject", "place"),
     *("address", "worked", "improve", "workplace", "recipient", "election"),
 }

@@ -22,11 +22,11 @@ import { unconfirmedNotice } from "./unconfirmed.js";
 export default function help() {
   const own = load(() => get("/membership/me", {}));
   const willingness = willingnessCard();
-  /** @type {Card[]} */
-  const first = [offerCard(), tasksCard(), guidesCard(), willingness, nominateCard()];
   const friends = friendsCard();
   /** @type {Card[]} */
-  const second = [friends, eveningCard(), onlineCards(), conversationsCard(), shownProposalsCard(), proposalsCard()];
+  const first = [offerCard(), tasksCard(), friends, eveningCard(), onlineCards(), conversationsCard()];
+  /** @type {Card[]} */
+  const second = [shownProposalsCard(), proposalsCard(), guidesCard(), willingness, nominateCard()];
   return () =>
     page(
       { title: t("me.help"), subtitle: t("me.help_about") },

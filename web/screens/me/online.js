@@ -29,7 +29,7 @@ const campaignCard = ({ id, name, share_texts, arguments: points }) =>
   card(
     { title: t("online.of", { name }) },
     html`${share_texts.map(textEntry)}
-      ${points.length ? html`<details ?open=${!share_texts.length}><summary>${t("online.arguments")}</summary>${points.map((text) => html`<p class="letter">${text}</p>`)}</details>` : nothing}
+      ${points.length ? html`<details ?open=${!share_texts.length}><summary>${t("online.arguments")}</summary><div class="stack">${points.map((text) => html`<p class="letter">${text}</p>`)}</div></details>` : nothing}
       <p class="soft">${t("online.what_counts")}</p>
       <div class="buttons">${button(t("online.report"), () => reportOne(id), { icon: "plus", about: name })}</div>`,
   );

@@ -1,0 +1,129 @@
+"""Story 14: a petition brings a friend, who joins and later leads a meeting."""
+
+from uuid import uuid4
+
+import pytest
+from playwright.sync_api import Browser, Page, expect
+
+from infra.clock import today
+from tests.access.client import Member
+from tests.conftest import System
+from tests.support.secret_mail import joining_code_sent_to
+from tests.web import leaders
+from tests.web.conftest import expect_on_board, new_page, share_cookies, sign_in
+from tests.web.test_bli_medlem import enter_code, send_details
+from tests.web.test_friends import come_as_guest, invite_prospects, mailed_path, share
+from tests.web.test_meetings import click, field, save
+from tests.web.test_petitions import sign_petition, start_petition
+
+BRANCH = "1382"
+"""Falkenberg, which no other test uses."""
+
+MEMBER, SIGNER, REPRESENTATIVE = "Maja Testdal", "Bo Ström", "Rut Provlind"
+FIRST_MEETING, SECOND_MEETING = "Kvällsbussen i riksdagen", "Bussgruppen träffas"
+
+
+def record_election(chair: Page) -> None:
+    chair.goto("/posts/nominations")
+    click(chair, "Registrera val")
+    chair.get_by_role("dialog").get_by_role("searchbox").fill(REPRESENTATIVE)
+    chair.get_by_role("dialog").get_by_role("button", name=REPRESENTATIVE).click()
+    chair.locator("[name=title]").fill("Riksdagsledamot")
+    field(chair, "Offentligt").check()
+    save(chair, REPRESENTATIVE)
+
+
+def begin_planning(chair: Page, title: str) -> None:
+    chair.goto("/meetings")
+    click(chair, "Planera ett möte")
+    field(chair, "Vad händer?").fill(title)
+    field(chair, "Plats").fill("Folkets hus")
+
+
+def plan_with_representative(chair: Page, phone: Page, system: System) -> str:
+    """Return the meeting's id."""
+    sign_in(phone, system, "member", BRANCH, name=REPRESENTATIVE)
+    record_election(chair)
+    system.settle()
+    leaders.offer_to_lead(phone)
+    begin_planning(chair, FIRST_MEETING)
+    leaders.choose_representative(chair, REPRESENTATIVE)
+    save(chair, "planera")
+    leaders.accept_to_lead(phone, FIRST_MEETING, is_public=True)
+    link = chair.locator(".notice").get_by_role("link").get_attribute("href")
+    return str(link).removeprefix("/meetings/")
+
+
+def accept_invitation_and_join(phone: Page, system: System, email: str) -> None:
+    phone.goto(mailed_path(system, email, f"/mot-oss/{BRANCH}#a="))
+    expect(phone.get_by_text(f"Leds av {REPRESENTATIVE}, Riksdagsledamot").first).to_be_visible()
+    come_as_guest(phone, SIGNER, email)
+    phone.get_by_role("link", name="Bli medlem").click()
+    send_details(phone, SIGNER, email)
+    enter_code(phone, joining_code_sent_to(system, email))
+    expect(phone.get_by_role("link", name="Till Min sida")).to_be_visible()
+
+
+def confirm_recruit(chair: Page) -> None:
+    chair.goto("/members?list=unconfirmed")
+    chair.get_by_role("link", name=SIGNER).click()
+    expect(chair.locator("dt:text-is('Värvad av') + dd")).to_have_text(MEMBER)
+    click(chair, "Bekräfta medlemmen")
+    save(chair, "Medlemmen är bekräftad.", "Bekräfta medlemmen")
+
+
+def plan_with_recruit(chair: Page) -> None:
+    begin_planning(chair, SECOND_MEETING)
+    # The clock cannot be moved to the meeting, so the meeting has begun.
+    for label, value in (("Dag", str(today())), ("Från", "00:00"), ("Till", "23:59")):
+        field(chair, label).fill(value)
+    leaders.choose_member(chair, SIGNER)
+    save(chair, "planera")
+
+
+def sign_up(phone: Page, member: Member) -> None:
+    share_cookies(phone, member)
+    phone.goto("/me/calendar")
+    phone.get_by_role("button", name=f"Jag kommer: {SECOND_MEETING}").click()
+    expect(phone.locator(".notice")).to_contain_text("anmäld")
+
+
+@pytest.mark.story(14)
+def test_signer_joins_as_a_recruit_and_leads_a_meeting(
+    page: Page, browser: Browser, embedded: System
+) -> None:
+    email = f"{uuid4().hex}@example.se"
+    sign_in(page, embedded, unit=BRANCH)
+    page.goto("/doors")
+    start_petition(page)
+    with new_page(browser, embedded) as phone:
+        member = sign_in(phone, embedded, "member", BRANCH, name=MEMBER)
+        phone.goto("/me")
+        link = share(phone, "Dela uppropet")
+    with new_page(browser, embedded) as phone:
+        phone.goto(link)
+        sign_petition(phone, embedded, SIGNER, email, may_contact=True)
+    with new_page(browser, embedded) as phone:
+        meeting_id = plan_with_representative(page, phone, embedded)
+    invite_prospects(page, meeting_id, "1 intresserad får")
+
+    # This visit has no personal link, so the credit must come from the signature.
+    with new_page(browser, embedded) as recruit:
+        accept_invitation_and_join(recruit, embedded, email)
+        confirm_recruit(page)
+        embedded.settle()
+        plan_with_recruit(page)
+        leaders.accept_to_lead(recruit, SECOND_MEETING)
+        with new_page(browser, embedded) as phone:
+            sign_up(phone, member)
+        leaders.tick_who_came(recruit, {MEMBER: True}, others=3)
+
+    expect_on_board(
+        page,
+        embedded,
+        signatures=1,
+        members_recruited=1,
+        local_activities=1,
+        participants=2,
+        guests=3,
+    )

@@ -361,6 +361,23 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  campaign.leader_asked.v1:
+    address: leader_asked
+    title: campaign.leader_asked.v1
+    description: Exchange `campaign.events`, routing key `leader_asked`.
+    messages:
+      event:
+        $ref: '#/components/messages/campaign.leader_asked.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: campaign.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   campaign.policy_input_answered.v1:
     address: policy_input_answered
     title: campaign.policy_input_answered.v1
@@ -538,6 +555,23 @@ channels:
     messages:
       event:
         $ref: '#/components/messages/mail.call_choice_changed.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: mail.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  mail.consent_withdrawn.v1:
+    address: consent_withdrawn
+    title: mail.consent_withdrawn.v1
+    description: Exchange `mail.events`, routing key `consent_withdrawn`.
+    messages:
+      event:
+        $ref: '#/components/messages/mail.consent_withdrawn.v1'
     bindings:
       amqp:
         is: routingKey
@@ -990,6 +1024,23 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  membership.petition_outcome_written.v1:
+    address: petition_outcome_written
+    title: membership.petition_outcome_written.v1
+    description: Exchange `membership.events`, routing key `petition_outcome_written`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.petition_outcome_written.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   membership.prospect_ask_voided.v1:
     address: prospect_ask_voided
     title: membership.prospect_ask_voided.v1
@@ -1201,6 +1252,40 @@ channels:
     messages:
       event:
         $ref: '#/components/messages/membership.segment_counted.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  membership.signature_submitted.v1:
+    address: signature_submitted
+    title: membership.signature_submitted.v1
+    description: Exchange `membership.events`, routing key `signature_submitted`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.signature_submitted.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  membership.signatures_counted.v1:
+    address: signatures_counted
+    title: membership.signatures_counted.v1
+    description: Exchange `membership.events`, routing key `signatures_counted`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.signatures_counted.v1'
     bindings:
       amqp:
         is: routingKey
@@ -1795,6 +1880,19 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  campaign.publishes.campaign.leader_asked.v1:
+    action: send
+    channel:
+      $ref: '#/channels/campaign.leader_asked.v1'
+    messages:
+    - $ref: '#/channels/campaign.leader_asked.v1/messages/event'
+    tags:
+    - name: campaign
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   campaign.publishes.campaign.policy_input_answered.v1:
     action: send
     channel:
@@ -1931,6 +2029,19 @@ operations:
       $ref: '#/channels/mail.call_choice_changed.v1'
     messages:
     - $ref: '#/channels/mail.call_choice_changed.v1/messages/event'
+    tags:
+    - name: mail
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  mail.publishes.mail.consent_withdrawn.v1:
+    action: send
+    channel:
+      $ref: '#/channels/mail.consent_withdrawn.v1'
+    messages:
+    - $ref: '#/channels/mail.consent_withdrawn.v1/messages/event'
     tags:
     - name: mail
     bindings:
@@ -2276,6 +2387,19 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  membership.publishes.membership.petition_outcome_written.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.petition_outcome_written.v1'
+    messages:
+    - $ref: '#/channels/membership.petition_outcome_written.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   membership.publishes.membership.prospect_ask_voided.v1:
     action: send
     channel:
@@ -2438,6 +2562,32 @@ operations:
       $ref: '#/channels/membership.segment_counted.v1'
     messages:
     - $ref: '#/channels/membership.segment_counted.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  membership.publishes.membership.signature_submitted.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.signature_submitted.v1'
+    messages:
+    - $ref: '#/channels/membership.signature_submitted.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  membership.publishes.membership.signatures_counted.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.signatures_counted.v1'
+    messages:
+    - $ref: '#/channels/membership.signatures_counted.v1/messages/event'
     tags:
     - name: membership
     bindings:
@@ -2908,6 +3058,15 @@ operations:
     tags:
     - name: metrics
     description: Reads `unit`, `arena`, `held_on`, `count`.
+  mail.ask_leaders.campaign.leader_asked.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/campaign.leader_asked.v1'
+    messages:
+    - $ref: '#/channels/campaign.leader_asked.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `activity_id`, `activity_ids`, `member_id`, `prospect_id`.
   metrics.count_others.campaign.policy_input_answered.v1:
     action: receive
     channel:
@@ -2989,6 +3148,15 @@ operations:
     tags:
     - name: membership
     description: Reads `person_id`, `do_not_call`, `version`.
+  membership.follow_withdrawals.mail.consent_withdrawn.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/mail.consent_withdrawn.v1'
+    messages:
+    - $ref: '#/channels/mail.consent_withdrawn.v1/messages/event'
+    tags:
+    - name: membership
+    description: Reads `prospect_id`, `address_id`.
   training.withdraw_bounced_offers.mail.course_offer_bounced.v1:
     action: receive
     channel:
@@ -3484,6 +3652,15 @@ operations:
     tags:
     - name: mail
     description: Reads `wave_id`, `draw_id`.
+  mail.notify_signers.membership.petition_outcome_written.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.petition_outcome_written.v1'
+    messages:
+    - $ref: '#/channels/membership.petition_outcome_written.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `signature_ids`.
   metrics.count_asks.membership.prospect_ask_voided.v1:
     action: receive
     channel:
@@ -3637,6 +3814,24 @@ operations:
     tags:
     - name: metrics
     description: Reads `unit`, `on`, `segment`, `count`.
+  mail.send_signature_codes.membership.signature_submitted.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.signature_submitted.v1'
+    messages:
+    - $ref: '#/channels/membership.signature_submitted.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `signature_id`.
+  metrics.count_others.membership.signatures_counted.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.signatures_counted.v1'
+    messages:
+    - $ref: '#/channels/membership.signatures_counted.v1/messages/event'
+    tags:
+    - name: metrics
+    description: Reads `unit`, `counted_on`, `change`.
   access.copy_units.membership.unit_changed.v1:
     action: receive
     channel:
@@ -4744,6 +4939,45 @@ components:
             campaign_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    campaign.leader_asked.v1:
+      name: campaign.leader_asked.v1
+      title: leader_asked
+      summary: A member was asked to lead an activity.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /campaign
+            type:
+              const: campaign.leader_asked.v1
+            dataschema:
+              const: urn:samtal:campaign.leader_asked.v1
+            data:
+              $ref: '#/components/schemas/campaign.leader_asked.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /campaign
+          type: campaign.leader_asked.v1
+          subject: activity/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:campaign.leader_asked.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            activity_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            activity_ids:
+            - 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            - ffffffff-ffff-ffff-ffff-ffffffffffff
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     campaign.policy_input_answered.v1:
       name: campaign.policy_input_answered.v1
       title: policy_input_answered
@@ -5174,6 +5408,42 @@ components:
             person_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             do_not_call: false
             version: 1
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    mail.consent_withdrawn.v1:
+      name: mail.consent_withdrawn.v1
+      title: consent_withdrawn
+      summary: A prospect unsubscribed from a message that went to the address with this id.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /mail
+            type:
+              const: mail.consent_withdrawn.v1
+            dataschema:
+              const: urn:samtal:mail.consent_withdrawn.v1
+            data:
+              $ref: '#/components/schemas/mail.consent_withdrawn.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /mail
+          type: mail.consent_withdrawn.v1
+          subject: prospect/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:mail.consent_withdrawn.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            address_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     mail.course_offer_bounced.v1:
@@ -6198,6 +6468,44 @@ components:
             draw_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.petition_outcome_written.v1:
+      name: membership.petition_outcome_written.v1
+      title: petition_outcome_written
+      summary: An officer wrote what came of a petition. Each event names up to 1,000 signatures to mail.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.petition_outcome_written.v1
+            dataschema:
+              const: urn:samtal:membership.petition_outcome_written.v1
+            data:
+              $ref: '#/components/schemas/membership.petition_outcome_written.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.petition_outcome_written.v1
+          subject: petition/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.petition_outcome_written.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            petition_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            signature_ids:
+            - 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            - ffffffff-ffff-ffff-ffff-ffffffffffff
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.prospect_ask_voided.v1:
       name: membership.prospect_ask_voided.v1
       title: prospect_ask_voided
@@ -6679,6 +6987,79 @@ components:
             'on': '2026-05-01'
             segment: young
             count: 5
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.signature_submitted.v1:
+      name: membership.signature_submitted.v1
+      title: signature_submitted
+      summary: 'Somebody sent a petition''s form, and waits for a mail. It is unverified: count nothing.'
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.signature_submitted.v1
+            dataschema:
+              const: urn:samtal:membership.signature_submitted.v1
+            data:
+              $ref: '#/components/schemas/membership.signature_submitted.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.signature_submitted.v1
+          subject: signature/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.signature_submitted.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            signature_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.signatures_counted.v1:
+      name: membership.signatures_counted.v1
+      title: signatures_counted
+      summary: The number of signatures on a unit's petitions changed. A negative `change` corrects a
+        day.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.signatures_counted.v1
+            dataschema:
+              const: urn:samtal:membership.signatures_counted.v1
+            data:
+              $ref: '#/components/schemas/membership.signatures_counted.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.signatures_counted.v1
+          subject: unit/1280
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.signatures_counted.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            unit: '1280'
+            counted_on: '2026-05-01'
+            change: -1000000
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.unit_changed.v1:
@@ -8343,6 +8724,26 @@ components:
       - online
       - held_on
       - count
+    campaign.leader_asked.v1:
+      title: campaign.leader_asked.v1
+      description: A member was asked to lead an activity.
+      x-subject: activity/{activity_id}
+      type: object
+      properties:
+        activity_id:
+          type: string
+          format: uuid
+        activity_ids:
+          type: array
+          items:
+            type: string
+            format: uuid
+        member_id:
+          type: string
+          format: uuid
+      required:
+      - activity_id
+      - member_id
     campaign.policy_input_answered.v1:
       title: campaign.policy_input_answered.v1
       description: A policy proposal or opinion was answered. The submitting unit can read the answer.
@@ -8706,6 +9107,21 @@ components:
       - person_id
       - do_not_call
       - version
+    mail.consent_withdrawn.v1:
+      title: mail.consent_withdrawn.v1
+      description: A prospect unsubscribed from a message that went to the address with this id.
+      x-subject: prospect/{prospect_id}
+      type: object
+      properties:
+        prospect_id:
+          type: string
+          format: uuid
+        address_id:
+          type: string
+          format: uuid
+      required:
+      - prospect_id
+      - address_id
     mail.course_offer_bounced.v1:
       title: mail.course_offer_bounced.v1
       description: The message of an earlier `course_offered` came back, so the member never got the offer.
@@ -9720,6 +10136,24 @@ components:
       required:
       - wave_id
       - draw_id
+    membership.petition_outcome_written.v1:
+      title: membership.petition_outcome_written.v1
+      description: An officer wrote what came of a petition. Each event names up to 1,000 signatures to
+        mail.
+      x-subject: petition/{petition_id}
+      type: object
+      properties:
+        petition_id:
+          type: string
+          format: uuid
+        signature_ids:
+          type: array
+          items:
+            type: string
+            format: uuid
+      required:
+      - petition_id
+      - signature_ids
     membership.prospect_ask_voided.v1:
       title: membership.prospect_ask_voided.v1
       description: An ask was recorded by mistake. Subscribers should undo one `prospect_asked` of that
@@ -10045,6 +10479,46 @@ components:
       - 'on'
       - segment
       - count
+    membership.signature_submitted.v1:
+      title: membership.signature_submitted.v1
+      description: 'Somebody sent a petition''s form, and waits for a mail. It is unverified: count nothing.'
+      x-subject: signature/{signature_id}
+      type: object
+      properties:
+        signature_id:
+          type: string
+          format: uuid
+      required:
+      - signature_id
+    membership.signatures_counted.v1:
+      title: membership.signatures_counted.v1
+      description: The number of signatures on a unit's petitions changed. A negative `change` corrects
+        a day. The event names no petition, since a signer can become a prospect in the same commit.
+      x-subject: unit/{unit}
+      type: object
+      properties:
+        unit:
+          type: string
+          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
+          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
+          examples:
+          - '1280'
+          - SE
+          - stockholms-lan
+          - 1280-rosengard
+        counted_on:
+          type: string
+          format: date
+        change:
+          type: integer
+          minimum: -1000000
+          maximum: 1000000
+      required:
+      - unit
+      - counted_on
+      - change
     membership.unit_changed.v1:
       title: membership.unit_changed.v1
       description: A unit was renamed, moved, closed or reopened, effective from `valid_from`.

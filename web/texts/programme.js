@@ -24,7 +24,7 @@
  * @property {boolean} has_map
  * @property {{first_year: number, years: number}} term
  * @property {Record<string, {within_days: number | null, within_months: number | null}>} obligations
- * @property {Record<string, {name: Translated, meaning: Translated | null, counts: string, main: boolean, must_grow: boolean, years_without_target: number[]}>} goals
+ * @property {Record<string, {name: Translated, meaning: Translated | null, counts: string, main: boolean, must_exceed: boolean, must_grow: boolean, years_without_target: number[]}>} goals
  * @property {Record<string, MeetingKind>} meeting_kinds
  * @property {Record<string, Translated>} course_kinds
  * @property {Record<string, Translated>} partners

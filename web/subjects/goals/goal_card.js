@@ -103,11 +103,16 @@ export function formatValue(goal, value) {
   return formatShare(value < 1 ? Math.min(value, 0.99) : value);
 }
 
+/** @param {Goal} goal */
+function targetText({ key, kind }) {
+  if (kind === "ceiling") return "goals.at_most";
+  const { must_exceed, must_grow } = programme.goals[key] ?? {};
+  return must_exceed || must_grow ? "goals.above_target" : "goals.of_target";
+}
+
 /** `61 %, mål 50 %`. A large count stands apart from its target without the comma. @param {Goal} goal */
 export function figure(goal, { isLarge = false } = {}) {
-  const target = t(goal.kind === "ceiling" ? "goals.at_most" : "goals.of_target", {
-    target: formatValue(goal, goal.target),
-  });
+  const target = t(targetText(goal), { target: formatValue(goal, goal.target) });
   const hasComma = goal.value !== null && (isShare(goal) || !isLarge);
   const after = goal.target === null ? "" : `${hasComma ? "," : ""} ${target}`;
   return html`<span class="figure"><b>${formatValue(goal, goal.value)}</b>${after}</span>`;

@@ -3126,7 +3126,6 @@ export default {
   "units.state": "State",
   "units.unit": "Unit",
   "units.until_invalid": "Choose today or a later day.",
-  "units.undone": "Undone",
   "units.list.undone": "Undone",
   "units.undone_long": "Has waited for more than a week",
   "units.nothing_undone": "Nothing has been left undone.",

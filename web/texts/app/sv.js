@@ -3106,7 +3106,6 @@ export default {
   "units.state": "Läge",
   "units.unit": "Enhet",
   "units.until_invalid": "Välj i dag eller en senare dag.",
-  "units.undone": "Ogjort",
   "units.list.undone": "Ogjort",
   "units.undone_long": "Har väntat mer än en vecka",
   "units.nothing_undone": "Inget har blivit liggande.",

@@ -10,7 +10,7 @@ import { t } from "../../../texts/app/index.js";
 import { formatDay, formatNumber, today } from "../../../texts/formats.js";
 import { postName } from "../../../texts/posts.js";
 import { associationButtons } from "./associations.js";
-import { undoneCell } from "./undone.js";
+import { undoneLines } from "./undone.js";
 
 /** @typedef {Membership["NeedResponse"]} Need */
 
@@ -74,10 +74,13 @@ export const needTable = (emptyText, parent, undone) =>
       },
       {
         label: t("units.state"),
-        cell: (need) => reasons(need, parent.kind === "branch" ? "association" : "branch"),
+        cell: (need) =>
+          html`<div>
+            ${reasons(need, parent.kind === "branch" ? "association" : "branch")}${undoneLines(undone, need.unit)}
+          </div>`,
         sortBy: (need) => -need.need,
+        onPhone: "unlabelled",
       },
-      { label: t("units.undone"), cell: (need) => undoneCell(undone, need.unit) },
       {
         label: t("units.members"),
         cell: (need) => formatNumber(need.members),

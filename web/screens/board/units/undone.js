@@ -17,7 +17,7 @@ export const loadUndone = (unit) =>
   });
 
 /** @type {(undone: Undone, unit: string) => unknown} */
-export const undoneCell = (undone, unit) => {
+export const undoneLines = (undone, unit) => {
   const things = undone.value?.things.get(unit);
   return things?.length ? things.map((thing) => html`<div>${titleOf(thing)}</div>`) : nothing;
 };

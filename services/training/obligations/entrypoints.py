@@ -58,14 +58,14 @@ class ObligationEntrypoints(Service):
         self, session: Session, tree: Tree, query: schemas.SummaryQuery
     ) -> schemas.SummaryResponse:
         """Count the obligations of a unit and its descendants by status."""
-        return queries.summarise(session, tree, query, clock.today())
+        return queries.summarise(session, tree, query)
 
     @route("GET", "/obligations/summaries", "training:read")
     def list_obligation_summaries(
         self, session: Session, tree: Tree, query: schemas.SummaryQuery
     ) -> Page[schemas.SummaryResponse]:
         """Count obligations by status for each direct child unit, and for the unit itself."""
-        return Page(queries.summarise_parts(session, tree, query, clock.today()), None)
+        return Page(queries.summarise_parts(session, tree, query), None)
 
     @route("POST", "/obligations/open", "training:write")
     def open_introductions(

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import date, timedelta
+from datetime import date
 from uuid import UUID
 
 from sqlalchemy import Computed, String
@@ -73,7 +73,6 @@ def member_states(session: Session, members: Collection[UUID]) -> dict[UUID, Mem
 
 
 OPEN_STATUSES = ("open", "overdue")
-DUE_SOON = timedelta(days=30)
 EVENT_OF_STATUS: Mapping[str, type[ObligationFact]] = {
     "open": ObligationReopened,
     "met": ObligationMet,

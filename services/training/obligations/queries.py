@@ -24,7 +24,7 @@ from services.training.known_members import (
 )
 from services.training.obligations.deadlines import LEADERS
 from services.training.obligations.events import STATUSES
-from services.training.obligations.models import DUE_SOON, OPEN_STATUSES, Obligation, membership_end
+from services.training.obligations.models import OPEN_STATUSES, Obligation, membership_end
 from services.training.obligations.records import Completion
 from services.training.obligations.schemas import (
     ObligationResponse,
@@ -62,8 +62,8 @@ IS_AT_STAGE = {
     & ~(HAS_LEFT | IS_ERASED),
 }
 
-StatusCount = Row[str, str, int, int, int, int]
-"""Obligation counts: `unit`, `status`, `total`, `due_soon`, `offered` and `took_part`."""
+StatusCount = Row[str, str, int, int, int]
+"""Obligation counts: `unit`, `status`, `total`, `offered` and `took_part`."""
 
 Reaches = Callable[[str], bool]
 """A function that returns whether the caller has access to a unit."""
@@ -163,34 +163,28 @@ def last_membership_ends(session: Session, members: Collection[UUID]) -> dict[UU
     return ends
 
 
-def summarise(session: Session, tree: Tree, query: SummaryQuery, today: date) -> SummaryResponse:
-    return _summary(query.unit, _count_by_status(session, tree, query, today))
+def summarise(session: Session, tree: Tree, query: SummaryQuery) -> SummaryResponse:
+    return _summary(query.unit, _count_by_status(session, tree, query))
 
 
-def summarise_parts(
-    session: Session, tree: Tree, query: SummaryQuery, today: date
-) -> list[SummaryResponse]:
+def summarise_parts(session: Session, tree: Tree, query: SummaryQuery) -> list[SummaryResponse]:
     """Return one summary of training obligations for each direct child of `query.unit`.
 
     Obligations that belong directly to `query.unit` get an extra summary at the end of the list.
     """
     parts: dict[str, list[StatusCount]] = {child: [] for child in tree.children(query.unit)}
-    for row in _count_by_status(session, tree, query, today):
+    for row in _count_by_status(session, tree, query):
         part = next((child for child in parts if tree.within(row.unit, child)), query.unit)
         parts.setdefault(part, []).append(row)
     return [_summary(part, rows) for part, rows in parts.items()]
 
 
-def _count_by_status(
-    session: Session, tree: Tree, query: SummaryQuery, today: date
-) -> Sequence[StatusCount]:
-    due_soon = Obligation.due_order.between(today, today + DUE_SOON)
+def _count_by_status(session: Session, tree: Tree, query: SummaryQuery) -> Sequence[StatusCount]:
     counts = (
         select(
             Obligation.unit,
             Obligation.status,
             func.count().label("total"),
-            func.count().filter(due_soon).label("due_soon"),
             func.count().filter(IS_AT_STAGE["offered"]).label("offered"),
             func.count(Obligation.completed_on).label("took_part"),
         )
@@ -203,16 +197,12 @@ def _count_by_status(
 
 def _summary(unit: str, rows: Sequence[StatusCount]) -> SummaryResponse:
     by_status = dict.fromkeys(STATUSES, 0)
-    due_soon = 0
     for row in rows:
         by_status[row.status] += row.total
-        if row.status == "open":
-            due_soon += row.due_soon
     decided = by_status["met"] + by_status["met_late"] + by_status["overdue"]
     share = by_status["met"] / decided if decided else None
     return SummaryResponse(
         unit=unit,
-        due_in_30_days=due_soon,
         offered=sum(row.offered for row in rows),
         took_part=sum(row.took_part for row in rows),
         on_time_share=share,

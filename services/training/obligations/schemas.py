@@ -73,7 +73,6 @@ class SummaryResponse:
 
     unit: UnitCode
     open: int
-    due_in_30_days: int
     overdue: int
     met: int
     met_late: int

@@ -38,7 +38,7 @@ def test_removed_obligation_is_neither_listed_nor_counted(
     monkeypatch.setattr(queries, "OBLIGATION_KINDS", (EDUCATION,))
 
     listed = queries.list_obligations(session, tree, ObligationsQuery(unit="SE")).items
-    summary = queries.summarise(session, tree, SummaryQuery(unit="SE"), STARTS.date())
+    summary = queries.summarise(session, tree, SummaryQuery(unit="SE"))
 
     assert [each.kind for each in listed] == [EDUCATION]
     assert summary.open + summary.overdue == 1

@@ -114,14 +114,11 @@ def test_summary_contains_counts_by_status_and_upcoming_deadlines(
     for member_id in (MEMBER, late):
         offer_training(session, date(2026, 2, 1), INTRODUCTION, member_id)
     mark_overdue(session, today, 500)
-    introductions = summarise(session, tree, SummaryQuery(unit="skane", kind=INTRODUCTION), today)
+    introductions = summarise(session, tree, SummaryQuery(unit="skane", kind=INTRODUCTION))
     assert (introductions.open, introductions.met) == (1, 1)
-    assert summarise(
-        session, tree, SummaryQuery(unit="skane", kind=None), today
-    ) == SummaryResponse(
+    assert summarise(session, tree, SummaryQuery(unit="skane", kind=None)) == SummaryResponse(
         unit="skane",
         open=4,
-        due_in_30_days=1,
         overdue=0,
         met=1,
         met_late=1,
@@ -133,7 +130,7 @@ def test_summary_contains_counts_by_status_and_upcoming_deadlines(
 
 
 def test_on_time_rate_is_none_without_obligations(session: Session, tree: Tree) -> None:
-    summary = summarise(session, tree, SummaryQuery(unit="SE", kind=None), date(2026, 3, 1))
+    summary = summarise(session, tree, SummaryQuery(unit="SE", kind=None))
     assert summary.on_time_share is None
 
 
@@ -143,13 +140,13 @@ def test_summaries_are_grouped_by_child_unit(session: Session, tree: Tree) -> No
     mark_overdue(session, today, 500)
     offer_training(session, today, EDUCATION, OTHER)
 
-    parts = summarise_parts(session, tree, SummaryQuery(unit="SE", kind=None), today)
+    parts = summarise_parts(session, tree, SummaryQuery(unit="SE", kind=None))
     by_unit = {part.unit: part for part in parts}
     assert set(by_unit) == {"skane", "stockholms-lan"}
     skane, north = by_unit["skane"], by_unit["stockholms-lan"]
     assert (skane.open, skane.overdue, skane.on_time_share) == (1, 1, 0.0)
     assert (north.met, north.overdue, north.on_time_share) == (1, 1, 0.5)
-    educations = summarise_parts(session, tree, SummaryQuery(unit="skane", kind=EDUCATION), today)
+    educations = summarise_parts(session, tree, SummaryQuery(unit="skane", kind=EDUCATION))
     assert {part.unit: part.open for part in educations} == {"1280": 1, "1281": 0}
 
 
@@ -157,5 +154,5 @@ def test_obligations_at_district_level_get_separate_summary(session: Session, tr
     deliver(session, [elected(date(2026, 1, 1), uuid4(), unit="skane")])
     query = {"unit": "skane", "kind": "leader_education"}
 
-    parts = summarise_parts(session, tree, request_of(SummaryQuery, query), date(2026, 3, 1))
+    parts = summarise_parts(session, tree, request_of(SummaryQuery, query))
     assert {part.unit: part.open for part in parts} == {"1280": 0, "1281": 0, "skane": 1}

@@ -37,7 +37,7 @@ def test_member_moves_from_owed_to_offered_to_took_part(
         return {each.member_id for each in list_obligations(session, tree, query).items}
 
     def counts() -> tuple[int, int]:
-        summary = summarise(session, tree, ObligationsQuery(unit="SE", kind=EDUCATION), NOW.date())
+        summary = summarise(session, tree, ObligationsQuery(unit="SE", kind=EDUCATION))
         return summary.offered, summary.took_part
 
     waiting, offered, done, gone = people(4)

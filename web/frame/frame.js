@@ -33,7 +33,7 @@ export const publicFrame = (view) => () =>
     <main tabindex="-1">${view()}</main>
     ${notice()}
   </div>
-  ${dialogs()}`;
+  ${dialogs(notice)}`;
 
 /** The entries of a member's own pages. @param {OfficerRoute} current */
 const ownEntries = (current) =>
@@ -128,7 +128,7 @@ export function officerFrame(session, unit, route, view) {
         <div class="bottom">${notice()}${shortcuts(entries, account)}</div>
       </div>
     </div>
-    ${dialogs()}`;
+    ${dialogs(notice)}`;
 }
 
 /**
@@ -152,4 +152,4 @@ export const memberFrame = (session, route, view) => () =>
       </div>
     </div>
   </div>
-  ${dialogs()}`;
+  ${dialogs(notice)}`;

@@ -96,7 +96,14 @@ export async function confirm({ title, consequence, action, isDestructive = true
   return answer === true;
 }
 
-export const dialogs = () =>
+/** The dialog that covers the page, if any. */
+export const topDialog = () => stack.findLast((dialog) => !dialog.isClosing);
+
+/** @param {Dialog | undefined} dialog */
+export const isOpen = (dialog) => stack.some((each) => each === dialog);
+
+/** @param {(dialog: Dialog) => Content} notice */
+export const dialogs = (notice) =>
   repeat(
     stack,
     (dialog) => dialog,
@@ -107,5 +114,6 @@ export const dialogs = () =>
           ${button(t("action.close"), () => close(dialog), { icon: "x", variant: "tertiary", isIconOnly: true })}
         </div>
         <div class="stack">${dialog.view()}</div>
+        ${notice(dialog)}
       </dialog>`,
   );

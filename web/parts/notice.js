@@ -1,9 +1,9 @@
 /** Changes, and the notice that reports them and offers to undo them. */
 
 import { t } from "../texts/common/index.js";
-import { confirm } from "./dialog.js";
+import { confirm, isOpen, topDialog } from "./dialog.js";
 /** @import { Content } from "../types.js" */
-/** @import { Question } from "./dialog.js" */
+/** @import { Dialog, Question } from "./dialog.js" */
 /** @import { Explain } from "./errors.js" */
 import { redraw } from "./drawing.js";
 import { describeFailedChange } from "./errors.js";
@@ -24,6 +24,8 @@ const SLOW_MS = 1500;
 let current = sessionStorage.getItem(CARRIED) ? { text: sessionStorage.getItem(CARRIED) } : null;
 sessionStorage.removeItem(CARRIED);
 let isBusy = false;
+/** The dialog in which the change was made. It shows the notice, since the page behind it cannot be used. @type {Dialog | undefined} */
+let origin;
 
 /**
  * Loads the screen's data again, and shows what was done.
@@ -32,6 +34,7 @@ let isBusy = false;
 export async function report(outcome) {
   // The last change's undo must not stand beside this change's result.
   current = null;
+  origin = topDialog();
   await reloadChanged(outcome?.rowId);
   const link = outcome?.address ? html` <a href=${outcome.address}>${t("action.open")}</a>` : nothing;
   current = outcome ? { text: html`${outcome.done}${link}`, undo: outcome.undo, rowId: outcome.rowId } : null;
@@ -42,6 +45,7 @@ export async function report(outcome) {
 /** @param {Content} text */
 export function reportFailure(text) {
   current = { text, colour: "danger" };
+  origin = topDialog();
   redraw();
 }
 
@@ -55,6 +59,7 @@ function keepFocus() {
 
 function showWaiting() {
   current = { text: t("action.waiting"), colour: "info" };
+  origin = topDialog();
   redraw();
 }
 
@@ -119,7 +124,9 @@ function dismiss() {
   keepFocus();
 }
 
-export function notice() {
+/** @param {Dialog} [dialog] Without it, the page's notice. */
+export function notice(dialog) {
+  if (dialog !== (isOpen(origin) ? origin : undefined)) return nothing;
   const { text, undo, colour = "success" } = current ?? {};
   return html`
     <div class="notice" role="status" data-color=${colour}>

@@ -155,11 +155,9 @@ def _value(
         yield (), value, name
     if isinstance(good, dict) and "properties" in schema:
         yield from _object(op, schema, good, closed)
-    elif isinstance(good, dict):
+    elif isinstance(good, dict):  # texts by language
         key, text = next(iter(good.items()))
-        # Other maps are texts by language. An import's questions are known only after its preview.
-        if name != "answers":
-            yield (), {**good, f"{MARK}language": text}, name
+        yield (), {**good, f"{MARK}language": text}, name
         for value in wrong(schema["additionalProperties"], name, text, closed):
             yield (key,), value, key
     if isinstance(good, list) and schema.get("items") and name not in CHECKED_LATER:

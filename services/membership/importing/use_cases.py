@@ -1,5 +1,5 @@
 from base64 import b64decode, b64encode
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from uuid import UUID, uuid5
 
 from sqlalchemy import delete, func, select
@@ -13,6 +13,7 @@ from infra.errors import Conflict, TooLarge, invalid
 from infra.organisation.tree import Tree
 from infra.security.caller import Caller
 from infra.spreadsheets.errors import TableError
+from infra.texts import TEXTS
 from services.membership.importing import schemas
 from services.membership.importing.files.columns import check_columns
 from services.membership.importing.files.reader import NO_TABLE
@@ -132,6 +133,7 @@ def start_preview(
     columns = upload.read_details(vault)["table"]["columns"]
     if len(request.fields) != len(columns):
         raise invalid("fields", f"Send a field or null for each of the {len(columns)} columns.")
+    _check_questions(request.answers)
     answers = recall(session, vault, upload.memory_key)["answers"] | request.answers
     choices = {"fields": request.fields, "answers": answers}
     upload.update_details(vault, choices=choices, findings={}, new_units={})
@@ -140,6 +142,16 @@ def start_preview(
     is_counted = is_within(Member.unit, tree, upload.unit) & ~Member.has_code_name
     members = select(func.count()).where(Member.status == "member", is_counted)
     upload.members = session.scalars(members).one()
+
+
+def _check_questions(keys: Iterable[str]) -> None:
+    """Only the preview shows which questions a file raises, so any known question is accepted."""
+    for key in keys:
+        cause, _, subject = key.partition(":")
+        texts = TEXTS["import"].get(cause, {})
+        if "choices" not in texts or (subject and "{subject}" not in texts["title"]):
+            text = "A key names no question. Use the `key` of a finding that has `choices`."
+            raise invalid("answers", text)
 
 
 def _check_fields(columns: Mapping[str, str], fields: list[str]) -> None:

@@ -8,6 +8,7 @@ from sqlalchemy import select
 
 from infra import clock
 from infra.database import Database
+from infra.errors import Invalid
 from infra.organisation.units import load_tree
 from services.membership.importing import queries, schemas
 from services.membership.member_details.member import Member
@@ -196,6 +197,13 @@ def test_columns_and_answers_are_remembered_by_unit(upload) -> None:
     assert [column.field for column in second.table.columns] == fields
     assert [each.answer for each in second.findings.values()] == ["skip", "skip"]
     assert upload(*lines, caller=replace(OPERATOR, unit="1280")).table.columns[0].field is None
+
+
+@pytest.mark.parametrize("key", ["leave", "leaves:1", "unreadable:email", ""])
+def test_answer_to_unknown_question_is_refused(upload, key: str) -> None:
+    with pytest.raises(Invalid) as error:
+        upload("Medlemsnr;Status", "1;Avliden").preview({key: "skip"})
+    assert list(error.value.errors) == ["answers"]
 
 
 def test_status_ends_membership_only_if_answered(database: Database, vault: Vault, upload) -> None:

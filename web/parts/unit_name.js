@@ -13,8 +13,13 @@ let branches;
 
 async function loadBranches() {
   const { items } = await get("/access/branches", { token: null }).catch(() => ({ items: [] }));
-  for (const { code, name } of items) names.set(code, name);
+  cacheNames(items);
   redraw();
+}
+
+/** Spares a long list one request for each district or closed unit. @param {{code: string, name: string}[]} units */
+export function cacheNames(units) {
+  for (const { code, name } of units) names.set(code, name);
 }
 
 /** @param {string} code */

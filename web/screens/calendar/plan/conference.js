@@ -1,7 +1,7 @@
 /** `/plan/conference`: the year's conference, and which units took part. */
 
 /** @import { Screen, Unit } from "../../../types.js" */
-import { get, post } from "../../../api/client.js";
+import { get, getAll, post } from "../../../api/client.js";
 import { ApiError } from "../../../api/requests.js";
 import { addressOf, addressWith } from "../../../parts/address.js";
 import { html, nothing } from "../../../parts/html.js";
@@ -10,7 +10,7 @@ import { load, part } from "../../../parts/loading.js";
 import { listMenu } from "../../../parts/menus.js";
 import { askAndAct } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
-import { unitName } from "../../../parts/unit_name.js";
+import { cacheNames, unitName } from "../../../parts/unit_name.js";
 import { kindWith, placeOf } from "../../../subjects/meetings/details.js";
 import { planMeeting } from "../../../subjects/meetings/meeting_form.js";
 import { hoursOf, Times } from "../../../subjects/meetings/times.js";
@@ -22,6 +22,10 @@ import { yearOf, yearSteps } from "./years.js";
 /** @typedef {Campaign["ConferenceResponse"] & {meeting: Campaign["ActivityResponse"] | null}} Conference */
 
 const LISTS = /** @type {const} */ (["absent", "present"]);
+const INVITED_KINDS = /** @type {const} */ (["district", "branch"]);
+
+/** If this fails, each name is loaded by itself. @param {(typeof INVITED_KINDS)[number]} kind */
+const loadNames = (kind) => getAll("/membership/units", { query: { kind } }).then(cacheNames, () => {});
 
 /**
  * Returns null if the year has no conference.
@@ -30,7 +34,10 @@ const LISTS = /** @type {const} */ (["absent", "present"]);
  */
 async function getConference(unit, year) {
   try {
-    const conference = await get("/campaign/conferences/{year}", { path: { year }, query: { unit: unit.code } });
+    const [conference] = await Promise.all([
+      get("/campaign/conferences/{year}", { path: { year }, query: { unit: unit.code } }),
+      ...INVITED_KINDS.map(loadNames),
+    ]);
     const path = { activity_id: conference.activity_id };
     // Only the party reads the meeting itself once it is held, or if it is closed.
     const meeting = await get("/campaign/activities/{activity_id}", { path }).catch((error) => {
@@ -123,7 +130,7 @@ export default function conferenceScreen(context) {
   const [{ unit, query }, year] = [context, yearOf(context)];
   const conference = load(() => getConference(unit, year));
   const attendance = attendanceCard(query.get("list") === "present" ? "present" : "absent");
-  const isInvited = ["party", "district", "branch"].includes(unit.kind);
+  const isInvited = ["party", ...INVITED_KINDS].includes(unit.kind);
   /** @param {Conference | null} loaded */
   const view = (loaded) =>
     loaded ? html`${meetingCard(loaded)}${isInvited ? attendance(loaded) : nothing}` : noConference(unit, year);

@@ -5,12 +5,12 @@ from typing import Any
 from uuid import uuid4
 
 import pytest
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import Browser, Locator, Page, expect
 
 from infra.clock import now, rfc3339, today
 from tests.access.client import ok
 from tests.conftest import System
-from tests.web.conftest import check, expect_on_board, sign_in, site_of
+from tests.web.conftest import check, expect_on_board, new_page, sign_in, site_of
 from tests.web.menus import choose_list, choose_more
 
 WEEK = timedelta(weeks=1)
@@ -344,6 +344,21 @@ def test_template_is_changed_shared_and_reviewed(page: Page, embedded: System) -
     assert call(embedded, path)["shared_at"] is None
 
 
+def test_unchanged_built_in_title_follows_the_readers_language(
+    browser: Browser, embedded: System
+) -> None:
+    template = call(embedded, "/templates", {"unit": "2184", "title": "Öva samtalet"})
+    with new_page(browser, embedded, locale="en-GB") as page:
+        sign_in(page, embedded, "programme_officer", "2184")
+        page.goto("/meetings/templates")
+        page.locator(f"a[href*='{template['id']}']", has_text="Practise the conversation").click()
+        page.get_by_role("button", name="More options").click()
+        click(page, "Change")
+        page.get_by_label("Links").fill("Poster https://example.org/poster")
+        save(page, "saved", "Save")
+    assert call(embedded, f"/templates/{template['id']}")["title"] == "Öva samtalet"
+
+
 def test_past_meetings_are_found_by_year_and_organiser(page: Page, embedded: System) -> None:
     meetings = (
         ("gavleborg", "Vårfest", 2024),
@@ -372,6 +387,9 @@ def test_calendar_address_works_until_it_is_turned_off(page: Page, embedded: Sys
     page.goto("/meetings")
 
     choose_more(page, "Visa i ditt kalenderprogram")
+    click(page, "Skapa en adress")
+    undo(page)
+    expect(page.get_by_role("textbox", name="Länk")).to_have_count(0)
     click(page, "Skapa en adress")
     address = page.get_by_role("textbox", name="Länk").input_value()
     assert "SUMMARY:Höstfest" in page.request.get(address).text()

@@ -1,5 +1,5 @@
 /**
- * The demo stores Swedish texts. For a reader of English, responses get the translations in `web/demo/`,
+ * The demo stores Swedish texts. For a reader of English, responses get the translations in `web/demo/en.json`,
  * and requests get the stored texts back. Outside the demo, nothing is loaded or replaced.
  */
 
@@ -14,25 +14,14 @@ const IS_TRANSLATED = IS_DEMO && language === "en";
 /** @type {Promise<Dictionary | null> | null} */
 let dictionary = null;
 
-/** @type {(name: string) => Promise<[string, string][]>} */
-async function readPairs(name) {
-  const response = await fetch(`/web/demo/${name}.json`);
-  return response.status === 404 ? [] : Object.entries(await response.json());
-}
-
 async function readDictionary() {
-  const pairs = (await Promise.all([readPairs("en"), readPairs("built_in")])).flat();
-  const english = new Map(pairs);
-  const thisYear = new Date().getFullYear();
-  for (const [source, text] of pairs.filter(([source]) => source.includes("{year}"))) {
-    for (let year = thisYear - 3; year <= thisYear + 2; year++) {
-      english.set(source.replace("{year}", `${year}`), text.replace("{year}", `${year}`));
-    }
-  }
+  const response = await fetch(new URL("../demo/en.json", import.meta.url));
+  /** @type {Map<string, string>} */
+  const english = new Map(Object.entries(await response.json()));
   return { english, stored: new Map([...english].map(([source, text]) => [text, source])) };
 }
 
-/** Returns null if the files cannot be read. The next call then tries again. */
+/** Returns null if the file cannot be read. The next call then tries again. */
 const getDictionary = () => (dictionary ??= readDictionary().catch(() => (dictionary = null)));
 
 /** @type {(value: any, replace: (text: string) => string) => any} */

@@ -1,6 +1,6 @@
 /** Requests to the services, untyped, and the token of an evening's phone. Screens use `client.js`. */
 
-import { fillNames } from "../texts/language.js";
+import { fillNames, language } from "../texts/language.js";
 import { programme } from "../texts/programme.js";
 import { toEnglish, toStored } from "./demo.js";
 
@@ -49,7 +49,7 @@ let renewAt = 0;
  * @param {Record<string, string>} [headers]
  */
 export async function request(path, body, headers = {}, method = body ? "POST" : "GET") {
-  const json = body ? JSON.stringify(await toStored(body)) : null;
+  const json = body ? JSON.stringify(await toStored(body), restoreBuiltIn) : null;
   const response = await fetch(path, {
     method,
     headers: { "Content-Type": "application/json", ...headers },
@@ -75,13 +75,36 @@ export function unreachable() {
 /** A programme may name its top unit just "the party". Unlike a proper name, that is translated. */
 const GENERIC_NAME = fillNames("{Party.the}", programme.languages[0]);
 
+const BUILT_IN_FIELD = /^(title|description|purpose)$/;
+
+/**
+ * Translates a built-in text, such as a template's title. A text that somebody has changed stays as it is.
+ * @param {string} text
+ * @param {string} from
+ * @param {string} to
+ */
+function translateBuiltIn(text, from, to) {
+  // A district's wheel has the district's name after the year.
+  const year = text.match(/\d{4}(, .+$)?/)?.[0] ?? "";
+  const texts = programme.built_in?.find((each) => each[from]?.replace("{year}", year) === text);
+  return texts?.[to]?.replace("{year}", year) ?? text;
+}
+
+/** A form sends back what it showed, and must not change the stored text. @type {(key: string, value: unknown) => unknown} */
+const restoreBuiltIn = (key, value) =>
+  typeof value === "string" && BUILT_IN_FIELD.test(key)
+    ? translateBuiltIn(value, language, programme.languages[0])
+    : value;
+
 /**
  * @this {Record<string, unknown>}
  * @param {string} key
  * @param {unknown} value
  */
-function translateRootName(key, value) {
-  if (!value || value !== GENERIC_NAME) return value;
+function translateField(key, value) {
+  if (!value || typeof value !== "string") return value;
+  if (BUILT_IN_FIELD.test(key)) return translateBuiltIn(value, programme.languages[0], language);
+  if (value !== GENERIC_NAME) return value;
   const isRoot = key === "name" ? [this.code, this.unit].includes(programme.root) : /(unit|parent)_name$/.test(key);
   return isRoot ? fillNames("{Party.the}") : value;
 }
@@ -90,7 +113,7 @@ function translateRootName(key, value) {
 export const readJson = (response) =>
   response
     .text()
-    .then((text) => JSON.parse(text, translateRootName))
+    .then((text) => JSON.parse(text, translateField))
     .then(toEnglish, unreachable);
 
 /**

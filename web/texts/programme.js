@@ -22,6 +22,7 @@
  * @property {Record<string, Post>} posts
  * @property {{prefix: string, example: string, max_digits: number, formats: {pattern: string, template: string}[]}} phones How the country writes its numbers.
  * @property {boolean} has_map
+ * @property {Translated[]} [built_in] Titles and other texts that the services store in the first language.
  * @property {{first_year: number, years: number}} term
  * @property {Record<string, {within_days: number | null, within_months: number | null}>} obligations
  * @property {Record<string, {name: Translated, meaning: Translated | null, counts: string, main: boolean, must_exceed: boolean, must_grow: boolean, years_without_target: number[]}>} goals

@@ -1,12 +1,13 @@
 """The programme as the pages read it. `web/texts/programme.js` has the same shape."""
 
+from collections.abc import Mapping
 from dataclasses import asdict
 
 import orjson
 
 from infra.country.phones import describe_formats
 from infra.programme.current import PROGRAMME
-from infra.texts import ADDRESSES, CATALOGUES
+from infra.texts import ADDRESSES, CATALOGUES, TEXTS
 
 MAP = PROGRAMME.folder / "map.json"
 BASICS = ("languages", "country", "features", "levels", "topics")
@@ -47,5 +48,22 @@ def programme_tag(*, with_details: bool) -> bytes:
     if with_details:
         contents["phones"] = describe_formats()
         contents["has_map"] = MAP.is_file()
+        contents["built_in"] = _list_built_in_texts()
     body = orjson.dumps(contents).replace(b"<", rb"\u003c")
     return b'<script type="application/json" id="programme">' + body + b"</script>"
+
+
+def _list_built_in_texts() -> list[Mapping[str, str]]:
+    """Return the texts that services store in the first language, and that the pages translate."""
+    courses = PROGRAMME.courses.values()
+    texts = [
+        PROGRAMME.wheel,
+        PROGRAMME.introduction and PROGRAMME.introduction.title,
+        *(each.title for each in PROGRAMME.templates),
+        *(text for each in courses for text in (each.title, each.description)),
+        *(
+            {language: catalogue["purposes"][key] for language, catalogue in CATALOGUES.items()}
+            for key in TEXTS["purposes"]
+        ),
+    ]
+    return [each for each in texts if each]

@@ -1,6 +1,3 @@
-import json
-
-from infra.programme.current import PROGRAMME
 from services.access.pages.files import WORKER, read_files, text_of
 
 
@@ -10,10 +7,3 @@ def test_only_the_demo_serves_its_files() -> None:
     for page in ("frame/page.html", "screens/sign_in/page.html", "screens/volunteer/page.html"):
         assert ['name="demo"' in text_of(files[page]) for files in (real, demo)] == [False, True]
     assert real[WORKER].tag != demo[WORKER].tag
-
-
-def test_first_titles_have_distinct_translations() -> None:
-    english = json.loads(text_of(read_files(is_demo=True)["demo/built_in.json"]))
-    for template in [*PROGRAMME.templates, *PROGRAMME.courses.values()]:
-        assert english[template.title["sv"]] == template.title["en"]
-    assert len(set(english.values())) == len(english)

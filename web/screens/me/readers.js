@@ -8,6 +8,9 @@ import { Table } from "../../parts/table.js";
 import { roleName } from "../../subjects/posts/own_posts.js";
 import { t } from "../../texts/app/index.js";
 import { formatInstant } from "../../texts/formats.js";
+import { loadTranslation } from "../../texts/stored/index.js";
+
+const translatePurpose = await loadTranslation();
 
 /** @typedef {Membership["AccessResponse"] & {index: number}} Reading */
 
@@ -31,7 +34,7 @@ export function readersCard() {
       { label: t("me.when"), cell: ({ at }) => formatInstant(at) },
       { label: t("me.what"), cell: ({ what }) => t(`me.access.${what}`) },
       // Mail states its purpose for operators, in English.
-      { label: t("me.why"), cell: ({ what, purpose }) => (what === "mail" ? "" : purpose) },
+      { label: t("me.why"), cell: ({ what, purpose }) => (what === "mail" ? "" : translatePurpose(purpose)) },
     ],
   });
   return () =>

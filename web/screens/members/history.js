@@ -11,6 +11,7 @@ import { isTextKey, t } from "../../texts/app/index.js";
 import { wordFor } from "../../texts/export/index.js";
 import { formatDay } from "../../texts/formats.js";
 import { language } from "../../texts/language.js";
+import { storedText } from "../../texts/stored/index.js";
 
 const FIRST_ENTRIES = 8;
 const WITH_OUTCOME = ["asked", "called", "joined"];
@@ -60,7 +61,7 @@ function missingParts(services) {
  * @param {{kind: "member" | "prospect", id: string}} person
  */
 export function historyCard({ kind, id }) {
-  const purpose = t("history.purpose");
+  const purpose = storedText("purpose.history");
   const history = load(() =>
     kind === "member"
       ? get("/membership/members/{member_id}/history", { path: { member_id: id }, purpose })

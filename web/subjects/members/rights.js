@@ -9,6 +9,7 @@ import { button } from "../../parts/layout.js";
 import { report, reportFailure } from "../../parts/notice.js";
 import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
+import { storedText } from "../../texts/stored/index.js";
 import { readableExport } from "./export.js";
 
 /** @typedef {{kind: "member" | "prospect", id: string}} Person */
@@ -44,7 +45,7 @@ export const exportOwnData = () => saveExport(t("rights.own_about"), () => get("
 
 /** @param {Person} person */
 export function exportPerson({ kind, id }) {
-  const purpose = t("rights.purpose");
+  const purpose = storedText("purpose.request");
   return saveExport(t("rights.export_about"), () =>
     kind === "member"
       ? get("/membership/members/{member_id}/export", { path: { member_id: id }, purpose })

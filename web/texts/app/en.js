@@ -997,7 +997,6 @@ export default {
   "history.part.campaign": "meetings",
   "history.part.mail": "mailings",
   "history.part.training": "courses",
-  "history.purpose": "The person's history",
   "history.kind.asked": "Was asked to join",
   "history.kind.attended": "Came to {title}",
   "history.kind.called": "Was called",
@@ -2676,7 +2675,6 @@ export default {
   "rights.readable": "Download readable file",
   "rights.json": "Download as JSON",
   "rights.file": "personal-data",
-  "rights.purpose": "Export on the person's request",
   "rights.exported": "The export is downloaded.",
   "rights.incomplete":
     "A part of Samtal does not answer, so the export would be incomplete. No file was made. Try again in a few minutes.",

@@ -989,7 +989,6 @@ export default {
   "history.part.campaign": "möten",
   "history.part.mail": "utskick",
   "history.part.training": "kurser",
-  "history.purpose": "Personens historik",
   "history.kind.asked": "Tillfrågades om medlemskap",
   "history.kind.attended": "Kom på {title}",
   "history.kind.called": "Blev uppringd",
@@ -2657,7 +2656,6 @@ export default {
   "rights.readable": "Hämta läsbar fil",
   "rights.json": "Hämta som JSON",
   "rights.file": "registerutdrag",
-  "rights.purpose": "Registerutdrag på begäran",
   "rights.exported": "Utdraget är hämtat.",
   "rights.incomplete":
     "En del av Samtal svarar inte, så utdraget skulle bli ofullständigt. Ingen fil skapades. Försök igen om några minuter.",

@@ -399,10 +399,9 @@ def erase_owed_training(session: Session, member_id: UUID, opened_on: date) -> N
 def merge_journeys(session: Session, from_id: UUID, into_id: UUID) -> None:
     """Merge one member's onboarding progress into another's.
 
-    The earliest completion dates and the newest training obligations are kept.
+    The earliest completion dates are kept. The duplicate's obligations are not, since training
+    cancels them and credits their offers to the target's own.
     """
-    owed = owed_training(session, [from_id]).values()
-    store_owed_training(session, [each._replace(member_id=into_id) for each in owed])
     names = ("kind", "completed_on", "count")
     query = select(CompletedTraining).where(CompletedTraining.member_id == from_id)
     completed = [

@@ -220,12 +220,27 @@ def test_late_events_do_not_recreate_erased_journey(database: Database, vault: V
     assert rows(database) == 0
 
 
+@pytest.mark.parametrize("was_offered", [False, True])
+def test_merge_does_not_pass_on_duplicates_cancelled_obligation(
+    database: Database, was_offered: bool
+) -> None:
+    gone, veteran = uuid4(), uuid4()
+    handle_obligations(database, obligation_opened(gone, opened_on=date(2024, 5, 7)))
+    if was_offered:
+        handle_obligations(database, obligation_met(obligation_opened(veteran), OFFERED))
+    before = steps(database, veteran)
+
+    with database.transaction() as session:
+        merge_journeys(session, gone, veteran)
+
+    assert steps(database, veteran) == before
+
+
 def test_merge_combines_two_journeys(database: Database) -> None:
     gone, target = uuid4(), uuid4()
+    own = obligation_opened(target)
     handle_obligations(
-        database,
-        obligation_met(obligation_opened(gone, opened_on=date(2024, 5, 7)), OFFERED),
-        obligation_opened(target),
+        database, obligation_met(obligation_opened(gone, opened_on=date(2024, 5, 7)), OFFERED), own
     )
     handle_completions(
         database, course_completed(gone, DONE), course_completed(target, date(2024, 8, 1))
@@ -234,6 +249,8 @@ def test_merge_combines_two_journeys(database: Database) -> None:
     with database.transaction() as session:
         merge_journeys(session, gone, target)
         merge_journeys(session, gone, target)
+    # Training gives the duplicate's offer to the target.
+    handle_obligations(database, obligation_met(own, OFFERED))
     handle_completions(database, course_completed(target, date(2024, 9, 1)))
 
     assert steps(database, target)["introduction"] == {

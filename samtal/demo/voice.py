@@ -62,6 +62,16 @@ Vad roligt att du har gått med! Här är tre sätt att komma igång:
 
 Vi ses!
 Styrelsen"""
+NEWS_SUBJECT = "Nytt från styrelsen"
+NEWS_TEXT = """\
+Hej!
+
+Tack till alla som har knackat dörr och kommit på våra möten. \
+Nästa gång får du gärna ta med en vän.
+
+Alla möten finns i kalendern på din sida.
+
+Styrelsen"""
 
 
 def consultations(plan: Plan, members: list[Member]) -> Iterator[Fact]:
@@ -144,7 +154,10 @@ def _own_token(member_id: str, tokens: Tokens) -> str:
 
 
 def mailings(plan: Plan, open_meetings: list[Meeting]) -> Iterator[Fact]:
-    """Yield what the demo branch sends to its new members. More would bury the demo's mailbox."""
+    """Yield what the demo branch sends. The news goes first, or it would bury the mailbox."""
+    news = {"id": plan.id("news"), "subject": NEWS_SUBJECT, "text": NEWS_TEXT}
+    everybody = {"unit": plan.demo.code, "member_list": "all"}
+    yield Fact(plan.started_on, [Request("mail", "/mailings", news | everybody)])
     audience = {"unit": plan.demo.code, "member_list": "new"}
     mailing = {"id": plan.id("mailing"), "subject": SUBJECT, "text": TEXT, **audience}
     yield Fact(plan.started_on, [Request("mail", "/mailings", mailing)])

@@ -47,7 +47,7 @@ def test_treasurer_records_undoes_and_corrects_a_payment(page: Page, embedded: S
     expect(row_of(page, "Utgången avgift", member.name)).to_be_visible()
     check(page)
 
-    click(page, f"Har betalat: {member.name}")
+    click(page, f"Markera betald: {member.name}")
     expect(page.get_by_text("Ingen har en avgift som har gått ut")).to_be_visible()
     click(page, "Ångra")
     expect(row_of(page, "Utgången avgift", member.name)).to_be_visible()

@@ -65,6 +65,7 @@ def test_organiser_invites_fills_seat_and_records_completions(page: Page, embedd
     choose(page, "Alva Ahl")
     press(page, "Bjud in")
     choose_session(page, session_id, "Bjud in 1 medlem")
+    expect(page.get_by_label("Välj Alva Ahl")).to_have_count(0)
     eventually(lambda: email in recipients(embedded, title), "the invitation arrives")
     choose(page, "Dan Dahl")
     press(page, "Erbjudna muntligt")

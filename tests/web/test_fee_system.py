@@ -60,7 +60,7 @@ def test_treasurer_keeps_samtal_and_the_fee_system_in_step(
     expect(row_of(page, "Saknas i senaste filen", "Gun Gran")).to_be_visible()
     expect(main.get_by_role("checkbox")).to_have_count(0)
 
-    expect(main).to_contain_text("Avgiftssystemet saknar en ny")
+    expect(main).to_contain_text("Den har en ändring i registret")
     choose_more(page, "Hämta fil till avgiftssystemet")
     with page.expect_download() as download:
         click(page.get_by_role("dialog"), "Hämta fil till avgiftssystemet")

@@ -219,7 +219,7 @@ def sign_in_and_lose_post(officer: Page, chair: Page, system: System) -> None:
     expect(menu).to_have_text(entries)
 
     chair.reload()
-    expect(row_of(chair, OWN, "Viktor Verksson")).to_contain_text("Har nyckel")
+    expect(row_of(chair, OWN, "Viktor Verksson")).to_contain_text("Kan logga in")
     choose_more(row_of(chair, OWN, "Viktor Verksson"), "Avsluta")
     click(chair.get_by_role("dialog"), "Avsluta uppdraget")
     expect(row_of(chair, OWN, "Verksamhetsansvarig")).to_contain_text("Vakant")

@@ -63,6 +63,34 @@ def test_chair_sees_changed_and_shared_addresses_before_appointing(
     assert invitation_sent_to(embedded, own) != first
 
 
+def test_chair_chooses_between_replacing_and_adding_a_holder(page: Page, embedded: System) -> None:
+    unit, dialog = "0767", page.get_by_role("dialog")
+    first, second = (Member(embedded, unit, name=name) for name in ("Ada Först", "Bo Sedan"))
+    for role in ("treasurer", "welcome_officer"):
+        first.appoint(role, unit)
+    sign_in(page, embedded, "chair", unit)
+    page.goto("/posts")
+
+    def appoint(post: str) -> None:
+        click(page, "Utse någon")
+        choose_member(page, second.name).get_by_label("Uppdrag", exact=True).select_option(post)
+        expect(dialog).to_contain_text(f"Nuvarande {post.lower()}: {first.name}")
+
+    appoint("Kassör")
+    click(dialog, "Utse")
+    expect(dialog.get_by_role("alert")).to_contain_text("Nuvarande kassör")
+    dialog.get_by_label("Lägg till en till").check()
+    click(dialog, "Utse")
+    expect(row_of(page, OWN, "Kassör")).to_have_count(2)
+
+    appoint("Medlemsansvarig")
+    expect(dialog.get_by_role("radio")).to_have_count(1)
+    dialog.get_by_label(f"Ersätt {first.name}").check()
+    click(dialog, "Utse")
+    expect(page.get_by_text(f"efter {first.name}")).to_be_visible()
+    expect(row_of(page, OWN, "Medlemsansvarig")).to_contain_text(second.name)
+
+
 def test_ending_a_post_warns_that_its_links_end(page: Page, embedded: System) -> None:
     unit, dialog = "0764", page.get_by_role("dialog")
     officer = signed_in(embedded, "programme_officer", unit, name="Bo Avgångsson")

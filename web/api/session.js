@@ -66,6 +66,9 @@ export const openUnits = ({ posts }) => [...new Set(posts.filter((post) => post.
 export const isOnBoard = (unit) =>
   pinned?.unit === unit && pinned.posts.some((post) => post.unit === unit && programme.posts[post.role]?.board);
 
+/** @param {string} memberId */
+export const isSelf = (memberId) => pinned?.member_id === memberId;
+
 /** The tab keeps its posts, and a new tab starts with the last ones chosen. @param {string} unit */
 export function rememberPost(unit) {
   for (const storage of [sessionStorage, localStorage]) storage.setItem("post", unit);

@@ -19,8 +19,9 @@ import { reloadAll, reloadChanged } from "./loading.js";
 
 const CARRIED = "notice";
 const SLOW_MS = 1500;
+const SLOW_RELOAD_MS = 300;
 
-/** @type {{text: Content, undo?: Outcome["undo"], rowId?: string, colour?: "danger" | "info"} | null} */
+/** @type {{text: Content, undo?: Outcome["undo"], rowId?: string, colour?: "danger" | "info", isUpdating?: boolean} | null} */
 let current = sessionStorage.getItem(CARRIED) ? { text: sessionStorage.getItem(CARRIED) } : null;
 sessionStorage.removeItem(CARRIED);
 let isBusy = false;
@@ -35,7 +36,9 @@ export async function report(outcome) {
   // The last change's undo must not stand beside this change's result.
   current = null;
   origin = topDialog();
+  const slow = outcome ? setTimeout(showUpdating, SLOW_RELOAD_MS) : undefined;
   await reloadChanged(outcome?.rowId);
+  clearTimeout(slow);
   const link = outcome?.address ? html` <a href=${outcome.address}>${t("action.open")}</a>` : nothing;
   current = outcome ? { text: html`${outcome.done}${link}`, undo: outcome.undo, rowId: outcome.rowId } : null;
   redraw();
@@ -55,6 +58,12 @@ function keepFocus() {
   /** @type {HTMLElement | null} */
   const next = document.querySelector(".notice button") ?? document.querySelector("main");
   next?.focus({ preventScroll: true });
+}
+
+/** A screen that stays as it was would look as if the change had failed. */
+function showUpdating() {
+  current ??= { text: t("action.updating"), isUpdating: true };
+  redraw();
 }
 
 function showWaiting() {
@@ -127,11 +136,11 @@ function dismiss() {
 /** @param {Dialog} [dialog] Without it, the page's notice. */
 export function notice(dialog) {
   if (dialog !== (isOpen(origin) ? origin : undefined)) return nothing;
-  const { text, undo, colour = "success" } = current ?? {};
+  const { text, undo, isUpdating, colour = "success" } = current ?? {};
   return html`
-    <div class="notice" role="status" data-color=${colour}>
+    <div class="notice ${isUpdating ? "updating" : ""}" role="status" data-color=${colour}>
       ${text ? html`<p>${text}</p>` : nothing}
       ${undo ? button(t("action.undo"), () => takeBack(undo), { icon: "undo-2" }) : nothing}
-      ${text ? button(t("action.close"), dismiss, { icon: "x", variant: "tertiary", isIconOnly: true }) : nothing}
+      ${text && !isUpdating ? button(t("action.close"), dismiss, { icon: "x", variant: "tertiary", isIconOnly: true }) : nothing}
     </div>`;
 }

@@ -33,8 +33,8 @@ export class Table {
   #direction = 1;
 
   /**
-   * With `selectAs`, rows can be selected. It gives a row's name for its tick box.
-   * @param {{label: string, key: (row: Row) => string, columns: Column<Row>[], empty: Content, selectAs?: (row: Row) => string}} options
+   * With `selectAs`, rows can be selected. It gives a row's name for its tick box, or null if it has none.
+   * @param {{label: string, key: (row: Row) => string, columns: Column<Row>[], empty: Content, selectAs?: (row: Row) => string | null}} options
    */
   constructor(options) {
     this.options = options;
@@ -115,8 +115,9 @@ export class Table {
       return html`<td class=${isBlank ? "blank" : isNumber ? "number" : nothing} data-label=${label}
         data-phone=${onPhone ?? nothing}><div>${content}</div></td>`;
     });
-    const tick = selectAs && this.#tickBox(t("table.select", { name: selectAs(row) }), [row]);
-    return html`<tr tabindex="-1">${tick ? html`<td class="tick">${tick}</td>` : nothing}${cells}</tr>`;
+    const name = selectAs?.(row) ?? null;
+    const tick = name === null ? nothing : this.#tickBox(t("table.select", { name }), [row]);
+    return html`<tr tabindex="-1">${selectAs ? html`<td class="tick">${tick}</td>` : nothing}${cells}</tr>`;
   }
 
   /**
@@ -124,8 +125,8 @@ export class Table {
    * @param {Row[]} rows
    */
   #tickBox(label, rows) {
-    const keys = rows.map(this.options.key);
-    const isTicked = keys.every((key) => this.selected.has(key));
+    const keys = rows.filter((row) => this.options.selectAs?.(row) !== null).map(this.options.key);
+    const isTicked = keys.length > 0 && keys.every((key) => this.selected.has(key));
     const toggle = () => {
       for (const key of keys) this.selected[isTicked ? "delete" : "add"](key);
       redraw();

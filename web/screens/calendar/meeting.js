@@ -14,6 +14,7 @@ import { cancelReasonOf, gradeOf, kindOf, placeOf } from "../../subjects/meeting
 import { changeMeeting, copyMeeting } from "../../subjects/meetings/meeting_form.js";
 import { readDates, seriesCard } from "../../subjects/meetings/series.js";
 import { hoursOf } from "../../subjects/meetings/times.js";
+import { readOfficers, whomToAsk } from "../../subjects/members/contacts.js";
 import { t } from "../../texts/app/index.js";
 import { capitalise, formatLongDay, formatNumber } from "../../texts/formats.js";
 import { addresses } from "../../texts/programme.js";
@@ -69,7 +70,11 @@ function loadRelated(id) {
     });
   });
   const people = load(() => readParticipants(id));
-  const contact = load(async () => readContactAddress((await readMeeting()).unit));
+  const contact = load(async () => {
+    const { unit } = await readMeeting();
+    const [officers, { email }] = await Promise.all([readOfficers(unit), readContactAddress(unit)]);
+    return whomToAsk(officers, email) ?? t("meetings.no_contact");
+  });
   return { material, people, contact, dates: load(async () => readDates(await readMeeting())) };
 }
 
@@ -155,7 +160,7 @@ function detailsCard(meeting, { contact }) {
       [t("meetings.seats"), meeting.limit && formatNumber(meeting.limit)],
       [t("meetings.kind"), kindOf(meeting)],
       [t("meetings.organiser"), meeting.unit_name],
-      [t("meetings.questions"), contact.value && (contact.value.email ?? t("meetings.no_contact"))],
+      [t("meetings.questions"), contact.value],
       [t("meetings.audience"), open ? t("meetings.everybody") : closed],
       [t("meetings.description"), description ? description.split("\n").map((line) => html`<p>${line}</p>`) : null],
     ]),

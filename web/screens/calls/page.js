@@ -28,7 +28,7 @@ const LISTS = /** @type {const} */ (["all", "newcomers", "prospects", "offers", 
 /** @typedef {typeof LISTS[number]} List */
 
 const OWN_COLUMNS = {
-  all: [COLUMNS.toDo],
+  all: [COLUMNS.toDoSince],
   prospects: [COLUMNS.wishes, COLUMNS.since],
   newcomers: [COLUMNS.joined, COLUMNS.toDo, COLUMNS.task],
   offers: [COLUMNS.joined, COLUMNS.toDo, COLUMNS.task],
@@ -92,6 +92,12 @@ function emptyList(unit, list) {
   return empty(t(`calls.empty.${list}`), action);
 }
 
+/** Says what the whole list is made up of, since other screens count its parts. @param {Membership["CallCounts"] | undefined} counts */
+const describeAll = (counts) =>
+  /** @type {const} */ (["newcomers", "prospects", "offers", "fees"])
+    .flatMap((list) => (counts?.[list] ? t(`calls.part.${list}`, { count: counts[list] }) : []))
+    .join(", ");
+
 /** @type {Screen} */
 export default function calls({ session, unit, query }) {
   if (query.get("list") === "requests") return spamScreen(unit, whoColumns(unit));
@@ -110,12 +116,13 @@ export default function calls({ session, unit, query }) {
   const table = peopleTable({ ...common, list, label: t(`calls.list.${list}`), none: emptyList(unit, list) });
   const none = empty(t("calls.search_none", { unit: unit.name }));
   const hits = peopleTable({ ...common, list: "done", label: t("calls.hits"), none });
-  const about = list === "all" ? nothing : html`<p class="soft">${t(`calls.about.${list}`)}</p>`;
+  const about = () =>
+    html`<p class="soft">${list === "all" ? describeAll(counts.value) : t(`calls.about.${list}`)}</p>`;
   const rows = () =>
     part(
       people,
       ({ items, more }) =>
-        html`${items.length ? about : nothing}${table.view(items, { more, total: counts.value?.[list] })}`,
+        html`${items.length ? about() : nothing}${table.view(items, { more, total: counts.value?.[list] })}`,
     );
 
   return () => {

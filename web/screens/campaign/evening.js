@@ -4,6 +4,7 @@
 /** @import { Area } from "./status.js" */
 import { getAll, post } from "../../api/client.js";
 import { openDialog } from "../../parts/dialog.js";
+import { redraw } from "../../parts/drawing.js";
 import { openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card, empty } from "../../parts/layout.js";
@@ -12,11 +13,14 @@ import { askAndAct } from "../../parts/notice.js";
 import { sharedLink } from "../../parts/share.js";
 import { Table } from "../../parts/table.js";
 import { t } from "../../texts/app/index.js";
-import { addDays, instantOf, today } from "../../texts/formats.js";
+import { addDays, dayOf, instantOf, timeOf, today } from "../../texts/formats.js";
 import { phoneName } from "./phone_name.js";
 import { areaLink, formatNear, takeBack } from "./status.js";
 
 /** @typedef {Campaign["UnitProgressResponse"] | undefined} Totals */
+
+const USUAL_END = "21:00";
+const TWO_HOURS_MS = 2 * 3600_000;
 
 /** @param {string} unit */
 async function readEvening(unit) {
@@ -36,6 +40,27 @@ async function readEvening(unit) {
 function nextInstant(time) {
   const tonight = instantOf(today(), time);
   return Date.parse(tonight) > Date.now() ? tonight : instantOf(addDays(today(), 1), time);
+}
+
+/** An evening that starts late gets at least an hour, and ends on the hour. */
+function suggestEnd() {
+  const soonest = Date.now() + TWO_HOURS_MS;
+  return soonest < Date.parse(instantOf(today(), USUAL_END)) ? USUAL_END : `${timeOf(soonest).slice(0, 2)}:00`;
+}
+
+/** Returns the function that draws the field for the evening's end, which says what day that is. */
+function endField() {
+  const value = suggestEnd();
+  let time = value;
+  const onChange = (/** @type {string} */ chosen) => {
+    time = chosen || time;
+    redraw();
+  };
+  return (/** @type {import("../../parts/fields.js").Fields} */ fields) => {
+    const hint = t(dayOf(nextInstant(time)) === today() ? "doors.ends_today" : "doors.ends_tomorrow");
+    const invalid = t("doors.invalid_until");
+    return fields.input("until", t("doors.until"), { type: "time", value, hint, onChange, invalid });
+  };
 }
 
 /** @param {Totals} totals */
@@ -111,13 +136,14 @@ export class Evening {
   async #start(until, totals) {
     const before = this.#created;
     const title = t(until ? "doors.new_code" : "doors.start");
+    const end = endField();
     await openForm({
       title,
       submit: title,
       fields: (f) => html`
         <p>${t(until ? "doors.new_code_about" : "doors.start_about")}</p>
         ${shortage(totals)}
-        ${until ? nothing : f.input("until", t("doors.until"), { type: "time", value: "21:00", invalid: t("doors.invalid_until") })}
+        ${until ? nothing : end(f)}
         ${f.input("devices", t("doors.max_phones"), { type: "number", min: 2, max: 500, value: 50 })}`,
       save: async (values) => {
         const limits = { until: until ?? nextInstant(values.text("until")), devices: values.number("devices") };

@@ -6,13 +6,16 @@ import { html } from "../../parts/html.js";
 import { tag } from "../../parts/layout.js";
 import { askAndAct } from "../../parts/notice.js";
 import { t } from "../../texts/app/index.js";
-import { dayOf, formatInstant, formatTime, today } from "../../texts/formats.js";
+import { addDays, dayOf, formatInstant, formatTime, today } from "../../texts/formats.js";
 import { phoneName } from "./phone_name.js";
 
 /** @typedef {Campaign["AreaResponse"]} Area */
 
 /** The time, with its day unless that is today. @param {string} when */
-export const formatNear = (when) => (dayOf(when) === today() ? formatTime(when) : formatInstant(when));
+export function formatNear(when) {
+  if (dayOf(when) === addDays(today(), 1)) return t("doors.tomorrow", { time: formatTime(when) });
+  return dayOf(when) === today() ? formatTime(when) : formatInstant(when);
+}
 
 /** @param {Area} area */
 export const areaLink = ({ id, name }) => html`<a href=${addressOf(`/doors/areas/${id}`)}>${name}</a>`;

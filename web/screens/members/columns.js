@@ -62,8 +62,12 @@ export function columnsOf(list) {
       onPhone: "hidden",
     },
     list.may("membership:contacts") &&
-      !isLeft && { label: t("members.column.contact"), cell: contactCell, onPhone: "hidden" },
-    { label: t(isLeft ? "members.list.left" : "members.column.step"), cell: statusCell, onPhone: "unlabelled" },
+      !isLeft && {
+        label: t("members.column.contact"),
+        cell: contactCell,
+        onPhone: list.text ? "unlabelled" : "hidden",
+      },
+    { label: t(isLeft ? "calls.status.left" : "members.column.step"), cell: statusCell, onPhone: "unlabelled" },
   ];
   return columns.filter((column) => column !== false);
 }

@@ -132,8 +132,10 @@ function listBar(list) {
   const canTick = list.may("mail:invite") && list.name !== "left" && list.rows.value?.items.length;
   const hint = canTick && !list.may("mail:send") ? html`<span class="soft">${t("members.tick")}</span>` : nothing;
   const filter = html`<span class="show-filters">${button(t("members.filter"), showFilters, { variant: "tertiary" })}</span>`;
+  const canRecord = list.name === "unpaid" && !list.text && list.may("membership:fees");
+  const fees = canRecord ? button(t("members.to_fees"), addressOf("/fees"), { variant: "tertiary" }) : nothing;
   return html`${listMenu(t("frame.list"), entries)}${list.showsFilters || list.text ? nothing : filter}
-    ${forWholeList(list).write || hint}`;
+    ${forWholeList(list).write || hint}${fees}`;
 }
 
 /** @type {Screen} */

@@ -85,6 +85,7 @@ const nearest = (unit) => (sessions) => {
   const entries = sessions
     .filter((session) => session.free_seats !== 0)
     .slice(0, NEAREST)
+    .sort((a, b) => (a.starts_on ?? "").localeCompare(b.starts_on ?? ""))
     .map((session) => ({
       lead: session.starts_on && dateBadge(session.starts_on),
       title:
@@ -114,8 +115,15 @@ const dayColumn = ({ kind, stage }) => {
 const nameCell = (owed, unit) =>
   owed.name === undefined ? t("courses.moved_away") : withUnit(personLink(owed.member_id, owed.name), owed.unit, unit);
 
-/** @type {(filter: Filter, unit: Unit) => Column<Owed>[]} */
-const columns = (filter, unit) => [{ label: t("calls.name"), cell: (each) => nameCell(each, unit) }, dayColumn(filter)];
+/** @type {(filter: Filter, unit: Unit, invited: Set<string>) => Column<Owed>[]} */
+function columns(filter, unit, invited) {
+  const day = dayColumn(filter);
+  const mark = html` ${tag(t("courses.just_invited"), "success")}`;
+  return [
+    { label: t("calls.name"), cell: (each) => nameCell(each, unit) },
+    { ...day, cell: (each) => (invited.has(each.id) ? html`${day.cell(each)}${mark}` : day.cell(each)) },
+  ];
+}
 
 /**
  * @param {Filter} filter
@@ -127,23 +135,28 @@ function memberList(filter, unit) {
     const { items, next } = await get("/training/obligations", { query: { ...filter, cursor, limit: 50 } });
     return { items: await withNames(items, PURPOSES.owed), next };
   });
+  /** An invitation counts only when it has been sent, so its rows stay for a while. @type {Set<string>} */
+  const invited = new Set();
   /** @type {Table<Owed>} */
   const table = new Table({
     label: t(`courses.stage.${filter.stage}`),
     key: (each) => each.id,
-    selectAs: (each) => each.name ?? t("courses.moved_away"),
-    columns: columns(filter, unit),
+    selectAs: (each) => (invited.has(each.id) ? null : (each.name ?? t("courses.moved_away"))),
+    columns: columns(filter, unit, invited),
     empty: empty(t(`courses.empty.${filter.stage}`)),
   });
   return (total) =>
     part(members, ({ items, more }) => {
-      const named = items.filter(({ name }) => name !== undefined);
+      const named = items.filter(({ id, name }) => name !== undefined && !invited.has(id));
       const chosen = named.filter(({ id }) => table.selected.has(id)).map(({ member_id }) => member_id);
       const chooseAll = () => {
         for (const { id } of named) table.selected.add(id);
         redraw();
       };
-      const onDone = () => table.selected.clear();
+      const onDone = (/** @type {string} */ way) => {
+        if (way === "invite") for (const id of table.selected) invited.add(id);
+        table.selected.clear();
+      };
       const offer = { ...filter, chosen, sessions: () => readSessions(filter), chooseAll, onDone };
       return html`${named.length ? offerButtons(offer) : nothing}${table.view(items, { more, total })}`;
     });

@@ -115,6 +115,17 @@ function toDo(person) {
   return tags([welcome, ...offers, reminder].filter(Boolean));
 }
 
+/** @param {NonNullable<Person["prospect"]>} prospect */
+const interestedSince = (prospect) => prospect.wishes[0]?.sent_on ?? prospect.registered_on;
+
+/** For the list that mixes members and prospects. @param {Person} person */
+function toDoSince(person) {
+  const { prospect, member } = person;
+  const since = prospect ? interestedSince(prospect) : member?.joined_on;
+  const text = since && t(prospect ? "calls.interested_since" : "calls.member_since", { day: formatDay(since) });
+  return html`${toDo(person)}${text ? html`<small class="detail">${text}</small>` : nothing}`;
+}
+
 /** @param {Person} person */
 function fee({ member }) {
   const dueOn = member?.fee_due_on;
@@ -147,14 +158,14 @@ export const COLUMNS = {
   wishes: { label: t("calls.wish"), cell: wishes, onPhone: "unlabelled" },
   since: {
     label: t("calls.since"),
-    cell: ({ prospect }) => prospect && day(prospect.wishes[0]?.sent_on ?? prospect.registered_on),
+    cell: ({ prospect }) => prospect && day(interestedSince(prospect)),
   },
   joined: {
     label: t("calls.joined_on"),
     cell: ({ member }) => member && (member.joined_on ? day(member.joined_on) : t("person.unknown")),
-    onPhone: "hidden",
   },
   toDo: { label: t("calls.to_do"), cell: toDo, onPhone: "unlabelled" },
+  toDoSince: { label: t("calls.to_do"), cell: toDoSince, onPhone: "unlabelled" },
   fee: { label: t("calls.fee"), cell: fee, onPhone: "unlabelled" },
   status: { label: t("calls.status"), cell: status, onPhone: "unlabelled" },
   task: { label: t("calls.tasks"), cell: task },

@@ -23,7 +23,7 @@ import { sessionChoice } from "./words.js";
  * @property {string[]} chosen The members' ids.
  * @property {() => Promise<Upcoming[]>} sessions The first one is chosen at first.
  * @property {() => void} chooseAll
- * @property {() => void} onDone
+ * @property {(way: "invite" | "talked" | "enrol") => void} onDone
  */
 
 /** @param {Offer} offer */
@@ -64,7 +64,7 @@ export function openOffer(way, { unit, chosen, sessions: read, onDone }) {
       <p class="soft">${t(`courses.about.${way}`)}</p>`,
     save: async (values) => {
       const outcome = await ways[way](values.text("session_id"));
-      onDone?.();
+      onDone?.(way);
       return outcome;
     },
     explain: explainEnrolment,

@@ -24,6 +24,8 @@ import { Times } from "./times.js";
  */
 
 const DAYS_TO_INVITE = 7;
+/** As in services/campaign/meetings/use_cases.py. */
+const MOVING_FIELDS = ["starts_at", "ends_at", "place", "link", "mode"];
 const EVENING = { starts_at: instantOf(today(), "18:00"), ends_at: instantOf(today(), "20:00"), all_day: false };
 
 /**
@@ -115,7 +117,10 @@ export function changeMeeting(meeting) {
       const { changes, earlier } = difference(editableOf(meeting), requestOf(draft, times, values));
       if (values.text("reach") === "series") return changeSeries(meeting, changes);
       await patchOne(meeting.id, changes);
-      return { done: t("meetings.changed"), undo: () => patchOne(meeting.id, earlier) };
+      return {
+        done: withWhoIsTold(t("meetings.changed"), meeting, changes),
+        undo: () => patchOne(meeting.id, earlier),
+      };
     },
   });
 }
@@ -133,11 +138,17 @@ async function changeSeries(meeting, body) {
     return now ? { id: date.id, earlier: difference(editableOf(date), editableOf(now)).earlier } : [];
   });
   return {
-    done: t("meetings.changed_series", { count: changed.length }),
+    done: withWhoIsTold(t("meetings.changed_series", { count: changed.length }), meeting, body),
     async undo() {
       for (const { id, earlier } of changed) await patchOne(id, earlier);
     },
   };
+}
+
+/** @type {(done: string, meeting: Meeting, changes: Campaign["ActivityChange"]) => string} */
+function withWhoIsTold(done, meeting, changes) {
+  const isMoved = MOVING_FIELDS.some((name) => name in changes);
+  return isMoved && meeting.signed_up_members + meeting.signed_up_prospects ? `${done} ${t("meetings.told")}` : done;
 }
 
 /** @param {Meeting} meeting */

@@ -1,5 +1,7 @@
 /** The people whom a member can ask, with the details that they have chosen to show. */
 
+import { get } from "../../api/client.js";
+import { getUnit } from "../../api/session.js";
 import { html, nothing } from "../../parts/html.js";
 import { mailLink, phoneLink } from "../../parts/layout.js";
 import { t } from "../../texts/app/index.js";
@@ -9,10 +11,21 @@ import { t } from "../../texts/app/index.js";
  * @param {{name: string | null, phone: string | null, email: string | null}[]} people
  * @param {string | null | undefined} address
  */
-export function askLine(people, address) {
+export function whomToAsk(people, address) {
   const { name, phone, email } = people.find((each) => each.phone || each.email) ?? people[0] ?? {};
   const mail = email ?? address;
   const way = phone ? phoneLink(phone) : mail && mailLink(mail);
-  if (!name && !way) return nothing;
-  return html`<span class="way">${t("me.ask")} ${name ?? nothing}${name && way ? ", " : nothing}${way || nothing}</span>`;
+  return name || way ? html`${name ?? nothing}${name && way ? ", " : nothing}${way || nothing}` : null;
+}
+
+/** @param {Parameters<typeof whomToAsk>} contacts */
+export function askLine(...contacts) {
+  const person = whomToAsk(...contacts);
+  return person ? html`<span class="way">${t("me.ask")} ${person}</span>` : nothing;
+}
+
+/** Returns the officers whom a unit's members are told to ask. Only its own members learn of any. @param {string} unit */
+export async function readOfficers(unit) {
+  const [{ items }, { name }] = await Promise.all([get("/membership/me/contacts", {}), getUnit(unit)]);
+  return items.filter((each) => each.relation === "officer" && each.unit_name === name);
 }

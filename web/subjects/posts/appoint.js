@@ -1,21 +1,23 @@
 /** Appoints a member to a post. Access then sends the invitation by itself. */
 
 /** @import { ApiError } from "../../api/requests.js" */
-/** @import { Place } from "./holders.js" */
+/** @import { Holder, Place } from "./holders.js" */
 import { post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
-import { getUnit, PARTY } from "../../api/session.js";
+import { getUnit, isSelf, PARTY } from "../../api/session.js";
 import { redraw } from "../../parts/drawing.js";
 import { openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
 import { loadOnce, part } from "../../parts/loading.js";
+import { leaveFor } from "../../parts/notice.js";
 import { pickMember } from "../../parts/pickers.js";
 import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
 import { areasOf, isLeader, POSTS, postName, postTitle } from "../../texts/posts.js";
 import { programme } from "../../texts/programme.js";
 import { addressFacts, readAddress } from "./address.js";
-import { PURPOSE, placeName, readStates } from "./holders.js";
+import { nameOf, PURPOSE, placeName, readStates } from "./holders.js";
+import { Succession } from "./succession.js";
 
 const WAIT_MS = 2500;
 const PAUSE_MS = 250;
@@ -53,14 +55,18 @@ export function openAppointment(member, top, role) {
   const address = readAddress(member.id);
   const places = loadOnce(() => readPlaces(top, member.unit));
   let unit = top;
+  const readSuccession = () => (role ? new Succession(member.id, role, unit) : null);
+  let succession = readSuccession();
   /** @param {string} value */
   const chooseRole = (value) => {
     role = POSTS.find((each) => each === value);
+    succession = readSuccession();
     redraw();
   };
   /** @param {string} code */
   const chooseUnit = (code) => {
     unit = places.value?.find((each) => each.code === code) ?? top;
+    succession = readSuccession();
     redraw();
   };
   const roles = [{ value: "", label: "–" }, ...POSTS.map((value) => ({ value, label: postTitle(value) }))];
@@ -71,11 +77,18 @@ export function openAppointment(member, top, role) {
     fields: (f) => html`
       ${f.select("role", t("posts.post"), roles, { value: role, onChange: chooseRole })}
       ${f.select("unit", t("posts.unit"), units(), { value: unit.code, onChange: chooseUnit })}
+      ${succession?.view(f)}
       <div aria-live="polite">${role ? html`<p class="letter">${describeRights(name, role, unit)}</p>` : nothing}</div>
       ${role && !areasOf(role).length ? nothing : part(address, addressFacts)}`,
     explain: (error) => explainRefusal(error, role),
-    save: async () =>
-      role ? save({ id, member_id: member.id, role }, name, unit, address.value?.is_shared) : undefined,
+    save: async (values) => {
+      if (!role) return undefined;
+      const known = /** @type {Membership["AssignmentRequest"]["role"]} */ (role);
+      const body = { id, member_id: member.id, role: known, unit: unit.code, started_on: today() };
+      const replaced = await succession?.save(values, () => post("/membership/assignments", { body }));
+      if (replaced && isSelf(replaced.member_id)) return leaveFor("/", t("posts.handed_over"));
+      return describeOutcome(body, { name, unit, isShared: address.value?.is_shared, replaced });
+    },
   });
 }
 
@@ -109,19 +122,16 @@ function explainRefusal({ status, errors }, role) {
 }
 
 /**
- * @param {{id: string, member_id: string, role: string}} assignment
- * @param {string} name
- * @param {Place} unit
- * @param {boolean | undefined} isShared
+ * @param {{id: string, role: string}} assignment
+ * @param {{name: string, unit: Place, isShared: boolean | undefined, replaced: Holder | undefined}} about
  */
-async function save(assignment, name, unit, isShared) {
-  const role = /** @type {Membership["AssignmentRequest"]["role"]} */ (assignment.role);
-  await post("/membership/assignments", { body: { ...assignment, role, unit: unit.code, started_on: today() } });
+async function describeOutcome({ id, role }, { name, unit, isShared, replaced }) {
   const words = { name, post: postName(role), unit: placeName(unit) };
-  if (!areasOf(role).length) return { done: t("posts.appointed", words) };
-  const state = await waitForState(assignment.id, unit.code);
+  const done = replaced ? t("posts.succeeded", { ...words, other: nameOf(replaced) }) : t("posts.appointed", words);
+  if (!areasOf(role).length) return { done };
+  const state = await waitForState(id, unit.code);
   const next = isShared && state !== "passkey" ? "shared" : state;
-  return { done: `${t("posts.appointed", words)} ${t(`posts.next.${next}`)}` };
+  return { done: `${done} ${t(`posts.next.${next}`)}` };
 }
 
 /**

@@ -11,6 +11,7 @@ export default {
   "action.open": "Open",
   "action.undone": "Undone.",
   "action.waiting": "Waiting for a response …",
+  "action.updating": "That worked. The page is updating …",
 
   "answer.title": "Answer",
   "answer.by": "Answer by {end}",

@@ -11,6 +11,7 @@ export default {
   "action.open": "Öppna",
   "action.undone": "Ångrat.",
   "action.waiting": "Väntar på svar …",
+  "action.updating": "Det gick bra. Sidan uppdateras …",
 
   "answer.title": "Svara",
   "answer.by": "Svara senast {end}",

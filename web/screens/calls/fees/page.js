@@ -101,7 +101,7 @@ function columnsOf(name, unit, mayEnd) {
   const action = (each) =>
     name === "paid"
       ? button(t("tasks.change"), () => openFee(each, each.paid_until), { variant: "tertiary", about: each.name })
-      : button(t("fees.has_paid"), () => recordPayment(each), { icon: "check", about: each.name });
+      : button(t("fees.mark_paid"), () => recordPayment(each), { about: each.name });
   return [
     { label: t("posts.who"), cell: nameCell },
     name === "unknown" || name === "never_paid"

@@ -66,7 +66,7 @@ export function stepList(steps, isUnderWay) {
 
 /** @type {(steps: Content, cards: Content, history: Content) => Content} */
 export const columns = (steps, cards, history) =>
-  html`${card({}, steps)}<div class="person-columns"><div class="stack">${cards}</div>${history}</div>`;
+  html`<div class="person-columns">${card({}, steps)}<div class="stack">${cards}</div>${history}</div>`;
 
 /** @param {Action} action */
 const actionButton = ({ label, about, run, isDestructive }) =>

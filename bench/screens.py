@@ -88,12 +88,12 @@ def list_screens(page: Page, unit: str) -> dict[str, str]:
     paths = [route["path"] for route in routes if unit == "SE" or not route.get("isPartyWide")]
     screens: dict[str, str] = {}
     for path in (*paths, *VARIANTS):
-        if path.endswith("{id}"):
-            prefix = path.removesuffix("{id}")
+        prefix, has_id, suffix = path.partition("{id}")
+        if has_id:
             time_shown(page, LISTS.get(path, prefix.rstrip("/")))
             links = page.eval_on_selector_all("main a", "links => links.map((a) => a.pathname)")
             for link in filter(re.compile(prefix + r"[0-9a-f-]{36}").fullmatch, links):
-                screens.setdefault(path, link)
+                screens.setdefault(path, link + suffix)
         elif path not in BY_LINK:
             screens[path] = path.format(code=unit, unit=LARGEST_BRANCH)
     return screens

@@ -1,9 +1,9 @@
 /** Changes, and the notice that reports them and offers to undo them. */
 
 import { t } from "../texts/common/index.js";
-import { confirm } from "./dialog.js";
+import { confirm, isOpen, topDialog } from "./dialog.js";
 /** @import { Content } from "../types.js" */
-/** @import { Question } from "./dialog.js" */
+/** @import { Dialog, Question } from "./dialog.js" */
 /** @import { Explain } from "./errors.js" */
 import { redraw } from "./drawing.js";
 import { describeFailedChange } from "./errors.js";
@@ -19,11 +19,14 @@ import { reloadAll, reloadChanged } from "./loading.js";
 
 const CARRIED = "notice";
 const SLOW_MS = 1500;
+const SLOW_RELOAD_MS = 300;
 
-/** @type {{text: Content, undo?: Outcome["undo"], rowId?: string, colour?: "danger" | "info"} | null} */
+/** @type {{text: Content, undo?: Outcome["undo"], rowId?: string, colour?: "danger" | "info", isUpdating?: boolean} | null} */
 let current = sessionStorage.getItem(CARRIED) ? { text: sessionStorage.getItem(CARRIED) } : null;
 sessionStorage.removeItem(CARRIED);
 let isBusy = false;
+/** The dialog in which the change was made. It shows the notice, since the page behind it cannot be used. @type {Dialog | undefined} */
+let origin;
 
 /**
  * Loads the screen's data again, and shows what was done.
@@ -32,7 +35,10 @@ let isBusy = false;
 export async function report(outcome) {
   // The last change's undo must not stand beside this change's result.
   current = null;
+  origin = topDialog();
+  const slow = outcome ? setTimeout(showUpdating, SLOW_RELOAD_MS) : undefined;
   await reloadChanged(outcome?.rowId);
+  clearTimeout(slow);
   const link = outcome?.address ? html` <a href=${outcome.address}>${t("action.open")}</a>` : nothing;
   current = outcome ? { text: html`${outcome.done}${link}`, undo: outcome.undo, rowId: outcome.rowId } : null;
   redraw();
@@ -42,6 +48,7 @@ export async function report(outcome) {
 /** @param {Content} text */
 export function reportFailure(text) {
   current = { text, colour: "danger" };
+  origin = topDialog();
   redraw();
 }
 
@@ -53,8 +60,15 @@ function keepFocus() {
   next?.focus({ preventScroll: true });
 }
 
+/** A screen that stays as it was would look as if the change had failed. */
+function showUpdating() {
+  current ??= { text: t("action.updating"), isUpdating: true };
+  redraw();
+}
+
 function showWaiting() {
   current = { text: t("action.waiting"), colour: "info" };
+  origin = topDialog();
   redraw();
 }
 
@@ -119,12 +133,14 @@ function dismiss() {
   keepFocus();
 }
 
-export function notice() {
-  const { text, undo, colour = "success" } = current ?? {};
+/** @param {Dialog} [dialog] Without it, the page's notice. */
+export function notice(dialog) {
+  if (dialog !== (isOpen(origin) ? origin : undefined)) return nothing;
+  const { text, undo, isUpdating, colour = "success" } = current ?? {};
   return html`
-    <div class="notice" role="status" data-color=${colour}>
+    <div class="notice ${isUpdating ? "updating" : ""}" role="status" data-color=${colour}>
       ${text ? html`<p>${text}</p>` : nothing}
       ${undo ? button(t("action.undo"), () => takeBack(undo), { icon: "undo-2" }) : nothing}
-      ${text ? button(t("action.close"), dismiss, { icon: "x", variant: "tertiary", isIconOnly: true }) : nothing}
+      ${text && !isUpdating ? button(t("action.close"), dismiss, { icon: "x", variant: "tertiary", isIconOnly: true }) : nothing}
     </div>`;
 }

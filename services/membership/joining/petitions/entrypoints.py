@@ -14,7 +14,6 @@ from infra.security.mailed_codes import wrong_code
 from infra.service.job import job
 from infra.validation.query_strings import Paging, UnitPageQuery
 from services.membership.dependencies import EntrypointsBase
-from services.membership.joining.entrypoints import MAX_BODY
 from services.membership.joining.petitions import schemas, signers, signing, use_cases
 from services.membership.joining.petitions.models import Petition, Signature
 from services.membership.joining.petitions.schemas import NoContent, PetitionResponse
@@ -25,6 +24,8 @@ from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.vault import Vault
 
 ORGANISE = "membership:organise"
+
+MAX_BODY = 2000
 
 
 class PetitionEntrypoints(EntrypointsBase):

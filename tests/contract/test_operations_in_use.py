@@ -25,10 +25,7 @@ REASONS = {
     "The browser loads the application from it.": ["access GET /web/{}"],
     "The party's provider of accounts redirects to it.": ["access GET /sign-in/callback"],
     "Other systems get their tokens there.": ["access POST /oauth/token"],
-    "A mail program follows `List-Unsubscribe`.": [
-        "mail GET /unsubscribe",
-        "mail POST /unsubscribe",
-    ],
+    "A mail program follows `List-Unsubscribe`.": ["mail GET /unsubscribe"],
     "The demo assigns its areas with it.": ["campaign POST /areas/{}/assignments"],
     "A page or command builds the path.": [
         "POST /dead-letters/discard",

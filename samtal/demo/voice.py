@@ -162,7 +162,7 @@ def visibility(plan: Plan, posts: list[Post]) -> Iterator[Fact]:
 
 def leaders(plan: Plan, posts: list[Post], open_meetings: list[Meeting]) -> Iterator[Fact]:
     """Let the councillor offer to lead meetings. They and an activity leader lead the next two."""
-    begun = [each for each in posts if each.path == plan.demo.path and each.member.is_active]
+    begun = [each for each in posts if each.path == plan.demo.path and not each.member.is_recruit]
     chosen = [each for each in begun if ELECTED_IN_DEMO.get(each.title) == "public"]
     offer = {"is_offered": True, "topics": ["skola", "vård"]}
     steps = [

@@ -91,14 +91,15 @@ function entry(meeting, dates) {
 export function leadingCard() {
   const meetings = load(readLedMeetings);
   return () => {
-    const open = (meetings.value ?? []).filter(
-      (each) => each.status === "planned" ? each.leader_answer !== "declined" : each.has_sheet,
+    const open = (meetings.value ?? []).filter((each) =>
+      each.status === "planned" ? each.leader_answer !== "declined" : each.has_sheet,
     );
     const entries = open.flatMap((meeting) => {
       const dates = open.filter(
         (each) =>
           (each.series_id ?? each.id) === (meeting.series_id ?? meeting.id) &&
-          each.leader_answer === meeting.leader_answer && each.status === meeting.status,
+          each.leader_answer === meeting.leader_answer &&
+          each.status === meeting.status,
       );
       return dates[0] === meeting ? [entry(meeting, dates)] : [];
     });

@@ -21,6 +21,8 @@ import { topicOptions } from "../topics.js";
 import { hasRule } from "./details.js";
 import { leaderName, partnersOf, readLeaders } from "./hosts.js";
 
+/** @typedef {NonNullable<Draft["partners"]>} Partners */
+
 const MAX_OFFERS = 100;
 
 /** @param {string} unit */
@@ -135,12 +137,12 @@ function partnerFields(fields, draft) {
     </div></details>`;
 }
 
-/** @type {(draft: Draft, values: Values) => {leader_id: string | null, partners: string[], other_partners: string[]}} */
+/** @type {(draft: Draft, values: Values) => {leader_id: string | null, partners: Partners, other_partners: string[]}} */
 export function hostsOf(draft, values) {
   const others = values.text("other_partners").split(";");
   return {
     leader_id: hasRule(draft.kind, "board_only") ? null : (draft.leader_id ?? null),
-    partners: values.all("partners"),
+    partners: /** @type {Partners} */ (values.all("partners")),
     other_partners: [...new Set(others.map((name) => name.trim()).filter(Boolean))],
   };
 }

@@ -2,6 +2,7 @@
 
 /** @import { Unit } from "../../types.js" */
 /** @import { Values } from "../../parts/fields.js" */
+/** @import { Partners } from "./host_fields.js" */
 import { getAll, patch, post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
 import { addressOf } from "../../parts/address.js";
@@ -103,7 +104,8 @@ function editableOf(meeting) {
     starts_at: new Date(meeting.starts_at).toISOString(),
     ends_at: new Date(meeting.ends_at).toISOString(),
   };
-  const partners = Object.keys(programme.partners).filter((partner) => meeting.partners?.includes(partner));
+  const known = /** @type {Partners} */ (Object.keys(programme.partners));
+  const partners = known.filter((partner) => meeting.partners?.includes(partner));
   const hosts = { leader_id, partners, other_partners };
   return { title, description, mode, place, link, ...times, open, closed_reason, limit, ...hosts };
 }

@@ -120,8 +120,12 @@ class CampaignFactory(Factory):
         return str(self.api.send(op, body=self.given.body(op)).json()["id"])
 
     def led_activity(self) -> str:
-        """Create an ongoing activity that the officer has agreed to lead, and return its id."""
-        activity_id = self.activity(unit="SE", leader_id=str(self.api.person.member_id))
+        """Create an activity that the officer has led. It is over, so nobody else is offered it."""
+        leader_id, ends_at = (
+            str(self.api.person.member_id),
+            f"{TODAY - timedelta(days=1)}T12:00:00Z",
+        )
+        activity_id = self.activity(unit="SE", leader_id=leader_id, ends_at=ends_at)
         op = self.api.operation("campaign POST /me/led-meetings/{activity_id}/answer")
         assert self.api.send(op, {"activity_id": activity_id}, {"accepts": True}).ok
         return activity_id

@@ -16,7 +16,8 @@ from infra.organisation.tree import Tree
 from infra.privacy.leaders import Leader, LeadersRequest, Offer
 from infra.validation.fields import Text, check_distinct
 from infra.validation.schema import from_attributes
-from services.campaign.campaigns.topics import MAX_TOPIC_LENGTH, check_topics
+from services.campaign.campaigns.topics import check_topics
+from services.campaign.fields import MAX_TOPIC_LENGTH
 from services.campaign.known_members import (
     confirmation_time,
     has_left,

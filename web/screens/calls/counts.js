@@ -2,17 +2,9 @@
 
 /** @import { Unit } from "../../types.js" */
 import { get } from "../../api/client.js";
+import { shareRequest } from "../../parts/loading.js";
 
-/** The menu and the screen ask at the same moment, and share the request. @type {Promise<Membership["CallCounts"]> | null} */
-let pending = null;
-
-/** @param {Unit} unit */
-export function readCounts(unit) {
-  pending ??= get("/membership/call-list/counts", { query: { unit: unit.code } }).finally(() => {
-    pending = null;
-  });
-  return pending;
-}
+export const readCounts = shareRequest((unit) => get("/membership/call-list/counts", { query: { unit: unit.code } }));
 
 /** @param {Unit} unit */
 export const count = async (unit) => (await readCounts(unit)).all;

@@ -101,6 +101,7 @@ def _statements(tree: Tree, request: WeekRequest) -> dict[str, Select[str, int, 
     )
     # Those who are due for another call are on the list too, but have not been kept waiting.
     heard_on = case((is_unanswered, Prospect.heard_on), else_=clock.today())
+    is_owed = OwedTraining.offered_on.is_(None) & OwedTraining.due_on.is_not(None)
     return {
         "newcomers": members(Member.joined_on).where(Member.id.in_(listed("newcomers"))),
         "prospects": select(Prospect.unit, func.count(), func.min(heard_on))
@@ -108,11 +109,12 @@ def _statements(tree: Tree, request: WeekRequest) -> dict[str, Select[str, int, 
         .group_by(Prospect.unit),
         "owed": members(OwedTraining.due_on)
         .join(OwedTraining, OwedTraining.member_id == Member.id)
-        .where(OwedTraining.kind == "member_education", OwedTraining.offered_on.is_(None))
-        .where(OwedTraining.due_on.is_not(None), OwedTraining.kind.in_(PROGRAMME.obligations)),
+        .where(OwedTraining.kind == "member_education", is_owed)
+        .where(OwedTraining.kind.in_(PROGRAMME.obligations))
+        # Lets SQLite start with the few who wait, instead of all members.
+        .where(Member.id.in_(select(OwedTraining.member_id).where(is_owed).correlate(None))),
         "willing": members(TaskConsent.consent_at)
         .join(TaskConsent, TaskConsent.member_id == Member.id)
-        # Lets SQLite start with the few consents, instead of all members.
         .where(Member.id.in_(select(TaskConsent.member_id).where(TaskConsent.tasks))),
     }
 

@@ -17,6 +17,7 @@ import { dayCell, withUnit } from "../../../subjects/posts/cells.js";
 import { t } from "../../../texts/app/index.js";
 import { addDays, firstDay, formatDay, today } from "../../../texts/formats.js";
 import { storedText } from "../../../texts/stored/index.js";
+import { readCounts } from "./count.js";
 import { endMemberships, feeSystemButtons } from "./fee_system.js";
 
 /** @typedef {Membership["ListedFee"]} Fee */
@@ -132,7 +133,7 @@ function missingBar(ticked, selected) {
 export default function fees({ session, unit, query }) {
   const name = LISTS.find((each) => each === query.get("list")) ?? "unpaid";
   const mayEnd = name === "missing" && hasScope(session.scopes, "membership:write");
-  const counts = load(() => get("/membership/fees/counts", { query: { unit: unit.code } }));
+  const counts = load(() => readCounts(unit));
   const rows = loadPages((cursor) =>
     get("/membership/fees", { query: { unit: unit.code, fee_list: name, limit: 50, cursor }, purpose }),
   );

@@ -41,7 +41,7 @@ POLICY_INPUTS = (
 )
 """Who gets the input, its topic, its origin and its text. The first one is answered."""
 
-SHOWN_INPUTS = {0: 12, 2: 7}
+PUBLISHED_INPUTS = {0: 12, 2: 7}
 """The positions of the inputs that the demo branch shows, and how many support each."""
 
 ANSWER = "Tack! Förslaget är med i förslaget till kommunalt handlingsprogram."
@@ -117,11 +117,11 @@ def policy_inputs(plan: Plan, members: list[Member]) -> Iterator[Fact]:
         if number == 0:
             answer = {"text": ANSWER, "answered_on": plan.started_on}
             steps.append(Request("campaign", f"/policy-inputs/{body['id']}/answer", answer))
-        if number in SHOWN_INPUTS:
+        if number in PUBLISHED_INPUTS:
             path, audience = f"/policy-inputs/{body['id']}/audience", {"unit": branch.code}
             steps.append(Request("campaign", path, audience, "PUT"))
-            path = f"/me/shown-proposals/{body['id']}/support"
-            for member in staying[-SHOWN_INPUTS[number] :]:
+            path = f"/me/published-proposals/{body['id']}/support"
+            for member in staying[-PUBLISHED_INPUTS[number] :]:
                 token = partial(_own_token, member.id)
                 steps.append(Request("campaign", path, {"is_supported": True}, "PUT", token))
         yield Fact(plan.started_on, steps)

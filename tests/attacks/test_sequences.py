@@ -79,7 +79,7 @@ class HostileBranch(RuleBasedStateMachine):
         path = f"/policy-inputs/{input_id}/audience"
         ok(self.system.call("PUT", "campaign", path, {"unit": BRANCH}))
         ok(supporter.use_code())
-        path, body = f"/me/shown-proposals/{input_id}/support", {"is_supported": True}
+        path, body = f"/me/published-proposals/{input_id}/support", {"is_supported": True}
         eventually(lambda: supporter.call("PUT", "campaign", path, body).ok, "the support counts")
         return input_id
 

@@ -23,7 +23,7 @@ SECRET = "Endast Medlemmar"
 PAGES = (
     "campaign GET /me/meetings",
     "campaign GET /me/campaigns",
-    "campaign GET /me/shown-proposals",
+    "campaign GET /me/published-proposals",
     "access GET /me/evenings",
     "mail GET /me/mailings",
     "membership GET /me/contacts",
@@ -60,7 +60,7 @@ def plan_closed_things(given: Given, system: System) -> dict[str, dict[str, Any]
     return {
         "campaign POST /me/signups": {"activity_id": meeting},
         "access POST /me/evenings/join": {"link_id": evening, "device_id": str(uuid4())},
-        f"campaign PUT /me/shown-proposals/{proposal}/support": {"is_supported": True},
+        f"campaign PUT /me/published-proposals/{proposal}/support": {"is_supported": True},
         "membership POST /me/tasks": {"task_id": task},
         **{name: given.body(given.api.operation(name)) for name in own},
         "campaign POST /me/consultation-answers": {"consultation_id": asked, "option": 0},

@@ -49,7 +49,7 @@ class SupportRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ShownProposal(SupportRequest):
+class PublishedProposal(SupportRequest):
     """A proposal as other members see it. The time that it was sent could identify its author."""
 
     id: UUID
@@ -89,9 +89,9 @@ def set_audience(tree: Tree, caller: Caller, proposal: PolicyInput, unit: str | 
         proposal.shown_to, proposal.shown_at = unit, clock.now()
 
 
-def list_shown(
+def list_published(
     session: Session, tree: Tree, member: SignedInMember, query: Paging
-) -> Page[ShownProposal]:
+) -> Page[PublishedProposal]:
     statement = select(PolicyInput).where(PolicyInput.shown_to.in_(member.confirmed_path(tree)))
     proposals = page(session, statement, (PolicyInput.shown_at, PolicyInput.id), query)
     is_own = Support.member_id.in_(own_ids(session, member.id))
@@ -102,7 +102,7 @@ def list_shown(
 
 def set_support(
     session: Session, tree: Tree, member: SignedInMember, input_id: UUID, *, is_supported: bool
-) -> ShownProposal:
+) -> PublishedProposal:
     units = tree.path(member.require_confirmed_unit())
     proposal = session.get(PolicyInput, input_id, with_for_update=True)
     if proposal is None or proposal.shown_to not in units:
@@ -119,9 +119,11 @@ def set_support(
     return _describe(tree, proposal, is_supported=is_supported)
 
 
-def _describe(tree: Tree, proposal: PolicyInput, *, is_supported: bool) -> ShownProposal:
+def _describe(tree: Tree, proposal: PolicyInput, *, is_supported: bool) -> PublishedProposal:
     name = tree.check_known(proposal.to_unit).name
-    return from_attributes(ShownProposal, proposal, to_unit_name=name, is_supported=is_supported)
+    return from_attributes(
+        PublishedProposal, proposal, to_unit_name=name, is_supported=is_supported
+    )
 
 
 def erase_supporters(session: Session, member_ids: Collection[UUID]) -> None:

@@ -15,7 +15,7 @@ from services.campaign.proposals import debate, policy_inputs
 from services.campaign.proposals.debate import (
     AudienceRequest,
     ConsentRequest,
-    ShownProposal,
+    PublishedProposal,
     SupportRequest,
 )
 from services.campaign.proposals.policy_inputs import (
@@ -150,17 +150,19 @@ class ProposalEntrypoints(Service):
         proposal = debate.set_consent(session, member.id, input_id, may_show=body.may_show)
         return describe_input(tree, proposal)
 
-    @route("GET", "/me/shown-proposals", "me")
-    def list_shown_proposals(
+    @route("GET", "/me/published-proposals", "me")
+    def list_published_proposals(
         self, session: Session, tree: Tree, query: Paging
-    ) -> Page[ShownProposal]:
+    ) -> Page[PublishedProposal]:
         """List the proposals that the caller's unit and those above it show, the latest first."""
-        return debate.list_shown(session, tree, signed_in_member(session, self.caller), query)
+        return debate.list_published(session, tree, signed_in_member(session, self.caller), query)
 
-    @route("PUT", "/me/shown-proposals/<uuid:input_id>/support", "me", checks_itself=("input_id",))
+    @route(
+        "PUT", "/me/published-proposals/<uuid:input_id>/support", "me", checks_itself=("input_id",)
+    )
     def set_own_support(
         self, session: Session, tree: Tree, input_id: UUID, body: SupportRequest
-    ) -> ShownProposal:
+    ) -> PublishedProposal:
         """Support a shown proposal, or take the support back. Others see only the count."""
         lock_merges(session)
         member = signed_in_member(session, self.caller)

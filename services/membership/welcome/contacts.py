@@ -85,7 +85,7 @@ def list_contacts(session: Session, vault: Vault, tree: Tree, member: Member) ->
     contacts = []
     for each in session.scalars(query.order_by(Mentorship.started_on, Mentorship.id)).all():
         is_mentee = each.mentee_id == member.id
-        details = shown_details(session, vault, each.mentor_id if is_mentee else each.mentee_id)
+        details = visible_details(session, vault, each.mentor_id if is_mentee else each.mentee_id)
         if not is_mutual:
             details |= {"phone": None, "email": None}
         contacts.append(OwnContact(relation="mentor" if is_mentee else "mentee", **details))
@@ -107,7 +107,7 @@ def officers_to_ask(
     officers: dict[UUID, OwnContact] = {}
     nearest: dict[str, str] = {}
     for each in held:
-        details = shown_details(session, vault, each.member_id)
+        details = visible_details(session, vault, each.member_id)
         if any(details.values()) and nearest.setdefault(each.role, each.unit) == each.unit:
             name = tree.check_known(each.unit).name
             officer = OwnContact(relation="officer", post=each.role, unit_name=name, **details)
@@ -115,7 +115,7 @@ def officers_to_ask(
     return list(officers.values())
 
 
-def shown_details(session: Session, vault: Vault, member_id: UUID) -> dict[str, str | None]:
+def visible_details(session: Session, vault: Vault, member_id: UUID) -> dict[str, str | None]:
     personal = vault.decrypt(session.get_one(Member, member_id).personal)
     choice = get_visibility(session, member_id)
     shows = {"name": choice.shows_name, "phone": choice.shows_phone, "email": choice.shows_email}

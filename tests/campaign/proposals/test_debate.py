@@ -50,7 +50,7 @@ def support(
 
 def seen_by(session: Session, member_id: UUID, unit: str = "1280") -> list[tuple[int, bool]]:
     member = SignedInMember(member_id, unit, CONFIRMED_AT)
-    shown = debate.list_shown(session, load_tree(session), member, Paging())
+    shown = debate.list_published(session, load_tree(session), member, Paging())
     return [(each.supporters, each.is_supported) for each in shown.items]
 
 

@@ -600,7 +600,7 @@ EXAMPLES = {
         path={"input_id": lambda given: given.campaign.own_policy_input()},
         replay="harmless",
     ),
-    "campaign PUT /me/shown-proposals/{input_id}/support": Example(
+    "campaign PUT /me/published-proposals/{input_id}/support": Example(
         lambda _: {"is_supported": True},
         path={"input_id": lambda given: given.campaign.shown_proposal()},
         replay="harmless",

@@ -50,10 +50,10 @@ function ownExtras(proposal) {
   };
 }
 
-/** @param {Campaign["ShownProposal"]} proposal */
+/** @param {Campaign["PublishedProposal"]} proposal */
 function shownExtras({ id, text, supporters, is_supported }) {
   const save = (/** @type {boolean} */ is_supported) =>
-    put("/campaign/me/shown-proposals/{input_id}/support", { path: { input_id: id }, body: { is_supported } });
+    put("/campaign/me/published-proposals/{input_id}/support", { path: { input_id: id }, body: { is_supported } });
   const toggle = () =>
     act(
       async () => {
@@ -73,7 +73,7 @@ function shownExtras({ id, text, supporters, is_supported }) {
 }
 
 export function shownProposalsCard() {
-  const proposals = loadPages((cursor) => get("/campaign/me/shown-proposals", { query: { cursor, limit: 3 } }));
+  const proposals = loadPages((cursor) => get("/campaign/me/published-proposals", { query: { cursor, limit: 3 } }));
   return () =>
     part(proposals, (list) =>
       list.items.length

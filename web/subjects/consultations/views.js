@@ -59,7 +59,7 @@ export function audienceOf({ shown_to, shown_to_name, supporters }) {
 }
 
 /**
- * @param {Input | Campaign["ShownProposal"]} input
+ * @param {Input | Campaign["PublishedProposal"]} input
  * @param {{about: (string | null | false)[], buttons: Content}} extras
  */
 function inputEntry({ topic, text, status, to_unit, to_unit_name, answer, answered_on }, extras) {

@@ -24,7 +24,7 @@ from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView
 from services.membership.posts.models import Assignment
 from services.membership.register.lists.profiles import NamesRequest, read_names
-from services.membership.welcome.contacts import shown_details
+from services.membership.welcome.contacts import visible_details
 
 MAX_MEETINGS = 100
 LEADING = TEXTS["purposes"]["leading"]
@@ -104,7 +104,7 @@ def name_leaders(
             if not (titles or reaches(member.unit)):
                 continue
             asked.add(member.id)
-        details = shown_details(session, vault, member.id) if leader.shows_details else {}
+        details = visible_details(session, vault, member.id) if leader.shows_details else {}
         named.append(
             NamedLeader(
                 activity_id=leader.activity_id,

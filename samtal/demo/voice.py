@@ -41,7 +41,7 @@ POLICY_INPUTS = (
 )
 """Who gets the input, its topic, its origin and its text. The first one is answered."""
 
-SHOWN_INPUTS = {0: 12, 2: 7}
+PUBLISHED_INPUTS = {0: 12, 2: 7}
 """The positions of the inputs that the demo branch shows, and how many support each."""
 
 ANSWER = "Tack! Förslaget är med i förslaget till kommunalt handlingsprogram."
@@ -64,6 +64,16 @@ Vad roligt att du har gått med! Här är tre sätt att komma igång:
 3. Berätta vad du vill förändra i kommunen när vi ringer.
 
 Vi ses!
+Styrelsen"""
+NEWS_SUBJECT = "Nytt från styrelsen"
+NEWS_TEXT = """\
+Hej!
+
+Tack till alla som har knackat dörr och kommit på våra möten. \
+Nästa gång får du gärna ta med en vän.
+
+Alla möten finns i kalendern på din sida.
+
 Styrelsen"""
 
 
@@ -107,11 +117,11 @@ def policy_inputs(plan: Plan, members: list[Member]) -> Iterator[Fact]:
         if number == 0:
             answer = {"text": ANSWER, "answered_on": plan.started_on}
             steps.append(Request("campaign", f"/policy-inputs/{body['id']}/answer", answer))
-        if number in SHOWN_INPUTS:
+        if number in PUBLISHED_INPUTS:
             path, audience = f"/policy-inputs/{body['id']}/audience", {"unit": branch.code}
             steps.append(Request("campaign", path, audience, "PUT"))
-            path = f"/me/shown-proposals/{body['id']}/support"
-            for member in staying[-SHOWN_INPUTS[number] :]:
+            path = f"/me/published-proposals/{body['id']}/support"
+            for member in staying[-PUBLISHED_INPUTS[number] :]:
                 token = partial(_own_token, member.id)
                 steps.append(Request("campaign", path, {"is_supported": True}, "PUT", token))
         yield Fact(plan.started_on, steps)
@@ -152,7 +162,7 @@ def visibility(plan: Plan, posts: list[Post]) -> Iterator[Fact]:
 
 def leaders(plan: Plan, posts: list[Post], open_meetings: list[Meeting]) -> Iterator[Fact]:
     """Let the councillor offer to lead meetings. They and an activity leader lead the next two."""
-    begun = [each for each in posts if each.path == plan.demo.path and each.member.is_active]
+    begun = [each for each in posts if each.path == plan.demo.path and not each.member.is_recruit]
     chosen = [each for each in begun if ELECTED_IN_DEMO.get(each.title) == "public"]
     offer = {"is_offered": True, "topics": ["skola", "vård"]}
     steps = [
@@ -175,7 +185,10 @@ def _own_token(member_id: str, tokens: Tokens) -> str:
 
 
 def mailings(plan: Plan, open_meetings: list[Meeting]) -> Iterator[Fact]:
-    """Yield what the demo branch sends to its new members. More would bury the demo's mailbox."""
+    """Yield what the demo branch sends. The news goes first, or it would bury the mailbox."""
+    news = {"id": plan.id("news"), "subject": NEWS_SUBJECT, "text": NEWS_TEXT}
+    everybody = {"unit": plan.demo.code, "member_list": "all"}
+    yield Fact(plan.started_on, [Request("mail", "/mailings", news | everybody)])
     audience = {"unit": plan.demo.code, "member_list": "new"}
     mailing = {"id": plan.id("mailing"), "subject": SUBJECT, "text": TEXT, **audience}
     yield Fact(plan.started_on, [Request("mail", "/mailings", mailing)])

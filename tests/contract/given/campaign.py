@@ -120,8 +120,12 @@ class CampaignFactory(Factory):
         return str(self.api.send(op, body=self.given.body(op)).json()["id"])
 
     def led_activity(self) -> str:
-        """Create an ongoing activity that the officer has agreed to lead, and return its id."""
-        activity_id = self.activity(unit="SE", leader_id=str(self.api.person.member_id))
+        """Create an activity that the officer has led. It is over, so nobody else is offered it."""
+        leader_id, ends_at = (
+            str(self.api.person.member_id),
+            f"{TODAY - timedelta(days=1)}T12:00:00Z",
+        )
+        activity_id = self.activity(unit="SE", leader_id=leader_id, ends_at=ends_at)
         op = self.api.operation("campaign POST /me/led-meetings/{activity_id}/answer")
         assert self.api.send(op, {"activity_id": activity_id}, {"accepts": True}).ok
         return activity_id
@@ -340,18 +344,23 @@ def _area(given: Given) -> Body:
         "exclusive": False,
         "campaign_id": given.campaign.campaign_id,
         "mode": "tally",
+        "district": DISTRICT["code"],
     }
 
 
-def _election_district(given: Given) -> Body:
+DISTRICT = {"code": "12800101", "name": "Möllevången N"}
+
+
+def _election_districts(given: Given) -> Body:
     ring = [[374000, 6163000], [375000, 6163000], [375000, 6164000], [374000, 6163000]]
-    return {
-        "id": str(uuid4()),
-        "unit": given.home,
-        "name": "Möllevången N",
-        "households": 800,
-        "geometry": {"type": "Polygon", "coordinates": [ring]},
-    }
+    geometry = {"type": "Polygon", "coordinates": [ring]}
+    return {"unit": given.home, "districts": [{**DISTRICT, "geometry": geometry}]}
+
+
+def _election_results(given: Given) -> Body:
+    given.campaign.write("PUT", "/election-districts", _election_districts(given))
+    votes = {"eligible": 1200, "voted": 900, "valid": 890, "party": 300}
+    return {"unit": given.home, "election": "Valet", "results": [{**DISTRICT, "votes": votes}]}
 
 
 def _area_assignment(_: Given) -> Body:
@@ -543,9 +552,8 @@ EXAMPLES = {
     "campaign POST /conversations/{conversation_id}/void": Example(
         lambda _: {"reason": "mistake"}, conflict={"reason": "duplicate"}
     ),
-    "campaign POST /election-districts": Example(
-        _election_district, conflict={"name": "Ett annat"}
-    ),
+    "campaign PUT /election-districts": Example(_election_districts, replay="harmless"),
+    "campaign PUT /election-results": Example(_election_results, replay="harmless"),
     "campaign PUT /guides/{word}": Example(
         lambda _: {
             "title": {"sv": "Mentor", "en": "Mentor"},
@@ -592,7 +600,7 @@ EXAMPLES = {
         path={"input_id": lambda given: given.campaign.own_policy_input()},
         replay="harmless",
     ),
-    "campaign PUT /me/shown-proposals/{input_id}/support": Example(
+    "campaign PUT /me/published-proposals/{input_id}/support": Example(
         lambda _: {"is_supported": True},
         path={"input_id": lambda given: given.campaign.shown_proposal()},
         replay="harmless",

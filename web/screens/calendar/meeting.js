@@ -15,6 +15,7 @@ import { leaderName, partnersOf, readLeaders } from "../../subjects/meetings/hos
 import { changeMeeting, copyMeeting } from "../../subjects/meetings/meeting_form.js";
 import { readDates, seriesCard } from "../../subjects/meetings/series.js";
 import { hoursOf } from "../../subjects/meetings/times.js";
+import { readOfficers, whomToAsk } from "../../subjects/members/contacts.js";
 import { t } from "../../texts/app/index.js";
 import { capitalise, formatLongDay, formatNumber } from "../../texts/formats.js";
 import { addresses } from "../../texts/programme.js";
@@ -72,7 +73,11 @@ function loadRelated(id) {
     });
   });
   const people = load(() => readParticipants(id));
-  const contact = load(async () => readContactAddress((await readMeeting()).unit));
+  const contact = load(async () => {
+    const { unit } = await readMeeting();
+    const [officers, { email }] = await Promise.all([readOfficers(unit), readContactAddress(unit)]);
+    return whomToAsk(officers, email) ?? t("meetings.no_contact");
+  });
   const leader = load(async () =>
     (await readMeeting()).leader_id ? (await readLeaders([{ id }])).get(id) : undefined,
   );
@@ -163,7 +168,7 @@ function detailsCard(meeting, { contact, leader }) {
       [t("meetings.organiser"), meeting.unit_name],
       [t("leaders.leader"), leaderOf(meeting, leader.value)],
       [t("leaders.partners"), partnersOf(meeting)],
-      [t("meetings.questions"), contact.value && (contact.value.email ?? t("meetings.no_contact"))],
+      [t("meetings.questions"), contact.value],
       [t("meetings.audience"), open ? t("meetings.everybody") : closed],
       [t("meetings.description"), description ? description.split("\n").map((line) => html`<p>${line}</p>`) : null],
     ]),

@@ -6,13 +6,16 @@ import { html } from "../../parts/html.js";
 import { tag } from "../../parts/layout.js";
 import { askAndAct } from "../../parts/notice.js";
 import { t } from "../../texts/app/index.js";
-import { dayOf, formatInstant, formatTime, today } from "../../texts/formats.js";
+import { addDays, dayOf, formatInstant, formatTime, today } from "../../texts/formats.js";
 import { phoneName } from "./phone_name.js";
 
 /** @typedef {Campaign["AreaResponse"]} Area */
 
 /** The time, with its day unless that is today. @param {string} when */
-export const formatNear = (when) => (dayOf(when) === today() ? formatTime(when) : formatInstant(when));
+export function formatNear(when) {
+  if (dayOf(when) === addDays(today(), 1)) return t("doors.tomorrow", { time: formatTime(when) });
+  return dayOf(when) === today() ? formatTime(when) : formatInstant(when);
+}
 
 /** @param {Area} area */
 export const areaLink = ({ id, name }) => html`<a href=${addressOf(`/doors/areas/${id}`)}>${name}</a>`;
@@ -44,9 +47,10 @@ export async function takeBack({ id, name, assignment }) {
 
 /** @param {Area} area */
 export async function reopen({ id, name, doors_left, mode }) {
+  const left = doors_left ? `${t("doors.doors_left_count", { count: doors_left })}. ` : "";
   const question = {
     title: t("doors.reopen_title", { name }),
-    consequence: `${t("doors.doors_left_count", { count: doors_left })}. ${t(`doors.reopen_about.${mode}`)}`,
+    consequence: left + t(`doors.reopen_about.${mode}`),
     action: t("doors.reopen"),
     isDestructive: false,
   };

@@ -2,6 +2,7 @@
 
 /** @import { Unit } from "../../types.js" */
 /** @import { Values } from "../../parts/fields.js" */
+/** @import { Partners } from "./host_fields.js" */
 import { getAll, patch, post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
 import { addressOf } from "../../parts/address.js";
@@ -25,6 +26,8 @@ import { Times } from "./times.js";
  */
 
 const DAYS_TO_INVITE = 7;
+/** As in services/campaign/meetings/use_cases.py. */
+const MOVING_FIELDS = ["starts_at", "ends_at", "place", "link", "mode"];
 const EVENING = { starts_at: instantOf(today(), "18:00"), ends_at: instantOf(today(), "20:00"), all_day: false };
 
 /**
@@ -101,7 +104,8 @@ function editableOf(meeting) {
     starts_at: new Date(meeting.starts_at).toISOString(),
     ends_at: new Date(meeting.ends_at).toISOString(),
   };
-  const partners = Object.keys(programme.partners).filter((partner) => meeting.partners?.includes(partner));
+  const known = /** @type {Partners} */ (Object.keys(programme.partners));
+  const partners = known.filter((partner) => meeting.partners?.includes(partner));
   const hosts = { leader_id, partners, other_partners };
   return { title, description, mode, place, link, ...times, open, closed_reason, limit, ...hosts };
 }
@@ -121,7 +125,10 @@ export function changeMeeting(meeting) {
       const { changes, earlier } = difference(editableOf(meeting), requestOf(draft, times, values));
       if (values.text("reach") === "series") return changeSeries(meeting, changes);
       await patchOne(meeting.id, changes);
-      return { done: t("meetings.changed"), undo: () => patchOne(meeting.id, earlier) };
+      return {
+        done: withWhoIsTold(t("meetings.changed"), meeting, changes),
+        undo: () => patchOne(meeting.id, earlier),
+      };
     },
   });
 }
@@ -139,11 +146,17 @@ async function changeSeries(meeting, body) {
     return now ? { id: date.id, earlier: difference(editableOf(date), editableOf(now)).earlier } : [];
   });
   return {
-    done: t("meetings.changed_series", { count: changed.length }),
+    done: withWhoIsTold(t("meetings.changed_series", { count: changed.length }), meeting, body),
     async undo() {
       for (const { id, earlier } of changed) await patchOne(id, earlier);
     },
   };
+}
+
+/** @type {(done: string, meeting: Meeting, changes: Campaign["ActivityChange"]) => string} */
+function withWhoIsTold(done, meeting, changes) {
+  const isMoved = MOVING_FIELDS.some((name) => name in changes);
+  return isMoved && meeting.signed_up_members + meeting.signed_up_prospects ? `${done} ${t("meetings.told")}` : done;
 }
 
 /** @param {Meeting} meeting */

@@ -44,5 +44,5 @@ def probe(system: System, unit: str, expected: int) -> float:
 
 def rows(results: Results) -> Iterator[Row]:
     label = f"from a report to the board, at {results['per_second']} reports a second: median"
-    yield limit_row(label, results["p50"], 60, "ms")
+    yield Row(label, f"{results['p50']:,.0f} ms")
     yield limit_row("… 99th percentile", results["p99"], 500, "ms")

@@ -17,10 +17,6 @@ def join(system: System, joined_on: str, source: str = "digital") -> str:
 
 
 def test_path_and_topics_follow_chosen_year(page: Page, embedded: System) -> None:
-    join(embedded, "2019-03-01", "import")
-    join(embedded, "2019-03-01")
-    leave = {"left_on": "2019-12-01", "reason": "unpaid"}
-    embedded.call("POST", "membership", f"/members/{join(embedded, '2019-03-01')}/leave", leave)
     for source in ("digital", "digital", "digital", "import"):
         join(embedded, "2020-03-01", source)
     items = [{"topic": "skola", "month": f"2020-0{n}-01", "conversations": n} for n in (3, 4)]
@@ -35,9 +31,6 @@ def test_path_and_topics_follow_chosen_year(page: Page, embedded: System) -> Non
     expect(path.get_by_role("listitem").nth(1)).to_have_text("Blev medlemmar 3")
     expect(path).to_contain_text("1 importerad medlem")
     expect(path).not_to_contain_text("Året är inte slut")
-    expect(path.locator("dd")).to_have_text(
-        ["50 % 1 av 2 som gick med 2019", "– Ingen från 2018 att följa upp"]
-    )
     topics = page.locator(".card", has_text="Det här tar folk upp")
     expect(topics.get_by_role("listitem")).to_have_text(["Skola 7"])
     page.set_viewport_size({"width": 320, "height": 700})

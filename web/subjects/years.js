@@ -6,15 +6,17 @@ import { load } from "../parts/loading.js";
 import { t } from "../texts/common/index.js";
 import { thisYear } from "../texts/formats.js";
 
-/** Loads the years that have figures, and returns the function that draws their menu. */
+/** Loads the years that have figures, and returns the function that draws their menu. Its `first` gives the earliest. */
 export function loadYearMenu() {
   const known = load(() => get("/metrics/years", {}));
-  return (/** @type {number} */ chosen, /** @type {(year: number) => void} */ choose) => {
-    const first = known.value?.first ?? thisYear();
+  const firstYear = () => known.value?.first ?? thisYear();
+  const menu = (/** @type {number} */ chosen, /** @type {(year: number) => void} */ choose) => {
+    const first = firstYear();
     const recent = Array.from({ length: thisYear() - first }, (_, index) => first + index);
     const years = [...new Set([chosen, thisYear(), ...recent])].sort((a, b) => b - a);
     const onChange = (/** @type {Event & {target: HTMLSelectElement}} */ event) => choose(Number(event.target.value));
     return html`<select class="ds-input year" aria-label=${t("goals.year")} autocomplete="off" @change=${onChange}>
       ${years.map((year) => keyed(year, html`<option ?selected=${year === chosen}>${year}</option>`))}</select>`;
   };
+  return Object.assign(menu, { first: firstYear });
 }

@@ -70,7 +70,7 @@ from services.campaign.yearly_plan.templates import (
     describe_with_versions,
     list_reviews,
     review_template,
-    with_grades,
+    with_results,
 )
 from services.campaign.yearly_plan.use_cases import add_entry, change_entry, copy_wheel
 
@@ -255,7 +255,7 @@ class YearlyPlanEntrypoints(Service):
     ) -> Page[TemplateListed]:
         """List the templates visible to a unit, newest first."""
         page = templates.list_templates(session, tree, query)
-        items = with_grades(session, page.items)
+        items = with_results(session, tree, page.items, query)
         return Page(items, page.next)
 
     @route("GET", "/templates/<uuid:template_id>", "campaign:calendar")

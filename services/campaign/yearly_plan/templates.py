@@ -8,14 +8,14 @@ from typing import Annotated, Any, TypedDict
 from uuid import UUID
 
 from marshmallow.validate import Length
-from sqlalchemy import JSON, ForeignKey, Row, Select, String, Text, func, select
+from sqlalchemy import JSON, ColumnElement, ForeignKey, Row, Select, String, Text, func, select
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, Instant, insert_ignore, upsert_all
 from infra.database.idempotent_create import ID_IN_USE, Replayable, create_one
 from infra.database.paging import Page, page, page_of_rows
-from infra.database.queries import agrees, is_related, matches
+from infra.database.queries import agrees, is_related, is_within, matches
 from infra.errors import Conflict, Forbidden, NotFound, invalid
 from infra.ids import new_id
 from infra.organisation.tree import ROOT, Tree
@@ -28,11 +28,12 @@ from infra.validation.fields import (
     QueryFlag,
     UnitCode,
 )
-from infra.validation.query_strings import Paging, UnitPageQuery
+from infra.validation.query_strings import DaysQuery, Paging, UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.campaign.fields import FIRST_DAY, ImpersonalText
 from services.campaign.meetings.events import MAX_KIND_LENGTH
 from services.campaign.meetings.kinds import check_kind
+from services.campaign.meetings.models import Activity
 from services.campaign.meetings.schemas import KindWord, Link
 
 MAX_VERSIONS = 200
@@ -140,7 +141,19 @@ class TemplateRequest(VersionRequest):
 
 
 @dataclass(frozen=True, kw_only=True)
-class TemplateResponse(TemplateRequest):
+class Usage:
+    """The held meetings that used a template, and how many came in all, guests included."""
+
+    meetings: int
+    participants: int
+    guests: int
+
+
+UNUSED = Usage(meetings=0, participants=0, guests=0)
+
+
+@dataclass(frozen=True, kw_only=True)
+class TemplateResponse(TemplateRequest, Usage):
     """A template. `grade` is the average of all reviews, across all versions."""
 
     version: int
@@ -166,7 +179,7 @@ class TemplateWhole(TemplateResponse):
 
 
 @dataclass(frozen=True, kw_only=True)
-class TemplateListed:
+class TemplateListed(Usage):
     id: UUID
     unit: UnitCode
     kind: str | None
@@ -180,9 +193,13 @@ class TemplateListed:
 
 
 @dataclass(frozen=True, kw_only=True)
-class TemplatesQuery(UnitPageQuery):
+class TemplatesQuery(UnitPageQuery, DaysQuery):
+    """`from`, `to` and `own_meetings` choose the meetings to count, not the templates to list."""
+
     kind: KindWord | None = None
     shared: QueryFlag | None = None
+    own_meetings: QueryFlag = False
+    """Whether to count only the meetings of `unit` and the units below it."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -362,9 +379,37 @@ def _grades_by(
     return {key: Grade(grade=round(sum_ / n, 2), reviews=n) for key, sum_, n in rows}
 
 
-def with_grades(session: Session, rows: Sequence[Row[Any]]) -> list[TemplateListed]:
-    grades = grades_of_templates(session, [row.id for row in rows])
-    return [from_attributes(TemplateListed, row, **grades.get(row.id, NO_GRADE)) for row in rows]
+def _usage(
+    session: Session, template_ids: Collection[UUID], *conditions: ColumnElement[bool]
+) -> dict[UUID | None, Usage]:
+    """Board meetings are left out, since other units do not see them."""
+    sums = (func.count(), func.sum(Activity.members + Activity.guests), func.sum(Activity.guests))
+    query = select(Activity.template_id, *sums).group_by(Activity.template_id)
+    query = query.where(Activity.template_id.in_(template_ids), *conditions)
+    rows = session.execute(query.where(Activity.status == "held", ~Activity.board_only))
+    return {
+        key: Usage(meetings=meetings, participants=participants, guests=guests)
+        for key, meetings, participants, guests in rows
+    }
+
+
+def with_results(
+    session: Session, tree: Tree, rows: Sequence[Row[Any]], query: TemplatesQuery
+) -> list[TemplateListed]:
+    ids = [row.id for row in rows]
+    grades = grades_of_templates(session, ids)
+    usage = _usage(
+        session,
+        ids,
+        is_within(Activity.unit, tree, query.unit if query.own_meetings else ROOT),
+        Activity.held_on.between(query.first_day or date.min, query.last_day or date.max),
+    )
+    return [
+        from_attributes(
+            TemplateListed, row, **grades.get(row.id, NO_GRADE), **vars(usage.get(row.id, UNUSED))
+        )
+        for row in rows
+    ]
 
 
 def describe_template(
@@ -381,6 +426,7 @@ def describe_template(
         links=texts.links,
         version=texts.version,
         **grade,
+        **vars(_usage(session, [template.id]).get(template.id, UNUSED)),
     )
 
 

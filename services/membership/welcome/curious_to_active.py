@@ -7,7 +7,6 @@ from typing import Annotated, Any
 from sqlalchemy import ColumnElement, Subquery, exists, extract, func, or_, select, union_all
 from sqlalchemy.orm import Session, aliased
 
-from infra import clock
 from infra.database.queries import is_within
 from infra.organisation.tree import Tree
 from infra.validation.fields import QueryCount, UnitCode
@@ -43,16 +42,6 @@ class PathSteps:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Retention:
-    """New members of the year `joined_in` whose anniversary has come, and how many stayed to it."""
-
-    after_years: int
-    joined_in: int
-    members: int
-    stayed: int
-
-
-@dataclass(frozen=True, kw_only=True)
 class PathResponse:
     """`imported` is the number of the year's new members who were imported, and so are left out."""
 
@@ -60,7 +49,6 @@ class PathResponse:
     year: int
     steps: PathSteps
     imported: int
-    retention: list[Retention]
 
 
 def describe_path(session: Session, tree: Tree, unit: str, year: int) -> PathResponse:
@@ -74,7 +62,6 @@ def describe_path(session: Session, tree: Tree, unit: str, year: int) -> PathRes
         year=year,
         steps=PathSteps(interested=interested, **steps),
         imported=session.execute(select(func.count()).where(joins.c.imported)).scalar_one(),
-        retention=[_retention(session, tree, unit, year - years, years) for years in (1, 2)],
     )
 
 
@@ -85,7 +72,7 @@ def _joins(tree: Tree, unit: str, year: int) -> Subquery:
     """
     first, last = date(year, 1, 1), date(year, 12, 31)
     counts = (Member.status != "merged") & ~Member.has_code_name
-    latest = select(Member.id, Member.joined_on, Member.left_on, _is_imported(Member)).where(
+    latest = select(Member.id, Member.joined_on, _is_imported(Member)).where(
         counts,
         is_within(Member.joined_unit, tree, unit),
         Member.joined_on.between(first, last),
@@ -96,7 +83,7 @@ def _joins(tree: Tree, unit: str, year: int) -> Subquery:
         earlier.member_id == past.member_id, earlier.number < past.number, earlier.left_on >= first
     )
     ended = (
-        select(past.member_id, past.joined_on, past.left_on, _is_imported(past))
+        select(past.member_id, past.joined_on, _is_imported(past))
         .join(Member, Member.id == past.member_id)
         .where(counts, is_within(past.unit, tree, unit))
         .where(past.joined_on.between(first, last), ~has_left)
@@ -113,7 +100,7 @@ def _is_imported(membership: type[Member | PastMembership]) -> ColumnElement[boo
 
 def _steps(joins: Subquery) -> dict[str, ColumnElement[bool]]:
     def in_first_year(member_id: Any, day: Any, *rules: ColumnElement[bool]) -> ColumnElement[bool]:
-        is_in_time = _digits(day) < _anniversary(joins, 1)
+        is_in_time = _digits(day) < _digits(joins.c.joined_on) + YEAR_IN_DIGITS
         return exists().where(member_id == joins.c.id, day >= joins.c.joined_on, is_in_time, *rules)
 
     call, done, task = MemberCall, CompletedTraining, Assignment
@@ -138,22 +125,6 @@ def _count_other_prospects(session: Session, tree: Tree, unit: str, year: int) -
         or_(Prospect.joined_on.is_(None), Prospect.joined_on > last),
     )
     return session.execute(query).scalar_one()
-
-
-def _retention(session: Session, tree: Tree, unit: str, joined_in: int, years: int) -> Retention:
-    """Members count only from their anniversary, also those who have already left."""
-    joins = _joins(tree, unit, joined_in)
-    anniversary = _anniversary(joins, years)
-    has_stayed = or_(joins.c.left_on.is_(None), _digits(joins.c.left_on) > anniversary)
-    query = select(func.count(), func.count().filter(has_stayed)).where(
-        ~joins.c.imported, anniversary <= int(f"{clock.today():%Y%m%d}")
-    )
-    members, stayed = session.execute(query).one()
-    return Retention(after_years=years, joined_in=joined_in, members=members, stayed=stayed)
-
-
-def _anniversary(joins: Subquery, years: int) -> ColumnElement[int]:
-    return _digits(joins.c.joined_on) + years * YEAR_IN_DIGITS
 
 
 def _digits(day: Any) -> ColumnElement[int]:

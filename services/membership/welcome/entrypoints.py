@@ -55,6 +55,11 @@ from services.membership.welcome.onboarding import (
     apply_obligations,
     describe_journey,
 )
+from services.membership.welcome.retention import (
+    RetentionQuery,
+    RetentionResponse,
+    describe_retention,
+)
 
 
 class WelcomeEntrypoints(EntrypointsBase):
@@ -149,11 +154,18 @@ class WelcomeEntrypoints(EntrypointsBase):
 
     @route("GET", "/path", "membership:read")
     def get_path(self, session: Session, tree: Tree, query: PathQuery) -> PathResponse:
-        """Count a year's path from curious to active, in a unit and the units below it.
-
-        The response also says how many new members of the two years before are still members.
-        """
+        """Count a year's path from curious to active, in a unit and the units below it."""
         return describe_path(session, tree, query.unit, query.year or clock.today().year)
+
+    @route("GET", "/retention", "membership:read")
+    def get_retention(
+        self, session: Session, tree: Tree, query: RetentionQuery
+    ) -> RetentionResponse:
+        """Estimate how long the members who joined a unit stay, as Kaplan-Meier curves.
+
+        A difference between two groups does not show what caused it.
+        """
+        return describe_retention(session, tree, query.unit, query.by)
 
     @route("POST", "/mentorships", "membership:welcome", response=mentorships.MentorshipResponse)
     def start_mentorship(

@@ -12,30 +12,36 @@ from services.metrics.dependencies import WithLag
 from services.metrics.goals import leavers
 from services.metrics.goals.leavers import ANY_UNIT
 from services.metrics.goals.pace import requested_period
-from services.metrics.goals.schemas import GoalsQuery
 from services.metrics.reports import schemas, snapshots
 from services.metrics.reports.follow_up import first_year, write_report
+
+MAX_SNAPSHOT_BYTES = 256_000
 
 
 class ReportEntrypoints(WithLag):
     @route("GET", "/report", "metrics:read", checks_itself=ANY_UNIT)
-    def get_report(self, query: GoalsQuery) -> schemas.Report:
-        """The follow-up report of a unit and year, as a snapshot would freeze it now."""
+    def get_report(self, query: schemas.ReportQuery) -> schemas.Report:
+        """The follow-up report of a unit, for one or more years, as it would be frozen now."""
         period, lagging = requested_period(query.year), self.lag_watch.may_be_behind()
         with self.database.read_only() as session:
             repeatable_read(session)
             tree = self.units.tree(session)
-            report = write_report(session, tree, query.unit, period, lagging=lagging)
+            report = write_report(
+                session, tree, query.unit, period, since=query.first_year, lagging=lagging
+            )
         path = tree.path(query.unit)
-        goals = [goal for goal in report.goals if leavers.may_read(self.caller, goal.counts, path)]
-        return replace(report, goals=goals)
+        goals, earlier_goals = (
+            [goal for goal in each if leavers.may_read(self.caller, goal.counts, path)]
+            for each in (report.goals, report.earlier_goals)
+        )
+        return replace(report, goals=goals, earlier_goals=earlier_goals)
 
     @route("GET", "/years", "metrics:read")
     def get_years(self, session: Session) -> schemas.YearsResponse:
         """The first year in which the party has figures."""
         return schemas.YearsResponse(first=first_year(session))
 
-    @route("POST", "/snapshots", "metrics:targets")
+    @route("POST", "/snapshots", "metrics:targets", max_body=MAX_SNAPSHOT_BYTES)
     def take_snapshot(self, body: schemas.SnapshotRequest) -> Created[schemas.SnapshotResponse]:
         """Freeze the follow-up report of a unit and year. A snapshot never changes."""
         period, by = requested_period(body.year), f"{self.caller.logged_as} {self.caller.unit}"
@@ -48,7 +54,9 @@ class ReportEntrypoints(WithLag):
             stored = snapshots.find_snapshot(session, body, by)
             if stored is not None:
                 return Created(snapshots.redact_snapshot(stored, self.caller, tree), new=False)
-            report = write_report(session, tree, body.unit, period, lagging=lagging)
+            report = write_report(
+                session, tree, body.unit, period, since=body.first_year, lagging=lagging
+            )
         with self.database.transaction() as session:
             stored, new = snapshots.store_snapshot(session, body, report, by)
             return Created(snapshots.redact_snapshot(stored, self.caller, tree), new)
@@ -65,6 +73,6 @@ class ReportEntrypoints(WithLag):
     def get_snapshot(
         self, session: Session, tree: Tree, snapshot_id: UUID
     ) -> schemas.SnapshotResponse:
-        """A frozen report. Goals that the caller may not read are omitted."""
+        """A frozen report. Goals and lessons that the caller may not read are omitted."""
         stored = snapshots.get_snapshot(session, snapshot_id)
         return snapshots.redact_snapshot(stored, self.caller, tree)

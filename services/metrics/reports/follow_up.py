@@ -8,6 +8,7 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.errors import invalid
 from infra.events.feed_table import FeedHead
 from infra.organisation.tree import ROOT, Tree
 from infra.programme.current import PROGRAMME
@@ -47,8 +48,18 @@ COUNTERS_OF_CHAPTER = {
 
 
 def write_report(
-    session: Session, tree: Tree, unit: str, period: Period, *, lagging: bool = False
+    session: Session,
+    tree: Tree,
+    unit: str,
+    period: Period,
+    *,
+    since: int | None = None,
+    lagging: bool = False,
 ) -> schemas.Report:
+    """With `since`, the report also has the goals of each year from that one."""
+    since = since or period.year
+    if since > period.year:
+        raise invalid("first_year", "The year is after `year`. Use that year or an earlier one.")
     history = load_history(session)
     reader = GoalReader(session, subtree.tree_on(tree, history, period.as_of), period)
     board, has_data = reader.board(unit), _has_data(reader, unit)
@@ -57,6 +68,7 @@ def write_report(
         unit=unit,
         name=board.name,
         year=period.year,
+        first_year=since,
         as_of=period.as_of,
         has_data=has_data,
         has_panel=any(goal.kind is Kind.PANEL for goal in goals_of("party", period.year)),
@@ -64,6 +76,7 @@ def write_report(
         coverage=subtree.coverage(reader, unit),
         moves=subtree.moves(tree, history, unit, period),
         goals=[_goal(reader, unit, goal, has_data=has_data) for goal in board.goals],
+        earlier_goals=_earlier_goals(reader, tree, unit, since),
         figures={key: _figure(key, value) for key, value in board.counters.items()},
         key_figures=[goal.key for goal in key_figures],
         years=_years(reader, unit, key_figures),
@@ -117,6 +130,7 @@ def _goal(
     result = from_attributes(
         schemas.ReportGoal,
         response,
+        year=reader.period.year,
         name=goal.name,
         meaning=goal.meaning or {},
         chapter=_chapter(goal),
@@ -134,6 +148,22 @@ def _goal(
     if has_data and (is_share_of_nobody or _reported(goal, response.value) is not None):
         return result
     return replace(result, value=None, status=schemas.NOT_REPORTED)
+
+
+def _earlier_goals(
+    reader: GoalReader, tree: Tree, unit: str, since: int
+) -> list[schemas.ReportGoal]:
+    """Return each year's goals as that year's own report has them."""
+    history = load_history(reader.session)
+    goals: list[schemas.ReportGoal] = []
+    for year in range(since, reader.period.year):
+        period = Period(year, reader.period.day)
+        of_year = GoalReader(reader.session, subtree.tree_on(tree, history, period.as_of), period)
+        if _has_data(of_year, unit):
+            goals += [
+                _goal(of_year, unit, each, has_data=True) for each in of_year.board(unit).goals
+            ]
+    return goals
 
 
 def _chapter(goal: Goal) -> str:

@@ -11,12 +11,20 @@ from marshmallow import fields
 from infra.ids import new_id
 from infra.organisation.tree import ROOT
 from infra.programme.texts import Texts
-from infra.validation.fields import Count, NewId, UnitCode, Word
+from infra.validation.fields import Count, NewId, QueryCount, UnitCode, Word
 from infra.validation.query_strings import Paging
 from infra.validation.schema import schema_of
 from services.metrics.goals.pace import STATUSES
 from services.metrics.goals.programme import Kind
-from services.metrics.goals.schemas import FIRST_YEAR, LAST_YEAR, CountsByName, Number, UnitResponse
+from services.metrics.goals.schemas import (
+    FIRST_YEAR,
+    LAST_YEAR,
+    CountsByName,
+    GoalsQuery,
+    Number,
+    UnitResponse,
+)
+from services.metrics.reports.lessons import Lessons
 from services.metrics.trends.schemas import WaveResponse
 
 NOT_REPORTED = "not_reported"
@@ -28,6 +36,16 @@ class SnapshotRequest:
     id: NewId = field(default_factory=new_id)
     unit: UnitCode = ROOT
     year: Annotated[int, Count(FIRST_YEAR, LAST_YEAR)]
+    first_year: Annotated[int | None, Count(FIRST_YEAR, LAST_YEAR)] = None
+    """The first year of a report that covers several. It defaults to `year`."""
+    lessons: Lessons | None = None
+    """Figures that the caller has read from other services. They are stored as they are sent."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReportQuery(GoalsQuery):
+    first_year: Annotated[int | None, QueryCount(FIRST_YEAR, LAST_YEAR)] = None
+    """The first year of a report that covers several. It defaults to `year`."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -45,6 +63,7 @@ class ReportGoal:
     """
 
     key: str
+    year: int
     name: Texts
     meaning: Texts
     counts: str
@@ -127,9 +146,13 @@ class Report(UnitResponse):
 
     `has_panel` is true if the programme has goals that the panel measures, in any kind of unit.
     `key_figures` lists the goals that the report follows over time and by unit.
+
+    `earlier_goals` has the goals of each year with data, from `first_year` until before `year`.
+    Only a snapshot can have `lessons`.
     """
 
     year: int
+    first_year: int
     as_of: date
     has_data: bool
     has_panel: bool
@@ -137,12 +160,14 @@ class Report(UnitResponse):
     coverage: ReportCoverage
     moves: list[ReportMove]
     goals: list[ReportGoal]
+    earlier_goals: list[ReportGoal]
     figures: dict[str, Number]
     key_figures: list[str]
     years: list[ReportPeriod]
     months: list[ReportPeriod]
     units: list[ReportUnit]
     commitments: list[ReportCommitment]
+    lessons: Lessons | None = None
 
 
 class StoredContent(fields.Nested):
@@ -160,6 +185,7 @@ class SnapshotSummary:
     id: UUID
     unit: UnitCode
     year: int
+    first_year: int
     as_of: date
     taken_at: datetime
 

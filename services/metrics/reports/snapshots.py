@@ -1,6 +1,6 @@
 """Snapshots: immutable copies of a follow-up report."""
 
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from datetime import date, datetime
 from hashlib import sha256
 from uuid import UUID
@@ -26,6 +26,7 @@ class Snapshot(Base):
     id: Mapped[UUID] = mapped_column(primary_key=True)
     unit: Mapped[str] = mapped_column(String(64), index=True)
     year: Mapped[int]
+    first_year: Mapped[int]
     as_of: Mapped[date]
     taken_by: Mapped[str] = mapped_column(Text)
     taken_at: Mapped[datetime] = mapped_column(Instant)
@@ -36,8 +37,11 @@ class Snapshot(Base):
 def find_snapshot(session: Session, request: schemas.SnapshotRequest, by: str) -> Snapshot | None:
     """Return the snapshot with the requested id. Raises Conflict unless this is a replay."""
     snapshot = session.get(Snapshot, request.id)
-    replay = (request.unit, request.year, by)
-    if snapshot is not None and (snapshot.unit, snapshot.year, snapshot.taken_by) != replay:
+    replay = (request.unit, request.first_year or request.year, request.year, by)
+    if (
+        snapshot
+        and (snapshot.unit, snapshot.first_year, snapshot.year, snapshot.taken_by) != replay
+    ):
         raise Conflict("Another snapshot has this `id`. Use a new one.")
     return snapshot
 
@@ -58,7 +62,7 @@ def list_snapshots(
 
 
 def redact_snapshot(snapshot: Snapshot, caller: Caller, tree: Tree) -> schemas.SnapshotResponse:
-    """Remove the goals that the caller may not read, and recompute the checksum.
+    """Remove what the caller may not read, and recompute the checksum.
 
     With the checksum of the full snapshot, the caller could find the removed values by brute force.
     """
@@ -66,7 +70,10 @@ def redact_snapshot(snapshot: Snapshot, caller: Caller, tree: Tree) -> schemas.S
     if leavers.may_read(caller, leavers.COUNTER, path):
         return from_attributes(schemas.SnapshotResponse, snapshot)
     content = orjson.loads(snapshot.content)
-    content["goals"] = [g for g in content["goals"] if leavers.may_read(caller, g["counts"], path)]
+    for name in ("goals", "earlier_goals"):
+        content[name] = [g for g in content[name] if leavers.may_read(caller, g["counts"], path)]
+    # The lessons tell of leavers too, and name templates that the unit has not shared.
+    content["lessons"] = None
     body = orjson.dumps(content, option=orjson.OPT_SORT_KEYS)
     return from_attributes(
         schemas.SnapshotResponse, snapshot, checksum=sha256(body).hexdigest(), content=body.decode()
@@ -77,11 +84,14 @@ def store_snapshot(
     session: Session, request: schemas.SnapshotRequest, report: schemas.Report, by: str
 ) -> tuple[Snapshot, bool]:
     """Return the stored snapshot, and whether it is new."""
-    body = orjson.dumps(asdict(report), option=orjson.OPT_SORT_KEYS)
+    body = orjson.dumps(
+        asdict(replace(report, lessons=request.lessons)), option=orjson.OPT_SORT_KEYS
+    )
     snapshot = Snapshot(
         id=request.id,
         unit=request.unit,
         year=request.year,
+        first_year=report.first_year,
         as_of=report.as_of,
         taken_by=by,
         taken_at=clock.now(),

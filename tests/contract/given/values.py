@@ -26,6 +26,27 @@ PERSONAL = {
     "union": {"organisation": "Kommunal", "official": True, "consent_at": f"{RECENT}T10:00:00Z"},
     "affiliations": ["s-kvinnor"],
 }
+LESSONS = {
+    "curves_as_of": str(RECENT),
+    "curves": [
+        {"by": "all", "name": "Malmö", "members": 40, "points": [{"months": 3, "percent": 85}]}
+    ],
+    "trials": [
+        {
+            "name": "Mentor",
+            "ways": [
+                {"name": "Samtal och mentor", "counted": 70, "with_outcome": 56},
+                {"name": "Bara samtal", "counted": 80, "with_outcome": 48},
+            ],
+            "outcome": "attended",
+            "days": 90,
+            "status": "finished",
+            "ends_on": str(RECENT),
+            "difference": {"value": 0.2, "low": 0.0524, "high": 0.3339, "verdict": "first"},
+        }
+    ],
+    "templates": [{"title": "Fika", "meetings": 2, "participants": 15, "guests": 3, "grade": 4.5}],
+}
 INSTEAD: dict[str, Any] = {
     "doors_by_floor": [1, 3, 2],
     **PERSONAL,
@@ -74,6 +95,8 @@ INSTEAD: dict[str, Any] = {
     "via": "A" * 32,
     "wants_mail": True,
     "post": "chair",
+    "first_year": LONG_AGO.year - 1,
+    "lessons": LESSONS,
     "files": [{"name": "dagordning.txt", "content": "SGVq"}],
     "send_at": f"{TOMORROW}T12:00:00Z",
 }

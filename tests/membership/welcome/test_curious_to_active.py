@@ -1,4 +1,4 @@
-"""Tests the path from curious to active, and how many new members stay."""
+"""Tests the path from curious to active."""
 
 from dataclasses import asdict
 from datetime import UTC, date, datetime
@@ -45,11 +45,6 @@ def steps(database: Database, year: int = 2024, unit: str = "SE") -> list[int]:
     return list(asdict(path(database, year, unit).steps).values())
 
 
-def stayed(database: Database, year: int, unit: str = "SE") -> list[tuple[int, int]]:
-    """Return (stayed, members) after one year and after two."""
-    return [(each.stayed, each.members) for each in path(database, year, unit).retention]
-
-
 def take_steps(
     database: Database, member_id: UUID, day: date, *, answer: str = "reached", undone: bool = False
 ) -> None:
@@ -84,8 +79,6 @@ def test_steps_count_each_new_member_once_in_first_year(
 
     assert steps(any_database) == [4, 4, 1, 2, 2, 2]
     assert steps(any_database, 2025) == [0] * 6
-    assert stayed(any_database, 2025) == [(4, 4), (0, 0)]
-    assert stayed(any_database, 2026) == [(0, 0), (3, 4)]
 
 
 def test_prospect_who_joins_is_interested_once(database: Database, vault: Vault) -> None:
@@ -105,33 +98,6 @@ def test_prospect_who_joins_is_interested_once(database: Database, vault: Vault)
     assert steps(database, unit="0184")[:2] == [0, 0]
 
 
-@pytest.mark.parametrize(
-    ("joined_on", "left_on", "count"),
-    [
-        (JOINED, JOINED, 0),
-        (JOINED, ANNIVERSARY, 0),
-        (JOINED, date(2025, 5, 7), 1),
-        (date(2024, 2, 29), date(2025, 2, 28), 0),
-        (date(2024, 2, 29), date(2025, 3, 1), 1),
-    ],
-)
-def test_staying_means_being_member_on_anniversary(
-    database: Database, vault: Vault, joined_on: date, left_on: date, count: int
-) -> None:
-    leave(database, create_member(database, vault, joined_on=joined_on).id, left_on)
-
-    assert stayed(database, 2025)[0] == (count, 1)
-
-
-def test_retention_waits_for_anniversary(database: Database, vault: Vault) -> None:
-    create_member(database, vault, joined_on=date(2025, 11, 23))
-    create_member(database, vault, joined_on=date(2025, 11, 24))
-    early = create_member(database, vault, joined_on=date(2025, 12, 1))
-    leave(database, early.id, date(2026, 1, 1))
-
-    assert stayed(database, 2026)[0] == (1, 1)
-
-
 def test_imported_members_are_left_out_whatever_their_source(
     database: Database, vault: Vault
 ) -> None:
@@ -141,7 +107,6 @@ def test_imported_members_are_left_out_whatever_their_source(
         NewMembers(session, lock_tree(session), vault, reaches_all).store({0: row})
 
     assert (path(database).imported, steps(database)) == (2, [0] * 6)
-    assert stayed(database, 2025) == [(0, 0), (0, 0)]
 
 
 def test_member_counts_where_they_joined(database: Database, vault: Vault) -> None:
@@ -149,7 +114,6 @@ def test_member_counts_where_they_joined(database: Database, vault: Vault) -> No
     transfer(database, member.id, "0184", LATER)
 
     assert [steps(database, unit=unit)[1] for unit in ("1280", "skane", "0184")] == [1, 1, 0]
-    assert stayed(database, 2025, "1280")[0] == (1, 1)
 
 
 def test_rejoin_is_new_only_in_a_later_year(database: Database, vault: Vault) -> None:
@@ -162,7 +126,6 @@ def test_rejoin_is_new_only_in_a_later_year(database: Database, vault: Vault) ->
     rejoin(database, member.id, ANNIVERSARY, "0184")
 
     assert (steps(database)[1], steps(database, 2025, "0184")[1]) == (1, 1)
-    assert stayed(database, 2026) == [(1, 1), (0, 1)]
 
 
 def test_merged_duplicate_does_not_count(database: Database, vault: Vault) -> None:

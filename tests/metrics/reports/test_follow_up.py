@@ -42,6 +42,17 @@ def goals_of(report: Report) -> dict[str, ReportGoal]:
     return {goal.key: goal for goal in report.goals}
 
 
+def test_period_has_the_goals_of_each_year_with_data(metrics: Metrics) -> None:
+    count(metrics, *(("1001", "conversations.door", date(y, 5, 1), y) for y in (2022, 2024, 2025)))
+    with metrics.database.read_only() as session:
+        report = write_report(session, load_tree(session), "north", Period(2025, TODAY), since=2021)
+    earlier = [report_of(metrics, "north", year).goals for year in (2022, 2024)]
+    assert report.earlier_goals == earlier[0] + earlier[1]
+    values = {goal.year: goal.value for goal in report.earlier_goals if goal.key == "conversations"}
+    assert values == {2022: 2022, 2024: 2024}
+    assert report.goals == report_of(metrics, "north").goals
+
+
 def test_unreported_figures_are_null_and_never_missed(metrics: Metrics) -> None:
     count(
         metrics,

@@ -21,6 +21,7 @@ from services.metrics.reports.follow_up import write_report
 from services.metrics.reports.schemas import SnapshotRequest, SnapshotResponse
 from services.metrics.reports.snapshots import get_snapshot, redact_snapshot, store_snapshot
 from tests.conftest import System
+from tests.contract.given.values import LESSONS
 from tests.metrics.factories import TODAY, fetch_goal, increment, new_goal
 from tests.metrics.feeds import Metrics
 
@@ -78,6 +79,31 @@ def test_snapshot_includes_leavers_even_if_creator_cannot_see_them(system: Syste
     for unit, expected in (("1280", whole), ("1281", first)):
         officer = system.token("metrics:read membership:read", unit)
         assert system.call("GET", "metrics", path, token=officer).json() == expected.json()
+
+
+def test_lessons_are_frozen_and_kept_from_other_units(system: System) -> None:
+    frozen = post_snapshot(system, first_year=2021, lessons=LESSONS)
+    assert (frozen["first_year"], frozen["content"]["lessons"]) == (2021, LESSONS)
+    assert frozen["checksum"] == checksum_of(frozen["content"])
+    outsider = system.token("metrics:read membership:read", "1281")
+    seen = system.call("GET", "metrics", f"/snapshots/{frozen['id']}", token=outsider).json()
+    assert (seen["content"]["lessons"], seen["checksum"]) == (None, checksum_of(seen["content"]))
+    post_snapshot(system, 409, id=frozen["id"], first_year=2022)
+
+
+def test_earlier_years_keep_leavers_from_other_units(system: System) -> None:
+    log_conversations(system)
+    frozen = post_snapshot(system, first_year=2023, year=2024)
+    outsider = system.token("metrics:read membership:read", "1281")
+    assert "members_left" in str(frozen["content"]["earlier_goals"])
+    for path in (f"/snapshots/{frozen['id']}", "/report?unit=1280&first_year=2023&year=2024"):
+        seen = system.call("GET", "metrics", path, token=outsider)
+        assert seen.ok
+        assert "members_left" not in seen.text
+
+
+def test_first_year_cannot_follow_the_last(system: System) -> None:
+    assert set(post_snapshot(system, 422, first_year=2024)["errors"]) == {"first_year"}
 
 
 def test_year_that_has_not_begun_cannot_be_frozen(system: System) -> None:

@@ -1,18 +1,20 @@
-/** A year in two cards: the path from curious to active, and what voters bring up. */
+/** What works: trials, who stays and templates, and a year's path from curious to active and its topics. */
 
 /** @import { Context, Screen } from "../../types.js" */
-import { get } from "../../api/client.js";
+import { get, getAll } from "../../api/client.js";
 import { addressOf, addressWith } from "../../parts/address.js";
 import { loadStyles } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
-import { card, countBars, empty, page } from "../../parts/layout.js";
+import { card, countBars, empty, page, rows, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
-import { formatValue, isMeasured, notMeasured } from "../../subjects/goals/goal_card.js";
+import { isMeasured, notMeasured } from "../../subjects/goals/goal_card.js";
+import { averageAttendance, USAGE_COLUMNS } from "../../subjects/meetings/template_usage.js";
 import { readTopicsOfYear, topicBars } from "../../subjects/topics.js";
 import { loadYearMenu } from "../../subjects/years.js";
 import { t } from "../../texts/app/index.js";
-import { formatNumber, thisYear } from "../../texts/formats.js";
+import { thisYear } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
+import { retentionCard } from "./retention.js";
 import { trialCards } from "./trials/cards.js";
 
 await loadStyles(new URL("lessons.css", import.meta.url));
@@ -24,20 +26,10 @@ const isPromised = (step) =>
   (step !== "educated" || programme.obligations.member_education);
 const FIRST_YEAR = 2000;
 const MAX_TOPICS = 8;
-
-/** @param {Membership["Retention"]} retention */
-function stillMembers({ after_years, joined_in, members, stayed }) {
-  const values = { stayed: formatNumber(stayed), members: formatNumber(members), year: String(joined_in) };
-  const isOpen = joined_in + after_years === thisYear();
-  const about = members ? t(isOpen ? "path.stayed_so_far" : "path.stayed", values) : t("path.nobody_yet", values);
-  return html`<div>
-    <dt>${t(after_years === 1 ? "path.after_one" : "path.after_two")}</dt>
-    <dd><b>${formatValue({ kind: "share" }, members ? stayed / members : null)}</b> <small class="soft">${about}</small></dd>
-  </div>`;
-}
+const MAX_TEMPLATES = 6;
 
 /** @param {Membership["PathResponse"]} path */
-function pathView({ year, steps, imported, retention }) {
+function pathView({ year, steps, imported }) {
   const notes = [
     year === thisYear() ? t("path.not_over") : "",
     imported ? t("path.imported", { count: imported }) : "",
@@ -46,9 +38,8 @@ function pathView({ year, steps, imported, retention }) {
     ? countBars(STEPS.filter(isPromised).map((step) => ({ label: t(`path.step.${step}`), count: steps[step] })))
     : empty(t(year === thisYear() ? "path.none_yet" : "path.none", { year: String(year) }));
   return html`${bars}${notes.trim() ? html`<small class="soft">${notes}</small>` : nothing}
-    <dl class="retention">${retention.map(stillMembers)}</dl>
     <details class="counting"><summary>${t("path.counting")}</summary>
-      <p>${t("path.counting.steps")}</p><p>${t("path.counting.retention")}</p><p>${t("path.counting.imported")}</p>
+      <p>${t("path.counting.steps")}</p><p>${t("path.counting.imported")}</p>
     </details>`;
 }
 
@@ -65,13 +56,41 @@ function topicsCard({ session, unit }, year) {
   return () =>
     card(
       { title: t("lessons.topics"), actions: session.scopes.includes("campaign:write") && all },
-      part(topics, (rows) => (rows.length ? html`${topicBars(rows.slice(0, MAX_TOPICS))}${about}` : none)),
+      part(topics, (list) => (list.length ? html`${topicBars(list.slice(0, MAX_TOPICS))}${about}` : none)),
+    );
+}
+
+/** @param {Context} context */
+function templatesCard({ session, unit }) {
+  if (!session.scopes.includes("campaign:calendar")) return () => nothing;
+  const templates = load(async () => {
+    const all = await getAll("/campaign/templates", { query: { unit: unit.code } });
+    const used = all.filter(({ meetings }) => meetings);
+    return used.sort((a, b) => (averageAttendance(b) ?? 0) - (averageAttendance(a) ?? 0)).slice(0, MAX_TEMPLATES);
+  });
+  const mayOpen = session.scopes.includes("campaign:meetings");
+  /** @param {Campaign["TemplateListed"]} template */
+  const entry = (template) => {
+    const [meetings = "", participants = "", guests = "", grade] = USAGE_COLUMNS.map(({ cell }) => cell(template));
+    const { id, title } = template;
+    return {
+      title: mayOpen ? html`<a href=${addressOf(`/meetings/templates/${id}`)}>${title}</a>` : title,
+      about: t("usage.summary", { meetings, participants, guests }),
+      end: grade && tag(grade),
+    };
+  };
+  const all = html`<a href=${addressOf("/meetings/templates")}>${t("usage.all")}</a>`;
+  const about = html`<small class="soft">${t("usage.about")}</small>`;
+  return () =>
+    card(
+      { title: t("usage.card"), actions: mayOpen && all },
+      part(templates, (used) => (used.length ? html`${rows(used.map(entry))}${about}` : empty(t("usage.none")))),
     );
 }
 
 /** @type {Screen} */
 export default function lessons(context) {
-  const title = t("goals.title");
+  const title = t("lessons.title");
   if (!isMeasured(context.unit)) return () => page({ title }, notMeasured());
   const asked = Number(context.query.get("year"));
   const year = Number.isInteger(asked) && asked >= FIRST_YEAR && asked <= thisYear() ? asked : thisYear();
@@ -79,10 +98,12 @@ export default function lessons(context) {
   const yearMenu = loadYearMenu();
   const topics = topicsCard(context, year);
   const trials = trialCards(context);
+  const [retention, templates] = [retentionCard(context), templatesCard(context)];
   return () =>
     page(
       { title, actions: trials.actions() },
-      html`${trials.view()}<div class="buttons">${yearMenu(year, (chosen) => location.assign(addressWith({ year: chosen })))}</div>
+      html`${trials.view()}<div class="split lessons">${retention()}${templates()}</div>
+        <div class="buttons">${yearMenu(year, (chosen) => location.assign(addressWith({ year: chosen })))}</div>
         <div class="split lessons">${card({ title: t("path.title") }, part(path, pathView))}${topics()}</div>`,
     );
 }

@@ -271,7 +271,7 @@ export default {
 
   "tab.goals": "Progress",
   "tab.targets": "Targets",
-  "tab.lessons": "Lessons",
+  "tab.lessons": "What works",
   "tab.report": "Report",
 
   "tab.calls": "Call list",

@@ -272,7 +272,7 @@ export default {
 
   "tab.goals": "Läget",
   "tab.targets": "Måltal",
-  "tab.lessons": "Lärdomar",
+  "tab.lessons": "Vad fungerar",
   "tab.report": "Rapport",
 
   "tab.calls": "Ringlista",

@@ -58,6 +58,7 @@ def upgrade() -> None:
     op.create_index("activity_by_unit", "activity", ["unit", "held_on", "id"])
     op.create_index("activity_by_kind", "activity", ["kind", "held_on", "id"])
     op.create_index("activity_by_entry", "activity", ["entry_id"])
+    op.create_index("activity_by_template", "activity", ["template_id"])
     op.create_index("activity_by_series", "activity", ["series_id"])
     op.create_index("activity_by_leader", "activity", ["leader_id"])
     op.create_index("activity_by_start", "activity", ["unit", "starts_at", "id"])

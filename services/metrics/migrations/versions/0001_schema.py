@@ -135,6 +135,7 @@ def upgrade() -> None:
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("unit", sa.String(64), nullable=False, index=True),
         sa.Column("year", sa.Integer, nullable=False),
+        sa.Column("first_year", sa.Integer, nullable=False),
         sa.Column("as_of", sa.Date, nullable=False),
         sa.Column("taken_by", sa.Text, nullable=False),
         sa.Column("taken_at", INSTANT, nullable=False),

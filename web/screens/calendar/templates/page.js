@@ -4,13 +4,14 @@
 import { getAll, post } from "../../../api/client.js";
 import { addressOf } from "../../../parts/address.js";
 import { openForm } from "../../../parts/form.js";
-import { html } from "../../../parts/html.js";
+import { html, nothing } from "../../../parts/html.js";
 import { button, card, empty, page } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { Table } from "../../../parts/table.js";
 import { unitName } from "../../../parts/unit_name.js";
-import { gradeOf, kindOf } from "../../../subjects/meetings/details.js";
+import { kindOf } from "../../../subjects/meetings/details.js";
 import { planFromTemplate } from "../../../subjects/meetings/meeting_form.js";
+import { USAGE_COLUMNS } from "../../../subjects/meetings/template_usage.js";
 import { t } from "../../../texts/app/index.js";
 import { compareTexts } from "../../../texts/formats.js";
 import { addTemplate } from "./material.js";
@@ -56,8 +57,8 @@ export default function templatesScreen({ unit }) {
         sortBy: (each) => each.title,
       },
       { label: t("meetings.kind"), cell: (each) => kindOf(each), sortBy: (each) => kindOf(each), onPhone: "hidden" },
-      { label: t("meetings.template.owner"), cell: (each) => unitName(each.unit) },
-      { label: t("meetings.grade"), cell: (each) => gradeOf(each), sortBy: (each) => each.grade, isNumber: true },
+      { label: t("meetings.template.owner"), cell: (each) => unitName(each.unit), onPhone: "hidden" },
+      ...USAGE_COLUMNS,
       { cell: (each) => button(t("meetings.template.use"), () => planFromTemplate(unit, each), { about: each.title }) },
     ],
     empty: empty(t("meetings.template.none")),
@@ -67,6 +68,7 @@ export default function templatesScreen({ unit }) {
     icon: "plus",
   });
   const more = [unit.kind === "party" && button(t("meetings.new_kind"), addKind)];
-  const list = () => part(templates, (all) => table.view(all));
+  const about = html`<small class="soft">${t("usage.about")}</small>`;
+  const list = () => part(templates, (all) => html`${table.view(all)}${all.length ? about : nothing}`);
   return () => page({ title: t("place.calendar"), actions, more }, card({}, list()));
 }

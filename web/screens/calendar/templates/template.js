@@ -5,12 +5,13 @@
 import { get, getAll, post } from "../../../api/client.js";
 import { addressOf } from "../../../parts/address.js";
 import { html } from "../../../parts/html.js";
-import { button, card, empty, page, rows, tag } from "../../../parts/layout.js";
+import { button, card, empty, facts, page, rows, tag } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { gradeOf } from "../../../subjects/meetings/details.js";
 import { planFromTemplate } from "../../../subjects/meetings/meeting_form.js";
+import { USAGE_COLUMNS } from "../../../subjects/meetings/template_usage.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay } from "../../../texts/formats.js";
 import { changeTemplate, materialOf, reviewTemplate } from "./material.js";
@@ -58,6 +59,14 @@ function reviewList(reviews) {
   );
 }
 
+/** @param {Template} template */
+const usageCard = (template) =>
+  card(
+    { title: t("usage.title") },
+    html`${facts(USAGE_COLUMNS.map(({ label, cell }) => [label, cell(template)]))}
+      <small class="soft">${t("usage.about")}</small>`,
+  );
+
 /** @type {Screen} */
 export default function templateScreen({ path: { id = "" }, unit }) {
   const path = { template_id: id.toLowerCase() };
@@ -69,7 +78,7 @@ export default function templateScreen({ path: { id = "" }, unit }) {
     const title = t("meetings.template.reviews", { count: loaded.reviews });
     const actions = button(t("meetings.template.review"), () => reviewTemplate(loaded, unit.code));
     return html`<div class="split">${card({ title: t("meetings.material") }, materialOf(loaded))}
-      ${card({ title, actions }, part(reviews, reviewList))}</div>`;
+      <div class="stack">${usageCard(loaded)}${card({ title, actions }, part(reviews, reviewList))}</div></div>`;
   };
   return () => {
     const { value } = template;

@@ -1,6 +1,5 @@
 /** The follow-up report as a document, the same on the screen and on paper. */
 
-/** @import { Content } from "../../../types.js" */
 /** @import { Goal, Report } from "./tables.js" */
 import { loadStyles } from "../../../parts/drawing.js";
 import { html, nothing } from "../../../parts/html.js";
@@ -9,6 +8,8 @@ import { mark, organisation } from "../../../parts/organisation.js";
 import { formatValue } from "../../../subjects/goals/goal_card.js";
 import { t } from "../../../texts/app/index.js";
 import { capitalise, compareTexts, formatDate, formatDay, formatInstant } from "../../../texts/formats.js";
+import { lessonSections } from "./lessons.js";
+import { wholePeriod, yearsOf } from "./period.js";
 import {
   figureTable,
   goalTable,
@@ -17,6 +18,7 @@ import {
   notReported,
   partOf,
   result,
+  section,
   split,
   status,
   table,
@@ -40,12 +42,6 @@ const FIGURES = {
   education: "courses_completed",
   organisation: "",
 };
-
-/**
- * @param {string} title
- * @param {Content} content
- */
-const section = (title, content) => html`<section><h3>${title}</h3>${content}</section>`;
 
 /** @param {Report} report */
 const isOver = ({ as_of }) => as_of.endsWith("-12-31");
@@ -160,10 +156,11 @@ function unitsBelow(report) {
 
 /** @param {Report} report */
 const body = (report) => html`
+  ${wholePeriod(report)}
   <div class="headlines">${report.goals.filter(({ main }) => main).map(headline)}</div>
   ${notes(report)}${trends(report)}${chapter(report, "members")}${chapter(report, "activities")}
   ${chapter(report, "education")}${panel(report)}${chapter(report, "organisation")}${commitments(report)}
-  ${unitsBelow(report)}`;
+  ${unitsBelow(report)}${report.lessons ? lessonSections(report.lessons) : nothing}`;
 
 /**
  * Without `frozen`, the document says that it is a draft.
@@ -180,7 +177,7 @@ export function reportDocument(report, frozen) {
   return html`<article class="card report">
     <header>
       <p class="brand">${mark()}${organisation.name ?? "Samtal"}</p>
-      <h2>${t("report.heading", { year })}</h2>
+      <h2>${t("report.heading", { year: yearsOf(report) })}</h2>
       <p class="unit">${report.has_data ? t("goals.as_of", { unit, day: formatDay(report.as_of) }) : unit}</p>
       ${report.has_data ? html`<p class="soft">${frozen ? nothing : tag(t("report.draft"), "warning")} ${state}</p>` : nothing}
     </header>

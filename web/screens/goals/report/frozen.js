@@ -7,6 +7,7 @@ import { button, page } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { t } from "../../../texts/app/index.js";
 import { reportDocument } from "./document.js";
+import { yearsOf } from "./period.js";
 
 /** @type {Screen} */
 export default function frozenScreen({ path, session }) {
@@ -18,7 +19,7 @@ export default function frozenScreen({ path, session }) {
       {
         title: t("report.frozen_title"),
         // The browser suggests the tab's title as the name of the PDF.
-        tabTitle: report ? `${t("report.heading", { year: report.year })}, ${report.name}` : t("report.title"),
+        tabTitle: report ? `${t("report.heading", { year: yearsOf(report) })}, ${report.name}` : t("report.title"),
         subtitle: t("report.print_about"),
         ...(session.scopes.includes("metrics:targets") && { back }),
         actions: report && button(t("report.print"), () => print(), { variant: "primary" }),

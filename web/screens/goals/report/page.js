@@ -15,6 +15,8 @@ import { loadYearMenu } from "../../../subjects/years.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, formatInstant, thisYear } from "../../../texts/formats.js";
 import { reportDocument } from "./document.js";
+import { readLessons } from "./lessons.js";
+import { periodMenu, yearsOf } from "./period.js";
 
 /** @param {{id: string}} snapshot */
 const addressOfFrozen = ({ id }) => addressOf(`/report/${id}`);
@@ -23,23 +25,32 @@ const addressOfFrozen = ({ id }) => addressOf(`/report/${id}`);
  * @param {Metrics["Report"]} report
  * @param {string} id The same for each attempt, so that a repeated one freezes no second report.
  */
-async function freeze({ unit, name, year }, id) {
-  const consequence = t("report.freeze_about", { unit: name, year });
+async function freeze(report, id) {
+  const { unit, name, year, first_year, lessons } = report;
+  const consequence = t("report.freeze_about", { unit: name, year: yearsOf(report) });
   const action = t("report.freeze");
   if (!(await confirm({ title: t("report.freeze_question"), consequence, action, isDestructive: false }))) return;
   await act(async () =>
-    location.assign(addressOfFrozen(await post("/metrics/snapshots", { body: { id, unit, year } }))),
+    location.assign(
+      addressOfFrozen(
+        await post("/metrics/snapshots", { body: { id, unit, year, first_year, ...(lessons && { lessons }) } }),
+      ),
+    ),
   );
 }
 
 /** @type {Screen} */
-export default function reportScreen({ unit, query }) {
+export default function reportScreen(context) {
+  const { unit, query } = context;
   const year = Number.parseInt(query.get("year") || String(thisYear()), 10);
   if (!(year >= 2000 && year <= 2100)) return () => deadEnd(t("goals.no_year"));
   if (!isMeasured(unit)) return () => page({ title: t("goals.title") }, notMeasured());
   const id = newId();
   const yearMenu = loadYearMenu();
-  const draft = load(() => get("/metrics/report", { query: { unit: unit.code, year } }));
+  const asked = Number(query.get("from"));
+  const first_year = Number.isInteger(asked) && asked >= 2000 && asked < year ? asked : year;
+  const draft = load(() => get("/metrics/report", { query: { unit: unit.code, year, first_year } }));
+  const lessons = load(() => readLessons(context, first_year, year));
   const frozen = load(() => getAll("/metrics/snapshots", { query: { unit: unit.code } }));
   /** @type {Table<Metrics["SnapshotSummary"]>} */
   const table = new Table({
@@ -49,23 +60,25 @@ export default function reportScreen({ unit, query }) {
     columns: [
       {
         label: t("report.title"),
-        cell: (each) => html`<a href=${addressOfFrozen(each)}>${t("report.heading", { year: each.year })}</a>`,
+        cell: (each) => html`<a href=${addressOfFrozen(each)}>${t("report.heading", { year: yearsOf(each) })}</a>`,
       },
       { label: t("report.until"), cell: (each) => formatDay(each.as_of) },
       { label: t("report.frozen"), cell: (each) => formatInstant(each.taken_at) },
     ],
   });
   return () => {
-    const report = draft.value;
-    const action = report?.has_data
-      ? button(t("report.freeze"), () => freeze(report, id), { variant: "primary" })
-      : nothing;
+    const report = draft.value && { ...draft.value, lessons: lessons.value ?? null };
+    // A frozen report never changes, so it waits for all of its parts.
+    const action =
+      report?.has_data && report.lessons
+        ? button(t("report.freeze"), () => freeze(report, id), { variant: "primary" })
+        : nothing;
     const years = yearMenu(year, (chosen) => location.assign(addressWith({ year: chosen })));
     const list = part(frozen, (rows) => table.view(rows));
     return page(
       { title: t("goals.title"), tabTitle: t("report.title"), actions: action },
-      html`${card({ title: t("report.frozen_list") }, list)}<div class="buttons">${years}</div>
-        ${part(draft, (shown) => reportDocument(shown))}`,
+      html`${card({ title: t("report.frozen_list") }, list)}<div class="buttons">${years}${periodMenu(yearMenu.first(), first_year, year)}</div>
+        ${lessons.error ? part(lessons, () => nothing) : nothing}${part(draft, (shown) => reportDocument(report ?? shown))}`,
     );
   };
 }

@@ -14,6 +14,12 @@ import { translate } from "../../../texts/language.js";
 /** One of the report's own texts. A frozen report may lack a language that the programme got later. @param {Record<string, string>} texts */
 export const textOf = (texts) => translate(texts) || (Object.values(texts)[0] ?? "");
 
+/**
+ * @param {string} title
+ * @param {Content} content
+ */
+export const section = (title, content) => html`<section><h3>${title}</h3>${content}</section>`;
+
 /** @param {string} text */
 export const soft = (text) => html`<span class="soft">${text}</span>`;
 

@@ -4,7 +4,7 @@ import { IS_DEMO } from "../../../api/demo.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, formatNumber } from "../../../texts/formats.js";
 
-/** @typedef {Membership["TrialResponse"]} Trial */
+/** @typedef {Omit<Metrics["LessonTrial"], "ways"> & {ways: {name: string}[]}} Trial The part that a frozen report keeps. */
 
 /** @param {Trial} trial */
 export const describeOutcome = ({ outcome, days }) => t(`trials.outcome.${outcome}`, { days: formatNumber(days) });
@@ -19,7 +19,10 @@ function describeFinished({ ways, outcome, difference }) {
   const { value, low, high, verdict } = difference;
   const [first = "", second = ""] = ways.map((way) => way.name);
   if (verdict === "too_few")
-    return { headline: tooFew, sentence: t("trials.unclear", { first, second, fewer: points(-low), more: points(high) }) };
+    return {
+      headline: tooFew,
+      sentence: t("trials.unclear", { first, second, fewer: points(-low), more: points(high) }),
+    };
   const [way, from, to] = verdict === "first" ? [first, low, high] : [second, -high, -low];
   return {
     headline: t(`trials.more.${outcome}`, { way }),

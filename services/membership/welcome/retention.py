@@ -1,0 +1,220 @@
+"""Kaplan-Meier curves of how long members stay. `docs/goals.md` gives the rules in plain words."""
+
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, field
+from datetime import date, timedelta
+from typing import Any, Literal
+
+from sqlalchemy import CTE, ColumnElement, Integer, Select, case, extract, func, select, union_all
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database.queries import is_within
+from infra.errors import invalid
+from infra.organisation.tree import ROOT, Tree
+from infra.security.cell_suppression import MIN_PEOPLE, Numbers, parts_to_show, total
+from infra.validation.query_strings import UnitQuery
+from services.membership.member_details.member import Member, PastMembership
+
+MONTHS = (3, 6, 12, 18, 24, 36, 48, 60, 84, 120)
+"""The lengths of membership at which a curve can have a point."""
+
+MIN_AT_RISK = 20
+"""A curve ends before the first month in which fewer members were followed."""
+
+Grouping = Literal["unit", "year", "source"]
+
+
+@dataclass(frozen=True, kw_only=True)
+class RetentionQuery(UnitQuery):
+    by: Grouping = "unit"
+    """`unit` gives the units one level down. Only the party has `year` and `source`."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class CurvePoint:
+    """The estimated share who are still members this many months after joining."""
+
+    months: int
+    percent: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class Curve:
+    """`name` is a unit's name, a year or a source. `members` is rounded down to tens."""
+
+    by: Literal["all", "unit", "year", "source"]
+    name: str
+    members: int
+    points: list[CurvePoint]
+
+
+@dataclass(frozen=True, kw_only=True)
+class RetentionResponse:
+    """The curve of all the unit's members, and then its groups', the largest first.
+
+    Points and curves that could tell of single members are left out.
+    """
+
+    as_of: date
+    curves: list[Curve]
+
+
+@dataclass
+class LifeTable:
+    """Counts memberships by month of membership. The first month is 1."""
+
+    entries: Counter[int] = field(default_factory=Counter)
+    exits: Counter[int] = field(default_factory=Counter)
+    leavers: Counter[int] = field(default_factory=Counter)
+
+    def add(self, entry: int, end: int, *, has_left: bool, count: int = 1) -> None:
+        """Add memberships that were followed after month `entry`, up to and including `end`."""
+        self.entries[entry] += count
+        self.exits[end] += count
+        self.leavers[end] += count * has_left
+
+    def step(self, after: int, until: int) -> Numbers:
+        """Return how many were followed at any time between two points, and how many left."""
+        entered = sum(count for month, count in self.entries.items() if month < until)
+        gone = sum(count for month, count in self.exits.items() if month <= after)
+        return entered - gone, sum(self.leavers[month] for month in range(after + 1, until + 1))
+
+    def estimate(self, min_at_risk: int = MIN_AT_RISK) -> dict[int, float]:
+        """Return the share who stay beyond each month, until too few are followed."""
+        shares, share, at_risk = {}, 1.0, 0
+        for month in range(1, MONTHS[-1] + 1):
+            at_risk += self.entries[month - 1] - self.exits[month - 1]
+            if at_risk < min_at_risk:
+                break
+            share *= 1 - self.leavers[month] / at_risk
+            shares[month] = share
+        return shares
+
+
+def describe_retention(session: Session, tree: Tree, unit: str, by: Grouping) -> RetentionResponse:
+    if by != "unit" and unit != ROOT:
+        # Subtracting a unit's group from the party's could leave a single member.
+        raise invalid("by", "Only the party has curves by year and source. Use `unit`.")
+    # With whole months, today's leaver does not move a curve between two requests.
+    as_of = clock.today().replace(day=1) - timedelta(days=1)
+    curves: list[Curve] = []
+    months: Collection[int] = MONTHS
+    path = tree.path(unit)[::-1]
+    # A unit shows only the points that its parent shows for it, so comparing levels adds nothing.
+    for parent, child in zip(path, (*path[1:], None), strict=True):
+        whole, groups = _count(session, tree, parent, by, as_of)
+        own = _publish({parent: whole}, months)[parent]
+        points = _publish(groups, own.keys())
+        if child is not None:
+            months = points.get(child, {}).keys()
+            continue
+        curves.append(_curve("all", tree.check_known(unit).name, whole, own))
+        for key in sorted(groups.keys() - {unit}, key=lambda k: (-groups[k].entries.total(), k)):
+            name = tree.check_known(key).name if by == "unit" else key
+            curves.append(_curve(by, name, groups[key], points[key]))
+    return RetentionResponse(as_of=as_of, curves=[curve for curve in curves if curve.points])
+
+
+def _curve(
+    by: Grouping | Literal["all"], name: str, table: LifeTable, shares: Mapping[int, float]
+) -> Curve:
+    points = [CurvePoint(months=n, percent=round(share * 100)) for n, share in shares.items()]
+    return Curve(by=by, name=name, members=table.entries.total() // 10 * 10, points=points)
+
+
+def _publish(groups: Mapping[str, LifeTable], months: Iterable[int]) -> dict[str, dict[int, float]]:
+    """Return each group's shares at those of `months` at which they tell of no single member."""
+    shares = {key: table.estimate() for key, table in groups.items()}
+    published: dict[str, dict[int, float]] = {key: {} for key in groups}
+    for month in months:
+        steps = {
+            key: table.step(max(published[key], default=0), month) for key, table in groups.items()
+        }
+        whole = total(steps.values())
+        if steps and _is_publishable(whole):
+            unbroken = {key: step for key, step in steps.items() if month in shares[key]}
+            for key in parts_to_show(whole, unbroken, _is_publishable):
+                published[key][month] = shares[key][month]
+    return published
+
+
+def _is_publishable(step: Numbers) -> bool:
+    followed, leavers = step
+    return followed >= MIN_AT_RISK and not 0 < leavers < MIN_PEOPLE
+
+
+def _count(
+    session: Session, tree: Tree, unit: str, by: Grouping, as_of: date
+) -> tuple[LifeTable, dict[str, LifeTable]]:
+    """Return the life table of the memberships that began in the unit, and those of its groups."""
+    spells = _spells(tree, unit, by, as_of).c
+    followed = (_position(as_of) - spells.joined) // 31
+    # The division truncates, so that leaving on the day of joining falls in the first month.
+    ended = (spells.ended - spells.joined - 1) // 31 + 1
+    months = select(
+        spells.part,
+        func.coalesce((spells.imported - spells.joined + 30) // 31, 0).label("entry"),
+        case((ended <= followed, ended), else_=followed).label("end"),
+        case(((ended <= followed) & (spells.reason != "death"), 1), else_=0).label("has_left"),
+    ).subquery()
+    query = select(months, func.count()).group_by(*months.c)
+    query = query.where(months.c.entry < months.c.end, months.c.entry < MONTHS[-1])
+    whole, groups = LifeTable(), defaultdict[str, LifeTable](LifeTable)
+    for part, entry, end, has_left, count in session.execute(query):
+        groups[str(part)].add(entry, end, has_left=bool(has_left), count=count)
+    for table in groups.values():
+        whole.entries.update(table.entries)
+        whole.exits.update(table.exits)
+        whole.leavers.update(table.leavers)
+    return whole, groups
+
+
+def _spells(tree: Tree, unit: str, by: Grouping, as_of: date) -> CTE:
+    """Select each membership once. A member who rejoined has several."""
+
+    def select_spells(
+        spell: type[Member | PastMembership], began_in: Any, reason: Any
+    ) -> Select[*tuple[Any, ...]]:
+        is_imported = spell.joined_on <= Member.imported_on
+        # CASE tries its branches in order, so the likeliest comes first.
+        codes = sorted(tree.children(unit), key=lambda code: -(tree.population(code) or 0))
+        children = [(began_in.in_(tree.subtree(code)), code) for code in codes]
+        parts = {
+            "unit": case(*children, else_=unit) if children else began_in,
+            "year": extract("year", spell.joined_on).cast(Integer),
+            "source": spell.source,
+        }
+        return select(
+            parts[by].label("part"),
+            _sql_position(spell.joined_on).label("joined"),
+            case((is_imported, _sql_position(Member.imported_on))).label("imported"),
+            _sql_position(spell.left_on).label("ended"),
+            reason.label("reason"),
+        ).where(
+            Member.status != "merged",
+            is_within(began_in, tree, unit),
+            spell.joined_precision == "day",
+            spell.joined_on <= as_of,
+            # Without the day of the import, nobody knows since when a leave would have been seen.
+            (spell.source != "import") | is_imported,
+        )
+
+    # A member who was taken out is erased without a leave, and cannot be followed.
+    is_followed = (Member.status != "erased") | Member.left_on.is_not(None)
+    latest = select_spells(Member, Member.joined_unit, Member.leave_reason).where(is_followed)
+    past = select_spells(PastMembership, PastMembership.unit, PastMembership.reason)
+    past = past.join_from(PastMembership, Member, Member.id == PastMembership.member_id)
+    return union_all(latest, past).cte().prefix_with("MATERIALIZED")
+
+
+def _position(day: date) -> int:
+    """Number the days as if each month had 31, so that a difference gives whole months."""
+    return (day.year * 12 + day.month) * 31 + day.day
+
+
+def _sql_position(day: Any) -> ColumnElement[int]:
+    """Like `_position`. SQLite and PostgreSQL have no common way to count months."""
+    months = extract("year", day) * 12 + extract("month", day)
+    return (months * 31 + extract("day", day)).cast(Integer)

@@ -1,0 +1,107 @@
+/** The report's sections on who stays, trials and templates. Metrics has none of these, so the page reads them. */
+
+/** @import { Context } from "../../../types.js" */
+import { getAll } from "../../../api/client.js";
+import { html, nothing } from "../../../parts/html.js";
+import { USAGE_COLUMNS } from "../../../subjects/meetings/template_usage.js";
+import { t } from "../../../texts/app/index.js";
+import { formatDay, formatShare } from "../../../texts/formats.js";
+import { curveColumns, groupingsOf, groupName, readRetention } from "../retention.js";
+import { describeOutcome, describeResult } from "../trials/words.js";
+import { partOf, section, table } from "./tables.js";
+
+/** @typedef {Metrics["Lessons"]} Lessons */
+
+const MAX_TEMPLATES = 20;
+
+/**
+ * @param {string} from
+ * @param {string} to
+ */
+async function readTrials(from, to) {
+  const trials = await getAll("/membership/trials", { query: {} });
+  return trials
+    .filter(({ started_on, ends_on }) => started_on <= to && (ends_on ?? to) >= from)
+    .map(({ name, ways, groups, outcome, days, status, ends_on, difference }) => ({
+      ...{ name, outcome, days, status, ends_on, difference },
+      ways: groups.map(({ counted, with_outcome }, index) => ({
+        name: ways[index]?.name ?? "",
+        counted,
+        with_outcome,
+      })),
+    }));
+}
+
+/** @type {(unit: string, from: string, to: string) => Promise<Lessons["templates"]>} */
+async function readTemplates(unit, from, to) {
+  const templates = await getAll("/campaign/templates", { query: { unit, from, to, own_meetings: "true" } });
+  return templates
+    .filter(({ meetings }) => meetings)
+    .sort((a, b) => b.meetings - a.meetings)
+    .slice(0, MAX_TEMPLATES)
+    .map(({ title, meetings, participants, guests, grade }) => ({ title, meetings, participants, guests, grade }));
+}
+
+/**
+ * @param {Context} context
+ * @param {number} firstYear
+ * @param {number} lastYear
+ * @returns {Promise<Lessons>}
+ */
+export async function readLessons({ unit }, firstYear, lastYear) {
+  const [from, to] = [`${firstYear}-01-01`, `${lastYear}-12-31`];
+  const [retentions, trials, templates] = await Promise.all([
+    Promise.all(groupingsOf(unit).map((by) => readRetention(unit.code, by))),
+    readTrials(from, to),
+    readTemplates(unit.code, from, to),
+  ]);
+  // Each grouping begins with the same curve of all members.
+  const curves = retentions.flatMap((each, index) => each.curves.slice(index ? 1 : 0));
+  return { curves_as_of: retentions[0]?.as_of ?? to, curves, trials, templates };
+}
+
+/** @param {string} text */
+const note = (text) => html`<p class="soft">${text}</p>`;
+
+/** @param {Lessons} lessons */
+function retention({ curves, curves_as_of }) {
+  if (!curves.length) return note(t("retention.none"));
+  const columns = curveColumns(curves);
+  const tables = /** @type {const} */ (["all", "source", "year", "unit"]).map((by) =>
+    table(
+      [by === "all" ? t("retention.group") : t(`retention.by.${by}`), ...columns.map(({ label }) => label)],
+      curves
+        .filter((curve) => curve.by === by)
+        .map((curve) => [groupName(curve), ...columns.map(({ cell }) => cell(curve))]),
+      "curves",
+    ),
+  );
+  return html`${note(`${t("retention.about", { day: formatDay(curves_as_of) })} ${t("retention.no_cause")}`)}${tables}
+    ${note(`${t("retention.counting.method")} ${t("retention.counting.privacy")}`)}`;
+}
+
+/** @param {Lessons["trials"][number]} trial */
+function trialResult(trial) {
+  const { headline, sentence } = describeResult(trial);
+  const rows = trial.ways.flatMap(({ name, counted, with_outcome }) =>
+    typeof with_outcome === "number" && counted
+      ? [[name, `${formatShare(with_outcome / counted)} (${partOf(with_outcome, counted)})`]]
+      : [],
+  );
+  return html`<h4>${trial.name}</h4><p>${headline === trial.name ? nothing : `${headline}. `}${sentence}</p>
+    ${table([describeOutcome(trial), t("goals.value")], rows, "figures")}`;
+}
+
+/** @param {Lessons} lessons */
+export function lessonSections(lessons) {
+  const { trials, templates } = lessons;
+  const usage = table(
+    [t("meetings.template"), ...USAGE_COLUMNS.map(({ label }) => label)],
+    templates.map((template) => [template.title, ...USAGE_COLUMNS.map(({ cell }) => cell(template))]),
+  );
+  const aboutTrials = note(t(trials.length ? "report.about_trials" : "report.no_trials"));
+  const aboutTemplates = note(t(templates.length ? "report.about_templates" : "report.no_templates"));
+  return html`${section(t("retention.title"), retention(lessons))}
+    ${section(t("report.trials"), html`${aboutTrials}${trials.map(trialResult)}`)}
+    ${section(t("report.templates"), html`${aboutTemplates}${usage}`)}${note(t("report.about_lessons"))}`;
+}

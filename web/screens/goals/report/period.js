@@ -1,0 +1,74 @@
+/** A report that covers several years. */
+
+/** @import { Goal, Report } from "./tables.js" */
+import { addressWith } from "../../../parts/address.js";
+import { html, keyed, nothing } from "../../../parts/html.js";
+import { formatValue } from "../../../subjects/goals/goal_card.js";
+import { t } from "../../../texts/app/index.js";
+import { result, section, status, table, textOf } from "./tables.js";
+
+/** More do not fit on A4. */
+const YEARS_PER_TABLE = 5;
+
+/** @param {{first_year: number, year: number}} report */
+export const yearsOf = ({ first_year, year }) => (first_year < year ? `${first_year}–${year}` : String(year));
+
+/**
+ * Chooses the first year of a report that ends with `year`.
+ * @param {number} earliest
+ * @param {number} chosen
+ * @param {number} year
+ */
+export function periodMenu(earliest, chosen, year) {
+  const first = Math.min(earliest, chosen);
+  if (first >= year) return nothing;
+  const label = (/** @type {number} */ first_year) => {
+    const years = yearsOf({ first_year, year });
+    if (first_year === year) return t("report.only_year", { year: years });
+    return first_year === earliest ? t("report.whole_period", { years }) : years;
+  };
+  const choose = (/** @type {Event & {target: HTMLSelectElement}} */ event) =>
+    location.assign(addressWith({ from: event.target.value }));
+  const options = Array.from({ length: year - first + 1 }, (_, index) => year - index).map((each) =>
+    keyed(each, html`<option value=${each} ?selected=${each === chosen}>${label(each)}</option>`),
+  );
+  return html`<select class="ds-input year" aria-label=${t("report.period")} autocomplete="off" @change=${choose}>${options}</select>`;
+}
+
+/** @param {Goal | undefined} goal */
+function resultOfYear(goal) {
+  if (!goal) return "";
+  const value = formatValue(goal, goal.target);
+  const target = t(goal.kind === "ceiling" ? "goals.at_most" : "report.target_was", { target: value });
+  return html`${result(goal)}${goal.target ? html`<small>${target}</small>` : nothing}${status(goal)}`;
+}
+
+/** Only what is counted anew each year has a sum. @param {Goal[]} years */
+function sumOf(years) {
+  const reported = years.filter(({ kind, value }) => ["flow", "ceiling"].includes(kind) && value !== null);
+  const sum = reported.reduce((total, { value }) => total + (value ?? 0), 0);
+  return reported[0] ? html`<b>${formatValue(reported[0], sum)}</b>` : "";
+}
+
+/** Each goal in each year, and the heading for the last year's details. @param {Report} report */
+export function wholePeriod({ first_year, year, earlier_goals, goals }) {
+  if (first_year === year) return nothing;
+  const all = [...goals, ...earlier_goals];
+  const years = [...new Set(all.map((goal) => goal.year))].sort((a, b) => a - b);
+  const rows = [...new Set(all.map(({ key }) => key))].map((key) => all.filter((goal) => goal.key === key));
+  const tables = [];
+  while (years.length) {
+    const shown = years.splice(0, YEARS_PER_TABLE);
+    const hasSum = !years.length;
+    const cells = rows.map((row) => [
+      textOf(row[0]?.name ?? {}),
+      ...shown.map((each) => resultOfYear(row.find((goal) => goal.year === each))),
+      ...(hasSum ? [sumOf(row)] : []),
+    ]);
+    tables.push(
+      table([t("goals.target"), ...shown.map(String), ...(hasSum ? [t("report.sum")] : [])], cells, "period"),
+    );
+  }
+  return html`${section(t("report.year_by_year"), html`<p class="soft">${t("report.about_period")}</p>${tables}`)}
+    <h3>${t("report.last_year", { year: String(year) })}</h3>`;
+}

@@ -58,7 +58,7 @@ def hold_meeting(system: System, template_id: str, guests: int) -> None:
 
 def test_curves_and_templates_reach_the_frozen_period_report(page: Page, system: System) -> None:
     add_members(system, "recruiter", 6)
-    add_members(system, "activity", 9)
+    add_members(system, "digital", 9)
     template = {"id": str(uuid4()), "unit": "SE", "title": "Språkkafé"}
     ok(system.call("POST", "campaign", "/templates", template))
     for guests in (4, 7):
@@ -91,7 +91,7 @@ def test_curves_and_templates_reach_the_frozen_period_report(page: Page, system:
     page.reload()
     expect(page.locator(".report h2")).to_have_text(f"Uppföljningsrapport {YEAR - 3}–{YEAR}")
     expect(page.get_by_role("row", name="Språkkafé")).to_contain_text("5,5")
-    expect(page.get_by_role("row", name="På ett möte")).to_contain_text("70 %")
+    expect(page.get_by_role("row", name="Genom en värvare")).to_contain_text("80 %")
     expect(page.get_by_text("Inget försök pågick under perioden.")).to_be_visible()
     check(page)
     print_on_a4(page)

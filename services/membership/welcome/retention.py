@@ -128,14 +128,18 @@ def _publish(groups: Mapping[str, LifeTable], months: Iterable[int]) -> dict[str
     """Return each group's shares at those of `months` at which they tell of no single member."""
     shares = {key: table.estimate() for key, table in groups.items()}
     published: dict[str, dict[int, float]] = {key: {} for key in groups}
+    # A group that hides a small one stays hidden. If they took turns, both could be subtracted.
+    covers: set[str] = set()
     for month in months:
         steps = {
             key: table.step(max(published[key], default=0), month) for key, table in groups.items()
         }
         whole = total(steps.values())
         if steps and _is_publishable(whole):
-            unbroken = {key: step for key, step in steps.items() if month in shares[key]}
-            for key in parts_to_show(whole, unbroken, _is_publishable):
+            parts = {key: steps[key] for key in steps.keys() - covers if month in shares[key]}
+            shown = parts_to_show(whole, parts, _is_publishable)
+            covers |= {key for key in parts.keys() - shown if _is_publishable(parts[key])}
+            for key in shown:
                 published[key][month] = shares[key][month]
     return published
 

@@ -177,3 +177,12 @@ def test_comparing_requests_reveals_no_single_leaver(database: Database) -> None
     assert curves(database, "skane") == curves(database, "1280") == {}
     with pytest.raises(Invalid):
         curves(database, "skane", "source")
+
+
+def test_same_group_hides_a_small_one_throughout(database: Database) -> None:
+    for source in ("activity", "recruiter"):
+        add(database, 25, source=source)
+        add(database, 5, EARLY, source=source)
+    add(database, 1, source="union")
+
+    assert set(curves(database, by="source")) == {"all", "activity"}

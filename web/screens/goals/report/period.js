@@ -40,7 +40,7 @@ function resultOfYear(goal) {
   if (!goal) return "";
   const value = formatValue(goal, goal.target);
   const target = t(goal.kind === "ceiling" ? "goals.at_most" : "report.target_was", { target: value });
-  return html`${result(goal)}${goal.target ? html`<small>${target}</small>` : nothing}${status(goal)}`;
+  return html`${result(goal)}${goal.target ? html`<small>${target}</small>` : nothing}<div>${status(goal)}</div>`;
 }
 
 /** Only what is counted anew each year has a sum. @param {Goal[]} years */

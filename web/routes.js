@@ -489,7 +489,7 @@ export const PLACES = [OVERVIEW, GOALS, CALLS, MEMBERS, MAILINGS, CALENDAR, TRAI
 const OUTSIDE_PLACES = [
   {
     path: "/guides",
-    isAbsent: !programme.has_guides,
+    isAbsent: !programme.guides.length,
     title: "guides.title",
     scope: "me",
     screen: () => import("./screens/board/guides.js"),

@@ -115,6 +115,26 @@ def test_district_without_addresses_shows_outline_and_no_total(
     ]
 
 
+def test_district_read_twice_gets_each_address_once(page: Page, embedded: System) -> None:
+    unit, dialog = "0861", page.get_by_role("dialog")
+    sign_in(page, embedded, "programme_officer", unit)
+    page.goto("/doors/districts")
+    click(page, "Läs in gränser")
+    send_file(page, borders(district("08610101", "Byn", square())))
+    for addresses, outcome in (
+        ("Ågatan 1A", "Adresserna blev 1 område."),
+        ("ågatan 1 A\nÅgatan 2", "1 adress fanns redan"),
+        ("Ågatan 2", "Alla adresser finns redan"),
+    ):
+        click(page, "Öppna: Byn")
+        click(page, "Läs in adresser")
+        dialog.get_by_label("Adresser, en per rad").fill(addresses)
+        click(dialog, "Skapa områden")
+        expect(page.get_by_text(outcome).first).to_be_visible()
+    labels = {name: [e["label"] for e in each] for name, each in list_areas(embedded, unit).items()}
+    assert labels == {"Byn": ["Ågatan 1A"], "Byn 2": ["Ågatan 2"]}
+
+
 def test_addresses_divide_an_area_wholly_or_not_at_all(page: Page, embedded: System) -> None:
     unit, dialog = "0821", page.get_by_role("dialog")
     area = {"unit": unit, "name": "Byn", "households": 800}

@@ -81,9 +81,13 @@ def test_member_leads_and_ticks_who_came(page: Page, browser: Browser, embedded:
         leaders.accept_to_lead(phone, "Språkkafé")
         expect(phone.get_by_text("2 är anmälda.")).to_be_visible()
         leaders.tick_who_came(phone, {"Lisa Uteblir": False}, others=3)
+        phone.get_by_label("Andra som kom").fill("4")
+        with phone.expect_response(lambda each: each.request.method == "POST") as correction:
+            phone.get_by_role("button", name="Spara närvaron").click()
+        assert correction.value.ok
         check(phone)
         phone.get_by_role("link", name="Så leder du ett möte").click()
         expect(phone.locator("h1")).to_have_text("Aktivitetsledare")
 
     held = ok(embedded.call("GET", "campaign", path))
-    assert (held["status"], held["members"], held["guests"]) == ("held", 2, 3)
+    assert (held["status"], held["members"], held["guests"]) == ("held", 2, 4)

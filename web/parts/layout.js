@@ -33,7 +33,7 @@ export function page({ title, tabTitle = title, subtitle, back, actions, more = 
     ${back ? html`<a class="back" href=${back.address}>${icon("chevron-left")}${back.label}</a>` : nothing}
     <div class="heading">
       <div class="title"><h1>${title}</h1>${subtitle ? html`<p class="soft">${subtitle}</p>` : nothing}</div>
-      ${guide && programme.has_guides ? helpLink(guide) : nothing}
+      ${guide && programme.guides.length ? helpLink(guide) : nothing}
       ${actions ? html`<div class="buttons">${actions}</div>` : nothing}
       ${moreMenu(more)}
     </div>

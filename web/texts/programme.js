@@ -17,10 +17,10 @@
  * @property {Record<string, Record<string, Translated>>} levels The forms of each level's name.
  * @property {string} root The code of the whole organisation.
  * @property {boolean} has_commitments
- * @property {boolean} has_guides
  * @property {Record<string, Translated>} topics
  * @property {Record<string, Post>} posts
  * @property {{prefix: string, example: string, max_digits: number, formats: {pattern: string, template: string}[]}} phones How the country writes its numbers.
+ * @property {string[]} guides Their keys.
  * @property {boolean} has_map
  * @property {{source: string, code: string[], name: string[], eligible: string, voted: string, valid: string, party: string} | null} elections
  * @property {Translated[]} [built_in] Titles and other texts that the services store in the first language.

@@ -33,7 +33,6 @@ def programme_tag(*, with_details: bool) -> bytes:
     contents["locales"][PROGRAMME.language] = f"{PROGRAMME.language}-{PROGRAMME.country.code}"
     contents["addresses"] = ADDRESSES
     contents["root"] = PROGRAMME.root.code
-    contents["has_guides"] = bool(PROGRAMME.guides)
     contents["has_commitments"] = bool(PROGRAMME.commitments)
     contents["posts"] = {
         key: {
@@ -47,6 +46,7 @@ def programme_tag(*, with_details: bool) -> bytes:
     }
     if with_details:
         contents["phones"] = describe_formats()
+        contents["guides"] = list(PROGRAMME.guides)
         contents["has_map"] = MAP.is_file()
         contents["built_in"] = _list_built_in_texts()
     body = orjson.dumps(contents).replace(b"<", rb"\u003c")

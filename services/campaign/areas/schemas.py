@@ -262,6 +262,7 @@ class AreaDoneResponse(AreaResponse):
 @dataclass(frozen=True, kw_only=True)
 class AreasQuery(UnitPageQuery):
     status: Annotated[str | None, Word(*STATUSES)] = None
+    district: DistrictCode | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -313,4 +313,5 @@ def describe_input(tree: Tree, policy_input: PolicyInput) -> PolicyInputResponse
 
 def erase_proposers(session: Session, member_ids: Collection[UUID]) -> None:
     theirs = update(PolicyInput).where(PolicyInput.member_id.in_(member_ids))
-    session.execute(theirs.values(member_id=None, sender=None))
+    # Anybody can replay a row whose sender is null, and would so learn that its author was erased.
+    session.execute(theirs.values(member_id=None, sender=b""))

@@ -1,5 +1,6 @@
 """Who can lead a meeting, who learns their name, and what they can read and tick."""
 
+from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID, uuid4
@@ -147,14 +148,28 @@ def test_leader_ticks_only_those_on_the_sheet(session: Session) -> None:
         report_sheet(session, ANNA, activity.id, report)
     apply_change(session, activity, **past_times())
     attend(session, activity, BO, CILLA)
+    report = replace(report, version=activity.version)
     with pytest.raises(Invalid):
-        report_sheet(session, ANNA, activity.id, SheetReport(present=[CILLA], guests=0))
+        report_sheet(session, ANNA, activity.id, replace(report, present=[CILLA]))
 
     report_sheet(session, ANNA, activity.id, report)
 
     assert get_attendees(session, activity).members == [ANNA, CILLA]
     assert (activity.members, activity.guests) == (2, 3)
     assert get_sheet(session, SheetRequest(activity_id=activity.id, leader_id=ANNA)).guests == 2
+
+
+def test_old_sheet_does_not_overwrite_the_officers_report(session: Session) -> None:
+    activity = led_by_anna(session)
+    sign_up(session, activity, member_id=BO)
+    apply_change(session, activity, **past_times())
+    report = SheetReport(present=[ANNA], guests=0, version=activity.version)
+    attend(session, activity, BO)
+
+    with pytest.raises(Conflict):
+        report_sheet(session, ANNA, activity.id, report)
+
+    assert get_attendees(session, activity).members == [BO]
 
 
 def test_leader_gets_the_participants_mail(session: Session) -> None:

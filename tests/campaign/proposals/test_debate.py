@@ -126,6 +126,14 @@ def test_erasure_removes_supporter_and_keeps_count(session: Session, proposal: P
     assert seen_by(session, CILLA) == [(1, False)]
 
 
+def test_replay_does_not_reveal_an_erased_author(session: Session, proposal: PolicyInput) -> None:
+    erase_members(session, {ANNA})
+    copy = OwnInputRequest(id=proposal.id, topic="skola", text=TEXT)
+
+    with pytest.raises(Conflict):
+        receive_own_input(session, load_tree(session), copy, BO, "1280")
+
+
 def test_support_and_consent_follow_only_a_final_merge(
     session: Session, proposal: PolicyInput, monkeypatch: pytest.MonkeyPatch
 ) -> None:

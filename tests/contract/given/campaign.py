@@ -587,7 +587,7 @@ EXAMPLES = {
         replay="harmless",
     ),
     "campaign POST /me/led-meetings/{activity_id}/sheet": Example(
-        lambda given: {"present": [str(given.api.person.member_id)], "guests": 3},
+        lambda given: {"present": [str(given.api.person.member_id)], "guests": 3, "version": 1},
         path={"activity_id": lambda given: given.campaign.led_activity()},
         replay="harmless",
     ),

@@ -41,10 +41,14 @@ test("addresses within the border are listed by street and number", () => {
     address("Hålet", "1", [5, 5]),
     address("Utanför", "1", [11, 5]),
     address("Utan nummer", undefined, [1, 1]),
+    address(undefined, "7", [1, 1]),
+    address("ÅGATAN", "4–8", [1, 3], { building: "house" }),
+    address("Närgatan", "2", [2, 2], { building: "house", "building:flats": "4" }),
     null,
   ];
-  const lines = ["Ågatan 2B; ?", "Ågatan 10; ?", "Närgatan 1; 1; 1", "Fjärrgatan 1; ?", "Fjärrgatan 3; ?"];
-  assert.equal(listAddresses(features, WITH_HOLE), lines.join("\n"));
+  const lines = ["Ågatan 2B; ?", "ÅGATAN 4–8; ?", "Ågatan 10; ?", "Närgatan 1; 1; 1", "Närgatan 2; ?"];
+  lines.push("Fjärrgatan 1; ?", "Fjärrgatan 3; ?");
+  assert.deepEqual(listAddresses(features, WITH_HOLE), { list: lines.join("\n"), streetless: 1 });
 });
 
 test("unusable files of addresses are refused with the reason", async () => {

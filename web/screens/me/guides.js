@@ -10,19 +10,17 @@ import { translate } from "../../texts/language.js";
 import { programme } from "../../texts/programme.js";
 import { loadTasks } from "./tasks.js";
 
-/** @returns {Card} */
-export function guidesCard() {
-  if (!programme.has_guides) return () => nothing;
+/** Returns a card for members whose tasks have guides, and one for the others. @returns {[Card, Card]} */
+export function guideCards() {
+  if (!programme.guides.length) return [() => nothing, () => nothing];
   const [tasks, guides] = [loadTasks(), load(() => getAll("/campaign/guides", {}))];
-  return () => {
-    const own = (guides.value ?? []).filter(({ word }) => tasks.value?.roles.includes(word));
-    const links = own.map(({ word, title }) => ({
-      title: html`<a href="/guides?guide=${word}">${translate(title)}</a>`,
-    }));
-    return card(
-      { title: t(own.length ? "me.own_guides" : "guides.title") },
-      html`${own.length ? rows(links) : html`<p>${t("guides.about")}</p>`}
-        <div class="buttons">${button(t("me.all_guides"), "/guides")}</div>`,
-    );
-  };
+  const links = () =>
+    (guides.value ?? [])
+      .filter(({ word }) => tasks.value?.roles.includes(word))
+      .map(({ word, title }) => ({ title: html`<a href="/guides?guide=${word}">${translate(title)}</a>` }));
+  const all = () => html`<div class="buttons">${button(t("me.all_guides"), "/guides")}</div>`;
+  return [
+    () => (links().length ? card({ title: t("me.own_guides") }, html`${rows(links())}${all()}`) : nothing),
+    () => (links().length ? nothing : card({ title: t("guides.title") }, html`<p>${t("guides.about")}</p>${all()}`)),
+  ];
 }

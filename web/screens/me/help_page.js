@@ -10,7 +10,7 @@ import { columns } from "./cards.js";
 import { conversationsCard } from "./conversations.js";
 import { eveningCard } from "./evening.js";
 import { friendsCard } from "./friends.js";
-import { guidesCard } from "./guides.js";
+import { guideCards } from "./guides.js";
 import { offerCard } from "./leading.js";
 import { nominateCard } from "./nominate.js";
 import { onlineCards } from "./online.js";
@@ -23,10 +23,11 @@ export default function help() {
   const own = load(() => get("/membership/me", {}));
   const willingness = willingnessCard();
   const friends = friendsCard();
+  const [ownGuides, guides] = guideCards();
   /** @type {Card[]} */
-  const first = [offerCard(), tasksCard(), friends, eveningCard(), onlineCards(), conversationsCard()];
+  const first = [offerCard(), tasksCard(), ownGuides, friends, eveningCard(), onlineCards(), conversationsCard()];
   /** @type {Card[]} */
-  const second = [shownProposalsCard(), proposalsCard(), guidesCard(), willingness, nominateCard()];
+  const second = [shownProposalsCard(), proposalsCard(), guides, willingness, nominateCard()];
   return () =>
     page(
       { title: t("me.help"), subtitle: t("me.help_about") },

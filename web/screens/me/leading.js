@@ -24,7 +24,9 @@ export const readLedMeetings = () => getAll("/campaign/me/led-meetings", {});
 export const canTick = ({ has_sheet, starts_at }) => has_sheet && Date.parse(starts_at) <= Date.now();
 
 export const guideLink = () =>
-  programme.has_guides ? html`<a href="/guides?guide=activity_leader">${t("leading.guide")}</a>` : nothing;
+  programme.guides.includes("activity_leader")
+    ? html`<p><a href="/guides?guide=activity_leader">${t("leading.guide")}</a></p>`
+    : nothing;
 
 /** @type {(meeting: Meeting, body: Campaign["LeaderAnswerRequest"]) => Promise<unknown>} */
 export const postAnswer = ({ id }, body) =>
@@ -103,7 +105,7 @@ export function leadingCard() {
       );
       return dates[0] === meeting ? [entry(meeting, dates)] : [];
     });
-    return entries.length ? card({ title: t("leading.title") }, html`${entries}<p>${guideLink()}</p>`) : nothing;
+    return entries.length ? card({ title: t("leading.title") }, html`${entries}${guideLink()}`) : nothing;
   };
 }
 

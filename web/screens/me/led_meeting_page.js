@@ -92,10 +92,11 @@ export default function ledMeetingPage({ path }) {
   });
   const form = new Form({
     submit: t("leading.save"),
-    explain,
+    explain: (error) => (error.status === 409 ? t("leading.reported_meanwhile") : explain(error)),
     fields: (fields) => (led.value?.sheet ? sheetFields(fields, led.value.meeting, led.value.sheet) : nothing),
     async save(values) {
-      const body = { present: values.all("present"), guests: values.number("guests") };
+      const version = led.value?.meeting.version ?? 0;
+      const body = { present: values.all("present"), guests: values.number("guests"), version };
       await post("/campaign/me/led-meetings/{activity_id}/sheet", { path: { activity_id }, body });
       return { done: t("leading.saved") };
     },
@@ -107,7 +108,7 @@ export default function ledMeetingPage({ path }) {
     const signups = { title: t("meetings.signups", { count: meeting.signed_up }) };
     const list = sheet ? signupList(sheet) : html`<p class="soft">${t("leading.names_later")}</p>`;
     const about = html`${meetingFacts(meeting)}${askLine([], email)}
-      ${isLeading && meeting.open ? publicSwitch(meeting) : nothing}<p>${guideLink()}</p>`;
+      ${isLeading && meeting.open ? publicSwitch(meeting) : nothing}${guideLink()}`;
     return html`<div class="split">
       ${canTick(meeting) ? card({ title: t("meetings.who_came") }, form.view()) : isLeading ? card(signups, list) : nothing}
       ${card({ title: t("meetings.details") }, about)}</div>`;

@@ -1,6 +1,7 @@
 /** The English texts of the screens for officers and members. */
 
 export default {
+  "addresses.all_known": "The district's areas already have all these addresses.",
   "addresses.answer.one": "Each such line is a single door",
   "addresses.answer.unknown": "I don't know how many doors there are",
   "addresses.bad_file": "Choose GeoJSON, or a text file of at most 1 MB. Save a spreadsheet as CSV, or paste its rows.",
@@ -19,6 +20,10 @@ export default {
     "Choose Export and GeoJSON there, then choose the file here. Only addresses within the border are read. © OpenStreetMap contributors.",
   "addresses.file": "Take the list from a file",
   "addresses.file_hint": "A text file, or GeoJSON from OpenStreetMap.",
+  "addresses.known": {
+    one: "{count} address was in an area already, and was left out.",
+    other: "{count} addresses were in areas already, and were left out.",
+  },
   "addresses.line.even": "4 Main Street; 3; 2",
   "addresses.line.flat": "8 Main Street flat 1101",
   "addresses.line.house": "2 Garden Road",
@@ -48,6 +53,10 @@ export default {
     "For addresses whose doors are unknown. An evening is enough for about 40 houses or 4 blocks of flats.",
   "addresses.size_voters":
     "The electorate here is {count}. The suggestion assumes that the list has all their addresses, and that an evening is enough for about {voters}.",
+  "addresses.streetless": {
+    one: "{count} house number in the file has no street, and is not in the list.",
+    other: "{count} house numbers in the file have no street, and are not in the list.",
+  },
   "addresses.title": "Import addresses",
   "addresses.too_large": "The file is larger than {limit} MB. Get only the addresses of your town.",
   "addresses.too_long": "The list has more than {limit} lines. Import one part at a time.",
@@ -1477,6 +1486,8 @@ export default {
   "leading.public": "Show my name on the public page",
   "leading.public_about": "Anybody can then see that you lead the meeting.",
   "leading.question": "Would you lead “{title}”?",
+  "leading.reported_meanwhile":
+    "Somebody has reported who came, or changed the meeting, since you opened the page. Reload it, and correct what is wrong.",
   "leading.save": "Save the attendance",
   "leading.saved": "The attendance is saved.",
   "leading.see": "See the meeting",

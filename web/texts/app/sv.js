@@ -1,6 +1,7 @@
 /** The Swedish texts of the screens for officers and members. */
 
 export default {
+  "addresses.all_known": "Alla adresser finns redan i distriktets områden.",
   "addresses.answer.one": "Varje sådan rad är en enda dörr",
   "addresses.answer.unknown": "Jag vet inte hur många dörrar det är",
   "addresses.bad_file":
@@ -19,6 +20,10 @@ export default {
     "Välj Export och GeoJSON där, och välj sedan filen här. Bara adresser innanför gränsen läses in. © OpenStreetMaps bidragsgivare.",
   "addresses.file": "Hämta listan från en fil",
   "addresses.file_hint": "En textfil, eller GeoJSON från OpenStreetMap.",
+  "addresses.known": {
+    one: "{count} adress fanns redan i ett område och togs inte med.",
+    other: "{count} adresser fanns redan i områden och togs inte med.",
+  },
   "addresses.line.even": "Storgatan 4; 3; 2",
   "addresses.line.flat": "Storgatan 8 lgh 1101",
   "addresses.line.house": "Villavägen 2",
@@ -48,6 +53,10 @@ export default {
     "Gäller adresser med okänt antal dörrar. På en kväll hinner man omkring 40 villor eller 4 flerfamiljshus.",
   "addresses.size_voters":
     "Här bor {count} röstberättigade. Förslaget antar att listan har alla deras adresser, och att man hinner omkring {voters} på en kväll.",
+  "addresses.streetless": {
+    one: "{count} husnummer i filen saknar gata och står inte i listan.",
+    other: "{count} husnummer i filen saknar gata och står inte i listan.",
+  },
   "addresses.title": "Läs in adresser",
   "addresses.too_large": "Filen är större än {limit} MB. Hämta bara adresserna för er ort.",
   "addresses.too_long": "Listan har fler än {limit} rader. Läs in en del i taget.",
@@ -1464,6 +1473,8 @@ export default {
   "leading.public": "Visa mitt namn på den öppna sidan",
   "leading.public_about": "Då kan vem som helst se att du leder mötet.",
   "leading.question": "Vill du leda ”{title}”?",
+  "leading.reported_meanwhile":
+    "Någon har rapporterat närvaron eller ändrat mötet sedan du öppnade sidan. Ladda om den och rätta det som är fel.",
   "leading.save": "Spara närvaron",
   "leading.saved": "Närvaron är sparad.",
   "leading.see": "Se mötet",

@@ -39,10 +39,14 @@ class LeaderAnswerRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class SheetReport:
-    """`present` are those on the sheet who came. `guests` is the number of others."""
+    """`present` are those on the sheet who came. `guests` is the number of others.
+
+    Changing a recorded attendance needs the meeting's current `version`.
+    """
 
     present: Annotated[list[UUID], Length(max=MAX_MEMBERS)]
     guests: Annotated[int, Count(0, MAX_GUESTS - MAX_MEMBERS)]
+    version: Annotated[int, Count(0)] = 0
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -68,6 +72,7 @@ class LedMeeting:
     leader_is_public: bool
     signed_up: int
     has_sheet: bool
+    version: int
 
 
 def _select_led(member_id: UUID) -> Select[Activity]:
@@ -151,8 +156,11 @@ def report_sheet(
     activity = _get_led(session, member_id, activity_id)
     if not _has_sheet(activity) or activity.starts_at > clock.now():
         raise Conflict("You can tick who came once you have accepted, and the meeting has begun.")
-    entries = get_sheet(session, SheetRequest(activity_id=activity_id, leader_id=member_id)).entries
-    present = set(report.present)
+    sheet = get_sheet(session, SheetRequest(activity_id=activity_id, leader_id=member_id))
+    entries, present = sheet.entries, set(report.present)
+    is_same = (present, report.guests) == ({each.id for each in entries if each.came}, sheet.guests)
+    if activity.status == "held" and report.version != activity.version and not is_same:
+        raise Conflict("Somebody has recorded the attendance meanwhile. Read the sheet again.")
     if not present <= {each.id for each in entries}:
         raise invalid("present", "Somebody is not on the sheet. Count them among the guests.")
     prospects = [each.id for each in entries if each.id in present and not each.is_member]

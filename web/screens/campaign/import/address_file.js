@@ -32,25 +32,27 @@ export async function readAddressFile(file, borders) {
   if (/^\s*\{/.test(await readText(file.slice(0, 100)))) return listAddresses(await readFeatures(file), borders);
   const text = file.size <= MAX_TEXT_BYTES ? await readText(file) : "";
   if (!text || text.includes("\0")) throw new Invalid({ file: t("addresses.bad_file") });
-  return text;
+  return { list: text, streetless: 0 };
 }
 
 /**
- * Returns one line for each address, by street and number.
+ * Returns one line for each address, by street and number, and counts the house numbers that have no street.
  * @param {any[]} features
  * @param {Borders} borders
  */
 export function listAddresses(features, borders) {
   const all = features.flatMap(addressesOf);
-  if (!all.length) throw new Invalid({ file: t("addresses.no_tags") });
-  const inside = borders.length ? all.filter(isWithin(borders)) : all;
+  if (!all.some(({ street }) => street)) throw new Invalid({ file: t("addresses.no_tags") });
+  const near = borders.length ? all.filter(isWithin(borders)) : all;
+  const inside = near.filter(({ street }) => street);
   if (!inside.length) throw new Invalid({ file: t("addresses.none_inside", { count: all.length }) });
   // A shop and its building often have the same address.
   const unique = new Map(inside.map((each) => [`${each.street} ${each.number}`.toLowerCase(), each]));
   if (unique.size > MAX_LINES) throw new Invalid({ file: t("addresses.too_many", { count: unique.size }) });
-  return byStreet([...unique.values()])
+  const list = byStreet([...unique.values()])
     .map(({ street, number, isHouse }) => `${street} ${number}; ${isHouse ? "1; 1" : UNKNOWN}`)
     .join("\n");
+  return { list, streetless: near.length - inside.length };
 }
 
 /**
@@ -65,9 +67,9 @@ function addressesOf(feature) {
     .trim();
   let point = feature?.geometry?.coordinates;
   while (Array.isArray(point?.[0])) point = point[0];
-  if (!street || !Number.isFinite(point?.[0]) || !Number.isFinite(point[1])) return [];
+  if (!Number.isFinite(point?.[0]) || !Number.isFinite(point[1])) return [];
   const numbers = String(tags["addr:housenumber"] ?? "").replace(/[\s"]/g, "");
-  const isHouse = HOUSES.includes(tags.building) && !numbers.includes("-");
+  const isHouse = HOUSES.includes(tags.building) && !/[-–]/.test(numbers) && !(tags["building:flats"] > 1);
   return numbers.split(/[;,]/).flatMap((number) => (number ? { street, number, point, isHouse } : []));
 }
 
@@ -93,7 +95,8 @@ function byStreet(addresses) {
   /** @type {Map<string, Address[]>} */
   const streets = new Map();
   for (const address of addresses.sort((a, b) => compareTexts(a.number, b.number))) {
-    streets.set(address.street, [...(streets.get(address.street) ?? []), address]);
+    const key = address.street.toLowerCase();
+    streets.set(key, [...(streets.get(key) ?? []), address]);
   }
   const left = [...streets.values()].sort(([a], [b]) => a.point[0] - b.point[0]);
   const ordered = left.shift() ?? [];

@@ -3,7 +3,7 @@
 /** @import { Fields, Values } from "../../../parts/fields.js" */
 /** @import { Area } from "../status.js" */
 /** @import { Listed } from "./address_list.js" */
-import { patch, post, remove } from "../../../api/client.js";
+import { getAll, patch, post, remove } from "../../../api/client.js";
 import { ApiError, newId } from "../../../api/requests.js";
 import { redraw } from "../../../parts/drawing.js";
 import { Invalid } from "../../../parts/errors.js";
@@ -62,6 +62,8 @@ class Draft {
   answer = "";
   /** The areas that the last attempt may have created. @type {string[]} */
   ids = [];
+  /** How many of the file's house numbers have no street. */
+  streetless = 0;
 
   /**
    * @param {string} unit
@@ -71,6 +73,7 @@ class Draft {
     this.unit = unit;
     this.area = area;
     this.district = district;
+    this.code = district?.code ?? area?.district;
     this.borders = district?.borders ?? (area?.polygon ? [area.polygon] : []);
   }
 
@@ -122,6 +125,7 @@ class Draft {
       ${f.input("name", t("doors.name"), name)}
       ${f.input("file", t("addresses.file"), { ...file, onChange: () => this.openFile(f) })}
       ${f.textarea("list", t("addresses.list"), { rows: 7, hint: listHint(), onChange: (list) => this.update({ list }) })}
+      ${this.streetless ? html`<p class="ds-alert" data-color="warning">${t("addresses.streetless", { count: this.streetless })}</p>` : nothing}
       ${this.question(f, listed)}
       ${this.sizeFields(f, listed)}
       <p role="status"><b>${this.preview(listed)}</b></p>`;
@@ -181,7 +185,7 @@ class Draft {
     const [file, list] = [input("file").files?.[0], input("list")];
     f.errors.clear();
     try {
-      if (file) list.value = await readAddressFile(file, this.borders);
+      if (file) ({ list: list.value, streetless: this.streetless } = await readAddressFile(file, this.borders));
     } catch (error) {
       f.setErrors(error instanceof Invalid ? error.fields : { file: t("addresses.bad_file") });
     }
@@ -199,16 +203,18 @@ class Draft {
 
   /** @param {Values} values */
   async save(values) {
-    const listed = this.read();
-    const groups = divide(listed, this.size(listed));
+    const all = this.read();
+    await this.deleteCreated();
+    const { listed, areas } = await this.withoutKnown(all);
+    const groups = divide(listed, this.size(all));
     /** @type {Area["mode"]} */
     const mode = values.isTicked("mode") ? "visits" : "tally";
-    await this.deleteCreated();
     try {
       // The existing area is changed last, when nothing else can fail.
       const order = [...groups.keys()];
       for (const index of this.area ? [...order.slice(1), 0] : order) {
-        const name = groups.length > 1 ? `${values.text("name")} ${index + 1}` : values.text("name");
+        const number = areas + index + 1;
+        const name = areas + groups.length > 1 ? `${values.text("name")} ${number}` : values.text("name");
         const body = { name, mode, entrances: groups[index].map(({ entrance }) => entrance) };
         await this.store(body, index).catch((error) => explain(error, groups[index]));
       }
@@ -216,7 +222,21 @@ class Draft {
       await this.deleteCreated();
       throw error;
     }
-    return { done: t("addresses.created", { count: groups.length }), undo: () => this.undo() };
+    const known = all.length > listed.length ? ` ${t("addresses.known", { count: all.length - listed.length })}` : "";
+    return { done: t("addresses.created", { count: groups.length }) + known, undo: () => this.undo() };
+  }
+
+  /**
+   * Leaves out the addresses that the district's areas have, so that no door is knocked twice. Counts those areas.
+   * @param {Listed[]} all
+   */
+  async withoutKnown(all) {
+    const stored = this.code ? await getAll("/campaign/areas", { query: { unit: this.unit, district: this.code } }) : [];
+    const plain = (/** @type {{label: string}} */ { label }) => label.toLowerCase().replaceAll(" ", "");
+    const known = new Set(stored.flatMap(({ entrances }) => entrances.map(plain)));
+    const listed = all.filter(({ entrance }) => !known.has(plain(entrance)));
+    if (!listed.length) throw new Invalid({ list: t("addresses.all_known") });
+    return { listed, areas: stored.filter(({ entrances }) => entrances.length).length };
   }
 
   /**
@@ -228,8 +248,7 @@ class Draft {
     if (area && index === 0) return patch("/campaign/areas/{area_id}", { path: { area_id: area.id }, body });
     const id = newId();
     this.ids.push(id);
-    const district = this.district?.code ?? area?.district;
-    return post("/campaign/areas", { body: { ...body, id, unit, district, campaign_id: area?.campaign_id } });
+    return post("/campaign/areas", { body: { ...body, id, unit, district: this.code, campaign_id: area?.campaign_id } });
   }
 
   async deleteCreated() {

@@ -1,5 +1,6 @@
 """Story 15: head office sees who stays, tries two ways of welcoming, and reads the answer."""
 
+import re
 from collections.abc import Iterator
 from contextlib import closing
 from datetime import timedelta
@@ -108,6 +109,7 @@ def test_head_office_runs_trial_and_reads_answer(browser: Browser, system: Syste
     with new_page(browser, system) as page:
         sign_in(page, system, "chair", "SE")
         page.goto("/goals/lessons")
+        expect(page.get_by_role("img", name=re.compile("Hur många stannar"))).to_be_visible()
         start_trial(page)
         with new_page(browser, system) as phone:
             join_and_opt_out(page, phone, system)

@@ -231,7 +231,9 @@ class Draft {
    * @param {Listed[]} all
    */
   async withoutKnown(all) {
-    const stored = this.code ? await getAll("/campaign/areas", { query: { unit: this.unit, district: this.code } }) : [];
+    const stored = this.code
+      ? await getAll("/campaign/areas", { query: { unit: this.unit, district: this.code } })
+      : [];
     const plain = (/** @type {{label: string}} */ { label }) => label.toLowerCase().replaceAll(" ", "");
     const known = new Set(stored.flatMap(({ entrances }) => entrances.map(plain)));
     const listed = all.filter(({ entrance }) => !known.has(plain(entrance)));
@@ -248,7 +250,9 @@ class Draft {
     if (area && index === 0) return patch("/campaign/areas/{area_id}", { path: { area_id: area.id }, body });
     const id = newId();
     this.ids.push(id);
-    return post("/campaign/areas", { body: { ...body, id, unit, district: this.code, campaign_id: area?.campaign_id } });
+    return post("/campaign/areas", {
+      body: { ...body, id, unit, district: this.code, campaign_id: area?.campaign_id },
+    });
   }
 
   async deleteCreated() {

@@ -86,8 +86,9 @@ def join_and_opt_out(page: Page, phone: Page, system: System) -> None:
 def let_the_days_pass(system: System) -> None:
     """Those who were offered a mentor come to a meeting. Then the job runs on the planned day."""
     path = f"/call-list?unit={BRANCH}&list=newcomers&limit=100"
+    tomorrow = clock.today() + timedelta(days=1)
     came = [
-        training_event("", AttendedData(member_id=UUID(each["id"]), held_on=clock.today()))
+        training_event("", AttendedData(member_id=UUID(each["id"]), held_on=tomorrow))
         for each in ok(system.call("GET", "membership", path))["items"]
         if each["member"]["instruction"] == "Erbjud Mentor."
     ]

@@ -88,7 +88,7 @@ from services.membership.welcome.mentorships import (
     reassign_mentorships,
     resume_mentorships,
 )
-from services.membership.welcome.onboarding import merge_journeys
+from services.membership.welcome.onboarding import courses_of, merge_journeys, return_courses
 
 REFERENCES = {
     "assignments": Assignment.member_id,
@@ -285,6 +285,7 @@ def void_merge(
     publish_memberships(session, member, memberships)
     with publish_welcomes(session, member, target):
         _return_references(session, member, target, details)
+    return_courses(session, member_id, into_id, details["courses"])
     _correct_assignments(session, tree, member, target)
     if target.status == "member" and str(target.previous_left_on) == details["rejoined_after"]:
         void_rejoin(session, target)
@@ -383,6 +384,7 @@ def store_details(
 ) -> None:
     details: dict[str, object] = {
         "rejoined_after": rejoined_after,
+        "courses": courses_of(session, member.id),
         "member": _details_of(vault, member),
         "target": _details_of(vault, target),
     }

@@ -416,6 +416,25 @@ def merge_journeys(session: Session, from_id: UUID, into_id: UUID) -> None:
     erase_journey(session, from_id)
 
 
+def courses_of(session: Session, member_id: UUID) -> list[tuple[str, str, int]]:
+    """Return (kind, day, count) for the member's completed courses, as `return_courses` needs."""
+    done = CompletedTraining
+    rows = session.scalars(select(done).where(done.member_id == member_id, done.kind.in_(STEPS)))
+    return [(row.kind, str(row.completed_on), row.count) for row in rows]
+
+
+def return_courses(
+    session: Session, member_id: UUID, into_id: UUID, courses: Iterable[tuple[str, str, int]]
+) -> None:
+    """Void a merge as training does, without events. Completions voided since stay voided."""
+    remaining = {(kind, day): count for kind, day, count in courses_of(session, into_id)}
+    counts = {}
+    for kind, day, count in courses:
+        moved, completed_on = min(count, remaining.get((kind, day), 0)), date.fromisoformat(day)
+        counts |= {(member_id, kind, completed_on): moved, (into_id, kind, completed_on): -moved}
+    _count_completions(session, counts, 1)
+
+
 def _lock_journeys(session: Session, members: Collection[UUID]) -> None:
     """Lock the members' `Journey` rows until the commit, creating any that are missing."""
     upsert_all(session, Journey, [{"member_id": member} for member in members], "member_id")

@@ -3461,6 +3461,7 @@ export default {
   "trials.more.paid": "More pay the fee with “{way}”",
   "trials.more.stayed": "More stay with “{way}”",
   "trials.difference": "The difference is {value} in 100. It probably lies between {low} and {high}.",
+  "trials.many_opted_out": "Those who opted out are not counted, and they are enough to make the answer uncertain.",
   "trials.too_few": "Too few to tell",
   "trials.unclear": "“{first}” may give anything from {fewer} fewer to {more} more in 100 than “{second}”.",
   "trials.small_groups": "A group has fewer than five people, so no outcome is shown.",

@@ -3439,6 +3439,7 @@ export default {
   "trials.more.paid": "Fler betalar avgiften med ”{way}”",
   "trials.more.stayed": "Fler stannar med ”{way}”",
   "trials.difference": "Skillnaden är {value} av 100. Den ligger troligen mellan {low} och {high}.",
+  "trials.many_opted_out": "De som avstod räknas inte, och de är tillräckligt många för att göra svaret osäkert.",
   "trials.too_few": "För få för att avgöra",
   "trials.unclear": "”{first}” kan ge allt från {fewer} färre till {more} fler av 100 än ”{second}”.",
   "trials.small_groups": "En grupp har färre än fem personer, så inget utfall visas.",

@@ -101,13 +101,18 @@ def _read_people(
 def _has_outcome(outcome: str) -> ColumnElement[bool]:
     done = CompletedTraining
     completion = (done.member_id, done.completed_on, done.count > 0)
+    is_running = Lot.last_day >= clock.today()
     is_paid = Member.paid_until.is_not(None) & (Member.paid_until >= Lot.drawn_on)
+    # A rejoin clears `paid_until`, but takes no payment back.
+    has_rejoined = Member.previous_left_on.is_not(None) & (Member.previous_left_on >= Lot.drawn_on)
+    # A meeting on the day of the draw is mostly the one at which the member joined.
+    is_later_meeting = (done.kind == "activity") & (done.completed_on > Lot.drawn_on)
     was_member = exists().where(PastMembership.member_id == Member.id, _covers(PastMembership))
     return {
         "did_introduction": _in_time(*completion, done.kind == "digital_introduction"),
-        "attended": _in_time(*completion, done.kind == "activity"),
+        "attended": _in_time(*completion, is_later_meeting),
         "took_task": _in_time(Assignment.member_id, Assignment.started_on, ~Assignment.voided),
-        "paid": is_paid & (Lot.has_outcome | (Lot.last_day >= clock.today())),
+        "paid": or_(is_paid & is_running, Lot.has_outcome & (is_paid | has_rejoined)),
         "stayed": _covers(Member) | was_member,
     }[outcome]
 

@@ -2,7 +2,7 @@
 
 import secrets
 from collections.abc import Collection, Mapping, Sequence
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -49,14 +49,16 @@ def draw_lots(session: Session, members: Sequence[Member]) -> None:
 
 
 def measure_joining_rate(session: Session) -> JoiningRate:
-    """A new installation is measured from its first join."""
+    """A new installation is measured from its first join, but not from before it was used."""
     today = clock.today()
     is_joiner = (
         Member.imported_on.is_(None),
         Member.source != "import",
         Member.previous_left_on.is_(None),
     )
-    first = session.scalar(select(func.min(Member.joined_on)).where(*is_joiner)) or today
+    earliest = select(func.min(Member.joined_on), func.min(Member.confirmed_at)).where(*is_joiner)
+    joined_on, confirmed_at = session.execute(earliest).one()
+    first = max(joined_on or today, clock.day_of(confirmed_at) if confirmed_at else date.min)
     days = max(MIN_RATE_DAYS, min((today - first).days + 1, MAX_RATE_DAYS))
     query = select(func.count()).where(*is_joiner, Member.joined_on > today - timedelta(days=days))
     return JoiningRate(joiners=session.execute(query).scalar_one(), days=days)
@@ -76,26 +78,33 @@ def select_lots(*columns: Any) -> Select[*tuple[Any, ...]]:
 
 
 def ways_of(session: Session, member_ids: Collection[UUID]) -> dict[UUID, Way]:
-    """Return the way of each member whose days are running. After a merge, the first lot holds."""
-    query = select_lots(Member.id, Lot, Trial).where(Member.id.in_(member_ids))
-    rows = session.execute(query.where(Lot.last_day >= clock.today())).all()
-    opted_out = {member_id for member_id, lot, _ in rows if lot.opted_out}
+    """Return the way of each member whose days are running."""
     return {
         member_id: Way(**trial.ways[lot.way])
-        for member_id, lot, trial in reversed(rows)
-        if member_id not in opted_out
+        for member_id, lot, trial in reversed(_counted_lots(session, member_ids))
+        if not lot.opted_out and lot.last_day and lot.last_day >= clock.today()
     }
 
 
 def list_own_trials(session: Session, member_id: UUID) -> list[OwnTrial]:
-    """Return the lot that counts in each trial. Only a merge can give a member a second trial."""
-    trials: dict[UUID, OwnTrial] = {}
-    for lot, trial in session.execute(select_lots(Lot, Trial).where(Member.id == member_id)):
-        way = trial.ways[lot.way]["name"]
-        own = from_attributes(OwnTrial, lot, name=trial.name, way=way, outcome=trial.outcome)
-        if trial.id not in trials or own.opted_out > trials[trial.id].opted_out:
-            trials[trial.id] = own
-    return list(trials.values())
+    """Only a merge can give a member a second trial."""
+    return [
+        from_attributes(
+            OwnTrial, lot, name=trial.name, way=trial.ways[lot.way]["name"], outcome=trial.outcome
+        )
+        for _, lot, trial in _counted_lots(session, [member_id])
+    ]
+
+
+def _counted_lots(session: Session, member_ids: Collection[UUID]) -> list[tuple[UUID, Lot, Trial]]:
+    """Return each member's first lot in each trial, or the lot with which they opted out."""
+    counted: dict[tuple[UUID, UUID], tuple[UUID, Lot, Trial]] = {}
+    query = select_lots(Member.id, Lot, Trial).where(Member.id.in_(member_ids))
+    for member_id, lot, trial in session.execute(query):
+        key = (member_id, trial.id)
+        if key not in counted or lot.opted_out > counted[key][1].opted_out:
+            counted[key] = (member_id, lot, trial)
+    return list(counted.values())
 
 
 def opt_out(session: Session, member_id: UUID) -> None:

@@ -14,6 +14,7 @@ from infra.programme.current import PROGRAMME
 from infra.security.cell_suppression import MIN_PEOPLE
 from infra.validation.schema import from_attributes
 from services.membership.member_details.identities import lock_identities
+from services.membership.welcome.calls import WELCOME_WITHIN
 from services.membership.welcome.trials.comparison import compare_shares
 from services.membership.welcome.trials.counting import count_groups, note_payments
 from services.membership.welcome.trials.models import RUNNING, Lot, Trial
@@ -26,6 +27,8 @@ def start_trial(session: Session, request: TrialRequest) -> tuple[Trial, bool]:
     def check() -> None:
         if request.outcome == "did_introduction" and not PROGRAMME.introduction:
             raise invalid("outcome", "The programme has no introduction. Choose another outcome.")
+        if not WELCOME_WITHIN and any(way.instruction for way in request.ways):
+            raise invalid("ways", "The programme has no welcome call. Leave out `instruction`.")
         if session.scalar(select(Trial.id).filter_by(status="drawing")):
             raise Conflict("Another trial is drawing members. Wait until it is full, or stop it.")
 

@@ -15,7 +15,7 @@ from sqlalchemy import select, update
 
 from infra import clock
 from infra.database import Database
-from infra.errors import Conflict
+from infra.errors import Conflict, Invalid
 from services.membership.importing.rows.new_members import NewMembers
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import reaches_all
@@ -49,7 +49,7 @@ from tests.membership.factories.members import (
     transfer,
 )
 
-START = date(2026, 3, 2)
+START, NEXT_DAY = date(2026, 3, 2), date(2026, 3, 3)
 MENTOR = Way(name="Mentor", instruction="Offer a mentor.", mail_text="You can have a mentor.")
 USUAL = Way(name="As usual")
 COIN = secrets.randbelow
@@ -80,7 +80,7 @@ class Party:
         requests = [join_request(joined_on=self.today, phone=None) for _ in range(count)]
         return create_members(self.database, self.vault, *requests)
 
-    def attend(self, *ids: UUID, on: date = START, change: int = 1) -> None:
+    def attend(self, *ids: UUID, on: date = NEXT_DAY, change: int = 1) -> None:
         events = [training_event("", AttendedData(member_id=each, held_on=on)) for each in ids]
         with self.database.transaction() as session:
             apply_attendance(session, events, change)
@@ -109,6 +109,10 @@ class Party:
     def merge(self, member_id: UUID, into_id: UUID) -> None:
         with self.database.transaction() as session:
             merge_members(session, self.vault, member_id, into_id, lambda _: None)
+
+    def void_merge(self, member_id: UUID) -> None:
+        with self.database.transaction() as session:
+            void_merge(session, lock_tree(session), self.vault, member_id, lambda _: None)
 
     def erase(self, member_id: UUID) -> None:
         leave(self.database, member_id, self.today)
@@ -222,6 +226,7 @@ def test_outcome_counts_once_by_its_day_unless_voided(party: Party) -> None:
     party.attend(twice, twice, voided)
     party.attend(voided, change=-1)
     party.attend(before, on=day(-1))
+    party.attend(before, on=START)
     party.today = day(31)
     party.attend(late, on=day(30))
     party.attend(after, on=day(31))
@@ -255,6 +260,18 @@ def test_payment_counts_if_recorded_within_the_days(party: Party) -> None:
     party.today = day(31)
     party.pay(late, day(365))
     party.pay(undone, None)
+    assert party.result() == [(1, 6), (0, 6)]
+
+
+def test_payment_still_counts_after_leaving_and_rejoining(party: Party) -> None:
+    party.start(outcome="paid")
+    payer, other, *_ = party.join(12)
+    party.pay(payer, day(365))
+    party.read(day(30))
+    party.today = day(40)
+    for each in (payer, other):
+        leave(party.database, each, day(35))
+        party.rejoin(each)
     assert party.result() == [(1, 6), (0, 6)]
 
 
@@ -311,11 +328,36 @@ def test_merge_keeps_first_lot_and_void_restores_both(party: Party) -> None:
     assert party.ways(second, old) == [MENTOR, MENTOR]
     assert [each.drawn for each in party.read().groups] == [7, 5]
 
-    with party.database.transaction() as session:
-        void_merge(session, lock_tree(session), party.vault, fourth, lambda _: None)
+    party.void_merge(fourth)
     party.attend(second, old)
     party.erase(second)
     assert party.result() == [(2, 7), (0, 6)]
+
+
+def test_later_lot_does_not_outlast_first_after_merge(party: Party) -> None:
+    party.start()
+    [first] = party.join(1)
+    party.today = day(10)
+    [second] = party.join(1)
+    party.merge(second, first)
+    party.today = day(31)
+    assert party.ways(first) == [None]
+
+
+def test_voided_merge_returns_introduction_to_its_group(party: Party) -> None:
+    party.start(outcome="did_introduction")
+    first, second, *_ = party.join(12)
+    handle_completions(party.database, course_completed(first, START))
+    party.merge(first, second)
+    party.void_merge(first)
+    assert party.result() == [(1, 6), (0, 6)]
+
+
+def test_instruction_needs_welcome_call(party: Party, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(use_cases, "WELCOME_WITHIN", timedelta(0))
+    with pytest.raises(Invalid):
+        party.start()
+    party.start(ways=[replace(MENTOR, instruction=None), USUAL])
 
 
 def test_group_below_five_shows_no_outcome(party: Party) -> None:
@@ -348,8 +390,12 @@ def test_plan_cannot_change_and_needs_two_ways(party: Party) -> None:
             plan(ways=[MENTOR, other])
 
 
-def test_joining_rate_starts_at_first_join(party: Party) -> None:
+def test_joining_rate_starts_at_first_new_member(
+    party: Party, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(clock, "now", lambda: clock.start_of(party.today))
     create_member(party.database, party.vault, source="import")
+    create_member(party.database, party.vault, joined_on=day(-400))
     party.join(3)
     rates = []
     for number in (0, 29, 90):

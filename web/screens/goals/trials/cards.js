@@ -12,6 +12,7 @@ import { act } from "../../../parts/notice.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, formatNumber, formatShare } from "../../../texts/formats.js";
 import { startTrial } from "./form.js";
+import { mayBeDueToOptOuts } from "./opt_outs.js";
 import { describeOutcome, describeResult } from "./words.js";
 
 await loadStyles(new URL("trials.css", import.meta.url));
@@ -32,6 +33,9 @@ const statusTag = (trial) =>
     t(`trials.status.${trial.status}`, { day: trial.ends_on ? formatDay(trial.ends_on) : "" }),
     isRunning(trial) ? "info" : "neutral",
   );
+
+/** @param {Trial} trial */
+const caveat = (trial) => (mayBeDueToOptOuts(trial) ? t("trials.many_opted_out") : "");
 
 /** @type {(label: string, figure: Content, share: number) => Content} */
 const barRow = (label, figure, share) => html`<li><span>${label}</span> <span>${figure}</span>${bar(share)}</li>`;
@@ -67,7 +71,7 @@ const groupDetails = (group) => html`<section class="stack">
 function showDetails(trial) {
   const plan = t("trials.plan", { day: formatDay(trial.started_on), size: formatNumber(trial.size) });
   const view = () => html`<div class="stack trial">
-    <p>${plan} ${describeResult(trial).sentence}</p>
+    <p>${plan} ${describeResult(trial).sentence} ${caveat(trial)}</p>
     ${figures(trial)}
     <div class="columns">${groupsOf(trial).map(groupDetails)}</div>
     <p class="soft">${t("trials.method")}</p>
@@ -99,7 +103,7 @@ function trialCard(trial, mayDecide) {
       <div class="stack">
         <p>${statusTag(trial)} ${isRunning(trial) ? nothing : html`<small class="soft">${t("trials.were_drawn", { count: trial.drawn })}</small>`}</p>
         <h2>${headline}</h2>
-        <p>${sentence}</p>
+        <p>${sentence} ${caveat(trial)}</p>
       </div>
       ${figures(trial)}
     </div>
@@ -116,7 +120,7 @@ function trialsView(trials, mayDecide) {
     .filter((trial) => !shown.includes(trial))
     .map((trial) => {
       const { headline, sentence } = describeResult(trial);
-      return { title: headline, about: html`${statusTag(trial)} ${sentence}`, end: detailsButton(trial) };
+      return { title: headline, about: html`${statusTag(trial)} ${sentence} ${caveat(trial)}`, end: detailsButton(trial) };
     });
   return html`${shown.map((trial) => trialCard(trial, mayDecide))}
     ${earlier.length ? card({ title: t("trials.earlier") }, rows(earlier)) : nothing}`;

@@ -6,7 +6,7 @@ import { newId } from "../../../api/requests.js";
 import { redraw } from "../../../parts/drawing.js";
 import { Invalid } from "../../../parts/errors.js";
 import { openForm } from "../../../parts/form.js";
-import { html, keyed } from "../../../parts/html.js";
+import { html, keyed, nothing } from "../../../parts/html.js";
 import { loadOnce, part } from "../../../parts/loading.js";
 import { t } from "../../../texts/app/index.js";
 import { addDays, formatDay, formatNumber, today } from "../../../texts/formats.js";
@@ -17,12 +17,13 @@ const OUTCOMES = /** @type {const} */ (["attended", "did_introduction", "took_ta
 const SIZES = { min: 40, max: 20_000 };
 const DAYS = { min: 7, max: 730 };
 const MAX_YEARS = 10;
+const HAS_CALL = Boolean(programme.obligations.welcome_call);
 
 /** @type {(fields: Fields, index: number) => unknown} */
 const wayFields = (fields, index) => html`<fieldset class="stack way">
   <legend class="ds-label">${t(index ? "trials.second_way" : "trials.first_way")}</legend>
   ${fields.input(`ways.${index}.name`, t("trials.way_name"), { maxLength: 60 })}
-  ${fields.textarea(`ways.${index}.instruction`, t("trials.instruction"), { isOptional: true, maxLength: 500, rows: 2 })}
+  ${HAS_CALL ? fields.textarea(`ways.${index}.instruction`, t("trials.instruction"), { isOptional: true, maxLength: 500, rows: 2 }) : nothing}
   ${fields.textarea(`ways.${index}.mail_text`, t("trials.mail_text"), { isOptional: true, maxLength: 2000, rows: 2 })}
 </fieldset>`;
 
@@ -36,7 +37,7 @@ function readWays(values) {
   const [first, second] = [read(0), read(1)];
   if (first.name === second.name) throw new Invalid({ "ways.1.name": t("trials.same_name") });
   if (first.instruction === second.instruction && first.mail_text === second.mail_text)
-    throw new Invalid({ "ways.0.instruction": t("trials.same_way") });
+    throw new Invalid({ [HAS_CALL ? "ways.0.instruction" : "ways.0.mail_text"]: t("trials.same_way") });
   return [first, second];
 }
 

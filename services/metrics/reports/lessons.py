@@ -42,6 +42,7 @@ class LessonDifference:
 class LessonWay:
     name: Annotated[str, Text()]
     counted: Annotated[int, Count()]
+    opted_out: Annotated[int, Count()]
     with_outcome: Annotated[int | None, Count()] = None
 
 

@@ -35,8 +35,8 @@ LESSONS = {
         {
             "name": "Mentor",
             "ways": [
-                {"name": "Samtal och mentor", "counted": 70, "with_outcome": 56},
-                {"name": "Bara samtal", "counted": 80, "with_outcome": 48},
+                {"name": "Samtal och mentor", "counted": 70, "opted_out": 1, "with_outcome": 56},
+                {"name": "Bara samtal", "counted": 80, "opted_out": 0, "with_outcome": 48},
             ],
             "outcome": "attended",
             "days": 90,

@@ -14,10 +14,10 @@ test("verdict is doubted only if opt-outs could overturn it", () => {
   const first = { value: 0.2, low: 0.0524, high: 0.3339, verdict: "first" };
   const second = { value: -0.2, low: -0.3339, high: -0.0524, verdict: "second" };
   const doubts = (fromBetter, fromWorse) => {
-    const better = { with_outcome: 56, drawn: 70 + fromBetter, opted_out: fromBetter };
-    const worse = { with_outcome: 48, drawn: 80 + fromWorse, opted_out: fromWorse };
-    const isDoubted = mayBeDueToOptOuts({ groups: [better, worse], difference: first });
-    assert.equal(mayBeDueToOptOuts({ groups: [worse, better], difference: second }), isDoubted);
+    const better = { with_outcome: 56, counted: 70, opted_out: fromBetter };
+    const worse = { with_outcome: 48, counted: 80, opted_out: fromWorse };
+    const isDoubted = mayBeDueToOptOuts(first, [better, worse]);
+    assert.equal(mayBeDueToOptOuts(second, [worse, better]), isDoubted);
     return isDoubted;
   };
   assert.deepEqual([doubts(0, 0), doubts(2, 2), doubts(10, 0), doubts(0, 20)], [false, false, true, true]);

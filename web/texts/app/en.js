@@ -3489,8 +3489,8 @@ export default {
   "trials.method":
     "Groups are compared as drawn, whether or not anybody called. Those who opted out are not counted. The erased count with what they had done. “Probably” is Newcombe's 95 % interval. The answer never changes after the end.",
   "trials.stop": "Stop the trial",
-  "trials.stop_title": "Stop “{name}”?",
-  "trials.stop_about": "The trial never gets an answer and cannot continue. It stays in the list.",
+  "trials.stop_title": "Stop the trial?",
+  "trials.stop_about": "“{name}” never gets an answer and cannot continue. It stays in the list.",
   "trials.stopped": "The trial is stopped.",
   "trials.for_caller": "Trial: {instruction}",
   "trials.me.title": "A trial of the welcome",

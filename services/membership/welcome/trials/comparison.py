@@ -25,8 +25,8 @@ def compare_shares(first: tuple[int, int], second: tuple[int, int]) -> Differenc
     low, high = value - hypot(below, other_above), value + hypot(above, other_below)
     return Difference(
         value=value,
-        low=low,
-        high=high,
+        low=max(low, -1),
+        high=min(high, 1),
         verdict="first" if low > 0 else "second" if high < 0 else "too_few",
     )
 

@@ -27,6 +27,12 @@ def test_interval_agrees_with_statsmodels(
     assert difference.verdict == verdict
 
 
+def test_rounding_keeps_interval_within_what_reports_accept() -> None:
+    for people in range(5, 60):
+        assert compare_shares((people, people), (0, people)).high <= 1
+        assert compare_shares((0, people), (people, people)).low >= -1
+
+
 @pytest.mark.parametrize("truth", [(0.25, 0.2), (0.5, 0.5)])
 def test_interval_covers_truth_in_950_of_1000_trials(truth: tuple[float, float]) -> None:
     """The bounds are three standard deviations of the count."""

@@ -7,7 +7,7 @@ import { USAGE_COLUMNS } from "../../../subjects/meetings/template_usage.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, formatShare } from "../../../texts/formats.js";
 import { curveColumns, groupingsOf, groupName, readRetention } from "../retention.js";
-import { describeOutcome, describeResult } from "../trials/words.js";
+import { describeOptOuts, describeOutcome, describeResult } from "../trials/words.js";
 import { partOf, section, table } from "./tables.js";
 
 /** @typedef {Metrics["Lessons"]} Lessons */
@@ -24,9 +24,10 @@ async function readTrials(from, to) {
     .filter(({ started_on, ends_on }) => started_on <= to && (ends_on ?? to) >= from)
     .map(({ name, ways, groups, outcome, days, status, ends_on, difference }) => ({
       ...{ name, outcome, days, status, ends_on, difference },
-      ways: groups.map(({ counted, with_outcome }, index) => ({
+      ways: groups.map(({ counted, opted_out, with_outcome }, index) => ({
         name: ways[index]?.name ?? "",
         counted,
+        opted_out,
         with_outcome,
       })),
     }));
@@ -88,7 +89,7 @@ function trialResult(trial) {
       ? [[name, `${formatShare(with_outcome / counted)} (${partOf(with_outcome, counted)})`]]
       : [],
   );
-  return html`<h4>${trial.name}</h4><p>${headline === trial.name ? nothing : `${headline}. `}${sentence}</p>
+  return html`<h4>${trial.name}</h4><p>${headline === trial.name ? nothing : `${headline}. `}${sentence} ${describeOptOuts(trial, trial.ways)}</p>
     ${table([describeOutcome(trial), t("goals.value")], rows, "figures")}`;
 }
 

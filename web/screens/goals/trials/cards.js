@@ -1,7 +1,6 @@
 /** The party's trials: a card for each, with its result or its progress. */
 
 /** @import { Content, Context } from "../../../types.js" */
-/** @import { Trial } from "./words.js" */
 import { getAll, post } from "../../../api/client.js";
 import { confirm, openDialog } from "../../../parts/dialog.js";
 import { loadStyles } from "../../../parts/drawing.js";
@@ -12,8 +11,9 @@ import { act } from "../../../parts/notice.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, formatNumber, formatShare } from "../../../texts/formats.js";
 import { startTrial } from "./form.js";
-import { mayBeDueToOptOuts } from "./opt_outs.js";
-import { describeOutcome, describeResult } from "./words.js";
+import { describeOptOuts, describeOutcome, describeResult } from "./words.js";
+
+/** @typedef {Membership["TrialResponse"]} Trial */
 
 await loadStyles(new URL("trials.css", import.meta.url));
 
@@ -33,9 +33,6 @@ const statusTag = (trial) =>
     t(`trials.status.${trial.status}`, { day: trial.ends_on ? formatDay(trial.ends_on) : "" }),
     isRunning(trial) ? "info" : "neutral",
   );
-
-/** @param {Trial} trial */
-const caveat = (trial) => (mayBeDueToOptOuts(trial) ? t("trials.many_opted_out") : "");
 
 /** @type {(label: string, figure: Content, share: number) => Content} */
 const barRow = (label, figure, share) => html`<li><span>${label}</span> <span>${figure}</span>${bar(share)}</li>`;
@@ -71,7 +68,7 @@ const groupDetails = (group) => html`<section class="stack">
 function showDetails(trial) {
   const plan = t("trials.plan", { day: formatDay(trial.started_on), size: formatNumber(trial.size) });
   const view = () => html`<div class="stack trial">
-    <p>${plan} ${describeResult(trial).sentence} ${caveat(trial)}</p>
+    <p>${plan} ${describeResult(trial).sentence} ${describeOptOuts(trial, trial.groups)}</p>
     ${figures(trial)}
     <div class="columns">${groupsOf(trial).map(groupDetails)}</div>
     <p class="soft">${t("trials.method")}</p>
@@ -81,7 +78,7 @@ function showDetails(trial) {
 
 /** @param {Trial} trial */
 async function stop({ id, name }) {
-  const question = { title: t("trials.stop_title", { name }), consequence: t("trials.stop_about") };
+  const question = { title: t("trials.stop_title"), consequence: t("trials.stop_about", { name }) };
   if (!(await confirm({ ...question, action: t("trials.stop") }))) return;
   await act(async () => {
     await post("/membership/trials/{trial_id}/stop", { path: { trial_id: id }, body: {} });
@@ -103,7 +100,7 @@ function trialCard(trial, mayDecide) {
       <div class="stack">
         <p>${statusTag(trial)} ${isRunning(trial) ? nothing : html`<small class="soft">${t("trials.were_drawn", { count: trial.drawn })}</small>`}</p>
         <h2>${headline}</h2>
-        <p>${sentence} ${caveat(trial)}</p>
+        <p>${sentence} ${describeOptOuts(trial, trial.groups)}</p>
       </div>
       ${figures(trial)}
     </div>
@@ -111,17 +108,22 @@ function trialCard(trial, mayDecide) {
   );
 }
 
+/** The button goes below the text, since a phone has no room beside it. @param {Trial} trial */
+function earlierRow(trial) {
+  const { headline, sentence } = describeResult(trial);
+  const result = `${headline === trial.name ? "" : `${headline}. `}${sentence} ${describeOptOuts(trial, trial.groups)}`;
+  return {
+    title: trial.name,
+    about: html`${statusTag(trial)} ${result}<span class="buttons earlier-trial">${detailsButton(trial)}</span>`,
+  };
+}
+
 /** The running trials and the latest result get a card each. @type {(trials: Trial[], mayDecide: boolean) => Content} */
 function trialsView(trials, mayDecide) {
   if (!trials.length) return mayDecide ? card({ title: t("trials.title") }, empty(t("trials.none"))) : nothing;
   const latest = trials.find(({ status }) => status === "finished");
   const shown = [...(latest ? [latest] : []), ...trials.filter(isRunning)];
-  const earlier = trials
-    .filter((trial) => !shown.includes(trial))
-    .map((trial) => {
-      const { headline, sentence } = describeResult(trial);
-      return { title: headline, about: html`${statusTag(trial)} ${sentence} ${caveat(trial)}`, end: detailsButton(trial) };
-    });
+  const earlier = trials.filter((trial) => !shown.includes(trial)).map(earlierRow);
   return html`${shown.map((trial) => trialCard(trial, mayDecide))}
     ${earlier.length ? card({ title: t("trials.earlier") }, rows(earlier)) : nothing}`;
 }

@@ -96,8 +96,8 @@ export function startTrial() {
     fields: (fields) => html`
       ${fields.input("name", t("trials.name"), { maxLength: 200, hint: t("trials.name_hint") })}
       <p class="soft">${t("trials.ways_hint")}</p>
-      <div class="columns ways">${wayFields(fields, 0)}${wayFields(fields, 1)}</div>
-      <div class="columns">
+      <div class="columns roomy">${wayFields(fields, 0)}${wayFields(fields, 1)}</div>
+      <div class="columns roomy">
         ${fields.select("outcome", t("trials.outcome"), choices)}
         ${fields.input("days", t("trials.days"), { ...numeric("days"), ...DAYS, value: 90 })}
       </div>

@@ -1,13 +1,19 @@
 /** A trial's result in plain words. */
 
+/** @import { Group } from "./opt_outs.js" */
 import { IS_DEMO } from "../../../api/demo.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, formatNumber } from "../../../texts/formats.js";
+import { mayBeDueToOptOuts } from "./opt_outs.js";
 
 /** @typedef {Omit<Metrics["LessonTrial"], "ways"> & {ways: {name: string}[]}} Trial The part that a frozen report keeps. */
 
 /** @param {Trial} trial */
 export const describeOutcome = ({ outcome, days }) => t(`trials.outcome.${outcome}`, { days: formatNumber(days) });
+
+/** @type {(trial: Trial, groups: Group[]) => string} */
+export const describeOptOuts = ({ difference }, groups) =>
+  mayBeDueToOptOuts(difference, groups) ? t("trials.many_opted_out") : "";
 
 /** Out of 100. A decimal keeps an end that is near zero from looking like zero. @param {number} share */
 const points = (share) => formatNumber(Number((share * 100).toFixed(Math.abs(share) < 0.01 ? 1 : 0)) || 0);

@@ -3472,6 +3472,7 @@ export default {
   "trials.more.paid": "More pay the fee with “{way}”",
   "trials.more.stayed": "More stay with “{way}”",
   "trials.difference": "The difference is {value} in 100. It probably lies between {low} and {high}.",
+  "trials.many_opted_out": "Those who opted out are not counted, and they are enough to make the answer uncertain.",
   "trials.too_few": "Too few to tell",
   "trials.unclear": "“{first}” may give anything from {fewer} fewer to {more} more in 100 than “{second}”.",
   "trials.small_groups": "A group has fewer than five people, so no outcome is shown.",
@@ -3499,8 +3500,8 @@ export default {
   "trials.method":
     "Groups are compared as drawn, whether or not anybody called. Those who opted out are not counted. The erased count with what they had done. “Probably” is Newcombe's 95 % interval. The answer never changes after the end.",
   "trials.stop": "Stop the trial",
-  "trials.stop_title": "Stop “{name}”?",
-  "trials.stop_about": "The trial never gets an answer and cannot continue. It stays in the list.",
+  "trials.stop_title": "Stop the trial?",
+  "trials.stop_about": "“{name}” never gets an answer and cannot continue. It stays in the list.",
   "trials.stopped": "The trial is stopped.",
   "trials.for_caller": "Trial: {instruction}",
   "trials.me.title": "A trial of the welcome",

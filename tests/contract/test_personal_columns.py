@@ -86,6 +86,7 @@ NO_PERSON = {
 }
 
 MERGES = "it links two ids of one person, and the export follows it"
+LINKS = "anybody can send a stranger's details by their own link, and would see them join"
 NOT_EXPORTED = {
     "campaign former_member.into_id": MERGES,
     "campaign former_member.member_id": MERGES,
@@ -96,8 +97,10 @@ NOT_EXPORTED = {
     "membership journey_completion.member_id": "a copy of what training exports",
     "membership likely_match.earlier_id": "it is about the person who joined",
     "membership likely_match.member_id": "it would tell that somebody else is or was a member",
+    "membership member.invited_by": LINKS,
     "membership member_name_word.member_id": "a blind index of the name",
     "membership merge_details.into_id": "exported with the merged duplicate",
+    "membership prospect.invited_by": LINKS,
     "membership prospect_name_word.prospect_id": "a blind index of the name",
     "membership report_recipient.member_id": "only the id; the audit has the naming",
     "membership unchecked_reading.who": "a job's queue of entries in the access log",

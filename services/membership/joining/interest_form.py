@@ -26,6 +26,7 @@ from infra.validation.fields import NewId, Text, UnitCode, Word
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipFact
 from services.membership.joining.personal_links import Via, find_recruiter
+from services.membership.joining.prospects.mail_list import has_withdrawn
 from services.membership.joining.prospects.models import (
     OPEN_STATUSES,
     WISHES,
@@ -187,7 +188,8 @@ def register_interest(
     # An error would tell a stranger that the address has been used here.
     if request.activity_id and _use_signup_attempt(session, vault, "signup", request.email):
         _sign_up(session, stored, earlier)
-    if request.wants_mail or not request.activity_id:
+    wants_mail = request.wants_mail or not request.activity_id
+    if wants_mail and not has_withdrawn(session, vault, request.email):
         stored.wants_mail = _use_signup_attempt(session, vault, "list", request.email)
     session.add(stored)
     _summarise(prospect, [*earlier, stored])

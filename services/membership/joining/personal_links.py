@@ -3,7 +3,6 @@
 A link's key is the member's id, encrypted. So nothing is stored, and the key reveals nothing.
 """
 
-from base64 import urlsafe_b64decode, urlsafe_b64encode
 from dataclasses import dataclass
 from typing import Annotated
 from uuid import UUID
@@ -32,14 +31,14 @@ class PersonalLink:
 
 
 def get_link(vault: Vault, member_id: UUID) -> PersonalLink:
-    wrapped = aes_key_wrap(_secret(vault), member_id.bytes)
-    return PersonalLink(key=urlsafe_b64encode(wrapped).decode())
+    # Hexadecimal, since chat apps cut a final `-` or `_` off a link.
+    return PersonalLink(key=aes_key_wrap(_secret(vault), member_id.bytes).hex())
 
 
 def find_recruiter(session: Session, vault: Vault, via: str | None) -> str | None:
     """Return the id of the current member whose key this is, after any merges."""
     try:
-        member_id = UUID(bytes=aes_key_unwrap(_secret(vault), urlsafe_b64decode(via or "")))
+        member_id = UUID(bytes=aes_key_unwrap(_secret(vault), bytes.fromhex(via or "")))
     except (InvalidUnwrap, ValueError):
         return None
     member = _after_merges(session, member_id)
@@ -49,7 +48,7 @@ def find_recruiter(session: Session, vault: Vault, via: str | None) -> str | Non
 def recruiter_of(session: Session, member: Member) -> UUID | None:
     """Return the id of the member's recruiter after any merges, if the reference is a member's."""
     try:
-        recruiter = _after_merges(session, UUID(member.recruited_by or ""))
+        recruiter = _after_merges(session, UUID(member.recruited_by or member.invited_by or ""))
     except ValueError:
         return None
     return recruiter.id if recruiter and recruiter.id != member.id else None

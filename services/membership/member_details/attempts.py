@@ -13,7 +13,10 @@ PERIOD = timedelta(days=1)
 
 
 class FormAttempt(Base):
-    """`mark` is a blind index of the limit's name, and of a mailbox, a client or a unit."""
+    """`mark` is a blind index of the limit's name, and of a mailbox, a client or a unit.
+
+    A prospect who withdraws their consent leaves a row with their `mailbox_mark`, for longer.
+    """
 
     __tablename__ = "form_attempt"
 

@@ -81,6 +81,9 @@ class Member(Joining, Base):
     If a unit-scoped token set the member's identifying details, `identified_by` is that token's
     unit. `registered_by` is the subject of the token that registered the member.
 
+    `invited_by` is the member whose personal link they followed. No response or export has it,
+    since anybody can follow a link, and an id leads to a name.
+
     A record that `has_code_name` counts in place of a person who was taken out.
 
     `revision` increases with each correction. Memberships that ended on or before
@@ -102,6 +105,7 @@ class Member(Joining, Base):
     status: Mapped[str] = mapped_column(String(10))
     source: Mapped[str] = mapped_column(String(20))
     recruited_by: Mapped[str | None] = mapped_column(String(64))
+    invited_by: Mapped[str | None] = mapped_column(String(64))
     identified_by: Mapped[str | None] = mapped_column(String(64))
     registered_by: Mapped[str | None] = mapped_column(types.Text)
     prospect_id: Mapped[UUID | None]
@@ -307,6 +311,7 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "interests": Column(update=WELCOME, merge=combine, erased=True, empty=list),
     "competences": Column(update=WELCOME, merge=combine, erased=True, empty=list),
     "recruited_by": Column(update=WRITE, merge=combine, erased=True),
+    "invited_by": Column(merge=combine, exported=False, erased=True),
     "paid_until": Column(update=WRITE, merge=latest, erased=True),
     "filed_on": Column(merge=combine, erased=True),
     "missing_since": Column(erased=True),

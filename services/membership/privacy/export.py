@@ -170,6 +170,7 @@ def export_prospect(session: Session, vault: Vault, prospect: Prospect) -> Mappi
     """Return membership's part of a ProspectExportResponse."""
     columns = _columns(prospect).items()
     fields = {name: value for name, value in columns if not isinstance(value, bytes | None)}
+    fields.pop("invited_by", None)
     return {
         "prospect": {**fields, "personal": decrypt_prospect(vault, prospect)},
         **read_sections(session, PROSPECT_SECTIONS, PersonRequest(ids=[prospect.id])),

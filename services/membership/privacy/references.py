@@ -23,10 +23,8 @@ _COUNT = func.count().label("count")
 _JOINS = select(Member.joined_text(), _COUNT).group_by(Member.joined_on, Member.joined_precision)
 
 SECTIONS = {
+    # Not `invited_by`: a member could enter a stranger by their own link, and watch them join.
     "recruited": Section(_JOINS, Member.recruited_by),
-    "recruited_prospects": Section(
-        select(_COUNT).select_from(Prospect).having(_COUNT > 0), Prospect.recruited_by
-    ),
     "registered": Section(_JOINS, Member.registered_by),
     "asked": Section(
         select(RecruitmentContact.asked_on, RecruitmentContact.unit),
@@ -75,8 +73,8 @@ SECTIONS = {
 def erase_references(session: Session, member_id: UUID) -> None:
     """Who registered a member or changed an address stays, like the audit."""
     reference = str(member_id)
-    for recruit in (Member, Prospect):
-        session.execute(update(recruit).filter_by(recruited_by=reference).values(recruited_by=None))
+    for column in (Member.recruited_by, Member.invited_by, Prospect.invited_by):
+        session.execute(update(column.class_).where(column == reference).values({column: None}))
     session.execute(update(RecruitmentContact).filter_by(by=reference).values(by=ERASED_CALLER))
     for model in (MemberCall, RecruitmentContact):
         theirs = update(model).filter_by(who=reference)

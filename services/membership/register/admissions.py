@@ -23,9 +23,10 @@ from services.membership.joining.applications.matching import (
     find_member,
     lock_own_prospects,
 )
-from services.membership.joining.applications.models import Application, details_of
+from services.membership.joining.applications.models import Application, Details, details_of
 from services.membership.joining.applications.settings import get_rule
 from services.membership.joining.personal_links import find_recruiter
+from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.use_cases import link_prospects
 from services.membership.member_details.confirmation import LikelyMatch, confirm_member
 from services.membership.member_details.contact_marks import remove_bounces
@@ -91,17 +92,12 @@ def _admit(
     """Register a new member. Their record is the same with and without a likely match."""
     details = details_of(vault, application)
     prospects = lock_own_prospects(session, vault, details)
-    recruiter = find_recruiter(session, vault, details["via"])
-    source = "recruiter" if recruiter else details["source"]
-    if prospects:
-        # Only the earliest counts, since a stranger can add a later one with their own link.
-        source, recruiter = prospects[0].source, prospects[0].recruited_by or recruiter
+    source, recruiter = _origin(session, vault, details, prospects)
     request = MemberRequest(
         id=application.id,
         unit=application.unit,
         joined_on=clock.today(),
         source=source,
-        recruited_by=recruiter,
         prospect_id=prospects[0].id if prospects else None,
         interests=[*dict.fromkeys(word for each in prospects for word in each.interests)],
         **_personal_fields(vault, application),
@@ -109,6 +105,7 @@ def _admit(
     likely = find_likely_members(session, tree, vault, application)
     [new] = prepare_joins(session, vault, [request])
     member = new.member
+    member.invited_by = recruiter
     # Anybody can put a stranger's name and phone into an application, so those identify nobody.
     member.name_phone_mark = None
     if likely or not by_officer:
@@ -127,6 +124,18 @@ def _admit(
         confirm_member(session, session.get_one(Member, member.id))
     else:
         application.sign_in_mark = application.email_mark
+
+
+def _origin(
+    session: Session, vault: Vault, details: Details, prospects: list[Prospect]
+) -> tuple[str, str | None]:
+    """Return the applicant's source, and the member whose link they followed first."""
+    own = find_recruiter(session, vault, details["via"])
+    if not prospects:
+        return "recruiter" if own else details["source"], own
+    # A stranger can add a later prospect with their own link, but only by the interest form.
+    trusted = [prospects[0], *(each for each in prospects if each.wish is None)]
+    return prospects[0].source, next(filter(None, (each.invited_by for each in trusted)), own)
 
 
 def _personal_fields(vault: Vault, application: Application) -> dict[str, Any]:
@@ -151,12 +160,13 @@ def _readmit(
 ) -> None:
     """Let a former member rejoin. What the form left empty stays as it was."""
     details = details_of(vault, application)
-    recruiter = find_recruiter(session, vault, details["via"])
-    source = "recruiter" if recruiter else details["source"]
-    request = RejoinRequest(unit=application.unit, joined_on=clock.today(), source=source)
     member = get_row(session, Member, member_id, lock=True)
+    prospects = lock_own_prospects(session, vault, details)
+    source, recruiter = _origin(session, vault, details, prospects)
+    request = RejoinRequest(unit=application.unit, joined_on=clock.today(), source=source)
     rejoin_member(session, tree, member, request)
-    member.recruited_by = member.recruited_by or recruiter
+    if recruiter:
+        member.recruited_by, member.invited_by = None, recruiter
     fields = _personal_fields(vault, application)
     names = [name for name in ("phone", "language", "gender", "union") if fields[name]]
     if any(fields[name] for name in POSTAL_ADDRESS):
@@ -165,4 +175,4 @@ def _readmit(
     if not known.get("personal_number") and includes(known["birth_date"], details["birth_date"]):
         names.append("birth_date")
     update_member(session, member, MemberPatch(**{name: fields[name] for name in names}), vault)
-    link_prospects(session, lock_own_prospects(session, vault, details), member)
+    link_prospects(session, prospects, member)

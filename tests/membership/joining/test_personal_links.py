@@ -9,13 +9,16 @@ from sqlalchemy.orm import Session
 from services.membership.joining.personal_links import (
     find_recruiter,
     get_link,
+    recruiter_of,
     register_confirmed_prospect,
 )
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.member import Member
+from services.membership.member_details.schemas import MemberResponse, describe_member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
+from services.membership.privacy.export import export_member, export_prospect
 from services.membership.register.merges import merge_members
 from tests.membership.joining.applicants import (
     ASA,
@@ -49,7 +52,7 @@ def join(session: Session, vault: Vault, **changes: Any) -> tuple[str, str | Non
     form = Form(session, vault, **changes)
     assert form.confirm() == "joined"
     member = session.get_one(Member, form.row.id)
-    return member.source, member.recruited_by
+    return member.source, member.invited_by
 
 
 def erase(session: Session, friend: Friend) -> None:
@@ -61,7 +64,7 @@ def test_joining_by_link_credits_the_member(session: Session, vault: Vault, maja
     assert join(session, vault, via=maja.key) == ("recruiter", maja.id)
 
 
-@pytest.mark.parametrize("via", [None, "å", "x", "A" * 32, "A" * 64])
+@pytest.mark.parametrize("via", [None, "å", "x", "A" * 48, "A" * 64])
 def test_unknown_key_is_ignored(session: Session, vault: Vault, via: str | None) -> None:
     assert join(session, vault, via=via) == ("digital", None)
 
@@ -88,7 +91,7 @@ def test_stranger_cannot_claim_a_member(session: Session, vault: Vault, omar: Fr
     member = register(session, vault, recruited_by=None)
     show_interest(session, vault, via=omar.key)
     assert Form(session, vault, via=omar.key).confirm() == "joined"
-    assert member.recruited_by is None
+    assert member.invited_by is None
 
 
 def test_former_member_rejoins_as_a_recruit(session: Session, vault: Vault, maja: Friend) -> None:
@@ -97,7 +100,7 @@ def test_former_member_rejoins_as_a_recruit(session: Session, vault: Vault, maja
     form = Form(session, vault, via=maja.key)
     form.confirm()
     form.approve()
-    assert (member.status, member.source, member.recruited_by) == ("member", "recruiter", maja.id)
+    assert (member.status, member.source, member.invited_by) == ("member", "recruiter", maja.id)
 
 
 def test_officer_registers_prospect_with_their_recruiter(
@@ -106,7 +109,7 @@ def test_officer_registers_prospect_with_their_recruiter(
     show_interest(session, vault, via=maja.key)
     prospect_id = session.scalars(select(Prospect.id)).one()
     member = register(session, vault, prospect_id=prospect_id, recruited_by=None)
-    assert member.recruited_by == maja.id
+    assert member.invited_by == maja.id
 
 
 def test_confirmed_address_reuses_prospect_and_keeps_recruiter(
@@ -116,7 +119,7 @@ def test_confirmed_address_reuses_prospect_and_keeps_recruiter(
     person = {"unit": "1281", "name": ASA["name"], "email": ASA["email"]}
     for each in (maja, omar):
         register_confirmed_prospect(session, lock_tree(session), vault, **person, via=each.key)
-    assert session.scalars(select(Prospect.recruited_by)).all() == [maja.id]
+    assert session.scalars(select(Prospect.invited_by)).all() == [maja.id]
 
 
 def test_link_follows_merge_and_ends_with_membership(
@@ -137,4 +140,45 @@ def test_erased_recruiter_leaves_prospects_and_applications(
     form.confirm()
     erase(session, maja)
     form.approve()
-    assert session.get_one(Member, form.row.id).recruited_by is None
+    assert session.get_one(Member, form.row.id).invited_by is None
+
+
+def test_link_reveals_neither_owner_nor_follower(
+    session: Session, vault: Vault, maja: Friend
+) -> None:
+    def export_of_maja() -> object:
+        return export_member(session, vault, maja.member.id, is_own=True)
+
+    before = export_of_maja()
+    show_interest(session, vault, via=maja.key)
+    prospect = session.scalars(select(Prospect)).one()
+    assert maja.id not in str(export_prospect(session, vault, prospect))
+    assert export_of_maja() == before
+    form = Form(session, vault)
+    form.confirm()
+    recruit = session.get_one(Member, form.row.id)
+    assert recruiter_of(session, recruit) == maja.member.id
+    assert maja.id not in str(describe_member(MemberResponse, recruit))
+    assert maja.id not in str(export_member(session, vault, recruit.id))
+    assert export_of_maja() == before
+
+
+def test_later_signature_in_another_unit_gives_the_recruiter(
+    session: Session, vault: Vault, maja: Friend
+) -> None:
+    show_interest(session, vault)
+    person = {"unit": "skane", "name": ASA["name"], "email": ASA["email"]}
+    register_confirmed_prospect(session, lock_tree(session), vault, **person, via=maja.key)
+    assert join(session, vault) == ("digital", maja.id)
+
+
+def test_former_member_rejoins_later_with_the_new_recruiter(
+    session: Session, vault: Vault, maja: Friend, omar: Friend
+) -> None:
+    member = register(session, vault, recruited_by=omar.id)
+    leave(session, member.id)
+    show_interest(session, vault, via=maja.key)
+    form = Form(session, vault)
+    form.confirm()
+    form.approve()
+    assert (member.source, recruiter_of(session, member)) == ("recruiter", maja.member.id)

@@ -26,7 +26,7 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.permissions import reaches_all
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.merges import merge_unit
-from services.membership.organisation.units import get_unit, lock_tree
+from services.membership.organisation.units import close_unit, get_unit, lock_tree
 from services.membership.privacy.erasure import erase_member, erase_prospect
 from services.membership.privacy.export import export_member, export_prospect
 from tests.membership.joining.applicants import ASA, leave, published, register
@@ -218,6 +218,18 @@ def test_details_are_deleted_90_days_after_the_close(drive: Drive, travel: Trave
         signers.delete_expired_signatures(drive.session)
         assert len(drive.rows()) == remaining
     assert drive.petition.online == 1
+
+
+def test_closing_the_unit_starts_the_90_days(
+    session: Session, vault: Vault, travel: Travel
+) -> None:
+    drive = Drive(session, vault, days=365)
+    drive.sign()
+    close_unit(session, get_unit(session, "1280"), clock.today())
+    for days, remaining in ((89, 1), (92, 0)):
+        travel(days=days)
+        signers.delete_expired_signatures(session)
+        assert len(drive.rows()) == remaining
 
 
 def test_mailed_link_shows_and_withdraws_the_signature(

@@ -49,7 +49,7 @@ def test_responses_show_every_updatable_field() -> None:
     assert set(UPDATABLE_COLUMNS) <= field_names(MemberResponse)
 
 
-def test_export_omits_only_binary_columns() -> None:
+def test_export_omits_only_binary_columns_and_link_owner() -> None:
     binary = {each.key for each in Member.__table__.columns if isinstance(each.type, LargeBinary)}
 
-    assert {name for name, rule in COLUMNS.items() if not rule.exported} == binary
+    assert {name for name, rule in COLUMNS.items() if not rule.exported} == {*binary, "invited_by"}

@@ -79,12 +79,14 @@ def test_export_includes_member_history_and_access_log(
     assert result["merged"] == []
 
 
-def test_export_omits_only_binary_member_columns(database: Database, vault: Vault) -> None:
+def test_export_omits_only_binary_columns_and_link_owner(database: Database, vault: Vault) -> None:
     result = exported(database, vault, create_member(database, vault).id)
 
     left_out = [c for c in Member.__table__.columns if c.key not in result["member"]]
     assert "digest" in [column.key for column in left_out]
-    assert all(isinstance(column.type, LargeBinary) for column in left_out)
+    assert [each.key for each in left_out if not isinstance(each.type, LargeBinary)] == [
+        "invited_by"
+    ]
     assert set(result["member"]["personal"]) == set(PERSONAL_FIELDS)
 
 

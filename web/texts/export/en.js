@@ -1,7 +1,6 @@
 /** A readable export's titles of sections, labels of fields, and words for enum values. */
 
 export default {
-  "title.recruited_prospects": "Prospects who followed your link",
   "title.visibility": "What your contacts see",
   "title.applications": "Applications for membership",
   "title.document": "Your personal data",

@@ -1,7 +1,6 @@
 /** A readable export's titles of sections, labels of fields, and words for enum values. */
 
 export default {
-  "title.recruited_prospects": "Intresserade som har följt din länk",
   "title.visibility": "Det här ser dina kontakter",
   "title.applications": "Ansökningar om medlemskap",
   "title.document": "Registerutdrag",

@@ -12,7 +12,7 @@ from infra.database.paging import Page, page
 from infra.database.queries import get_row, is_within
 from infra.errors import NotFound
 from infra.organisation.tree import ROOT
-from infra.organisation.units import load_tree
+from infra.organisation.units import Unit, load_tree
 from infra.security.mailed_codes import LIFETIME
 from infra.security.url_keys import digest
 from infra.validation.query_strings import Paging
@@ -66,9 +66,13 @@ def withdraw_signature(session: Session, signature: Signature) -> None:
 
 def delete_expired_signatures(session: Session) -> bool:
     """Delete a batch of unconfirmed forms and old signatures. Returns whether more may wait."""
-    over = select(Petition.id).where(Petition.last_day < clock.today() - RETENTION)
+    cutoff = clock.today() - RETENTION
+    closed_units = select(Unit.code).where(~Unit.open, Unit.valid_from < cutoff)
+    over = select(Petition.id).where((Petition.last_day < cutoff) | Petition.unit.in_(closed_units))
     is_stale = ~IS_SIGNED & (Signature.sent_at < clock.now() - LIFETIME)
-    expired = select(Signature.id).where(or_(is_stale, Signature.petition_id.in_(over)))
+    # A unit's closing can be backdated.
+    is_old = Signature.petition_id.in_(over) & (Signature.signed_on < cutoff)
+    expired = select(Signature.id).where(or_(is_stale, is_old))
     ids = session.scalars(expired.limit(DELETE_BATCH_SIZE).with_for_update(skip_locked=True)).all()
     session.execute(delete(Signature).where(Signature.id.in_(ids)))
     return len(ids) == DELETE_BATCH_SIZE

@@ -4,16 +4,25 @@ Anybody can type an address into the public form, in any number of units and spe
 mailbox gets one copy of a message, and one withdrawal covers every unit.
 """
 
+from datetime import timedelta
+
 from sqlalchemy import ColumnElement, exists, func, or_, select
 from sqlalchemy.orm import Session
 
+from infra import clock
 from infra.correspondence.recipients import AudienceRequest
 from infra.organisation.tree import Tree
 from services.membership.joining.prospects.models import OPEN_STATUSES, InterestKey, Prospect
 from services.membership.joining.prospects.queries import is_to_contact
 from services.membership.joining.prospects.retention import delete_prospect
+from services.membership.joining.prospects.use_cases import mark_of_mailbox
+from services.membership.member_details.attempts import FormAttempt
 from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import has_word
+
+WITHDRAWAL_PERIOD = timedelta(days=365)
+"""How long the public form cannot put a mailbox back on the list."""
 
 _IS_CONFIRMED = Prospect.wish.is_(None) | Prospect.confirmed
 
@@ -43,9 +52,16 @@ def is_on_mail_list(session: Session, tree: Tree, request: AudienceRequest) -> C
 
 def withdraw_consent(session: Session, prospect: Prospect) -> None:
     """Erase the prospects with this one's address, and unconfirmed ones with another spelling."""
+    session.add(FormAttempt(mark=prospect.mailbox_mark, expires_at=clock.now() + WITHDRAWAL_PERIOD))
     query = select(Prospect.id).where(
         Prospect.mailbox_mark == prospect.mailbox_mark,
         or_(Prospect.email_mark == prospect.email_mark, ~_IS_CONFIRMED),
     )
     for prospect_id in session.scalars(query.order_by(Prospect.id).with_for_update()).all():
         delete_prospect(session, prospect_id)
+
+
+def has_withdrawn(session: Session, vault: Vault, email: str | None) -> bool:
+    is_theirs = FormAttempt.mark == mark_of_mailbox(vault, email)
+    query = select(exists().where(is_theirs, FormAttempt.expires_at > clock.now()))
+    return bool(session.scalar(query))

@@ -46,7 +46,7 @@ class Prospect(Base):
     choice on the form (see WISHES). `confirmed` is true if an officer also registered the person,
     or they confirmed their address. They are then kept even if their submissions are removed.
 
-    `recruited_by` is the member whose personal link they followed. `mailbox_mark` is the same for
+    `invited_by` is the member whose personal link they followed. `mailbox_mark` is the same for
     all spellings of one mailbox.
     """
 
@@ -71,7 +71,7 @@ class Prospect(Base):
     declined_on: Mapped[date | None]
     joined_on: Mapped[date | None]
     member_id: Mapped[UUID | None]
-    recruited_by: Mapped[str | None] = mapped_column(String(64))
+    invited_by: Mapped[str | None] = mapped_column(String(64))
     wish: Mapped[str | None] = mapped_column(String(10))
     confirmed: Mapped[bool] = mapped_column(default=False, server_default=false())
     personal: Mapped[bytes | None] = mapped_column(LargeBinary)

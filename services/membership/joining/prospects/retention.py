@@ -34,7 +34,7 @@ ERASED_VALUES: Mapping[str, object] = {
     "email_mark": None,
     "phone_mark": None,
     "mailbox_mark": None,
-    "recruited_by": None,
+    "invited_by": None,
 }
 
 

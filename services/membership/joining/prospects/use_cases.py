@@ -61,7 +61,7 @@ def register_prospect(
     a prospect, because anyone can enter another person's phone number in the form.
     """
     requested = _new_prospect(request, vault)
-    requested.wish, requested.recruited_by = wish, recruiter
+    requested.wish, requested.invited_by = wish, recruiter
     if match and wish is None and session.get(Prospect, request.id) is None:
         same_person = find_same_person(session, vault, requested)
         if same_person is not None:
@@ -113,11 +113,11 @@ def _new_prospect(request: ProspectRequest, vault: Vault) -> Prospect:
         digest=vault.digest("prospect", {**public, "consent_at": consent_at, **personal}),
         email_mark=request.email and vault.index("email", request.email.casefold()),
         phone_mark=request.phone and vault.index("phone", request.phone),
-        mailbox_mark=_mailbox_mark(vault, request.email),
+        mailbox_mark=mark_of_mailbox(vault, request.email),
     )
 
 
-def _mailbox_mark(vault: Vault, email: str | None) -> bytes | None:
+def mark_of_mailbox(vault: Vault, email: str | None) -> bytes | None:
     return vault.index("mailbox", mailbox_of(email)) if email else None
 
 
@@ -163,7 +163,7 @@ def renew_registration(vault: Vault, prospect: Prospect, requested: Prospect) ->
     prospect.email_mark = requested.email_mark or prospect.email_mark
     prospect.phone_mark = requested.phone_mark or prospect.phone_mark
     prospect.mailbox_mark = requested.mailbox_mark or prospect.mailbox_mark
-    prospect.recruited_by = prospect.recruited_by or requested.recruited_by
+    prospect.invited_by = prospect.invited_by or requested.invited_by
     prospect.interests = list(dict.fromkeys([*prospect.interests, *requested.interests]))
     prospect.consent_at = max(filter(None, (prospect.consent_at, requested.consent_at)))
     prospect.heard_on = max(prospect.heard_on, requested.heard_on)
@@ -210,7 +210,7 @@ def change_prospect(
     email, phone = personal.get("email"), personal.get("phone")
     prospect.email_mark = email and vault.index("email", email.casefold())
     prospect.phone_mark = phone and vault.index("phone", phone)
-    prospect.mailbox_mark = _mailbox_mark(vault, email)
+    prospect.mailbox_mark = mark_of_mailbox(vault, email)
     replace_prospect_name(session, vault, prospect.id, personal.get("name") or "")
 
 
@@ -246,10 +246,10 @@ def claim_prospect(claimed: ClaimedProspects, prospect_id: UUID, member_id: UUID
 def inherit_recruiters(session: Session, members: Collection[Member]) -> None:
     """Give unsaved members the recruiter that they had as prospects, unless they have one."""
     by_prospect = {each.prospect_id: each for each in members if each.prospect_id}
-    query = select(Prospect.id, Prospect.recruited_by).where(Prospect.id.in_(by_prospect))
+    query = select(Prospect.id, Prospect.invited_by).where(Prospect.id.in_(by_prospect))
     for prospect_id, recruiter in session.execute(query):
         member = by_prospect[prospect_id]
-        member.recruited_by = member.recruited_by or recruiter
+        member.invited_by = member.invited_by or recruiter
 
 
 def mark_joined(session: Session, members: Collection[UUID]) -> None:
@@ -275,7 +275,7 @@ def mark_joined(session: Session, members: Collection[UUID]) -> None:
             email_mark=None,
             phone_mark=None,
             mailbox_mark=None,
-            recruited_by=None,
+            invited_by=None,
         )
         .execution_options(synchronize_session=False)
     )
@@ -289,7 +289,7 @@ def link_prospects(session: Session, prospects: Collection[Prospect], member: Me
     for each in prospects:
         each.status, each.member_id, each.joined_on = "joined", member.id, member.joined_on
         each.declined_on = each.personal = each.email_mark = each.phone_mark = None
-        each.mailbox_mark = each.recruited_by = None
+        each.mailbox_mark = each.invited_by = None
         outbox.append(session, ProspectLinked(prospect_id=each.id, member_id=member.id))
 
 

@@ -86,6 +86,7 @@ def upgrade() -> None:
         sa.Column("joined_precision", sa.String(7), nullable=False, server_default="day"),
         sa.Column("source", sa.String(20), nullable=False),
         sa.Column("recruited_by", sa.String(64)),
+        sa.Column("invited_by", sa.String(64)),
         sa.Column("prospect_id", sa.Uuid),
         sa.Column("moved_on", sa.Date),
         sa.Column("left_on", sa.Date),
@@ -588,7 +589,7 @@ def upgrade() -> None:
         sa.Column("email_mark", sa.LargeBinary),
         sa.Column("phone_mark", sa.LargeBinary),
         sa.Column("mailbox_mark", sa.LargeBinary),
-        sa.Column("recruited_by", sa.String(64)),
+        sa.Column("invited_by", sa.String(64)),
         sa.Column("wish", sa.String(10)),
         sa.Column("confirmed", sa.Boolean, nullable=False, server_default=sa.false()),
     )

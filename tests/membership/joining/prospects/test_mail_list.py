@@ -122,3 +122,12 @@ def test_officer_cannot_withdraw_for_another_address(session: Session, vault: Va
     change_prospect(session, vault, invented, ProspectPatch(email=ASA["email"]))
     apply_withdrawals(session, [withdrawal])
     assert len(listed(session, "1281")) == 1
+
+
+def test_form_cannot_list_a_withdrawn_mailbox_again(session: Session, vault: Vault) -> None:
+    apply_withdrawals(session, [withdrawal_of(enter(session, vault))])
+    for email in (ASA["email"], "a.sa+2@example.se"):
+        show_interest(session, vault, email=email)
+    assert listed(session) == []
+    on_paper = enter(session, vault)
+    assert listed(session) == [on_paper.id]

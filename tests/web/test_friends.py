@@ -77,19 +77,19 @@ def test_friend_comes_joins_later_and_is_credited(
 
     with new_page(browser, embedded) as friend:
         friend.goto(link)
-        come_as_guest(friend, "Bo Ström", address, wants_mail=True)
+        come_as_guest(friend, "Frej Vännman", address, wants_mail=True)
     with new_page(browser, embedded) as officer, new_page(browser, embedded) as friend:
         sign_in(officer, embedded, unit=BRANCH)
         invite_prospects(officer, plan_meeting(embedded, BRANCH, "Bussen"), "1 intresserad får")
         friend.goto(mailed_path(embedded, address, f"/mot-oss/{BRANCH}#a="))
         expect(friend.locator("h1")).to_have_text("Bussen")
         friend.goto(f"/bli-medlem/{BRANCH}")
-        send_details(friend, "Bo Ström", address)
+        send_details(friend, "Frej Vännman", address)
         enter_code(friend, joining_code_sent_to(embedded, address))
         expect(friend.get_by_role("link", name="Min sida")).to_be_visible()
 
         officer.goto("/members?list=unconfirmed")
-        officer.get_by_role("link", name="Bo Ström").click()
+        officer.get_by_role("link", name="Frej Vännman").click()
         expect(officer.get_by_role("link", name="Maja Testdal")).to_be_visible()
 
 
@@ -107,7 +107,7 @@ def test_person_from_paper_list_gets_mail_and_withdraws(
     expect(dialog.get_by_role("alert")).to_contain_text("bara in den som har sagt ja")
     dialog.get_by_role("checkbox").check()
     click(page, "Lägg in")
-    expect(dialog.get_by_role("status")).to_contain_text("Cia Ceder är inlagd")
+    expect(dialog.locator("form").get_by_role("status")).to_contain_text("Cia Ceder är inlagd")
     expect(field(page, "Namn")).to_be_empty()
     expect(dialog.get_by_role("checkbox")).not_to_be_checked()
     check(page)

@@ -19,7 +19,7 @@ from tests.web.test_petitions import sign_petition, start_petition
 BRANCH = "1382"
 """Falkenberg, which no other test uses."""
 
-MEMBER, SIGNER, REPRESENTATIVE = "Maja Testdal", "Bo Ström", "Rut Provlind"
+MEMBER, SIGNER, REPRESENTATIVE = "Maja Testdal", "Sixten Uppman", "Rut Provlind"
 FIRST_MEETING, SECOND_MEETING = "Kvällsbussen i riksdagen", "Bussgruppen träffas"
 
 

@@ -11,6 +11,9 @@ import { t } from "../../../texts/app/index.js";
 
 await Promise.all(["../../../parts/sheets.css", "sheet.css"].map((file) => loadStyles(new URL(file, import.meta.url))));
 
+/** In large letters, a longer demand would push the poster's code off the sheet. */
+const LONG_TITLE = 80;
+
 /** @param {Petition} petition */
 function senderOf({ unit_kind, unit_name }) {
   if (unit_kind === "party") return organisation.name ?? unit_name;
@@ -19,7 +22,8 @@ function senderOf({ unit_kind, unit_name }) {
 
 /** @type {(petition: Petition, kind: "poster" | "names", content: Content) => Content} */
 export const sheet = (petition, kind, content) => html`<div class="sheets"><article class="sheet ${kind}">
-  <p><b>${senderOf(petition)}</b></p><h2>${petition.title}</h2>${content}</article></div>`;
+  <p><b>${senderOf(petition)}</b></p>
+  <h2 class=${petition.title.length > LONG_TITLE ? "long" : ""}>${petition.title}</h2>${content}</article></div>`;
 
 /** @type {(title: string, id: string | undefined, isReady: boolean, content: Content) => Content} */
 export function sheetPage(title, id, isReady, content) {

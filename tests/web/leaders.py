@@ -37,6 +37,7 @@ def accept_to_lead(page: Page, title: str, *, is_public: bool = False) -> None:
         page.get_by_label("Visa mitt namn på den öppna sidan").check()
     page.get_by_role("button", name="Ja, jag leder").click()
     expect(page.get_by_text("Tack! Du leder mötet.")).to_be_visible()
+    expect(page.get_by_role("dialog")).to_have_count(0)
 
 
 def tick_who_came(page: Page, ticks: dict[str, bool], others: int = 0) -> None:

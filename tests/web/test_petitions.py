@@ -64,7 +64,7 @@ def test_petition_is_signed_listed_answered_and_counted(
         sign_petition(phone, embedded, "Musse Pigg", f"{uuid4().hex}@example.se")
         expect(phone.get_by_text("2 har skrivit under")).to_be_visible()
 
-        page.get_by_role("button", name="Ange namn på papper").click()
+        page.get_by_role("button", name="Ange antal på papper").click()
         page.get_by_label("Antal namn på papper").fill("411")
         page.get_by_role("button", name="Spara").click()
         page.get_by_role("link", name="Namnlista").click()

@@ -11,7 +11,7 @@ await loadStyles(new URL("doors.css", import.meta.url));
 
 /**
  * The page of one tab.
- * @param {{actions: Content, more?: Content[]}} buttons
+ * @param {{actions: Content, more?: Content[], guide?: string}} buttons
  * @param {Content} content
  */
 export const sectionPage = (buttons, content) => page({ title: t("place.campaign"), ...buttons }, content);

@@ -5,7 +5,7 @@ import { getAll, post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
 import { openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
-import { button, card, dateBadge, empty } from "../../parts/layout.js";
+import { button, card, dateBadge } from "../../parts/layout.js";
 import { load, loadOnce, part } from "../../parts/loading.js";
 import { askAndAct } from "../../parts/notice.js";
 import { topicOptions } from "../../subjects/topics.js";
@@ -72,7 +72,7 @@ export function conversationsCard() {
   const list = shortList(3);
   /** @param {Report[]} all */
   function view(all) {
-    if (!all.length) return empty(t("own_conversations.none"));
+    if (!all.length) return html`<p class="soft">${t("own_conversations.none")}</p>`;
     const ofYear = all.filter((report) => report.held_on.startsWith(String(thisYear())));
     const count = ofYear.reduce((sum, report) => sum + report.count, 0);
     return html`${count ? html`<p>${t("own_conversations.this_year", { count })}</p>` : nothing}${list(all.map(row))}`;

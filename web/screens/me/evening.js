@@ -2,8 +2,9 @@
 
 /** @import { Card } from "./cards.js" */
 import { get, post } from "../../api/client.js";
+import { nothing } from "../../parts/html.js";
 import { icon } from "../../parts/icon.js";
-import { button, card, empty, rows } from "../../parts/layout.js";
+import { button, card, rows } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { act, reportFailure } from "../../parts/notice.js";
 import { t } from "../../texts/app/index.js";
@@ -45,7 +46,7 @@ export function eveningCard() {
   function view({ items }) {
     const fullFirst = items.toSorted((a, b) => Number(b.is_full) - Number(a.is_full));
     const distinct = [...new Map(fullFirst.map((each) => [each.unit_name + each.until, each])).values()];
-    return distinct.length ? rows(distinct.map(row)) : empty(t("own_evening.none"));
+    return distinct.length ? card({ title: t("own_evening.title") }, rows(distinct.map(row))) : nothing;
   }
-  return () => card({ title: t("own_evening.title") }, part(evenings, view));
+  return () => part(evenings, view);
 }

@@ -25,7 +25,7 @@ export default function help() {
   const friends = friendsCard();
   const [ownGuides, guides] = guideCards();
   /** @type {Card[]} */
-  const first = [offerCard(), tasksCard(), ownGuides, friends, eveningCard(), onlineCards(), conversationsCard()];
+  const first = [eveningCard(), offerCard(), tasksCard(ownGuides), friends, onlineCards(), conversationsCard()];
   /** @type {Card[]} */
   const second = [shownProposalsCard(), proposalsCard(), guides, willingness, nominateCard()];
   return () =>

@@ -5,7 +5,7 @@ import { get, getAll, post, put } from "../../api/client.js";
 import { openDialog } from "../../parts/dialog.js";
 import { Form } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
-import { button, card, facts } from "../../parts/layout.js";
+import { button, card, facts, rows } from "../../parts/layout.js";
 import { load, loadOnce, part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
 import { descriptionOf } from "../../subjects/meetings/description.js";
@@ -15,6 +15,7 @@ import { t } from "../../texts/app/index.js";
 import { capitalise, formatLongDay } from "../../texts/formats.js";
 import { topicName } from "../../texts/names.js";
 import { programme } from "../../texts/programme.js";
+import { loadTasks } from "./tasks.js";
 
 /** @typedef {Campaign["LedMeeting"]} Meeting */
 
@@ -71,7 +72,7 @@ export function answer(meeting, dates = [meeting]) {
   });
   return openDialog(t("leading.question", { title: meeting.title }), (close) => {
     form.options.secondary = button(t("leading.decline"), () => close().then(decline));
-    return form.view();
+    return form.view(close);
   });
 }
 
@@ -89,9 +90,12 @@ function entry(meeting, dates) {
     <p><a href="/me/meetings/${meeting.id}">${label}</a></p>`;
 }
 
-/** Shows the next date of each series that needs an answer or a leader, and those that can be corrected. @returns {Card} */
+/**
+ * Shows the next date of each series that needs an answer or a leader, those that can be corrected, and the member's tasks.
+ * @returns {Card}
+ */
 export function leadingCard() {
-  const meetings = load(readLedMeetings);
+  const [meetings, tasks] = [load(readLedMeetings), loadTasks()];
   return () => {
     const open = (meetings.value ?? []).filter((each) =>
       each.status === "planned" ? each.leader_answer !== "declined" : each.has_sheet,
@@ -105,7 +109,14 @@ export function leadingCard() {
       );
       return dates[0] === meeting ? [entry(meeting, dates)] : [];
     });
-    return entries.length ? card({ title: t("leading.title") }, html`${entries}${guideLink()}`) : nothing;
+    const held = (tasks.value?.held ?? []).flatMap(({ title }) =>
+      title ? [{ title: html`<a href="/me/help">${title}</a>` }] : [],
+    );
+    if (!entries.length && !held.length) return nothing;
+    return card(
+      { title: t("leading.title", { count: entries.length + held.length }) },
+      html`${entries}${entries.length ? guideLink() : nothing}${held.length ? rows(held) : nothing}`,
+    );
   };
 }
 

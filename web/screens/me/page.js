@@ -25,7 +25,7 @@ export default function home({ session }) {
   /** @type {Card[]} */
   const first = [leadingCard(), nextStepCard(), contactsCard(), nearCard()];
   /** @type {Card[]} */
-  const second = [questionsCard(), askFriendCard(), newsCard()];
+  const second = [askFriendCard(), questionsCard(), newsCard()];
   const payment = paymentCard();
   return () => {
     const name = own.value?.name?.split(" ")[0];

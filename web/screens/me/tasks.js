@@ -66,14 +66,15 @@ const openRows = (tasks) =>
     end: button(t("me.take_task"), () => take(task), { about: task.title }),
   }));
 
-export function tasksCard() {
+/** @param {import("./cards.js").Card} guides Stands below the tasks that the member holds. */
+export function tasksCard(guides) {
   const tasks = load(readWithAddresses);
   /** @param {Tasks} own */
   const openTasks = (own) => (own.open.length ? rows(openRows(own)) : empty(t("me.no_tasks")));
   return () => {
     const [held, count] = [tasks.value ? heldRows(tasks.value) : [], tasks.value?.open.length];
     return html`<div class="stack own-tasks">
-      ${held.length ? card({ title: t("me.held_tasks", { count: held.length }) }, rows(held)) : nothing}
+      ${held.length ? card({ title: t("me.held_tasks", { count: held.length }) }, rows(held)) : nothing}${guides()}
       ${card({ title: count ? t("me.open_tasks", { count }) : t("me.tasks") }, part(tasks, openTasks))}</div>`;
   };
 }

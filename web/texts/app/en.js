@@ -1499,7 +1499,7 @@ export default {
   "leading.step_down_about":
     "The meeting then has no leader. The organiser's page shows that, but please tell them too.",
   "leading.tick": "Tick who came",
-  "leading.title": "Your task",
+  "leading.title": { one: "Your task", other: "Your tasks" },
   "leading.topics": "Subjects",
   "leading.topics_hint": "If you choose none, the offer is for any subject.",
   "leading.withdraw": "Withdraw the offer",
@@ -2253,7 +2253,6 @@ export default {
   "own_evening.ended": "The evening has ended.",
   "own_evening.full": "The evening takes no more phones. Ask its leader for a new code.",
   "own_evening.join": "Join in",
-  "own_evening.none": "Nobody is knocking on doors right now. When an evening has started, you can join it here.",
   "own_evening.title": "Knock on doors",
   "own_evening.until": "Goes on until {time}",
 
@@ -2407,7 +2406,7 @@ export default {
   "petitions.close_about": "Nobody else can sign, and it cannot be opened again. The names are deleted in 90 days.",
   "petitions.close_title": "Close the petition?",
   "petitions.closed": "Closed",
-  "petitions.count_paper": "Enter names on paper",
+  "petitions.count_paper": "Enter the paper count",
   "petitions.deleted": "The names have been deleted. The count stays.",
   "petitions.demand": "Demand",
   "petitions.demand_hint": "One sentence, such as “Keep the evening bus”.",

@@ -33,5 +33,5 @@ export default function petitions({ unit }) {
   });
   const actions = button(t("petitions.new"), () => createPetition(unit.code), { icon: "plus", variant: "primary" });
   const content = () => part(list, ({ items, more }) => table.view(items, { more }));
-  return () => sectionPage({ actions }, card({}, content()));
+  return () => sectionPage({ actions, guide: "petition" }, card({}, content()));
 }

@@ -29,5 +29,5 @@ export const sheet = (petition, kind, content) => html`<div class="sheets"><arti
 export function sheetPage(title, id, isReady, content) {
   const back = { label: t("petitions.back"), address: addressOf(`/petitions/${id}`) };
   const actions = isReady && button(t("letters.print"), () => print(), { variant: "primary" });
-  return page({ title, back, actions }, content);
+  return page({ title, back, actions, guide: "petition" }, content);
 }

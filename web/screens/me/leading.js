@@ -91,7 +91,8 @@ function entry(meeting, dates) {
 }
 
 /**
- * Shows the next date of each series that needs an answer or a leader, those that can be corrected, and the member's tasks.
+ * Shows the next date of each series that needs an answer or a leader, those that can be corrected,
+ * and the member's tasks.
  * @returns {Card}
  */
 export function leadingCard() {

@@ -81,7 +81,7 @@ export default function petitionScreen({ path }) {
   return () => {
     const { value } = petition;
     const back = { label: t("petitions.title"), address: addressOf("/petitions") };
-    const heading = { title: value?.title ?? t("petitions.title"), subtitle: value?.unit_name, back, guide: "petition" };
-    return page({ ...heading, ...(value && buttonsOf(value)) }, part(petition, view));
+    const heading = { title: value?.title ?? t("petitions.title"), subtitle: value?.unit_name, back };
+    return page({ ...heading, guide: "petition", ...(value && buttonsOf(value)) }, part(petition, view));
   };
 }

@@ -26,7 +26,7 @@ export default function home({ session }) {
   /** @type {Card[]} */
   const first = [leadingCard(), nextStepCard(), contactsCard(), nearCard()];
   /** @type {Card[]} */
-  const second = [questionsCard(), askFriendCard(), newsCard(), trialCard()];
+  const second = [askFriendCard(), questionsCard(), newsCard(), trialCard()];
   const payment = paymentCard();
   return () => {
     const name = own.value?.name?.split(" ")[0];

@@ -82,6 +82,6 @@ export default function petitionScreen({ path }) {
     const { value } = petition;
     const back = { label: t("petitions.title"), address: addressOf("/petitions") };
     const heading = { title: value?.title ?? t("petitions.title"), subtitle: value?.unit_name, back };
-    return page({ ...heading, ...(value && buttonsOf(value)) }, part(petition, view));
+    return page({ ...heading, guide: "petition", ...(value && buttonsOf(value)) }, part(petition, view));
   };
 }

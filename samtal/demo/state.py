@@ -15,7 +15,7 @@ PARTY_NAME = "Exempelpartiet"
 RESUME_DAYS = 7
 """How long an interrupted first run can be resumed. The services refuse its older deadlines."""
 
-VERSION = 9
+VERSION = 10
 """Increment this when a code change makes the same seed generate different data."""
 
 

@@ -106,7 +106,7 @@ export function loadPages(readPage, { movesChangedRowsUp = false } = {}) {
  * For a count that the menu and the screen ask for at the same moment.
  * @template T
  * @param {(unit: import("../types.js").Unit) => Promise<T>} read
- * @returns {typeof read}
+ * @returns {(unit: import("../types.js").Unit) => Promise<T>}
  */
 export function shareRequest(read) {
   /** @type {Promise<T> | null} */

@@ -21,6 +21,7 @@ const programme = {
     ],
   },
   features: {},
+  guides: [],
   obligations: {},
   levels: { branch: { the: { sv: "arbetarekommunen", en: "the branch" } } },
   posts: {

@@ -1,7 +1,7 @@
 /** The English texts of the screens for officers and members. */
 
 export default {
-  "addresses.all_known": "The district's areas already have all these addresses.",
+  "addresses.all_known": "All these addresses are already in an area.",
   "addresses.answer.one": "Each such line is a single door",
   "addresses.answer.unknown": "I don't know how many doors there are",
   "addresses.bad_file": "Choose GeoJSON, or a text file of at most 1 MB. Save a spreadsheet as CSV, or paste its rows.",

@@ -1,7 +1,7 @@
 /** The Swedish texts of the screens for officers and members. */
 
 export default {
-  "addresses.all_known": "Alla adresser finns redan i distriktets områden.",
+  "addresses.all_known": "Alla adresser finns redan i ett område.",
   "addresses.answer.one": "Varje sådan rad är en enda dörr",
   "addresses.answer.unknown": "Jag vet inte hur många dörrar det är",
   "addresses.bad_file":

@@ -46,6 +46,8 @@ export default function templatesScreen({ unit }) {
     const all = await getAll("/campaign/templates", { query: { unit: unit.code } });
     return all.sort((a, b) => compareTexts(a.title, b.title));
   });
+  /** @type {import("../../../parts/table.js").Column<Campaign["TemplateListed"]>[]} */
+  const usageColumns = USAGE_COLUMNS;
   /** @type {Table<Campaign["TemplateListed"]>} */
   const table = new Table({
     label: t("meetings.templates"),
@@ -58,7 +60,7 @@ export default function templatesScreen({ unit }) {
       },
       { label: t("meetings.kind"), cell: (each) => kindOf(each), sortBy: (each) => kindOf(each), onPhone: "hidden" },
       { label: t("meetings.template.owner"), cell: (each) => unitName(each.unit), onPhone: "hidden" },
-      ...USAGE_COLUMNS,
+      ...usageColumns,
       { cell: (each) => button(t("meetings.template.use"), () => planFromTemplate(unit, each), { about: each.title }) },
     ],
     empty: empty(t("meetings.template.none")),

@@ -35,7 +35,7 @@ async function readTrials(from, to) {
 
 /** @type {(unit: string, from: string, to: string) => Promise<Lessons["templates"]>} */
 async function readTemplates(unit, from, to) {
-  const templates = await getAll("/campaign/templates", { query: { unit, from, to, own_meetings: "true" } });
+  const templates = await getAll("/campaign/templates", { query: { unit, from, to, own_meetings: true } });
   return templates
     .filter(({ meetings }) => meetings)
     .sort((a, b) => b.meetings - a.meetings)

@@ -11,7 +11,7 @@ from typing import Annotated, Literal
 from uuid import UUID, uuid5
 
 from marshmallow import ValidationError
-from sqlalchemy import select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -369,6 +369,13 @@ def requests_of(session: Session, prospect_ids: Collection[UUID]) -> list[Intere
     """Return the form requests of these prospects, oldest first."""
     query = select(InterestKey).where(InterestKey.prospect_id.in_(prospect_ids))
     return list(session.scalars(query.order_by(InterestKey.sent_at, InterestKey.digest)))
+
+
+def reused_prospects(session: Session, prospect_ids: Collection[UUID]) -> set[UUID]:
+    """Return the prospects that have got a request with other details, by `prospect_to_reuse`."""
+    query = select(InterestKey.prospect_id).where(InterestKey.prospect_id.in_(prospect_ids))
+    has_several = func.count(InterestKey.person_mark.distinct()) > 1
+    return set(session.scalars(query.group_by(InterestKey.prospect_id).having(has_several)))
 
 
 def wishes_of(session: Session, prospect_ids: Collection[UUID]) -> dict[UUID, list[Wish]]:

@@ -20,6 +20,7 @@ from services.membership.joining.interest_form import (
     InterestRequest,
     discard_requests,
     register_interest,
+    reused_prospects,
     wishes_of,
     withdraw_interest,
 )
@@ -250,3 +251,17 @@ def test_request_survives_concurrent_withdrawal_by_stranger(
     )
 
     assert (list(form.wishes().values()), form.counted()) == ([["join"]], 1)
+
+
+def test_prospect_with_strangers_request_counts_as_reused(form: Form) -> None:
+    def reused() -> set[UUID]:
+        ids = form.wishes()
+        with form.database.read_only() as session:
+            return reused_prospects(session, ids)
+
+    form.send()
+    for number in range(MAX_PROSPECTS_PER_NUMBER):
+        form.send(name="Kim Öst" + "a" * number)
+    assert reused() == set()
+    form.send(name="Nyfiken Ledare")
+    assert len(reused()) == 1

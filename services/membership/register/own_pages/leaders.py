@@ -18,6 +18,7 @@ from infra.texts import TEXTS
 from infra.validation.fields import Text, UnitCode
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
+from services.membership.joining.interest_form import reused_prospects
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import Reaches, reaches_all
 from services.membership.member_details.vault import Vault
@@ -146,9 +147,11 @@ def name_offers(
 def name_sheet(view: MemberView, vault: Vault, units: Collection[str], sheet: Sheet) -> NamedSheet:
     """Name the people who belong to the organiser's `units`, and log each reading."""
     others = sheet.entries[1:]
+    # Otherwise a leader could send the public form with an address, and read whose it is.
+    reused = reused_prospects(view.session, [each.id for each in others])
     request = NamesRequest(
         members=[each.id for each in others if each.is_member],
-        prospects=[each.id for each in others if not each.is_member],
+        prospects=[each.id for each in others if not each.is_member and each.id not in reused],
     )
     people = read_names(view, vault, lambda unit: unit in units, request, frozenset()).items
     names = {person.id: person.name for person in people}

@@ -91,12 +91,14 @@ def hold_conference(page: Page, officer: Page) -> None:
     officer_and_units = ((page, ("Alingsås", "Blekinge")), (officer, ("Malmö",)))
     expect(page.get_by_text("Bocka för de enheter som var med.")).to_be_visible()
     held: list[Route] = []
+    # Without membership's list of units, the names come later.
+    officer.route("**/membership/units?*", lambda request: request.abort())
     officer.route("**/access/branches", lambda request: held.insert(0, request))
     officer.goto("/plan/conference")
     expect(officer.get_by_role("rowheader").first).to_have_text("…")
     check(officer)
     held.pop().continue_()
-    officer.unroute("**/access/branches")
+    officer.unroute_all()
     for each, units in officer_and_units:
         for unit in units:
             each.get_by_label(f"Välj {unit}").check()

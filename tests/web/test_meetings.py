@@ -336,7 +336,7 @@ def test_template_is_changed_shared_and_reviewed(page: Page, embedded: System) -
     click(page, "Lämna omdöme")
     field(page, "4 – Bra").check()
     save(page, "Omdömet är sparat")
-    expect(page.get_by_text("4 av 5")).to_be_visible()
+    expect(page.get_by_role("listitem").get_by_text("4 av 5")).to_be_visible()
     choose_more(page, "Dela med hela partiet")
     expect(page.locator(".notice")).to_contain_text("delad")
     assert call(embedded, path)["shared_at"]

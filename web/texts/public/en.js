@@ -161,6 +161,7 @@ export default {
   "petition.no_signature": "There is no signature here. It has been deleted, or was not confirmed with the code.",
   "petition.outcome": "What came of it",
   "petition.own": "Your signature",
+  "petition.title": "Petition",
   "petition.own_contact":
     "You also agreed to be contacted about other things. You can take that back with the link at the end of any such message.",
   "petition.privacy":

@@ -161,6 +161,7 @@ export default {
   "petition.no_signature": "Här finns ingen underskrift. Den är borttagen, eller har inte bekräftats med koden.",
   "petition.outcome": "Så gick det",
   "petition.own": "Din underskrift",
+  "petition.title": "Upprop",
   "petition.own_contact":
     "Du har också sagt ja till att vi kontaktar dig om annat. Det tar du tillbaka med länken längst ner i ett sådant mejl.",
   "petition.privacy":

@@ -114,8 +114,10 @@ export default function petitionPage({ path }) {
     const content = html`<p class="prose">${shown.text}</p>${tally(shown)}${shown.is_open ? form() : ending(shown)}`;
     return step(shown, shown.title, content);
   }
-  return () =>
-    petition.value === null
-      ? deadEnd(t("petition.missing"), t("petition.missing_about"), button(t("meet.to_meetings"), addresses.meet))
-      : part(petition, (shown) => shown && view(shown));
+  return () => {
+    if (petition.value === null)
+      return deadEnd(t("petition.missing"), t("petition.missing_about"), button(t("meet.to_meetings"), addresses.meet));
+    const content = part(petition, (loaded) => loaded && view(loaded));
+    return petition.value ? content : page({ title: t("petition.title") }, content);
+  };
 }

@@ -114,7 +114,7 @@ def test_branch_plans_from_wheel_and_undoes_a_commitment(page: Page, embedded: S
     expect(entry).to_have_count(1)
     entry.get_by_role("button", name="Planera").click()
     page.get_by_role("textbox", name="Plats").fill("Folkets hus")
-    page.get_by_role("dialog").locator("form .buttons button").first.click()
+    page.get_by_role("dialog").get_by_role("button", name="Spara").click()
     expect(entry).to_contain_text("1 planerat")
 
     page.get_by_role("link", name=str(today().year + 1)).click()

@@ -6,7 +6,7 @@ import { t } from "../texts/common/index.js";
 import { openDialog } from "./dialog.js";
 import { redraw } from "./drawing.js";
 import { describeError } from "./errors.js";
-import { html, nothing } from "./html.js";
+import { html, nothing, repeat } from "./html.js";
 
 const TYPING_PAUSE_MS = 200;
 const MAX_HITS = 40;
@@ -37,7 +37,10 @@ export function pick({ title, label, search, name, about, none }) {
   };
   find("");
   return openDialog(title, (close) => {
-    const hits = result.hits?.slice(0, MAX_HITS).map(
+    // With keys, a tap never lands on another hit that has taken over the button.
+    const hits = repeat(
+      result.hits?.slice(0, MAX_HITS) ?? [],
+      (hit) => JSON.stringify(hit),
       (hit) => html`<li><button type="button" @click=${() => close(hit)}>
         <b>${name(hit)}</b> <span class="soft">${about?.(hit)}</span></button></li>`,
     );

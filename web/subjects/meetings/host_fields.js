@@ -7,7 +7,7 @@ import { getUnit } from "../../api/session.js";
 import { openDialog } from "../../parts/dialog.js";
 import { redraw } from "../../parts/drawing.js";
 import { Fields } from "../../parts/fields.js";
-import { html, nothing } from "../../parts/html.js";
+import { html, nothing, repeat } from "../../parts/html.js";
 import { button, empty } from "../../parts/layout.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { pickByName } from "../../parts/pickers.js";
@@ -69,6 +69,13 @@ function findRepresentative(unit) {
     ) => html`<li><button type="button" @click=${() => close({ id: offer.member_id, name: leaderName(offer) })}>
       <b>${leaderName(offer)}</b>
       <small class="detail">${offer.unit_name} · ${offer.topics.map(topicName).join(", ") || t("leaders.any_topic")}</small></button></li>`;
+    /** A button stays its person's when the list changes. @param {Membership["NamedOffer"][]} items */
+    const hits = (items) =>
+      repeat(
+        [...items].sort((a, b) => compareTexts(a.name, b.name)),
+        (offer) => offer.member_id,
+        hit,
+      );
     return html`
       ${part(
         choices,
@@ -79,7 +86,7 @@ function findRepresentative(unit) {
       ${part(offers, ({ items, next }) =>
         items.length
           ? html`<p class="soft" role="status">${next ? t("leaders.more") : t("picker.hits", { count: items.length })}</p>
-              <ul class="hits">${[...items].sort((a, b) => compareTexts(a.name, b.name)).map(hit)}</ul>`
+              <ul class="hits">${hits(items)}</ul>`
           : empty(t("leaders.no_offers")),
       )}`;
   });

@@ -428,7 +428,7 @@ def return_courses(
 ) -> None:
     """Void a merge as training does, without events. Completions voided since stay voided."""
     remaining = {(kind, day): count for kind, day, count in courses_of(session, into_id)}
-    counts = {}
+    counts: dict[tuple[UUID, str, date], int] = {}
     for kind, day, count in courses:
         moved, completed_on = min(count, remaining.get((kind, day), 0)), date.fromisoformat(day)
         counts |= {(member_id, kind, completed_on): moved, (into_id, kind, completed_on): -moved}

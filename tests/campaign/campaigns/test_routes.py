@@ -49,7 +49,8 @@ def test_campaign_can_be_created_shown_listed_and_ended(campaign: Client) -> Non
     day = {"ended_on": str(TODAY)}
     ended = [campaign.post(f"{path}/end", day) for _ in range(2)]
 
-    assert first == (201, {**body, "text": None, "ended_on": None})
+    defaults: Row = {"text": None, "ended_on": None, "share_texts": [], "arguments": []}
+    assert first == (201, {**body, **defaults})
     assert again == shown == (200, first[1])
     assert first[1] in listed[1]["items"]
     assert campaign.post("/campaigns", {**body, "name": "En annan"})[0] == 409

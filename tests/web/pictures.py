@@ -29,9 +29,11 @@ IS_DRAWN = """() => document.querySelector("h1") && !document.querySelector(".lo
 
 
 @contextmanager
-def visit(browser: Browser, role: str | None = None, unit: str = BRANCH) -> Iterator[Page]:
+def visit(
+    browser: Browser, role: str | None = None, unit: str = BRANCH, locale: str = "sv-SE"
+) -> Iterator[Page]:
     """Open a browser, signed in with one of the demo's roles or not at all."""
-    context = browser.new_context(base_url=config.load().site, locale="sv-SE")
+    context = browser.new_context(base_url=config.load().site, locale=locale)
     # Without roles, the demo's bar is left out.
     context.route(DEMO_ROLES, lambda route: route.fulfill(json={"roles": [], "progress": 1}))
     if role:
@@ -107,7 +109,6 @@ def take_all(browser: Browser) -> None:
         take(page, "overview", "/")
         for name in ("goals", "calls", "meetings", "doors", "plan", "posts", "mailings", "fees"):
             take(page, name, f"/{name}")
-        take(page, "lessons", "/goals/lessons")
         take(page, "members", "/members?list=new")
         take(page, "meeting", first_row(page, "/meetings"))
         take(page, "meeting-templates", "/meetings/templates")
@@ -142,6 +143,7 @@ def take_all(browser: Browser) -> None:
         take(page, "mailing", first_row(page, "/mailings"))
         take(page, "area", first_row(page, "/doors"))
     with visit(browser, "chair", "SE") as page:
+        take(page, "lessons", "/goals/lessons")
         take(page, "targets", "/goals/targets")
         take(page, "breakdown", "/goals/targets?goal=members_recruited")
         take(page, "goal", "/goals?goal=members_recruited")
@@ -159,6 +161,8 @@ def take_all(browser: Browser) -> None:
         take(page, "harassment", "/harassment")
         take(page, "settings", "/settings")
         take(page, "import", "/members/import")
+    with visit(browser, "chair", locale="en-GB") as page:
+        take(page, "overview-en", "/")
     with visit(browser, "member") as page:
         take(page, "me", "/me")
         for name in ("introduction", "calendar", "help", "details"):

@@ -130,6 +130,7 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
     given.campaign.leader_offer()
     given.membership.application()
     given.membership.new_import()
+    given.membership.own_contact()
     given.membership.own_trial()
     given.mail.invitation()
     given.metrics.snapshot(unit="SE")

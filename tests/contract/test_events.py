@@ -540,7 +540,7 @@ def drive(given: Given) -> None:
         ("membership POST /panel/waves/{wave_id}/close", {"wave_id": wave_id}),
         (
             "membership POST /units/{code}/commitments/{commitment}",
-            {"code": given.membership.unit(), "commitment": "organise.delegate_roles"},
+            {"code": given.membership.new_branch(), "commitment": "organise.delegate_roles"},
         ),
         ("campaign POST /topics", {}),
         ("campaign POST /conversations/{conversation_id}/void", {"conversation_id": report}),

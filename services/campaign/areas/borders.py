@@ -5,7 +5,7 @@ from itertools import pairwise
 from typing import Annotated, Any
 
 import shapely
-from marshmallow import fields
+from marshmallow import ValidationError, fields
 from pyproj import Transformer
 from shapely import Polygon
 
@@ -42,12 +42,17 @@ TOO_DETAILED = (
 )
 
 
+def _check_list(coordinates: object) -> None:
+    if not isinstance(coordinates, list):
+        raise ValidationError(MALFORMED)
+
+
 @dataclass(frozen=True, kw_only=True)
 class DistrictGeometry:
     """A GeoJSON geometry, in the country's projection or in degrees. East comes first."""
 
     type: Annotated[str, Word("Polygon", "MultiPolygon")]
-    coordinates: Annotated[Any, fields.Raw(metadata=NESTED_LISTS)]
+    coordinates: Annotated[Any, fields.Raw(validate=_check_list, metadata=NESTED_LISTS)]
 
 
 def read_borders(geometry: DistrictGeometry) -> list[GeoPolygon]:

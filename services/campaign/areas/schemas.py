@@ -6,7 +6,7 @@ from typing import Annotated, Any
 from uuid import UUID
 
 from marshmallow import ValidationError, fields
-from marshmallow.validate import Length
+from marshmallow.validate import Length, Regexp
 
 from infra.ids import new_id
 from infra.validation.fields import (
@@ -32,7 +32,9 @@ MAX_FLOORS = 50
 MAX_DOORS_PER_FLOOR = 50
 NOTHING_TO_KNOCK = "Send the number of households, entrances or a polygon."
 
-DistrictCode = Annotated[str, Text(high=32)]
+DistrictCode = Annotated[
+    str, Text(high=32), Regexp(r"^[A-Za-z0-9._-]+$", error="Use only letters, digits and . _ -")
+]
 
 
 @dataclass(frozen=True, kw_only=True)

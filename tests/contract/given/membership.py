@@ -250,6 +250,12 @@ class MembershipFactory(Factory):
         person = Person(UUID(self.member(joined_on=str(TODAY))), uuid4())
         self.api.stand_ins["membership GET /me/trials"] = person
 
+    def own_contact(self) -> None:
+        """Let a member who has a mentor read their own contacts."""
+        body = _mentorship(self.given)
+        self.write("POST", "/mentorships", body)
+        self.api.stand_ins["membership GET /me/contacts"] = Person(UUID(body["mentee_id"]), uuid4())
+
     def token(self, wave_id: str) -> str:
         """Invite one member to a survey round and return the invitation token."""
         path = f"/panel/waves/{wave_id}/invitations"

@@ -15,7 +15,7 @@ from infra.organisation.tree import ROOT, Tree
 from infra.privacy.leaders import Leader, Offer, Sheet, SheetEntry
 from infra.programme.vocabulary import ELECTED_POST
 from infra.texts import TEXTS
-from infra.validation.fields import Text, UnitCode
+from infra.validation.fields import UnitCode
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.membership.joining.interest_form import reused_prospects
@@ -23,6 +23,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import Reaches, reaches_all
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView
+from services.membership.member_details.vocabulary import VocabularyText
 from services.membership.posts.models import Assignment
 from services.membership.register.lists.profiles import NamesRequest, read_names
 from services.membership.welcome.contacts import visible_details
@@ -56,7 +57,7 @@ class OffersQuery(Paging):
     """`district` is where the representative is a member."""
 
     district: UnitCode = ROOT
-    topic: Annotated[str | None, Text(1, 50)] = None
+    topic: VocabularyText | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

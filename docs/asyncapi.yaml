@@ -3066,7 +3066,7 @@ operations:
     - $ref: '#/channels/campaign.leader_asked.v1/messages/event'
     tags:
     - name: mail
-    description: Reads `activity_id`, `activity_ids`, `member_id`, `prospect_id`.
+    description: Reads `activity_id`, `activity_ids`, `member_id`.
   metrics.count_others.campaign.policy_input_answered.v1:
     action: receive
     channel:

@@ -12,6 +12,7 @@ from tests.contract.api import WHY, Api, Operation
 from tests.contract.client import Answer
 from tests.contract.conftest import IN_BOTH_MODES, Unchanged
 from tests.contract.given import EXAMPLES, Given, example_of
+from tests.contract.given.petitions import petition
 
 FORMATS = FormatChecker(formats=("date", "uuid"))
 INSTANT = re.compile(r"\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(\.\d+)?Z")
@@ -132,18 +133,24 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
     given.membership.new_import()
     given.membership.own_contact()
     given.membership.own_trial()
+    petition(given)
+    given.campaign.shown_proposal()
     given.mail.invitation()
+    given.mail.own_mailing()
     given.metrics.snapshot(unit="SE")
     given.metrics.target_change()
     given.training.upcoming_session()
+    empty = []
     for op in lists:
         query = {"limit": "500"} if "limit" in op.query else {}
         response = api.send(op, query=query)
         check(op, response)
         if op.path == "/conversations/topics":
             continue  # Topics reported today are not listed until tomorrow.
-        if op.path not in ("/dead-letters", "/areas/held", "/me/harassment-reports"):
-            assert response.json()["items"], f"{op} has something to show"
+        may_be_empty = op.path in ("/dead-letters", "/areas/held", "/me/harassment-reports")
+        if not (may_be_empty or response.json()["items"]):
+            empty.append(str(op))
+    assert empty == []
 
 
 @IN_BOTH_MODES

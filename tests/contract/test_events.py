@@ -52,7 +52,7 @@ PATTERNS = {
 }
 UNIT_KINDS = ("party", "district", "branch", "association", "club", "side_organisation")
 SOURCES = ("digital", "recruiter", "conversation", "activity", "union", "import")
-TRAITS = ("young", "union_active", "union_official")
+TRAITS = ("young", "union_active", "union_official", "age_unknown", "union_unknown")
 SEGMENTS = (*TRAITS, *(f"{trait}_recruited" for trait in TRAITS))
 ARENAS = ("door", "workplace", "neighbourhood", "online", "member_activity", "own_network", "phone")
 ROLES = ("elected_post", *PROGRAMME.posts, *TASK_ROLES)

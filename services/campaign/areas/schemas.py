@@ -33,7 +33,7 @@ MAX_DOORS_PER_FLOOR = 50
 NOTHING_TO_KNOCK = "Send the number of households, entrances or a polygon."
 
 DistrictCode = Annotated[
-    str, Text(high=32), Regexp(r"^[A-Za-z0-9._-]+$", error="Use only letters, digits and . _ -")
+    str, Text(high=32), Regexp(r"^[A-Za-z0-9._-]+\Z", error="Use only letters, digits and . _ -")
 ]
 
 

@@ -98,7 +98,7 @@ class AutomaticMailEntrypoints(MailBase):
             notify_participant(session, event, _kind_of(seat), seat.member_id)
 
     @subscribe("campaign.leader_asked.v1")
-    def ask_leaders(self, session: Session, events: list[Event[schemas.ActivitySeatData]]) -> None:
+    def ask_leaders(self, session: Session, events: list[Event[schemas.LeaderData]]) -> None:
         for event in new_events(session, events):
             notify_participant(session, event, "leader_request", event.data.member_id)
 

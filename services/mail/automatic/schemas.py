@@ -29,6 +29,11 @@ class ActivitySeatData(ActivityData):
 
 
 @dataclass(frozen=True, kw_only=True)
+class LeaderData(ActivityData):
+    member_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
 class SignupData(ActivitySeatData):
     waiting: bool
 

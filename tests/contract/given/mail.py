@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from functools import cached_property
 from typing import TYPE_CHECKING
-from uuid import uuid4
+from uuid import UUID, uuid4
 
+from infra.security.caller import Person
 from tests.contract.given.base import Example, Factory, PathValues, empty
 from tests.contract.given.values import RECENT, Body
 from tests.mail.factories import key_sent_to
+from tests.support.process import eventually
 
 if TYPE_CHECKING:
     from tests.contract.given import Given
@@ -25,6 +27,19 @@ class MailFactory(Factory):
         self.api.system.settle()
         self.write("POST", "/mailings", {"unit": unit, "subject": "Nytt", "text": "Hej."})
         return key_sent_to(self.api.system, address)
+
+    def own_mailing(self) -> None:
+        """Let the only member of a new branch read its mailing to all members."""
+        unit = self.given.membership.new_branch()
+        person = Person(UUID(self.given.membership.member(unit=unit)), uuid4())
+        name = "mail GET /me/mailings"
+        self.api.stand_ins[name] = person
+        self.api.system.settle()
+        self.write(
+            "POST", "/mailings", {**_mailing(self.given), "unit": unit, "member_list": "all"}
+        )
+        op = self.api.operation(name)
+        eventually(lambda: self.api.send(op).json()["items"], "the mailing is prepared")
 
     def invitation(self) -> str:
         """Invite `given.member_id` to a meeting, and return the message's id."""

@@ -1,16 +1,15 @@
 """Kaplan-Meier curves of how long members stay. `docs/goals.md` gives the rules in plain words."""
 
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from typing import Any, Literal
 
-from sqlalchemy import CTE, ColumnElement, Integer, Select, case, extract, func, select, union_all
+from sqlalchemy import CTE, ColumnElement, Integer, Select, String, case, func, select, union_all
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database.queries import is_within
 from infra.errors import invalid
 from infra.organisation.tree import ROOT, Tree
 from infra.security.cell_suppression import MIN_PEOPLE, Numbers, parts_to_show, total
@@ -101,10 +100,10 @@ def describe_retention(session: Session, tree: Tree, unit: str, by: Grouping) ->
     as_of = clock.today().replace(day=1) - timedelta(days=1)
     curves: list[Curve] = []
     months: Collection[int] = MONTHS
-    path = tree.path(unit)[::-1]
+    path, rows = tree.path(unit)[::-1], _count(session, tree, unit, by, as_of)
     # A unit shows only the points that its parent shows for it, so comparing levels adds nothing.
     for parent, child in zip(path, (*path[1:], None), strict=True):
-        whole, groups = _count(session, tree, parent, by, as_of)
+        whole, groups = _tables(rows, tree, parent, by)
         own = _publish({parent: whole}, months)[parent]
         points = _publish(groups, own.keys())
         if child is not None:
@@ -134,11 +133,19 @@ def _publish(groups: Mapping[str, LifeTable], months: Iterable[int]) -> dict[str
         steps = {
             key: table.step(max(published[key], default=0), month) for key, table in groups.items()
         }
-        whole = total(steps.values())
-        if steps and _is_publishable(whole):
-            parts = {key: steps[key] for key in steps.keys() - covers if month in shares[key]}
-            shown = parts_to_show(whole, parts, _is_publishable)
-            covers |= {key for key in parts.keys() - shown if _is_publishable(parts[key])}
+        ready = {key for key in groups.keys() - covers if month in shares[key]}
+        ready = {key for key in ready if _is_publishable(steps[key])}
+        shown = set(ready)
+        # From any earlier point, the groups that have it can be subtracted from the whole.
+        for start in sorted({0}.union(*published.values())):
+            known = {key for key in groups if not start or start in published[key]}
+            whole = total(steps[k] if k in known else groups[k].step(start, month) for k in groups)
+            if not (ready and _is_publishable(whole)):
+                break
+            parts = {key: steps[key] for key in shown & known}
+            shown -= parts.keys() - parts_to_show(whole, parts, _is_publishable)
+        else:
+            covers |= ready - shown
             for key in shown:
                 published[key][month] = shares[key][month]
     return published
@@ -149,25 +156,36 @@ def _is_publishable(step: Numbers) -> bool:
     return followed >= MIN_AT_RISK and not 0 < leavers < MIN_PEOPLE
 
 
-def _count(
-    session: Session, tree: Tree, unit: str, by: Grouping, as_of: date
-) -> tuple[LifeTable, dict[str, LifeTable]]:
-    """Return the life table of the memberships that began in the unit, and those of its groups."""
-    spells = _spells(tree, unit, by, as_of).c
+def _count(session: Session, tree: Tree, unit: str, by: Grouping, as_of: date) -> Sequence[Any]:
+    """Count the whole party's memberships by part, entry, end and whether they ended in a leave."""
+    spells = _spells(by, as_of).c
+    part = _sql_part(spells.part, tree, ROOT, tree.path(unit)) if by == "unit" else spells.part
     followed = (_position(as_of) - spells.joined) // 31
+    # A file brings each month's joiners a little late. Without them, no curve could start.
+    wait = spells.imported - spells.joined
     # The division truncates, so that leaving on the day of joining falls in the first month.
     ended = (spells.ended - spells.joined - 1) // 31 + 1
     months = select(
-        spells.part,
-        func.coalesce((spells.imported - spells.joined + 30) // 31, 0).label("entry"),
+        part.label("part"),
+        case((wait > 31, (wait + 30) // 31), else_=0).label("entry"),
         case((ended <= followed, ended), else_=followed).label("end"),
         case(((ended <= followed) & (spells.reason != "death"), 1), else_=0).label("has_left"),
     ).subquery()
     query = select(months, func.count()).group_by(*months.c)
     query = query.where(months.c.entry < months.c.end, months.c.entry < MONTHS[-1])
+    return session.execute(query).all()
+
+
+def _tables(
+    rows: Sequence[Any], tree: Tree, unit: str, by: Grouping
+) -> tuple[LifeTable, dict[str, LifeTable]]:
+    """Return the life table of the memberships that began in the unit, and those of its groups."""
+    keys = {code: child for child in tree.children(unit) for code in tree.subtree(child)}
+    keys[unit] = unit
     whole, groups = LifeTable(), defaultdict[str, LifeTable](LifeTable)
-    for part, entry, end, has_left, count in session.execute(query):
-        groups[str(part)].add(entry, end, has_left=bool(has_left), count=count)
+    for part, entry, end, has_left, count in rows:
+        if key := keys.get(part) if by == "unit" else part:
+            groups[key].add(entry, end, has_left=bool(has_left), count=count)
     for table in groups.values():
         whole.entries.update(table.entries)
         whole.exits.update(table.exits)
@@ -175,19 +193,16 @@ def _count(
     return whole, groups
 
 
-def _spells(tree: Tree, unit: str, by: Grouping, as_of: date) -> CTE:
+def _spells(by: Grouping, as_of: date) -> CTE:
     """Select each membership once. A member who rejoined has several."""
 
     def select_spells(
-        spell: type[Member | PastMembership], began_in: Any, reason: Any
+        spell: type[Member | PastMembership], began_in: Any, reason: Any, is_rejoin: Any
     ) -> Select[*tuple[Any, ...]]:
         is_imported = spell.joined_on <= Member.imported_on
-        # CASE tries its branches in order, so the likeliest comes first.
-        codes = sorted(tree.children(unit), key=lambda code: -(tree.population(code) or 0))
-        children = [(began_in.in_(tree.subtree(code)), code) for code in codes]
         parts = {
-            "unit": case(*children, else_=unit) if children else began_in,
-            "year": extract("year", spell.joined_on).cast(Integer),
+            "unit": began_in,
+            "year": func.substr(spell.joined_on.cast(String), 1, 4),
             "source": spell.source,
         }
         return select(
@@ -198,19 +213,30 @@ def _spells(tree: Tree, unit: str, by: Grouping, as_of: date) -> CTE:
             reason.label("reason"),
         ).where(
             Member.status != "merged",
-            is_within(began_in, tree, unit),
             spell.joined_precision == "day",
             spell.joined_on <= as_of,
             # Without the day of the import, nobody knows since when a leave would have been seen.
-            (spell.source != "import") | is_imported,
+            Member.imported_on.is_not(None) | (spell.source != "import") | is_rejoin,
         )
 
     # A member who was taken out is erased without a leave, and cannot be followed.
     is_followed = (Member.status != "erased") | Member.left_on.is_not(None)
-    latest = select_spells(Member, Member.joined_unit, Member.leave_reason).where(is_followed)
-    past = select_spells(PastMembership, PastMembership.unit, PastMembership.reason)
+    is_rejoin = Member.previous_left_on.is_not(None)
+    latest = select_spells(Member, Member.joined_unit, Member.leave_reason, is_rejoin)
+    was_rejoin = PastMembership.number > 1
+    past = select_spells(PastMembership, PastMembership.unit, PastMembership.reason, was_rejoin)
     past = past.join_from(PastMembership, Member, Member.id == PastMembership.member_id)
-    return union_all(latest, past).cte().prefix_with("MATERIALIZED")
+    return union_all(latest.where(is_followed), past).cte().prefix_with("MATERIALIZED")
+
+
+def _sql_part(began_in: Any, tree: Tree, unit: str, path: Collection[str]) -> Any:
+    """Select the unit's child, and split the units on `path` further. So one scan serves all."""
+    if unit not in path:
+        return unit
+    # CASE tries its branches in order, so the likeliest comes first.
+    codes = sorted(tree.children(unit), key=lambda code: -(tree.population(code) or 0))
+    parts = [(began_in.in_(tree.subtree(c)), _sql_part(began_in, tree, c, path)) for c in codes]
+    return case(*parts, else_=unit) if parts else began_in
 
 
 def _position(day: date) -> int:
@@ -219,6 +245,8 @@ def _position(day: date) -> int:
 
 
 def _sql_position(day: Any) -> ColumnElement[int]:
-    """Like `_position`. SQLite and PostgreSQL have no common way to count months."""
-    months = extract("year", day) * 12 + extract("month", day)
-    return (months * 31 + extract("day", day)).cast(Integer)
+    """Like `_position`. The databases have no common way to count months, and EXTRACT is slower."""
+    year, month, number = (
+        func.substr(day.cast(String), *place).cast(Integer) for place in ((1, 4), (6, 2), (9, 2))
+    )
+    return (year * 12 + month) * 31 + number

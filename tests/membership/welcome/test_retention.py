@@ -83,6 +83,14 @@ def test_imported_members_extend_curve_of_new_installation(database: Database) -
     assert curves(database, by="source") == {"all": {3: 100, 6: 80}, "digital": {3: 100}}
 
 
+def test_joiners_in_monthly_files_start_a_curve(database: Database) -> None:
+    imported = {"imported_on": EARLY, "source": "import"}
+    add(database, 20, **imported)
+    add(database, 5, LATE, **imported)
+
+    assert curves(database)["all"] == {3: 100, 6: 100, 12: 80}
+
+
 @pytest.mark.parametrize(
     ("changes", "percent"),
     [
@@ -95,6 +103,8 @@ def test_imported_members_extend_curve_of_new_installation(database: Database) -
         ({"left_on": EARLY, "status": "merged"}, 75),
         ({"left_on": EARLY, "joined_precision": "month"}, 75),
         ({"left_on": EARLY, "source": "import"}, 75),
+        ({"left_on": EARLY, "source": "import", "previous_left_on": date(2024, 1, 1)}, 60),
+        ({"left_on": EARLY, "source": "import", "imported_on": date(2025, 1, 1)}, 60),
         ({"status": "erased"}, 75),
         ({"unit": "0184", "joined_unit": "1280", "moved_on": EARLY}, 80),
     ],
@@ -186,3 +196,17 @@ def test_same_group_hides_a_small_one_throughout(database: Database) -> None:
     add(database, 1, source="union")
 
     assert set(curves(database, by="source")) == {"all", "activity"}
+
+
+def test_two_points_reveal_no_leaver_of_hidden_groups(database: Database) -> None:
+    for source, early in (("activity", 10), ("recruiter", 3), ("union", 3)):
+        add(database, 30, source=source)
+        add(database, early, EARLY, source=source)
+    add(database, 10, LATE, source="activity")
+    add(database, 1, LATE, source="union")
+
+    by_source = curves(database, by="source")
+    assert {name: list(points) for name, points in by_source.items()} == {
+        "all": [3, 6, 12],
+        "activity": [3, 6],
+    }

@@ -334,6 +334,21 @@ def test_merge_keeps_first_lot_and_void_restores_both(party: Party) -> None:
     assert party.result() == [(2, 7), (0, 6)]
 
 
+def test_voided_rejoin_leaves_each_lot_with_its_record(party: Party) -> None:
+    """Only the void of a merge takes a join back. A first join can only be corrected."""
+    party.start(outcome="stayed")
+    former, new, undated, *_ = party.join(12)
+    leave(party.database, former, START)
+    party.today = day(5)
+    party.rejoin(former)
+    with party.database.transaction() as session:
+        merge_members(session, party.vault, new, former, lambda _: None, rejoined_after=START)
+        member, changes = locked(session, Member, undated), CorrectionRequest(joined_on=None)
+        correct_membership(session, lock_tree(session), member, changes)
+    party.void_merge(new)
+    assert party.result() == [(5, 6), (6, 6)]
+
+
 def test_later_lot_does_not_outlast_first_after_merge(party: Party) -> None:
     party.start()
     [first] = party.join(1)

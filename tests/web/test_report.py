@@ -55,6 +55,7 @@ def test_frozen_report_keeps_its_figures(page: Page, embedded: System) -> None:
     expect(cells.nth(2)).to_have_text("9")
     page.get_by_role("link", name=f"Uppföljningsrapport {today().year}").first.click()
     expect(page.locator("h1")).to_have_text("Fryst rapport")
+    expect(page.locator(".report header")).to_contain_text("av ordförande (Västerbotten).")
     expect(cells.nth(2)).to_have_text("7")
 
     page.goto("/report?year=2001")

@@ -57,6 +57,9 @@ class ReportEntrypoints(WithLag):
             report = write_report(
                 session, tree, body.unit, period, since=body.first_year, lagging=lagging
             )
+        posts = list(self.caller.person.posts) if self.caller.person else []
+        frozen_by = schemas.FrozenBy(posts=posts, unit_name=tree.check_known(self.caller.unit).name)
+        report = replace(report, lessons=body.lessons, frozen_by=frozen_by)
         with self.database.transaction() as session:
             stored, new = snapshots.store_snapshot(session, body, report, by)
             return Created(snapshots.redact_snapshot(stored, self.caller, tree), new)

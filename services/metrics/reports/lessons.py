@@ -8,10 +8,13 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Annotated, Literal
 
-from marshmallow import fields
+from marshmallow import ValidationError, fields
 from marshmallow.validate import Length, Range
 
 from infra.validation.fields import Count, Text
+
+MAX_MONTHS = 12
+"""The report's tables have a column for each value of `months`, in any curve."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -27,7 +30,7 @@ class LessonCurve:
     by: Literal["all", "unit", "year", "source"]
     name: Annotated[str, Text()]
     members: Annotated[int, Count()]
-    points: Annotated[list[LessonPoint], Length(max=20)]
+    points: Annotated[list[LessonPoint], Length(max=MAX_MONTHS)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -78,3 +81,7 @@ class Lessons:
     curves: Annotated[list[LessonCurve], Length(max=500)]
     trials: Annotated[list[LessonTrial], Length(max=200)]
     templates: Annotated[list[LessonTemplate], Length(max=100)]
+
+    def __post_init__(self) -> None:
+        if len({point.months for curve in self.curves for point in curve.points}) > MAX_MONTHS:
+            raise ValidationError(f"Use at most {MAX_MONTHS} values of `months` in all.", "curves")

@@ -138,6 +138,17 @@ class ReportMove(UnitResponse):
 
 
 @dataclass(frozen=True, kw_only=True)
+class FrozenBy:
+    """The posts of the person who froze a report, and the name of their unit.
+
+    A snapshot cannot be erased, so it names nobody. Another system has no posts.
+    """
+
+    posts: list[str]
+    unit_name: str
+
+
+@dataclass(frozen=True, kw_only=True)
 class Report(UnitResponse):
     """The follow-up of a unit and year. A figure that nobody reported is null, not zero.
 
@@ -148,7 +159,7 @@ class Report(UnitResponse):
     `key_figures` lists the goals that the report follows over time and by unit.
 
     `earlier_goals` has the goals of each year with data, from `first_year` until before `year`.
-    Only a snapshot can have `lessons`.
+    Only a snapshot can have `lessons` and `frozen_by`.
     """
 
     year: int
@@ -168,6 +179,7 @@ class Report(UnitResponse):
     units: list[ReportUnit]
     commitments: list[ReportCommitment]
     lessons: Lessons | None = None
+    frozen_by: FrozenBy | None = None
 
 
 class StoredContent(fields.Nested):

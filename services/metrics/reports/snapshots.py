@@ -1,6 +1,6 @@
 """Snapshots: immutable copies of a follow-up report."""
 
-from dataclasses import asdict, replace
+from dataclasses import asdict
 from datetime import date, datetime
 from hashlib import sha256
 from uuid import UUID
@@ -84,9 +84,7 @@ def store_snapshot(
     session: Session, request: schemas.SnapshotRequest, report: schemas.Report, by: str
 ) -> tuple[Snapshot, bool]:
     """Return the stored snapshot, and whether it is new."""
-    body = orjson.dumps(
-        asdict(replace(report, lessons=request.lessons)), option=orjson.OPT_SORT_KEYS
-    )
+    body = orjson.dumps(asdict(report), option=orjson.OPT_SORT_KEYS)
     snapshot = Snapshot(
         id=request.id,
         unit=request.unit,

@@ -53,6 +53,8 @@ def test_snapshot_is_unaffected_by_later_events(system: System) -> None:
     first = post_snapshot(system)
     assert first["checksum"] == checksum_of(first["content"])
     draft = system.call("GET", "metrics", "/report?unit=1280&year=2023").json()
+    party = system.call("GET", "metrics", "/report").json()["name"]
+    draft["frozen_by"] = {"posts": [], "unit_name": party}
     assert first["content"] == {**draft, "lagging": first["content"]["lagging"]}
     after = log_conversations(system)
     assert post_snapshot(system, 200, id=first["id"]) == first
@@ -89,6 +91,13 @@ def test_lessons_are_frozen_and_kept_from_other_units(system: System) -> None:
     seen = system.call("GET", "metrics", f"/snapshots/{frozen['id']}", token=outsider).json()
     assert (seen["content"]["lessons"], seen["checksum"]) == (None, checksum_of(seen["content"]))
     post_snapshot(system, 409, id=frozen["id"], first_year=2022)
+
+
+def test_curves_cannot_give_the_table_endless_columns(system: System) -> None:
+    curve = {"by": "unit", "name": "Malmö", "members": 40}
+    curves = [curve | {"points": [{"months": n, "percent": 85}]} for n in range(1, 14)]
+    refusal = post_snapshot(system, 422, lessons=LESSONS | {"curves": curves})
+    assert set(refusal["errors"]) == {"lessons.curves"}
 
 
 def test_earlier_years_keep_leavers_from_other_units(system: System) -> None:

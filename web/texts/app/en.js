@@ -2911,7 +2911,8 @@ export default {
     "The figures for {unit} in {year} are saved as they are now, at an address of their own. The frozen report cannot be changed or deleted, but you can freeze a new one later.",
   "report.freeze_question": "Freeze the report?",
   "report.frozen": "Frozen",
-  "report.frozen_at": "Frozen on {time}. The figures do not change.",
+  "report.frozen_at": "Frozen on {time} by {who} ({unit}). The figures do not change.",
+  "report.other_system": "another system",
   "report.frozen_list": "Frozen reports",
   "report.frozen_title": "Frozen report",
   "report.fulfilled": "Fulfilled",
@@ -2960,7 +2961,7 @@ export default {
     "The unit's meetings in the period, for the most used templates. The grade is the average of all reviews.",
   "report.no_templates": "No meeting that was held used a template.",
   "report.about_lessons":
-    "The last three sections are read from the register and the calendar by the person who freezes the report, and are saved as they are sent.",
+    "The next three sections are read from the register and the calendar by the person who freezes the report. They are saved as they are sent, and Samtal does not check them.",
   "report.units": "Unit by unit",
   "report.until": "Up to",
   "report.year_so_far": "{year} so far",

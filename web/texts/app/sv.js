@@ -2891,7 +2891,8 @@ export default {
     "Siffrorna för {unit} {year} sparas som de är nu, med en egen adress. Den frysta rapporten kan inte ändras eller tas bort, men du kan frysa en ny senare.",
   "report.freeze_question": "Frysa rapporten?",
   "report.frozen": "Fryst",
-  "report.frozen_at": "Fryst {time}. Siffrorna ändras inte.",
+  "report.frozen_at": "Fryst {time} av {who} ({unit}). Siffrorna ändras inte.",
+  "report.other_system": "ett annat system",
   "report.frozen_list": "Frysta rapporter",
   "report.frozen_title": "Fryst rapport",
   "report.fulfilled": "Uppfyllt",
@@ -2940,7 +2941,7 @@ export default {
     "Enhetens genomförda möten under perioden, för de mest använda mallarna. Betyget är snittet av alla omdömen.",
   "report.no_templates": "Inget genomfört möte använde en mall.",
   "report.about_lessons":
-    "De tre sista avsnitten hämtas ur registret och kalendern av den som fryser rapporten, och sparas som de skickas in.",
+    "De tre följande avsnitten hämtas ur registret och kalendern av den som fryser rapporten. De sparas som de skickas in, och Samtal kontrollerar dem inte.",
   "report.units": "Enhet för enhet",
   "report.until": "Till och med",
   "report.year_so_far": "{year} hittills",

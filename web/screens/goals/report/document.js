@@ -8,6 +8,7 @@ import { mark, organisation } from "../../../parts/organisation.js";
 import { formatValue } from "../../../subjects/goals/goal_card.js";
 import { t } from "../../../texts/app/index.js";
 import { capitalise, compareTexts, formatDate, formatDay, formatInstant } from "../../../texts/formats.js";
+import { postName } from "../../../texts/posts.js";
 import { lessonSections } from "./lessons.js";
 import { wholePeriod, yearsOf } from "./period.js";
 import {
@@ -162,6 +163,12 @@ const body = (report) => html`
   ${chapter(report, "education")}${panel(report)}${chapter(report, "organisation")}${commitments(report)}
   ${unitsBelow(report)}${report.lessons ? lessonSections(report.lessons) : nothing}`;
 
+/** @param {Metrics["SnapshotResponse"]} frozen */
+function describeFreezing({ taken_at, content: { frozen_by } }) {
+  const who = frozen_by?.posts.map(postName).join(", ") || t("report.other_system");
+  return t("report.frozen_at", { time: formatInstant(taken_at), who, unit: frozen_by?.unit_name ?? "" });
+}
+
 /**
  * Without `frozen`, the document says that it is a draft.
  * @param {Report} report
@@ -169,7 +176,7 @@ const body = (report) => html`
  */
 export function reportDocument(report, frozen) {
   const [unit, year] = [report.name, report.year];
-  const state = frozen ? t("report.frozen_at", { time: formatInstant(frozen.taken_at) }) : t("report.draft_about");
+  const state = frozen ? describeFreezing(frozen) : t("report.draft_about");
   const source =
     frozen &&
     html`<footer>${t("report.source")} ${location.origin}/report/${frozen.id}<br>

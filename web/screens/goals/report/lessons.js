@@ -102,7 +102,9 @@ export function lessonSections(lessons) {
   );
   const aboutTrials = note(t(trials.length ? "report.about_trials" : "report.no_trials"));
   const aboutTemplates = note(t(templates.length ? "report.about_templates" : "report.no_templates"));
-  return html`${section(t("retention.title"), retention(lessons))}
+  // The warning comes first, so that it is read before anything that the sender wrote.
+  return html`<div class="sent">${note(t("report.about_lessons"))}
+    ${section(t("retention.title"), retention(lessons))}
     ${section(t("report.trials"), html`${aboutTrials}${trials.map(trialResult)}`)}
-    ${section(t("report.templates"), html`${aboutTemplates}${usage}`)}${note(t("report.about_lessons"))}`;
+    ${section(t("report.templates"), html`${aboutTemplates}${usage}`)}</div>`;
 }

@@ -71,7 +71,9 @@ def test_delayed_entry_matches_lifelines(any_database: Database) -> None:
     # The file also had former members.
     add(any_database, 9, EARLY, **imported)
 
-    assert curves(any_database)["all"] == {3: 80, 6: 71, 12: 58}
+    expected = {3: 80, 6: 71, 12: 58}
+    assert curves(any_database)["all"] == curves(any_database, "1280")["all"] == expected
+    assert curves(any_database, by="year")["2025"] == expected
 
 
 def test_imported_members_extend_curve_of_new_installation(database: Database) -> None:

@@ -26,7 +26,8 @@ PAUSE_FACTOR = 3
 Under load, the pause produces larger batches and leaves time for requests.
 """
 
-MAX_PAUSE_SECONDS = 0.04
+MAX_PAUSE_SECONDS = 0.12
+"""Every round also wakes each subscriber, so a longer pause saves their work too."""
 
 DEMO_PAUSE_SECONDS = 0.5
 """Each round wakes all subscribers, in the one process that is also being filled with the demo."""

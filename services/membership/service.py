@@ -12,6 +12,7 @@ from services.membership.register.correspondence.entrypoints import Corresponden
 from services.membership.register.entrypoints import RegisterEntrypoints
 from services.membership.register.lists.entrypoints import ListEntrypoints
 from services.membership.register.own_pages.entrypoints import LeaderEntrypoints, OwnPageEntrypoints
+from services.membership.register.segments.entrypoints import SegmentEntrypoints
 from services.membership.welcome.entrypoints import WelcomeEntrypoints
 from services.membership.welcome.trials.entrypoints import TrialEntrypoints
 
@@ -27,6 +28,7 @@ class MembershipService(
     OrganisationEntrypoints,
     RegisterEntrypoints,
     ListEntrypoints,
+    SegmentEntrypoints,
     OwnPageEntrypoints,
     LeaderEntrypoints,
     CorrespondenceEntrypoints,

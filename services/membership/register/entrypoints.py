@@ -1,15 +1,10 @@
-import time
-from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from functools import partial
 from typing import Annotated, Any
 from uuid import UUID
 
-import structlog
-from nameko.extensions import DependencyProvider
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.config import DEMO_CALLER
 from infra.database.idempotent_create import Outcome
 from infra.database.paging import Page
@@ -86,15 +81,6 @@ from services.membership.register.memberships import (
 )
 from services.membership.register.merges import MergeRequest, delete_old_details, void_merge
 from services.membership.register.own_pages.details import EmptyRequest
-from services.membership.register.segments.counting import (
-    Tally,
-    abandon_run,
-    begin_run,
-    finish_run,
-    holders_of_posts,
-    members_to_count,
-    next_members,
-)
 from services.membership.register.union_contacts import (
     UnionChoice,
     UnionConsent,
@@ -104,15 +90,6 @@ from services.membership.register.updates import changes_personal_data, update_m
 
 COMPARING = "Looking for duplicates"
 
-log = structlog.get_logger("membership")
-
-PAGE_MEMBERS = 200
-"""The number of members read per query."""
-
-
-PAUSE_SECONDS = 0.1
-"""The pause between pages. It lets requests run, since decrypting a page blocks the process."""
-
 
 @dataclass(frozen=True, kw_only=True)
 class MembersBatch(Batch):
@@ -121,35 +98,7 @@ class MembersBatch(Batch):
     items: Annotated[list[Any], BatchItems(MemberRequest)]
 
 
-class StoppingProvider(DependencyProvider):
-    """Provides `self.stopping()`, which is true while the service is shutting down."""
-
-    def get_dependency(self, worker_ctx: Any) -> Callable[[], bool]:
-        return lambda: bool(worker_ctx.entrypoint.should_stop.ready())
-
-
-class StandstillProvider(DependencyProvider):
-    """Provides `self.stands_still(members)`, which detects a stable member count.
-
-    That function returns True if it gets the same count as in the previous call.
-    """
-
-    def setup(self) -> None:
-        self._previous: int | None = None
-
-    def get_dependency(self, worker_ctx: Any) -> Callable[[int | None], bool]:
-        return self.stands_still
-
-    def stands_still(self, members: int | None) -> bool:
-        previous, self._previous = self._previous, members
-        return members is not None and members == previous
-
-
 class RegisterEntrypoints(EntrypointsBase):
-    stopping = StoppingProvider()
-
-    stands_still = StandstillProvider()
-
     @route("POST", "/members", "membership:join", public=True)
     def join(
         self, session: Session, tree: Tree, vault: Vault, body: MemberRequest
@@ -496,53 +445,3 @@ class RegisterEntrypoints(EntrypointsBase):
         with self.database.transaction() as session:
             delete_old_details(session)
         return False
-
-    @job(600, at_start=False)
-    def count_segments(self) -> bool:
-        """Count the segments, unless they have already been counted today."""
-        with self.database.transaction() as session:
-            run = begin_run(session, clock.today(), clock.now())
-        if run is not None:
-            with self.database.read_only() as session:
-                holders = holders_of_posts(session)
-            for _ in self._run_count(run, Tally(clock.today(), self.settings.young_age, holders)):
-                if self.stopping():
-                    with self.database.transaction() as session:
-                        abandon_run(session, run)
-                    break
-        return False
-
-    @job(20, at_start=False)
-    def count_segments_soon(self) -> bool:
-        """Count the segments without waiting for the regular job, for example after an import.
-
-        Counting starts only when the number of members has stopped changing.
-        """
-        with self.database.read_only() as session:
-            members = members_to_count(session, clock.today())
-        if self.stands_still(members):
-            self.count_segments()
-        return False
-
-    def _run_count(self, run: int, tally: Tally) -> Iterator[None]:
-        """Count all segments, yielding after each step so that a shutdown can interrupt."""
-        started = time.monotonic()
-        yield from self._count_members(tally)
-        with self.database.transaction() as session:
-            finished = finish_run(session, run, tally.today, tally.numbers(self.unit_tree(session)))
-        if finished:
-            ms = round(1000 * (time.monotonic() - started))
-            log.info("segments_counted", members=tally.members, ms=ms)
-
-    def _count_members(self, tally: Tally) -> Iterator[None]:
-        vault = self.open_vault()
-        last_id = UUID(int=0)
-        while True:
-            with self.database.read_only() as session:
-                members = next_members(session, last_id, PAGE_MEMBERS)
-            tally.count(members, vault)
-            yield
-            if len(members) < PAGE_MEMBERS:
-                return
-            last_id = members[-1].id
-            time.sleep(PAUSE_SECONDS)

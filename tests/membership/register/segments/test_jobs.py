@@ -12,12 +12,12 @@ from infra.database import Database
 from infra.organisation.units import VersionCache, load_tree
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.register.entrypoints import StandstillProvider
 from services.membership.register.joins import join, join_all
 from services.membership.register.segments.counting import (
     SegmentRun,
     members_to_count,
 )
+from services.membership.register.segments.entrypoints import StandstillProvider
 from services.membership.service import MembershipService
 from tests.membership.factories.members import join_request, published_events
 
@@ -31,7 +31,7 @@ class Settings:
 @pytest.fixture
 def service(database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch) -> Any:
     """The service with its dependencies and 45 members, 15 of them young."""
-    monkeypatch.setattr("services.membership.register.entrypoints.PAGE_MEMBERS", 10)
+    monkeypatch.setattr("services.membership.register.segments.entrypoints.PAGE_MEMBERS", 10)
     instance: Any = MembershipService()
     instance.database, instance.tree, instance.settings = (
         database,
@@ -84,7 +84,7 @@ def test_job_recovers_after_database_outage(
         raise OperationalError("SELECT", {}, Exception("gone"))
 
     with monkeypatch.context() as broken:
-        broken.setattr("services.membership.register.entrypoints.begin_run", away)
+        broken.setattr("services.membership.register.segments.entrypoints.begin_run", away)
         with pytest.raises(OperationalError):
             service.count_segments()
     assert young(database) is None

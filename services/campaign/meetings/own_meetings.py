@@ -56,9 +56,10 @@ class OwnSignup:
 class OwnMeeting:
     """An upcoming activity, as a member sees it.
 
-    `organiser` is null for the member's own unit. `link` is given only to a member with a seat.
+    `organiser` is null for the member's own unit. `link` is for those with a seat, and the leader.
     `free_seats` is null without a limit. `waiting_position` is the member's, counted from 1.
-    `public_path` is the page to share with a friend, if the activity is open.
+    `public_path` is the page to share with a friend, if the activity is open. `is_leader` says that
+    the member has agreed to lead it.
     """
 
     id: UUID
@@ -76,6 +77,7 @@ class OwnMeeting:
     is_cancelled: bool
     organiser: Organiser | None
     has_leader: bool
+    is_leader: bool
     partners: list[str]
     other_partners: list[str]
     free_seats: Annotated[int | None, Count(0)]
@@ -180,22 +182,24 @@ def list_meetings(
     )
     signups = {signup.activity_id: signup for signup in session.scalars(own)}
     items = [
-        _describe(session, tree, member.unit, activity, signups.get(activity.id))
+        _describe(session, tree, member, activity, signups.get(activity.id))
         for activity in activities.items
     ]
     return Page(items, activities.next)
 
 
 def _describe(
-    session: Session, tree: Tree, unit: str, activity: Activity, signup: Signup | None
+    session: Session, tree: Tree, member: SignedInMember, activity: Activity, signup: Signup | None
 ) -> OwnMeeting:
-    organiser = tree.get(activity.unit) if activity.unit != unit else None
+    organiser = tree.get(activity.unit) if activity.unit != member.unit else None
     has_seat = signup is not None and signup.status == "signed_up"
+    is_leader = activity.has_leader and activity.leader_id == member.id
     is_public = activity.open and activity.status == "planned"
     return from_attributes(
         OwnMeeting,
         activity,
-        link=activity.link if has_seat else None,
+        is_leader=is_leader,
+        link=activity.link if has_seat or is_leader else None,
         is_cancelled=activity.status == "cancelled",
         organiser=organiser and from_attributes(Organiser, organiser),
         free_seats=free_places(session, activity),

@@ -62,6 +62,17 @@ def test_member_sees_meetings_of_own_units_and_own_signups(session: Session) -> 
     assert titles == {"own", "district", "association", "far away"}
 
 
+def test_member_is_leader_only_after_accepting(session: Session) -> None:
+    for title, leader_id, answer in (
+        ("own", ANNA, "accepted"),
+        ("asked", ANNA, "asked"),
+        ("another's", BO, "accepted"),
+    ):
+        activity = make_activity(session, title=title)
+        activity.leader_id, activity.leader_answer = leader_id, answer
+    assert [each.title for each in meetings(session, ANNA) if each.is_leader] == ["own"]
+
+
 def test_only_open_meetings_have_a_page_to_share(session: Session) -> None:
     closed = make_activity(session, **CLOSED)
     local, district = (make_activity(session, unit=each) for each in ("1280-rosengard", "skane"))

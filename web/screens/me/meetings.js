@@ -105,8 +105,9 @@ async function cancel(meeting, signupId) {
 }
 
 /** @param {Meeting} meeting */
-function statusOf({ is_cancelled, signup, waiting_position }) {
+function statusOf({ is_cancelled, is_leader, signup, waiting_position }) {
   if (is_cancelled) return tag(t("own_meetings.called_off"), "danger");
+  if (is_leader) return tag(t("own_meetings.leading"), "success");
   if (waiting_position) return tag(t("own_meetings.waiting", { position: waiting_position }), "warning");
   return signup ? tag(t("own_meetings.signed_up"), "success") : null;
 }
@@ -115,7 +116,7 @@ function statusOf({ is_cancelled, signup, waiting_position }) {
 function actionOf(meeting, first = async () => {}) {
   const { signup, free_seats, mode, is_cancelled } = meeting;
   const look = { about: nameOf(meeting) };
-  if (is_cancelled) return nothing;
+  if (is_cancelled || (meeting.is_leader && !signup)) return nothing;
   if (signup) return button(t("own_meetings.cancel"), () => first().then(() => cancel(meeting, signup.id)), look);
   const label = t(free_seats === 0 && mode !== "hybrid" ? "own_meetings.wait" : "own_meetings.come");
   const one = button(label, () => first().then(() => signUp(meeting)), look);
@@ -188,7 +189,7 @@ const withSeries = (meetings) =>
       (each) => each.series_id && each.series_id === meeting.series_id && !each.is_cancelled,
     );
     const dates = series.slice(series.indexOf(meeting));
-    return { ...meeting, dates, isNext: series.find((each) => !each.signup) === meeting };
+    return { ...meeting, dates, isNext: series.find((each) => !each.signup && !each.is_leader) === meeting };
   });
 
 const loadMeetings = () =>

@@ -2269,6 +2269,7 @@ export default {
   "own_meetings.come_to_series": "All {count} dates",
   "own_meetings.free_seats": "Free seats",
   "own_meetings.how": "How will you take part?",
+  "own_meetings.leading": "You lead",
   "own_meetings.link": "Link",
   "own_meetings.near": "Near you",
   "own_meetings.no_link": "Shown here when you have a seat and the link is ready.",

@@ -2254,6 +2254,7 @@ export default {
   "own_meetings.come_to_series": "Alla {count} gånger",
   "own_meetings.free_seats": "Lediga platser",
   "own_meetings.how": "Hur deltar du?",
+  "own_meetings.leading": "Du leder",
   "own_meetings.link": "Länk",
   "own_meetings.near": "Nära dig",
   "own_meetings.no_link": "Visas här när du har en plats och länken är klar.",

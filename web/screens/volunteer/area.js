@@ -1,7 +1,7 @@
 /** An area with doors to knock on. By default the server gets numbers, and in others each door. */
 
 import { ApiError, newId, sendSigned } from "../../api/requests.js";
-import { outline } from "../../evening/outline.js";
+import { boundsOf, outline } from "../../evening/outline.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
 import { keepSession, sendNow } from "./sender.js";
@@ -91,6 +91,10 @@ const addresses = ({ entrances }) => html`<ul class="addresses" aria-label=${t("
   ${entrances.map(({ label }) => html`<li>${label}</li>`)}
 </ul>`;
 
+/** Without addresses, a border alone does not say which streets are meant. @param {Campaign["GeoPolygon"]} polygon */
+const mapLink = (polygon) => html`<a href="https://www.openstreetmap.org/?bbox=${boundsOf([polygon]).join(",")}"
+  target="_blank" rel="noreferrer">${t("area.map")}</a>`;
+
 /** @type {(doors: number, households: number) => unknown} */
 const progress = (doors, households) => html`<span id="doors">${t("area.progress", { doors, households })}</span>
   <progress aria-labelledby="doors" max=${households} value=${doors}></progress>`;
@@ -102,6 +106,7 @@ export const areaProgress = (area) => html`
     ${area.households ? progress(area.doors, area.households) : html`<span>${t("area.knocked", { count: area.doors })}</span>`}
   </div>
   ${area.polygon ? outline([area.polygon], t("area.outline")) : nothing}
+  ${area.polygon && !area.entrances.length ? mapLink(area.polygon) : nothing}
   ${area.mode === "tally" && area.entrances.length ? addresses(area) : nothing}
   ${area.advice ? html`<details><summary>${t("area.advice")}</summary><p>${area.advice}</p></details>` : nothing}`;
 

@@ -23,6 +23,8 @@ let waiting = [];
 let savedAt = 0;
 /** The page's answer to the last tap. */
 let hint = "";
+/** On the first visit, the form for conversations elsewhere must not show before the area does. */
+let awaitsArea = false;
 
 /** @param {Session} session */
 const isEnded = (session) => day.now() >= Date.parse(session.until);
@@ -105,6 +107,7 @@ function page() {
 function reports(session) {
   const area = day.heldArea();
   if (area && !form.isElsewhere) return doors(area, session);
+  if (awaitsArea) return nothing;
   const save = () => {
     const { arena, count } = form;
     form.count = 1;
@@ -163,15 +166,15 @@ if ((status.session?.seen_at ?? Infinity) < Date.now() - FORGET_AFTER_MS) {
   await deleteAll();
   location.replace("/start");
 }
+awaitsArea = !status.session;
 await redraw();
 addEventListener("popstate", redraw);
 // The time may end while the page is open.
 setInterval(redraw, 60_000);
 await start(redraw);
-if (status.access === "open" && status.session && !isEnded(status.session)) {
-  await day.beginFirstArea(status.session);
-  await redraw();
-}
+if (status.access === "open" && status.session && !isEnded(status.session)) await day.beginFirstArea(status.session);
+awaitsArea = false;
+await redraw();
 // A phone whose access was withdrawn stores nothing.
 if (status.access !== "withdrawn") prepareOffline().catch(() => {});
 if (status.access === "open") await refreshMark().then(redraw);

@@ -30,6 +30,7 @@ export default {
   "area.progress": "{doors} of {households} doors",
   "area.knocked": { one: "{count} door knocked", other: "{count} doors knocked" },
   "area.outline": "The area's border",
+  "area.map": "See the streets in OpenStreetMap",
   "area.leave": "Are you done with the whole area?",
   "area.addresses": "Addresses",
   "area.advice": "What you can say",

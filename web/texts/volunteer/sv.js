@@ -30,6 +30,7 @@ export default {
   "area.progress": "{doors} av {households} dörrar",
   "area.knocked": { one: "{count} dörr knackad", other: "{count} dörrar knackade" },
   "area.outline": "Områdets gräns",
+  "area.map": "Se gatorna i OpenStreetMap",
   "area.leave": "Är du klar med hela området?",
   "area.addresses": "Adresser",
   "area.advice": "Det här kan du säga",

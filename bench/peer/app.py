@@ -10,6 +10,7 @@ from contextlib import asynccontextmanager
 from datetime import UTC, date, datetime
 from typing import Annotated, Literal
 from uuid import UUID, uuid4
+from zoneinfo import ZoneInfo
 
 import jwt
 from fastapi import Depends, FastAPI, HTTPException, Request, Response
@@ -27,6 +28,8 @@ Arena = Literal[
 Short = Annotated[str, Field(min_length=1, max_length=64, pattern=r"^[^\x00]*$")]
 Code = Annotated[str, Field(pattern=r"^[A-Za-z0-9]([A-Za-z0-9-]{0,62}[A-Za-z0-9])?$")]
 Topic = Annotated[str, Field(min_length=1, max_length=50, pattern=r"^[^\x00]*$")]
+
+TIME_ZONE = ZoneInfo("Europe/Stockholm")
 
 url = os.environ["PEER_DATABASE_URL"].replace("://", "+asyncpg://")
 engine = create_async_engine(url, pool_size=10, max_overflow=10)
@@ -64,7 +67,7 @@ class Report(BaseModel):
     @field_validator("held_on")
     @classmethod
     def not_in_the_future(cls, value: date) -> date:
-        if not date(2015, 1, 1) <= value <= datetime.now(UTC).date():
+        if not date(2015, 1, 1) <= value <= datetime.now(TIME_ZONE).date():
             raise ValueError("must be a day from 2015 until today")
         return value
 

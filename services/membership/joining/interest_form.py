@@ -34,6 +34,7 @@ from services.membership.joining.prospects.models import (
     InterestKey,
     Prospect,
 )
+from services.membership.joining.prospects.queries import is_to_contact
 from services.membership.joining.prospects.retention import withdraw_prospect
 from services.membership.joining.prospects.schemas import ProspectRequest, Wish
 from services.membership.joining.prospects.use_cases import REGISTRATIONS_LOCK, register_prospect
@@ -157,7 +158,8 @@ def register_interest(
     An existing prospect is matched only if name, phone and e-mail are all the same. A looser match
     would let a caller change another person's details.
     """
-    details = (request.unit, fold_name(request.name), request.phone, request.email)
+    email = request.email and request.email.casefold()
+    details = (request.unit, fold_name(request.name), request.phone, email)
     person_mark = vault.index("interest", "/".join(detail or "" for detail in details))
     # Serialise registrations, because concurrent requests would not see each other's new prospect.
     advisory_lock(session, REGISTRATIONS_LOCK)
@@ -166,7 +168,11 @@ def register_interest(
     # Check before looking up the person, so that known and unknown people get the same errors.
     tree.check_active_on(request.unit, clock.today())
     _count_request(session, vault, request.unit, client)
-    prospect = _same_person(session, person_mark) or prospect_to_reuse(session, vault, request)
+    prospect = (
+        _same_person(session, person_mark)
+        or _adopt_invited(session, vault, request)
+        or prospect_to_reuse(session, vault, request)
+    )
     if prospect is None:
         # Only a new prospect gets a recruiter, since anybody can send a known person's details.
         recruiter = find_recruiter(session, vault, request.via)
@@ -212,6 +218,32 @@ def _same_person(session: Session, person_mark: bytes) -> Prospect | None:
     return session.scalars(query.order_by(Prospect.id).with_for_update()).first()
 
 
+def _adopt_invited(session: Session, vault: Vault, request: InterestRequest) -> Prospect | None:
+    """Return the signer or registered prospect who answers an invitation with the same details.
+
+    They become `confirmed`, so that withdrawing the request does not erase them.
+    """
+    if request.email is None:
+        return None
+    query = select(Prospect).where(
+        Prospect.unit == request.unit,
+        Prospect.email_mark == vault.index("email", request.email.casefold()),
+        Prospect.status.in_(OPEN_STATUSES),
+        # The form's requests would replace these.
+        Prospect.wish.is_(None),
+        Prospect.conversation_id.is_(None),
+        Prospect.activity_id.is_(None),
+        is_to_contact(),
+    )
+    for prospect in session.scalars(query.order_by(Prospect.id).with_for_update()):
+        stored = vault.decrypt(prospect.personal or b"")
+        has_name = fold_name(stored.get("name") or "") == fold_name(request.name)
+        if has_name and request.phone in (None, stored.get("phone")):
+            prospect.confirmed = True
+            return prospect
+    return None
+
+
 def _sign_up(session: Session, request: InterestKey, earlier: list[InterestKey]) -> None:
     signups = {
         (each.activity_id, each.series): each.signup_id for each in earlier if each.signup_id
@@ -247,8 +279,8 @@ def _prospect_id(request: InterestRequest) -> UUID:
 
 
 def _prospect(request: InterestRequest, recruiter: str | None) -> ProspectRequest:
-    source = "conversation" if request.conversation_id else "digital"
-    source = "activity" if request.activity_id else source
+    source = "activity" if request.activity_id else "digital"
+    source = "conversation" if request.conversation_id else source
     return ProspectRequest(
         id=_prospect_id(request),
         unit=request.unit,

@@ -123,6 +123,26 @@ def test_withdrawal_does_not_delete_prospect_that_officer_registered(form: Form)
     assert (form.wishes(), form.counted()) == ({prospect.id: []}, 1)
 
 
+def test_invited_prospect_who_signs_up_stays_one_person(form: Form) -> None:
+    prospect = create_prospect(form.database, form.vault, name="Kim Öst", email="kim@example.org")
+    answer = {"phone": None, "email": "Kim@example.org", "wish": "come", "activity_id": uuid4()}
+
+    request = form.send(**answer)
+    assert form.wishes() == {prospect.id: ["come"]}
+    form.withdraw(request)
+    assert form.wishes() == {prospect.id: []}
+
+    form.send(**answer, name="Alex Öst")
+    form.send(**answer | {"phone": PHONE})
+    assert (len(form.wishes()), form.wishes()[prospect.id]) == (3, [])
+
+
+def test_door_stays_the_source_of_a_guest(form: Form) -> None:
+    form.send(wish="come", activity_id=uuid4(), conversation_id=uuid4())
+    with form.database.read_only() as session:
+        assert session.scalars(select(Prospect.source)).one() == "conversation"
+
+
 def test_signup_is_kept_until_last_request_is_withdrawn(form: Form) -> None:
     def withdrawn() -> list[object]:
         events = published_events(form.database)

@@ -11,6 +11,7 @@ from infra.database import Database
 from infra.errors import Invalid
 from infra.organisation.units import load_tree
 from services.membership.importing import queries, schemas
+from services.membership.importing.use_cases import export_import_rows
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.posts.models import Assignment
@@ -185,6 +186,17 @@ def test_wrong_column_is_named_with_its_rows(vault: Vault, upload) -> None:
         assert len(queries.list_rows(session, vault, OPERATOR, stored, query, "Test").items) == 3
     first.apply().stored()
     assert first.findings["unreadable:email"].examples == []
+
+
+@pytest.mark.parametrize(("answer", "cell"), [("skip", ""), ("consented", "Kommunal")])
+def test_stored_row_has_union_only_with_consent(
+    database: Database, vault: Vault, upload, answer: str, cell: str
+) -> None:
+    lines = "Medlemsnr;Namn;Kommun;Fackförbund", "1;Bo Ek;Malmö;Kommunal"
+    upload(*lines).preview({"union": answer}).apply()
+    with database.read_only() as session:
+        [row] = export_import_rows(session, vault, session.scalars(select(Member.id)).one())
+    assert row["cells"] == ["1", "Bo Ek", "Malmö", cell]
 
 
 def test_columns_and_answers_are_remembered_by_unit(upload) -> None:

@@ -72,6 +72,8 @@ class MemberRows:
             try:
                 cells = self._read(row)
                 values, findings = cells.values, cells.findings
+                if "union" not in values:
+                    content["texts"] = self._without_union(row)
             except Rejected as rejection:
                 values, fields = {}, [] if row.problem else list(rejection.errors)
                 problem = row.problem or describe_errors("", rejection.errors)
@@ -82,6 +84,11 @@ class MemberRows:
             new = {unit: self._places.new[unit]} if unit in self._places.new else {}
             person = values or self._person(row)
             yield {"number": row.number, "content": content, "person": person, "new_units": new}
+
+    def _without_union(self, row: Row) -> list[str]:
+        """Return the row's texts. They are stored, which a union must not be without consent."""
+        fields = (self._columns.get(header) for header in self._table.columns)
+        return ["" if next(fields, None) == "union.organisation" else text for text in row.texts]
 
     def _records(self) -> Iterator[Row]:
         """Yield the rows, with the cell above in place of each ditto mark."""

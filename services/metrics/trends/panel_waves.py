@@ -36,7 +36,9 @@ def panel_waves(session: Session, tree: Tree, goal: Goal, unit: str) -> WavesRes
     query = (
         select(PanelCount.wave_id, PanelCount.closed_on, own.answers, own.good)
         .outerjoin(own, is_published)
-        .where(PanelCount.unit == ROOT, PanelCount.goal == goal.part)
+        # A wave has no row for a question whose few answers were withheld.
+        .where(PanelCount.unit == ROOT)
+        .distinct()
         .order_by(PanelCount.closed_on, PanelCount.wave_id)
     )
     waves = []

@@ -24,13 +24,17 @@ def find_sending_unit(lookups: Lookups, message: Message) -> str | None:
 def read_reply_values(
     reader: ContentReader, message: Message, recipients: Sequence[Recipient]
 ) -> dict[UUID, dict[str, str]]:
-    """Return each recipient's `contact_address` and `withdraw_link`, which may be empty."""
+    """Return each recipient's `contact_address`, `unit_address` and `withdraw_link`.
+
+    Each may be empty. Replies go to the first. A notice about security only names the second.
+    """
     # A reply would quote a secret link to the unit, or reveal a notice about security.
     takes_replies = not KINDS[message.kind].is_security and message.kind not in QUESTIONS
     paths = _withdrawal_paths(reader.lookups, message, recipients)
     return {
         each.person_id: {
             "contact_address": (each.reply_to or "") if takes_replies else "",
+            "unit_address": each.reply_to or "",
             "withdraw_link": reader.site + path if (path := paths.get(str(each.person_id))) else "",
         }
         for each in recipients

@@ -1,3 +1,4 @@
+from dataclasses import replace
 from typing import Annotated
 
 from sqlalchemy.orm import Session
@@ -32,7 +33,10 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import check_prospect
 from services.membership.member_details.contact_marks import remove_bounces
 from services.membership.member_details.member import Member
-from services.membership.organisation.contact_addresses import add_reply_addresses
+from services.membership.organisation.contact_addresses import (
+    add_reply_addresses,
+    find_contact_address,
+)
 from services.membership.register.correspondence.audience import (
     count_audience,
     list_audience,
@@ -96,8 +100,10 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         """Read the address that a change replaced, so that mail can report the change to it."""
         vault = self.open_vault()
         with self.database.transaction() as session:
-            self.authorise_unit(session, ROOT)
-            return get_former_address(session, vault, body.change_id, self.caller.subject)
+            tree = self.authorise_unit(session, ROOT)
+            former = get_former_address(session, vault, body.change_id, self.caller.subject)
+            contact = find_contact_address(session, tree, vault, former.recipient.unit)
+            return replace(former, recipient=replace(former.recipient, reply_to=contact.email))
 
     @internal("membership:mail")
     def internal_get_week(self, body: WeekRequest) -> PeopleOfUnits:

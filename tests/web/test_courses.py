@@ -90,8 +90,8 @@ def test_organiser_invites_fills_seat_and_records_completions(page: Page, embedd
     press(page, "Spara")
     press(page, "Alla gick kursen")
     expect(page.get_by_text("2 deltagare är klara.")).to_be_visible()
-    press(page, "Gick inte: Cilla Carp")
-    expect(page.get_by_role("button", name="Gick kursen: Cilla Carp")).to_be_visible()
+    press(page, "Ta bort markeringen: Cilla Carp")
+    expect(page.get_by_role("button", name="Markera som klar: Cilla Carp")).to_be_visible()
 
     embedded.settle()
     board = embedded.call("GET", "metrics", f"/goals?unit={unit}").json()

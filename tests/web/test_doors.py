@@ -108,7 +108,7 @@ def test_evening_hands_out_areas_that_the_officer_follows(
     page.goto("/doors/phones")
     expect(row_of(page, "Volontärernas telefoner", name)).to_contain_text("Byn")
     page.go_back()
-    click(row_of(page, "Kvällens telefoner", name), "Ta tillbaka")
+    click(row_of(page, "Kvällens telefoner", name), "Ta tillbaka området")
     click(dialog, "Ta tillbaka")
     expect(row_of(page, "Kvällens telefoner", name)).to_contain_text("Har inget område")
 

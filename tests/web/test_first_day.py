@@ -273,7 +273,7 @@ def test_checklist_leads_from_setup_to_branch_officers(
 
     with new_device(browser, empty) as district:
         accept_invitation(district, empty, "dan@example.org", "Ordförande i Skåne")
-        open_place(district, "Styrelse")
+        follow(district, "Utse ordförande")
         fill_vacancy(district, "Ordförande, Malmö", "Karin Kommunsson", "göra allt i Malmö")
     with new_device(browser, empty) as branch, new_device(browser, empty) as officer:
         accept_invitation(branch, empty, "karin@example.org", "Ordförande i Malmö")

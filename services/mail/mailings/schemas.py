@@ -176,6 +176,7 @@ class MessageResponse:
 @dataclass(frozen=True, kw_only=True)
 class MessagesQuery(UnitPageQuery):
     finished: QueryFlag | None = None
+    about_id: UUID | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -147,6 +147,8 @@ def list_messages(
         ~Message.board_only | Message.unit.in_(boards_of_caller(caller)),
         agrees(Message.is_prepared & ~is_waiting, query.finished),
     )
+    if query.about_id:
+        statement = statement.filter_by(about_id=query.about_id)
     messages = page(session, statement, (Message.created_at, Message.id), query)
     return Page(with_results(session, messages.items), messages.next)
 

@@ -95,7 +95,8 @@ async function addMentee({ member_id: mentor_id, unit, name }) {
   const body = { id: newId(), mentor_id, mentee_id: mentee.id, unit: mentee.unit, started_on: today() };
   await act(async () => {
     await post("/membership/mentorships", { body });
-    const done = t("mentors.started", { mentor: shown(name), mentee: shown(mentee.contact.name) });
+    const started = t("mentors.started", { mentor: shown(name), mentee: shown(mentee.contact.name) });
+    const done = `${started} ${t("mentors.tell")}`;
     // A mentorship that ends on its first day counts on no day.
     return { done, undo: () => end(body.id, body.started_on) };
   }, explainRefusal);

@@ -54,7 +54,7 @@ export default function officers({ session, unit, query }) {
   const transport = load(() => get("/mail/transport", {}));
   const contact = contactCard(unit.code);
   const commitments = commitmentsCard(unit.code);
-  const isContactFirst = query.get("first") === "contact";
+  const [isContactFirst, areChairsFirst] = ["contact", "chairs"].map((each) => query.get("first") === each);
   const columns = holderColumns(session, states);
   const ownColumns = [{ label: t("posts.post"), cell: seatTitle }, ...columns];
   const [boardTable, otherTable] = [seatTable(t("posts.own"), ownColumns), seatTable(t("posts.others"), ownColumns)];
@@ -70,12 +70,14 @@ export default function officers({ session, unit, query }) {
     programme.has_commitments && button(t("plan.commitments"), addressOf("/posts/commitments")),
     button(t("log.title"), addressOf("/posts/log")),
   ];
+  const below = () => (chairs.error || chairs.value?.length ? chairCard(chairs, chairTable) : nothing);
   return () =>
     page(
       { title: t("place.board"), actions, more },
       html`${isContactFirst ? contact() : nothing}
         ${transport.value?.is_local_mailbox ? mailboxNotice() : nothing}
         ${states.error ? part(states, () => nothing) : nothing}
+        ${areChairsFirst ? below() : nothing}
         ${card(
           { title: t("posts.own") },
           part(own, (seats) => boardTable.view(seats.filter(isOnBoard))),
@@ -86,7 +88,7 @@ export default function officers({ session, unit, query }) {
         )}
         ${commitments()}
         ${isContactFirst ? nothing : contact()}
-        ${chairs.error || chairs.value?.length ? chairCard(chairs, chairTable) : nothing}`,
+        ${areChairsFirst ? nothing : below()}`,
     );
 }
 
@@ -165,13 +167,16 @@ function holderColumns(session, states) {
     if (!holder) return button(t("posts.appoint"), () => appoint(unit, role), { variant: "tertiary", about: seat });
     if (!givesRights(row)) return endMenu(holder, holder.contact?.name);
     const isOwn = holder.member_id === session.subject;
-    return moreMenu(
-      [
-        !isOwn && button(t("posts.invite"), () => inviteAgain(holder)),
-        button(t("posts.end"), () => endPost(holder, unit, isOwn), { isDestructive: true }),
-      ],
-      `${nameOf(holder)}, ${seat}`,
-    );
+    const about = `${nameOf(holder)}, ${seat}`;
+    const invite = () => inviteAgain(holder);
+    const isUninvited = !isOwn && stateOf(row, states)?.state === "uninvited";
+    const rare = [
+      !isOwn && !isUninvited && button(t("posts.invite"), invite),
+      button(t("posts.end"), () => endPost(holder, unit, isOwn), { isDestructive: true }),
+    ];
+    return html`<span class="nowrap">
+      ${isUninvited ? button(t("posts.invite_first"), invite, { variant: "tertiary", about }) : nothing}${moreMenu(rare, about)}
+    </span>`;
   }
   return [
     { label: t("posts.who"), cell: nameCell, onPhone: "unlabelled" },

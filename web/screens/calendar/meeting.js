@@ -1,7 +1,7 @@
 /** One meeting: its details and sign-ups, and what became of it. */
 
 /** @import { Content, Screen } from "../../types.js" */
-import { get } from "../../api/client.js";
+import { get, getAll } from "../../api/client.js";
 import { ApiError } from "../../api/requests.js";
 import { addressOf } from "../../parts/address.js";
 import { html, nothing } from "../../parts/html.js";
@@ -17,7 +17,7 @@ import { readDates, seriesCard } from "../../subjects/meetings/series.js";
 import { hoursOf } from "../../subjects/meetings/times.js";
 import { readOfficers, whomToAsk } from "../../subjects/members/contacts.js";
 import { t } from "../../texts/app/index.js";
-import { capitalise, formatLongDay, formatNumber } from "../../texts/formats.js";
+import { capitalise, formatInstant, formatLongDay, formatNumber } from "../../texts/formats.js";
 import { addresses } from "../../texts/programme.js";
 import { reportAttendance } from "./attendance.js";
 import { inviteMembers } from "./invite.js";
@@ -42,8 +42,8 @@ export default function meetingPage({ path, session }) {
   const id = path.id?.toLowerCase() ?? "";
   const summary = load(() => get("/campaign/activities/{activity_id}/summary", { path: { activity_id: id } }));
   const canChange = session.scopes.includes("campaign:meetings");
-  const context = { ...loadRelated(id), canChange };
   const canInvite = session.scopes.includes("mail:send");
+  const context = { ...loadRelated(id, canInvite), canChange, canInvite };
   return () => {
     const meeting = summary.value;
     const content = part(summary, (loaded) => cards(loaded, context));
@@ -53,15 +53,16 @@ export default function meetingPage({ path, session }) {
     const stage = stageOf(meeting);
     const subtitle = tag(t(`meetings.status.${stage}`), COLOURS[stage]);
     const heading = { title: meeting.title, tabTitle: t("meetings.meeting"), subtitle };
-    return page({ ...heading, ...back, ...(canChange && actionsOf(meeting, canInvite)) }, content);
+    return page({ ...heading, ...back, ...(canChange && actionsOf(meeting, context)) }, content);
   };
 }
 
 /**
  * Starts to load a meeting's people, other dates and material. Each of them can fail by itself.
  * @param {string} id
+ * @param {boolean} canInvite
  */
-function loadRelated(id) {
+function loadRelated(id, canInvite) {
   const readMeeting = () => get("/campaign/activities/{activity_id}", { path: { activity_id: id } });
   const material = load(async () => {
     const { template_id } = await readMeeting();
@@ -81,7 +82,10 @@ function loadRelated(id) {
   const leader = load(async () =>
     (await readMeeting()).leader_id ? (await readLeaders([{ id }])).get(id) : undefined,
   );
-  return { material, people, contact, leader, dates: load(async () => readDates(await readMeeting())) };
+  const invitations = load(async () =>
+    canInvite ? getAll("/mail/messages", { query: { unit: (await readMeeting()).unit, about_id: id } }) : [],
+  );
+  return { material, people, contact, leader, invitations, dates: load(async () => readDates(await readMeeting())) };
 }
 
 /** @param {Meeting} meeting */
@@ -95,9 +99,10 @@ const hasBegun = (meeting) => Date.parse(meeting.starts_at) <= Date.now();
 
 /**
  * @param {Meeting} meeting
- * @param {boolean} canInvite
+ * @param {Context} context
  */
-function actionsOf(meeting, canInvite) {
+function actionsOf(meeting, { canInvite, invitations }) {
+  const hasInvited = Boolean(invitations.value?.length);
   const primary = /** @type {const} */ ({ variant: "primary" });
   const destructive = { isDestructive: true };
   const stage = stageOf(meeting);
@@ -114,12 +119,12 @@ function actionsOf(meeting, canInvite) {
     : nothing;
   const actions = html`
     ${hasBegun(meeting) ? button(t("meetings.who_came"), () => reportAttendance(meeting), primary) : invite}
-    ${button(t("meetings.change"), () => changeMeeting(meeting), { icon: "pencil" })}`;
+    ${button(t("meetings.change"), () => changeMeeting(meeting, hasInvited), { icon: "pencil" })}`;
   const cancel = t(stage === "upcoming" ? "meetings.cancel" : "meetings.missed");
-  return { actions, more: [copy, button(cancel, () => cancelMeeting(meeting), destructive)] };
+  return { actions, more: [copy, button(cancel, () => cancelMeeting(meeting, hasInvited), destructive)] };
 }
 
-/** @typedef {ReturnType<typeof loadRelated> & {canChange: boolean}} Context */
+/** @typedef {ReturnType<typeof loadRelated> & {canChange: boolean, canInvite: boolean}} Context */
 
 /**
  * @param {Meeting} meeting
@@ -151,7 +156,7 @@ function cards(meeting, context) {
  * @param {Meeting} meeting
  * @param {Context} context
  */
-function detailsCard(meeting, { contact, leader }) {
+function detailsCard(meeting, { contact, leader, invitations }) {
   const { link, open, closed_reason } = meeting;
   const description = descriptionOf(meeting);
   const closed = html`${t(meeting.board_only ? "meetings.board" : "meetings.members")}<small class="detail">${closed_reason}</small>`;
@@ -170,10 +175,15 @@ function detailsCard(meeting, { contact, leader }) {
       [t("leaders.partners"), partnersOf(meeting)],
       [t("meetings.questions"), contact.value],
       [t("meetings.audience"), open ? t("meetings.everybody") : closed],
+      [t("meetings.invitations"), invitations.value?.length ? invitations.value.map(invitationLink) : null],
       [t("meetings.description"), description ? description.split("\n").map((line) => html`<p>${line}</p>`) : null],
     ]),
   );
 }
+
+/** @param {Mail["MessageResponse"]} message */
+const invitationLink = ({ id, due_at }) =>
+  html`<div><a href=${addressOf(`/mailings/${id}`)}>${formatInstant(due_at)}</a></div>`;
 
 /** @type {(meeting: Meeting, leader: Membership["NamedLeader"] | undefined) => Content} */
 function leaderOf({ leader_answer: answer }, leader) {

@@ -61,15 +61,18 @@ export function evaluate(meeting) {
   });
 }
 
-/** @param {Meeting} meeting */
-export function cancelMeeting(meeting) {
+/**
+ * @param {Meeting} meeting
+ * @param {boolean} hasInvited
+ */
+export function cancelMeeting(meeting, hasInvited) {
   const reasons = REASONS.map((value) => ({ value, label: t(`meetings.reason.${value}`) }));
   const isOver = Date.parse(meeting.ends_at) <= Date.now();
   return openForm({
     title: t(isOver ? "meetings.missed" : "meetings.cancel_title"),
     submit: t(isOver ? "action.save" : "meetings.cancel_title"),
     fields: (fields) =>
-      html`${isOver ? nothing : signupNotice(meeting)}${isOver ? nothing : reachField(fields, meeting)}
+      html`${isOver ? nothing : signupNotice(meeting, hasInvited)}${isOver ? nothing : reachField(fields, meeting)}
         ${fields.choices("reason", t("meetings.reason"), reasons)}`,
     async save(values) {
       if (values.text("reach") === "series") return cancelSeries(meeting, values.text("reason"));

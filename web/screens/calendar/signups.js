@@ -62,7 +62,7 @@ function cancel({ name, signup }) {
  * @param {boolean} canChange
  */
 function lists(meeting, entries, canChange) {
-  if (!entries.length) return empty(t("meetings.no_signups"));
+  if (!entries.length) return empty(t(meeting.open ? "meetings.no_signups" : "meetings.no_signups_closed"));
   const row = (/** @type {Entry} */ entry) => {
     const isRemote = meeting.mode === "hybrid" && entry.signup.remote;
     const about = [!entry.isMember && t("meetings.prospect"), isRemote && t("meetings.mode.remote")];

@@ -175,4 +175,4 @@ export class Evening {
 
 /** @param {Area} area */
 const takeBackButton = (area) =>
-  button(t("doors.take_back"), () => takeBack(area), { variant: "tertiary", about: area.name });
+  button(t("doors.take_back_area"), () => takeBack(area), { variant: "tertiary", about: area.name });

@@ -41,17 +41,17 @@ export default function doors({ unit, query }) {
       button(t("addresses.title"), () => openAddressForm(unit.code)),
       button(t("phones.link"), addressOf("/doors/phones")),
     ];
-    const add = button(t("doors.new_area"), () => openAreaForm(unit.code), {
-      icon: "plus",
-      variant: isFirst ? "primary" : "tertiary",
-    });
+    const paste = isFirst
+      ? button(t("doors.paste"), () => openAddressForm(unit.code), { variant: "primary" })
+      : nothing;
+    const add = button(t("doors.new_area"), () => openAreaForm(unit.code), { icon: "plus", variant: "tertiary" });
     const districts = programme.elections
       ? button(t("districts.page"), addressOf("/doors/districts"), { icon: "map-pin", variant: "tertiary" })
       : nothing;
     const list = part(areas, ({ items, more }) => table.view(items, { more, total: sums?.[status ?? "areas"] }));
     const parts = [
       evening.view(sums),
-      html`<div class="toolbar">${sums?.areas === 0 ? nothing : statusMenu(status, sums)}${add}${districts}</div>${card({}, list)}`,
+      html`<div class="toolbar">${sums?.areas === 0 ? nothing : statusMenu(status, sums)}${paste}${add}${districts}</div>${card({}, list)}`,
     ];
     // A reader who has chosen a list came for its rows.
     if (query.has("status")) parts.reverse();
@@ -109,7 +109,9 @@ const shareKnocked = ({ doors_left, households }) => (households ? 1 - (doors_le
 /** @param {Area} area */
 function progressCell(area) {
   const share = shareKnocked(area);
-  return share === null ? nothing : html`<span class="progress">${bar(share)}${formatShare(share)}</span>`;
+  return share === null
+    ? html`<span class="soft">${t("doors.unknown")}</span>`
+    : html`<span class="progress">${bar(share)}${formatShare(share)}</span>`;
 }
 
 /**

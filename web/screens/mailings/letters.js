@@ -50,8 +50,9 @@ function sheet(mailing, all, letter) {
     </header>
     ${names.length > 1 ? html`<div class="buttons">${button(t("letters.split"), split, { about: names.join(", ") })}</div>` : nothing}
     <h2>${nameOf(mailing)}</h2>
+    ${all.details && !all.text ? html`<p>${storedText("letter.invitation")}</p>` : nothing}
     ${all.text?.cloneNode(true) ?? nothing}
-    ${all.details ? html`<p class="details">${all.details}</p>` : nothing}
+    ${all.details ? html`<p class="details">${all.details}</p><p>${storedText("letter.welcome")}<br>${mailing.unit_name}</p>` : nothing}
   </article>`;
 }
 

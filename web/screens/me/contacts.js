@@ -54,7 +54,9 @@ export function contactsCard() {
     const entries = [...people.map(personRow), ...(address.email ? [addressRow(address)] : [])];
     const isHidden = visibility.value && !visibility.value.shows_phone && !visibility.value.shows_email;
     if (!entries.length) return empty(t("me.contacts.none"));
-    return html`${rows(entries)}${isHidden ? reminder(people, me.name) : nothing}`;
+    const hasWay = address.email || people.some(({ phone, email }) => phone || email);
+    const noWay = html`<p class="soft">${t("me.contacts.no_way")} <a href="/me/calendar">${t("me.contacts.come")}</a></p>`;
+    return html`${rows(entries)}${hasWay ? nothing : noWay}${isHidden ? reminder(people, me.name) : nothing}`;
   }
   return () => card({ title: t("me.contacts.title") }, part(contacts, view));
 }

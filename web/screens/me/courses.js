@@ -56,8 +56,8 @@ function askToWithdraw({ id, title }) {
   });
 }
 
-/** @param {Session} session */
-function sessionEnd(session) {
+/** @type {(session: Session, all: Session[]) => unknown} */
+function sessionEnd(session, all) {
   const { state, title, starts_on, free_seats, required, link } = session;
   const about = starts_on ? `${title}, ${formatDay(starts_on)}` : title;
   if (state) {
@@ -66,17 +66,19 @@ function sessionEnd(session) {
   }
   if (required.length)
     return html`<span class="soft">${t("courses.own.requires", { titles: required.join(", ") })}</span>`;
+  if (all.some((each) => each.state === "enrolled" && each.course_id === session.course_id))
+    return html`<span class="soft">${t("courses.own.has_seat")}</span>`;
   return button(t(free_seats === 0 ? "courses.own.queue" : "courses.own.enrol"), () => enrol(session), { about });
 }
 
-/** @param {Session} session */
-const sessionRow = (session) => ({
+/** @type {(session: Session, all: Session[]) => Parameters<typeof import("../../parts/layout.js").rows>[0][number]} */
+const sessionRow = (session, all) => ({
   lead: session.starts_on ? dateBadge(session.starts_on) : icon("graduation-cap"),
   title: session.title,
   about: html`${besideDate(session)}
     ${session.state ? html`<br>${tag(t(`courses.own.${session.state}`), session.state === "enrolled" ? "success" : "warning")}` : nothing}
     ${session.description ? html`<details><summary>${t("courses.description")}</summary><p class="prose">${session.description}</p></details>` : nothing}`,
-  end: sessionEnd(session),
+  end: sessionEnd(session, all),
 });
 
 /** @param {Training["OwnCompletion"]} completion */
@@ -114,7 +116,7 @@ export function coursesCard() {
   /** @param {Training["OwnCoursesResponse"]} response */
   const view = ({ sessions, completed }) => {
     const ownFirst = [...sessions].sort((a, b) => Number(!a.state) - Number(!b.state));
-    return html`${sessions.length ? html`<p class="soft">${t("courses.own.name_shown")}</p>${coming(ownFirst.map(sessionRow))}` : empty(t("courses.own.none"))}
+    return html`${sessions.length ? html`<p class="soft">${t("courses.own.name_shown")}</p>${coming(ownFirst.map((each) => sessionRow(each, sessions)))}` : empty(t("courses.own.none"))}
       ${completed.length ? html`<h3>${t("courses.own.completed")}</h3>${taken(completed.map(completionRow))}` : nothing}`;
   };
   return () => card({ title: t("person.courses") }, part(courses, view));

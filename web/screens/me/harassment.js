@@ -37,6 +37,13 @@ function report() {
   return openDialog(t("harassment.report"), (close) => part(contacts, () => form.view(close)));
 }
 
+/** Reminds a recipient of the post. It never says whether a report waits. */
+export function recipientCard() {
+  const contacts = load(() => get("/membership/me/harassment-contacts", {}));
+  const read = html`<div class="buttons">${button(t("harassment.read"), "/harassment", { icon: "inbox" })}</div>`;
+  return () => (contacts.value?.is_recipient ? card({ title: t("harassment.recipient") }, read) : nothing);
+}
+
 export function harassmentCard() {
   const contacts = load(() => get("/membership/me/harassment-contacts", {}));
   /** @param {Membership["OwnContactsResponse"]} own */

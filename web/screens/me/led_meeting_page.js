@@ -35,7 +35,7 @@ function sheetFields(fields, { status }, sheet) {
   const choices = people(sheet).map(({ id, name, about }) => ({ value: id, label: name, hint: about }));
   const guests = { type: "number", min: 0, max: 99_000, value: sheet.guests, hint: t("leading.guests_hint") };
   return html`
-    ${fields.choices("present", t("leading.present"), choices, { values: ticked.map(({ id }) => id), invalid: t("leading.list_changed") })}
+    ${fields.choices("present", t("leading.present"), choices, { values: ticked.map(({ id }) => id), hint: status === "held" ? null : t("leading.present_hint"), invalid: t("leading.list_changed") })}
     ${fields.input("guests", t("leading.guests"), guests)}`;
 }
 
@@ -106,7 +106,8 @@ export default function ledMeetingPage({ path }) {
   function cards({ meeting, sheet, email }) {
     const isLeading = meeting.leader_answer === "accepted" && meeting.status === "planned";
     const signups = { title: t("meetings.signups", { count: meeting.signed_up }) };
-    const list = sheet ? signupList(sheet) : html`<p class="soft">${t("leading.names_later")}</p>`;
+    const tickLater = html`<p class="soft">${t("leading.tick_later")}</p>`;
+    const list = sheet ? html`${signupList(sheet)}${tickLater}` : html`<p class="soft">${t("leading.names_later")}</p>`;
     const about = html`${meetingFacts(meeting)}${askLine([], email)}
       ${isLeading && meeting.open ? publicSwitch(meeting) : nothing}${guideLink()}`;
     return html`<div class="split">

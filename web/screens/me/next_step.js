@@ -36,7 +36,14 @@ export function nextStepCard() {
     return step(t("me.step.talk"), t("me.help"), "/me/help");
   }
 
+  const seat = (session = course.value) =>
+    session?.state
+      ? html`<p><a href="/me/calendar">${session.title}</a> · ${t(`courses.own.${session.state}`)}<br>${aboutSession(session)}</p>`
+      : nothing;
   const again = html`<a href="/me/introduction">${t("me.read_again")}</a>`;
   return () =>
-    card({ title: t("me.next_step"), actions: introduction?.value?.completed_on ? again : nothing }, choose());
+    card(
+      { title: t("me.next_step"), actions: introduction?.value?.completed_on ? again : nothing },
+      html`${choose()}${seat()}`,
+    );
 }

@@ -12,6 +12,7 @@ import { bounceNotice } from "./bounce.js";
 import { columns } from "./cards.js";
 import { contactsCard } from "./contacts.js";
 import { askFriendCard } from "./friends.js";
+import { recipientCard } from "./harassment.js";
 import { leadingCard } from "./leading.js";
 import { nearCard } from "./meetings.js";
 import { newsCard } from "./news.js";
@@ -24,7 +25,7 @@ import { paymentCard, unconfirmedNotice } from "./unconfirmed.js";
 export default function home({ session }) {
   const own = load(() => get("/membership/me", {}));
   /** @type {Card[]} */
-  const first = [leadingCard(), nextStepCard(), contactsCard(), nearCard()];
+  const first = [recipientCard(), leadingCard(), nextStepCard(), contactsCard(), nearCard()];
   /** @type {Card[]} */
   const second = [askFriendCard(), questionsCard(), newsCard(), trialCard()];
   const payment = paymentCard();

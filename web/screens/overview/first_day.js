@@ -1,4 +1,4 @@
-/** The checklist of a new party or branch. Each step is read from the data, so nobody ticks anything. */
+/** The checklist of a new party, district or branch. Each step is read from the data, so nobody ticks anything. */
 
 /** @import { Context } from "../../types.js" */
 /** @import { Step } from "./first_steps.js" */
@@ -9,7 +9,7 @@ import { icon } from "../../parts/icon.js";
 import { bar, button, card, rows, tag } from "../../parts/layout.js";
 import { load } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
-import { readBranchSteps, readPartySteps } from "./first_steps.js";
+import { readBranchSteps, readDistrictSteps, readPartySteps } from "./first_steps.js";
 
 await loadStyles(new URL("first_day.css", import.meta.url));
 
@@ -36,8 +36,9 @@ function checklist(steps) {
  * @param {Context} context
  */
 export function firstDay({ session, unit }) {
-  const hasList = unit.code === PARTY || unit.kind === "branch";
+  const hasList = unit.code === PARTY || unit.kind === "district" || unit.kind === "branch";
   if (!hasList || !session.scopes.includes("access:settings")) return () => nothing;
-  const steps = load(() => (unit.code === PARTY ? readPartySteps(session.subject) : readBranchSteps(unit.code)));
+  const readUnitSteps = unit.kind === "district" ? readDistrictSteps : readBranchSteps;
+  const steps = load(() => (unit.code === PARTY ? readPartySteps(session.subject) : readUnitSteps(unit.code)));
   return () => (steps.value ? checklist(steps.value) : nothing);
 }

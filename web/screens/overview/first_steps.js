@@ -1,4 +1,4 @@
-/** What the party, and then each branch, needs before the work can begin. */
+/** What the party, and then each district and branch, needs before the work can begin. */
 
 import { get, getAll } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
@@ -11,7 +11,7 @@ import { programme } from "../../texts/programme.js";
 
 /**
  * @typedef {object} Step
- * @property {"name" | "register" | "fee" | "contact" | "recipients" | "chairs" | "targets" | "members" | "officers" | "meeting" | "course" | "mentor" | "task"} key
+ * @property {"name" | "register" | "fee" | "contact" | "recipients" | "chairs" | "branch_chairs" | "invitations" | "targets" | "members" | "officers" | "meeting" | "course" | "mentor" | "task"} key
  * @property {boolean} isDone
  * @property {string} address Where the step is done.
  * @property {Record<string, string>} [words] For its description.
@@ -19,8 +19,8 @@ import { programme } from "../../texts/programme.js";
 
 /** A party with this many members has a register, also if it imported none. */
 const MIN_MEMBERS = 10;
-/** A branch that held a meeting this long ago is no longer new, whatever it has left undone. */
-const NEW_BRANCH_DAYS = 90;
+/** A unit that held a meeting this long ago is no longer new, whatever it has left undone. */
+const NEW_UNIT_DAYS = 90;
 
 /** @param {Promise<{items: unknown[]}>} page */
 const hasAny = async (page) => (await page).items.length > 0;
@@ -38,6 +38,25 @@ async function hasRegister(chair) {
 async function readContactStep(unit) {
   const isDone = (await readContactAddress(unit)).unit === unit;
   return { key: "contact", isDone, address: addressOf("/posts", { first: "contact" }) };
+}
+
+/** @param {string} unit */
+const isEstablished = (unit) =>
+  hasAny(
+    get("/campaign/activities", { query: { unit, status: "held", to: addDays(today(), -NEW_UNIT_DAYS), limit: 1 } }),
+  );
+
+/** A post that came with a file has no invitation. @param {Access["Holder"]} holder */
+const isUninvited = ({ state }) => state === "uninvited";
+
+/** @type {(unit: string) => Promise<Step>} */
+async function readChairsStep(unit) {
+  const chairs = await getAll("/access/holders", { query: { unit, children: true, leaders: true } });
+  return {
+    key: "branch_chairs",
+    isDone: !chairs.every(isUninvited),
+    address: addressOf("/posts", { first: "chairs" }),
+  };
 }
 
 async function hasTargets() {
@@ -64,10 +83,14 @@ export async function readPartySteps(chair) {
     { key: "fee", isDone: Boolean(joining.fee_text), address: "/settings?tab=joining" },
     contact,
     { key: "recipients", isDone: hasRecipients, address: "/settings?tab=recipients" },
-    { key: "chairs", isDone: chairs, address: "/posts" },
+    { key: "chairs", isDone: chairs, address: addressOf("/posts", { first: "chairs" }) },
     { key: "targets", isDone: targets, address: "/goals/targets" },
   ];
 }
+
+/** Returns no steps for a district that is no longer new. @type {(unit: string) => Promise<Step[]>} */
+export const readDistrictSteps = async (unit) =>
+  (await isEstablished(unit)) ? [] : Promise.all([readChairsStep(unit), readContactStep(unit)]);
 
 /** Whether the branch has planned a course, or its members can take member education elsewhere. @param {string} unit */
 async function hasCourse(unit) {
@@ -87,14 +110,14 @@ function isInProgramme({ key }) {
 
 /** Returns no steps for a branch that is no longer new. @type {(unit: string) => Promise<Step[]>} */
 export async function readBranchSteps(unit) {
-  const to = addDays(today(), -NEW_BRANCH_DAYS);
-  if (await hasAny(get("/campaign/activities", { query: { unit, status: "held", to, limit: 1 } }))) return [];
-  const [need, meetings, course, counts, contact] = await Promise.all([
+  if (await isEstablished(unit)) return [];
+  const [need, meetings, course, counts, contact, holders] = await Promise.all([
     get("/membership/units/{code}/support-need", { path: { code: unit } }),
     getAll("/campaign/activities", { query: { unit } }),
     hasCourse(unit),
     get("/membership/tasks/counts", { query: { unit } }),
     readContactStep(unit),
+    getAll("/access/holders", { query: { unit, own: true } }),
   ]);
   const posts = need.vacancies.map(postName).join(", ");
   // Mentors are among the held tasks.
@@ -110,5 +133,7 @@ export async function readBranchSteps(unit) {
     { key: "mentor", isDone: counts.mentors > 0, address: addressOf("/posts/tasks", { list: "mentors" }) },
     { key: "task", isDone: tasks > 0, address: addressOf("/posts/tasks") },
   ];
+  if (holders.some(isUninvited))
+    steps.splice(2, 0, { key: "invitations", isDone: false, address: addressOf("/posts") });
   return steps.filter(isInProgramme);
 }

@@ -69,11 +69,13 @@ export default function overview(context) {
   const week = weekCard(context);
   const meetings = coming(context);
   const checklist = firstDay(context);
+  const givesSupport = context.unit.kind !== "branch" && context.session.scopes.includes("metrics:targets");
+  const actions = givesSupport && html`<a href=${addressOf("/units")}>${t("overview.support")}</a>`;
   return () =>
     page(
       { title, actions: searchButton(context) },
       html`${checklist()}
-        <div class="split overview">${week()}${card({ title: t("overview.this_year") }, part(board, mainGoals))}</div>
+        <div class="split overview">${week()}${card({ title: t("overview.this_year"), actions }, part(board, mainGoals))}</div>
         ${meetings()}`,
     );
 }

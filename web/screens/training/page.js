@@ -51,6 +51,7 @@ export default function owed(context) {
       { title: t("courses.title"), actions, more },
       html`<div class="toolbar">${lists(filter, counts.value)}</div>
         ${card({}, list(counts.value?.get(kind)?.[filter.stage]))}
+        ${filter.stage === "owed" ? html`<p class="soft">${t("courses.not_imported")}</p>` : nothing}
         ${card({ title: t("courses.nearest") }, part(sessions, nearest(unit)))}`,
     );
 }

@@ -113,7 +113,7 @@ function rowButtons(session, participant) {
   }
   const canComplete = state === "enrolled" && hasBegun(session);
   return html`
-    ${canComplete ? button(t("courses.complete"), () => act(() => complete(session, [participant])), { ...look, icon: "check" }) : nothing}
+    ${canComplete ? button(t("courses.complete"), () => act(() => complete(session, [participant])), look) : nothing}
     ${name === undefined ? nothing : button(t("courses.withdraw"), () => askToWithdraw(session, participant), look)}`;
 }
 

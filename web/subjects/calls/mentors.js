@@ -2,6 +2,7 @@
 
 /** @import { Fields } from "../../parts/fields.js" */
 import { get } from "../../api/client.js";
+import { addressOf } from "../../parts/address.js";
 import { redraw } from "../../parts/drawing.js";
 import { html } from "../../parts/html.js";
 import { button } from "../../parts/layout.js";
@@ -47,7 +48,9 @@ export class MentorField {
 
   /** @param {Fields} fields */
   view(fields) {
-    const hint = this.#hasNone ? t("calls.mentor_none") : null;
+    // A new tab keeps what is typed into the call's form.
+    const add = html`<a href=${addressOf("/posts/tasks", { list: "mentors" })} target="_blank">${t("calls.mentor_add")}</a>`;
+    const hint = this.chosen ? t("mentors.tell") : this.#hasNone ? html`${t("calls.mentor_none")} ${add}` : null;
     const field = fields.declare("mentor_id", t("calls.mentor"), {
       isOptional: true,
       hint,

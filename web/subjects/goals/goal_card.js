@@ -120,7 +120,11 @@ export function figure(goal, { isLarge = false } = {}) {
 
 /** Mail makes offering easy, so a goal about offers also shows how many took part. @param {Goal} goal */
 function tookPart({ counts, split: { due, took_part = 0 } }) {
-  if (!(isOffer({ counts }) && due)) return nothing;
+  if (!isOffer({ counts })) return nothing;
+  if (!due)
+    return counts.endsWith("leader_education")
+      ? nothing
+      : html`<small class="soft took-part">${t("goals.none_due")}</small>`;
   const text = t("goals.took_part", { part: formatNumber(took_part), whole: formatNumber(due) });
   return html`<small class="soft took-part">${text}</small>`;
 }
@@ -171,9 +175,11 @@ function footnote(goal) {
 export const goalCard = (board, goal) => html`
   <section class="card goal goal-card" data-goal=${goal.key}>
     <div class="heading"><h2>${goalLink(board, goal)}</h2>${statusTag(goal)}</div>
-    ${figure(goal, { isLarge: true })}${goalBar(goal)}
-    ${goal.local_target ? html`<small>${t("goals.local_target")}: ${formatValue(goal, goal.local_target)}</small>` : nothing}
-    <small class="soft">${footnote(goal)}</small>
+    <div class="values">
+      ${figure(goal, { isLarge: true })}${goalBar(goal)}
+      ${goal.local_target ? html`<small>${t("goals.local_target")}: ${formatValue(goal, goal.local_target)}</small>` : nothing}
+      <small class="soft">${footnote(goal)}</small>
+    </div>
   </section>`;
 
 /** The cards of the programme's main goals. @param {Board} board */

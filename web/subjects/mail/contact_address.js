@@ -1,7 +1,7 @@
 /** A unit's contact address, to which the replies to its mail go. */
 
 import { get } from "../../api/client.js";
-import { PARTY } from "../../api/session.js";
+import { IS_DEMO, PARTY } from "../../api/session.js";
 import { html, nothing } from "../../parts/html.js";
 import { loadOnce } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
@@ -17,8 +17,12 @@ export function describeReplies({ email, unit, unit_name }, code) {
     ${unit === code ? nothing : html`<small class="detail">${origin}</small>`}</p>`;
 }
 
-/** Starts to load the address, and returns the function that draws it in a form for mail. @param {string} code */
+/** Returns the function that says, in a form for mail, where the replies go, or that nobody gets the mail. @param {string} code */
 export function replyNotice(code) {
   const contact = loadOnce(() => readContactAddress(code));
-  return () => (contact.value ? describeReplies(contact.value, code) : nothing);
+  const transport = loadOnce(() => get("/mail/transport", {}));
+  const noServer = html`<p class="ds-alert" data-color="warning">${t("contact.no_server")}</p>`;
+  return () => html`${transport.value?.is_local_mailbox && !IS_DEMO ? noServer : nothing}
+    ${contact.value ? describeReplies(contact.value, code) : nothing}
+    ${contact.value?.email && contact.value.unit !== code ? html`<p class="soft">${t("contact.who_changes")}</p>` : nothing}`;
 }

@@ -113,13 +113,16 @@ function editableOf(meeting) {
 /** @type {(activity_id: string, body: Campaign["ActivityChange"]) => Promise<unknown>} */
 const patchOne = (activity_id, body) => patch("/campaign/activities/{activity_id}", { path: { activity_id }, body });
 
-/** @param {Meeting} meeting */
-export function changeMeeting(meeting) {
+/**
+ * @param {Meeting} meeting
+ * @param {boolean} hasInvited
+ */
+export function changeMeeting(meeting, hasInvited) {
   const [draft, times] = [{ ...meeting }, new Times(meeting)];
   const hosts = hostFields(draft, meeting.unit);
   return openForm({
     title: t("meetings.change_title"),
-    fields: (fields) => html`${signupNotice(meeting)}${reachField(fields, meeting, t("meetings.keeps_own"))}
+    fields: (fields) => html`${signupNotice(meeting, hasInvited)}${reachField(fields, meeting, t("meetings.keeps_own"))}
       ${meetingFields(fields, draft, times)}${hosts(fields)}`,
     async save(values) {
       const { changes, earlier } = difference(editableOf(meeting), requestOf(draft, times, values));
@@ -159,11 +162,12 @@ function withWhoIsTold(done, meeting, changes) {
   return isMoved && meeting.signed_up_members + meeting.signed_up_prospects ? `${done} ${t("meetings.told")}` : done;
 }
 
-/** @param {Meeting} meeting */
-export const signupNotice = (meeting) =>
-  meeting.signed_up_members + meeting.signed_up_prospects
-    ? html`<p class="ds-alert" data-color="info">${t("meetings.notified")}</p>`
-    : nothing;
+/** @type {(meeting: Meeting, hasInvited: boolean) => unknown} */
+export function signupNotice(meeting, hasInvited) {
+  const hasSignups = meeting.signed_up_members + meeting.signed_up_prospects > 0;
+  const sentences = [hasSignups && t("meetings.notified"), hasInvited && t("meetings.not_notified")].filter(Boolean);
+  return sentences.length ? html`<p class="ds-alert" data-color="info">${sentences.join(" ")}</p>` : nothing;
+}
 
 /**
  * @param {Draft} draft

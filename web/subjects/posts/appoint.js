@@ -5,6 +5,7 @@
 import { post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
 import { getUnit, isSelf, PARTY } from "../../api/session.js";
+import { addressOf } from "../../parts/address.js";
 import { redraw } from "../../parts/drawing.js";
 import { openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
@@ -70,12 +71,13 @@ export function openAppointment(member, top, role) {
     redraw();
   };
   const roles = [{ value: "", label: "–" }, ...POSTS.map((value) => ({ value, label: postTitle(value) }))];
+  const others = html`${t("posts.other_titles")} <a href=${addressOf("/posts/nominations")}>${t("nominations.elect")}</a>`;
   const units = () => (places.value ?? [top]).map(({ code, name }) => ({ value: code, label: name }));
   return openForm({
     title: t("posts.appoint_title", { name }),
     submit: t("posts.appoint"),
     fields: (f) => html`
-      ${f.select("role", t("posts.post"), roles, { value: role, onChange: chooseRole })}
+      ${f.select("role", t("posts.post"), roles, { value: role, hint: role ? null : others, onChange: chooseRole })}
       ${f.select("unit", t("posts.unit"), units(), { value: unit.code, onChange: chooseUnit })}
       ${succession?.view(f)}
       <div aria-live="polite">${role ? html`<p class="letter">${describeRights(name, role, unit)}</p>` : nothing}</div>

@@ -115,7 +115,9 @@ export function weekCard({ unit }) {
   /** @type {typeof thingRow} */
   const row = (thing) => ({
     ...thingRow(thing),
-    ...(thing.may_act && { title: opener(thing, unit), end: icon("chevron-right") }),
+    ...(thing.may_act
+      ? { title: opener(thing, unit), end: icon("chevron-right") }
+      : { about: `${reasonOf(thing)} ${t("week.for_others")}` }),
   });
   /** @param {Mail["WeekResponse"]} value */
   function view({ things, missing, not_started }) {

@@ -6,7 +6,7 @@ export default {
   "addresses.answer.unknown": "I don't know how many doors there are",
   "addresses.bad_file": "Choose GeoJSON, or a text file of at most 1 MB. Save a spreadsheet as CSV, or paste its rows.",
   "addresses.bad_line":
-    "Line {line} can't be read. Write address; floors; doors per floor, with at most 50 floors and 50 doors on each.",
+    "Line {line} can't be read: “{text}”. Write address; floors; doors per floor, with at most 50 floors and 50 doors on each.",
   "addresses.create": "Create areas",
   "addresses.created": { one: "The addresses became {count} area.", other: "The addresses became {count} areas." },
   "addresses.doubtful": {
@@ -39,6 +39,8 @@ export default {
   "addresses.missing":
     "Without addresses, the volunteer sees only the area's name and border. With a list, you can also divide the area.",
   "addresses.name_hint": "Several areas are numbered.",
+  "addresses.no_door_by_door":
+    "While an address has no number of doors, volunteers see only the addresses. Import the counted ones separately to report them door by door.",
   "addresses.no_tags":
     "The file has no addresses. Each point needs addr:street and addr:housenumber, as in OpenStreetMap.",
   "addresses.none": "Write at least one address.",
@@ -62,8 +64,7 @@ export default {
   "addresses.too_long": "The list has more than {limit} lines. Import one part at a time.",
   "addresses.too_many":
     "The file has {count} addresses, which is too many at once. Import it for a smaller area that has a border.",
-  "addresses.twice": "The address on line {line} is already in the list. Remove one of them.",
-
+  "addresses.twice": "{text} on line {line} is already in the list. Remove one of them.",
   "applications.approve": "Approve",
   "applications.approve_about": "The person is a member in {unit} from today, and gets a welcome by mail.",
   "applications.approve_done": "{name} is a member.",
@@ -209,7 +210,8 @@ export default {
   "calls.mentor_free": "Free",
   "calls.mentees": { one: "{count} mentee", other: "{count} mentees" },
   "calls.mentor_none": "Nobody here has the role of mentor yet.",
-  "calls.mentor_not_found": "No mentor was found. Add one under Tasks, in the list Mentors.",
+  "calls.mentor_add": "Add a mentor in a new tab",
+  "calls.mentor_not_found": "No mentor was found.",
   "calls.mentor_invalid": "This person is no longer a mentor. Choose another.",
   "calls.register": "Register",
   "calls.register_about":
@@ -476,7 +478,7 @@ export default {
   "courses.withdraw_about": "A member who enrols again goes to the end of the line.",
   "courses.withdraw_replaced": "The seat goes at once to the first member on the waiting list.",
   "courses.withdrawn": "{name} is withdrawn.",
-  "courses.complete": "Completed it",
+  "courses.complete": "Mark as completed",
   "courses.complete_all": "All completed it",
   "courses.has_completed": "Completed",
   "courses.completed": {
@@ -487,7 +489,7 @@ export default {
     one: "{count} could not be saved. A course counts once a year.",
     other: "{count} could not be saved. A course counts once a year.",
   },
-  "courses.void": "Did not complete it",
+  "courses.void": "Remove the mark",
   "courses.voided": "{name} no longer counts as having completed it.",
   "courses.no_course": "There is no course to hold yet. Create one under Courses.",
   "courses.new_course": "New course",
@@ -512,6 +514,8 @@ export default {
   "courses.coverage": "Next member education within 50 km",
   "courses.only_remote": "Online only",
   "courses.no_session": "Nothing planned",
+  "courses.not_imported":
+    "Those who came with a file are here only if their membership or post was then at most six months old. Invite the others from Members.",
   "courses.own.enrol": "Enrol",
   "courses.own.name_shown": "The organiser sees your name once you have a seat.",
   "courses.own.queue": "Join the waiting list",
@@ -537,6 +541,7 @@ export default {
   "courses.own.grade.1": "1, bad",
   "courses.own.graded": "Thank you for your grade.",
 
+  "courses.own.has_seat": "You have a seat in another session. Withdraw from it to change.",
   "districts.about":
     "See where many did not vote, and cut an election district into areas for an evening. First get the districts as GeoJSON from {source}.",
   "districts.all_begun": "No district is left to suggest.",
@@ -645,7 +650,7 @@ export default {
   "doors.draw": "Draw on a map",
   "doors.earlier_rounds": "Earlier rounds",
   "doors.empty.all":
-    "There are no areas yet. Choose “New area” and enter the addresses that one volunteer can visit in an evening.",
+    "There are no areas yet. Paste a list of addresses, and it is divided into areas that a volunteer can cover in an evening.",
   "doors.empty.assigned": "No area is handed out. Start the evening, and each volunteer gets one.",
   "doors.empty.done": "No area is done yet. Volunteers mark their areas as done on their phones.",
   "doors.empty.free": "No area is free. Add a new one, or hand one out again.",
@@ -735,6 +740,7 @@ export default {
   "doors.tab.free": "Free",
   "doors.take_back": "Take back",
   "doors.take_back_about": "{phone} loses the area, and the next volunteer can get it. What is already reported stays.",
+  "doors.take_back_area": "Take back the area",
   "doors.take_back_title": "Take back {name}?",
   "doors.to_knock": "{count} to knock on",
   "doors.too_many_doors": "An area can have at most 100 entrances and 1,000 doors. Split it.",
@@ -747,6 +753,7 @@ export default {
   "doors.until": "Ends at",
   "doors.ends_today": "Today.",
   "doors.ends_tomorrow": "That time is tomorrow.",
+  "doors.paste": "Paste addresses",
   "doors.tomorrow": "tomorrow {time}",
   "doors.use_addresses": "Write addresses instead",
   "doors.use_number": "Write the number of doors only",
@@ -825,7 +832,7 @@ export default {
   "fees.system.has_details":
     "The file has new members, changes and leavers, with contact details. The {post.leadership} and the members see that you exported it.",
   "fees.system.has_names":
-    "The file has names, numbers and fees. The {post.register} can also download contact details and leavers. The {post.leadership} and the members see that you exported it.",
+    "The file has the new members and changes that the fee system lacks, with names, numbers and fees. The {post.register} can also download contact details and leavers. The {post.leadership} and the members see that you exported it.",
   "fees.system.import": "Import this month’s file",
   "fees.system.lacks": {
     one: "Do you use a fee system? Download its file under “More options”. It has one change to the register.",
@@ -852,6 +859,8 @@ export default {
   "contact.from_party": "Inherited from {party.the}, so the replies go to head office.",
   "contact.hint": "Anybody can see it, so a shared mailbox is best.",
   "contact.invalid": "Write one e-mail address, with plain letters before the @.",
+  "contact.no_server":
+    "Samtal has no mail server yet. The message reaches nobody, and an invitation does not count as an offer. Ask whoever runs Samtal to connect one.",
   "contact.none":
     "There is no contact address, so replies do not reach you. The {post.leadership} sets one under “Board”.",
   "contact.removed": "The contact address is removed.",
@@ -859,6 +868,7 @@ export default {
   "contact.saved": "The contact address is saved.",
   "contact.set": "Set an address",
   "contact.title": "Contact address",
+  "contact.who_changes": "The {post.leadership} can set an address of your own under Board.",
   "first_day.title": "Get started",
   "first_day.progress": "{done} of {count} steps done",
   "first_day.done": "Done",
@@ -871,6 +881,10 @@ export default {
   "first_day.chairs": "Appoint the {post.leadership} of {district.a}",
   "first_day.chairs.about": "They get an invitation, and then appoint the {post.leadership} of each {branch.one}.",
   "first_day.chairs.action": "Appoint the {post.leadership}",
+  "first_day.branch_chairs": "Appoint the {post.leadership} of {branch.a}",
+  "first_day.branch_chairs.about":
+    "They get an invitation, and then appoint their officers. Invite those who came with a file.",
+  "first_day.branch_chairs.action": "Appoint the {post.leadership}",
   "first_day.targets": "Set the year's targets",
   "first_day.targets.about": "Until then, the programme's figures apply.",
   "first_day.targets.action": "Set targets",
@@ -889,6 +903,9 @@ export default {
   "first_day.officers": "Appoint the officers",
   "first_day.officers.about": "Still vacant: {posts}. One person can hold several posts.",
   "first_day.officers.action": "Appoint officers",
+  "first_day.invitations": "Invite those who cannot sign in",
+  "first_day.invitations.about": "Their post came with a file, or their invitation has expired.",
+  "first_day.invitations.action": "To the board",
   "first_day.meeting": "Plan the first meeting",
   "first_day.meeting.about": "New members and curious people need something to come to.",
   "first_day.meeting.action": "Go to meetings",
@@ -936,7 +953,7 @@ export default {
   "goals.group.members": "Members",
   "goals.group.officers": "Officers",
   "goals.group.panel": "The member panel",
-  "goals.interval": "Margin of error",
+  "goals.interval": "Probably between",
   "goals.lag_unknown": "It is not known yet how current the figures are.",
   "goals.lagging": "The figures lag behind by {seconds} s.",
   "goals.left_to_do": "Left to do",
@@ -954,6 +971,7 @@ export default {
   "goals.nothing_below": "There are no units to divide it among.",
   "goals.not_measured":
     "Samtal counts no members or activity for this unit. What is done locally counts in each {branch.one}.",
+  "goals.none_due": "A member counts in the year of their deadline.",
   "goals.none_behind": "No unit is behind.",
   "goals.of_target": "target {target}",
   "goals.called_on_time": "Called in time",
@@ -1043,8 +1061,9 @@ export default {
     "Half of the members who took their first task this year did so within this number of days after joining. Only those who joined within the last year count.",
   "goals.meaning.policy_inputs_received": "Proposals from members and the public that were sent in this year.",
   "goals.meaning.policy_inputs_answered": "Proposals that got an answer this year.",
-  "goals.meaning.volunteers": "Different people who reported conversations this year.",
-  "goals.meaning.workplaces_reached": "Different workplaces where conversations were held this year.",
+  "goals.meaning.volunteers":
+    "Different volunteers and members who reported their own conversations this year. Officers’ reports do not count. Recounted every ten minutes.",
+  "goals.meaning.workplaces_reached": "Different workplaces with conversations this year. Recounted every ten minutes.",
   "goals.meaning.young_recruited":
     "Young people who joined this year. The number follows with some delay, so that it tells nothing of single members.",
   "goals.meaning.union_active_recruited":
@@ -1082,13 +1101,14 @@ export default {
     "{Party.the} has not named any recipients of reports yet. Turn to somebody in {party.the} whom you trust.",
   "harassment.none": "You have received no reports. Recipients get an e-mail at 09:00 if there are new ones.",
   "harassment.read": "Read reports",
+  "harassment.recipient": "You receive reports of harassment",
   "harassment.reopen": "Open the reports",
   "harassment.reopen_about": "Whoever has the account can then read your earlier reports. This cannot be undone.",
   "harassment.reopened": "The reports are open again.",
   "harassment.report": "Report harassment",
   "harassment.send": "Send the report",
   "harassment.sent": "The report has been sent. The two recipients get an e-mail about it within a day.",
-  "harassment.subtitle": "Only you and the other recipient can read them. Every reading is logged.",
+  "harassment.subtitle": "Only the two recipients can read them. Every reading is logged.",
   "harassment.text": "What has happened?",
   "harassment.text_hint":
     "Your name is not stored. If you want to be contacted, write who you are and how to reach you.",
@@ -1134,7 +1154,8 @@ export default {
     "Your file changes only fees, and fills in missing member numbers. It adds nobody and ends no membership.",
   "import.fees_only.columns":
     "Two columns are enough: the member number, and the day or year that is paid. A new member also needs their name, or the Samtal ID from the download.",
-  "import.lacks": "The file lacks {missing} of the {members} members. They stay members.",
+  "import.lacks":
+    "The file lacks {missing} of the {members} members. They stay members. New members whom the fee system does not have yet do not count as missing.",
   "import.lacks_many": "If it should have everybody, save it again from the fee system.",
   "import.members": "Members",
   "import.steps": "Steps",
@@ -1248,7 +1269,7 @@ export default {
   "import.field.union.consent_at": "Consent to the union detail",
   "import.help.columns":
     "One row for each person, and a row of headers. A new member needs a name and a unit. What cannot be read is left empty.",
-  "import.summary": "New: {created}. Changed: {changed}. Ended: {ended}.",
+  "import.summary": "New: {created}. Changed: {changed}. Ended: {ended}. Unchanged: {unchanged}.",
   "import.ends_many":
     "The file ends {ended} of {members} memberships. Check that it is the right file, and that the right column is the leaving day.",
   "import.type_ended": "Type how many memberships are to end",
@@ -1438,12 +1459,13 @@ export default {
   "leaders.any_topic": "any subject",
   "leaders.find": "Find an elected representative",
   "leaders.hint": "The leader is asked by e-mail, and can then see the names of those who sign up, and tick them.",
-  "leaders.invalid": "Choose a confirmed member of the unit, or an elected representative who has offered.",
+  "leaders.invalid":
+    "Choose a confirmed member of the unit, or an elected representative who has offered. Somebody who has just joined by themselves is confirmed on their page under Members. You can save without a leader for now.",
   "leaders.invalid_partners": "Write at most 20 names of at most 100 characters, without contact details.",
   "leaders.leader": "Leader",
   "leaders.more": "There are more. Choose {district.a} or a subject.",
   "leaders.no_offers":
-    "Nobody has offered here. Search more widely. Elected representatives offer under Help out on their own page.",
+    "Nobody has offered here. Widen the search. Elected representatives offer under Help out on their own page, once their public office is recorded under Board, Nominations.",
   "leaders.other_partners": "Other organisations",
   "leaders.other_partners_hint": "Separate the names with semicolons.",
   "leaders.partners": "Partners",
@@ -1483,6 +1505,7 @@ export default {
   "leading.offer_withdrawn": "The offer is withdrawn.",
   "leading.offered": "You have offered to lead meetings about: {topics}.",
   "leading.present": "Tick those who were there",
+  "leading.present_hint": "Members who signed up are ticked already. Untick those who did not come.",
   "leading.public": "Show my name on the public page",
   "leading.public_about": "Anybody can then see that you lead the meeting.",
   "leading.question": "Would you lead “{title}”?",
@@ -1499,6 +1522,7 @@ export default {
   "leading.step_down_about":
     "The meeting then has no leader. The organiser's page shows that, but please tell them too.",
   "leading.tick": "Tick who came",
+  "leading.tick_later": "Once the meeting has begun, you tick here who came.",
   "leading.title": { one: "Your task", other: "Your tasks" },
   "leading.topics": "Subjects",
   "leading.topics_hint": "If you choose none, the offer is for any subject.",
@@ -1746,6 +1770,8 @@ export default {
   "me.contacts.both":
     "A mentor and a mentee can reach each other once both show a telephone number or an e-mail address.",
   "me.contacts.none": "No contact is entered yet. Come to a meeting, and you will find us.",
+  "me.contacts.no_way": "Nobody shows a phone number or an address here yet.",
+  "me.contacts.come": "Come to a meeting to see us.",
   "me.contacts.mentee": "Your mentee",
   "me.contacts.mentor": "Your mentor",
   "me.contacts.title": "Your contacts",
@@ -1877,7 +1903,8 @@ export default {
   "meetings.calendar_revoked": "The address is turned off.",
   "meetings.came": "Came",
   "meetings.call_board": "Call the board",
-  "meetings.call_board_about": "The invitation goes to the whole board, and nobody else sees it.",
+  "meetings.call_board_about":
+    "The invitation goes to everybody who is listed under The board, also to those elected without rights, such as auditors. Nobody else sees it.",
   "meetings.cancel": "Call off",
   "meetings.cancel_signup": "Cancel sign-up",
   "meetings.cancel_signup_about": "{name} is taken off the list. A free seat goes to the first person who is waiting.",
@@ -1930,6 +1957,7 @@ export default {
   "meetings.invalid_link": "Write the whole link, beginning with https://.",
   "meetings.invitation_about":
     "The invitation is sent by e-mail and cannot be taken back. It has a link for signing up.",
+  "meetings.invitations": "Invitation",
   "meetings.invite": "Invite",
   "meetings.is_signed_up": "{name} is signed up.",
   "meetings.is_waiting": "The meeting is full. {name} is on the waiting list.",
@@ -1953,8 +1981,11 @@ export default {
   "meetings.no_contact": "There is no contact address. It is set under “Board”.",
   "meetings.no_name": "Name not shown ({number})",
   "meetings.no_signups": "Nobody has signed up. Members do that on their own page, and others with the meeting’s link.",
+  "meetings.no_signups_closed": "Nobody has signed up. Members do that on their own page.",
   "meetings.not_evaluated": "Write down what worked, and the next meeting is easier to plan.",
   "meetings.notified": "Those who signed up get an e-mail if the meeting is moved or cancelled.",
+  "meetings.not_notified":
+    "Those who are invited but have not signed up get no e-mail. Invite again if you move the meeting, or send a mailing.",
   "meetings.told": "Those who signed up get an e-mail about the change.",
   "meetings.once": "Only once",
   "meetings.only_this": "Only this one",
@@ -2144,6 +2175,7 @@ export default {
   "mentors.refused.mentor": "This person cannot be that member's mentor. Choose another.",
   "mentors.started": "{mentor} is now {mentee}'s mentor.",
 
+  "mentors.tell": "Tell the mentor, since no e-mail is sent.",
   "nominations.all": "All",
   "nominations.elect": "Record an election",
   "nominations.elect_title": "Elected post for {name}",
@@ -2203,6 +2235,7 @@ export default {
   "overview.plan": "Plan a meeting",
   "overview.signed_up": { one: "{count} signed up", other: "{count} signed up" },
   "overview.search": "Find a member",
+  "overview.support": "Who needs support?",
   "overview.this_year": "So far this year",
 
   "own_calendar.create": "Subscribe",
@@ -2293,10 +2326,10 @@ export default {
   "own_meetings.where": "Where",
 
   "panel.about":
-    "Randomly drawn members answer the same six questions each time, anonymously. The answers become the panel's goals on the board.",
+    "Randomly drawn members answer the same six questions each time, anonymously. The answers become the panel's figures under Goals.",
   "panel.close": "Close the wave",
   "panel.close_about":
-    "Nobody can answer after this, and the answers become the panel's new values on the board. This cannot be undone.",
+    "Nobody can answer after this, and the answers become the panel's new figures under Goals. This cannot be undone.",
   "panel.close_few":
     "Fewer than ten have answered, so the wave gets no result and its answers are deleted. This cannot be undone.",
   "panel.closed": "The wave is closed.",
@@ -2558,7 +2591,7 @@ export default {
   "person.source.union": "Through a union",
   "person.source.import": "From another register",
   "person.move": "Move",
-  "person.about.move": "To another {branch.one} or local unit",
+  "person.about.move": "To another local unit. A move between {branch.other} takes somebody above both",
   "person.home": "Search for {branch.a} or local unit",
   "person.home_none": "Nothing matches in {unit}.",
   "person.move_to": "Move {name} to {unit}",
@@ -2740,6 +2773,7 @@ export default {
   "posts.invite": "New invitation",
   "posts.invite_about":
     "{name} gets a link to create a passkey. Any passkeys, sessions, invitations and evenings’ links that they have end. Do this when the post came with a file, a phone is lost, or an invitation has expired.",
+  "posts.invite_first": "Invite",
   "posts.invite_submit": "Send a new invitation",
   "posts.invite_title": "New invitation to {name}?",
   "posts.invited": "A new invitation is on its way to {name}.",
@@ -2787,6 +2821,7 @@ export default {
     "{name} may see the names, phone numbers and e-mail addresses of members and prospects in {unit}, record calls, register new members, invite them, and give them mentors and tasks.",
   "posts.others": "Outside the board",
   "posts.no_rights": "Gives no access",
+  "posts.other_titles": "Is it another title, such as auditor or a public office?",
   "posts.rights.meetings": "{name} may plan meetings in {unit}, invite members and record who came.",
   "posts.rights.mailings": "{name} may send mailings to the members.",
   "posts.rights.fees": "{name} may see and record who has paid the fee in {unit}, but cannot change the register.",
@@ -2817,7 +2852,7 @@ export default {
   "proposals.may_show_hint": "They can then support it. You can change your mind.",
   "proposals.consent": "Let it be shown to others",
   "proposals.consented": "The proposal may be shown to other members, without your name.",
-  "proposals.not_shown_yet": "May be shown, but is not shown now",
+  "proposals.not_shown_yet": "May be shown, but is not shown now. The officers decide.",
   "proposals.withdraw": "Withdraw consent",
   "proposals.withdraw_about":
     "Other members no longer see the proposal, and its support is deleted. You still get an answer.",
@@ -3002,7 +3037,7 @@ export default {
   "results.by_officers": "Without a phone",
   "results.topics": "The day's topics",
   "results.topics_tomorrow": "The topics appear tomorrow, so that no topic can be tied to a door.",
-  "results.no_topics": "No topics are reported. They appear on the day after their report arrived.",
+  "results.no_topics": "There are no topics to show. They appear on the day after their report arrived.",
   "results.void": "Void the reports",
   "results.void_title": "Void the reports of {name}?",
   "results.void_about":
@@ -3571,11 +3606,13 @@ export default {
   "units.no_members": "No members",
   "units.well": "Under way",
   "units.what": "What did you agree?",
+  "units.what_hint": "The unit’s {post.leadership} can read this, under Board, Units. No e-mail is sent.",
   "units.what_invalid": "Write without telephone numbers, e-mail addresses and personal numbers.",
   "units.within": "{kind} in {parent}",
 
   "week.title": "This week",
   "week.nothing": "Nothing is waiting for you this week.",
+  "week.for_others": "This is for somebody with another post.",
   "week.not_started": "The work begins when there are members.",
   "week.missing": "A part of Samtal does not answer, so there may be more to do than is shown.",
   "week.more": "Show {count} more",

@@ -7,7 +7,7 @@ export default {
   "addresses.bad_file":
     "Välj GeoJSON, eller en textfil på högst 1 MB. Spara ett kalkylblad som CSV, eller klistra in dess rader.",
   "addresses.bad_line":
-    "Rad {line} går inte att läsa. Skriv adress; våningar; dörrar per våning, med högst 50 våningar och 50 dörrar på varje.",
+    "Rad {line} går inte att läsa: ”{text}”. Skriv adress; våningar; dörrar per våning, med högst 50 våningar och 50 dörrar på varje.",
   "addresses.create": "Skapa områden",
   "addresses.created": { one: "Adresserna blev {count} område.", other: "Adresserna blev {count} områden." },
   "addresses.doubtful": {
@@ -39,6 +39,8 @@ export default {
   "addresses.missing":
     "Utan adresser ser volontären bara områdets namn och gräns. Med en lista kan du också dela upp området.",
   "addresses.name_hint": "Blir det flera områden numreras de.",
+  "addresses.no_door_by_door":
+    "När en adress saknar antal dörrar ser volontärerna bara adresserna. Läs in de räknade för sig, om de ska rapporteras dörr för dörr.",
   "addresses.no_tags":
     "Filen har inga adresser. Varje punkt behöver addr:street och addr:housenumber, som i OpenStreetMap.",
   "addresses.none": "Skriv minst en adress.",
@@ -62,8 +64,7 @@ export default {
   "addresses.too_long": "Listan har fler än {limit} rader. Läs in en del i taget.",
   "addresses.too_many":
     "Filen har {count} adresser, och det är för många på en gång. Läs in den för ett mindre område som har en gräns.",
-  "addresses.twice": "Adressen på rad {line} står redan i listan. Ta bort den ena.",
-
+  "addresses.twice": "{text} på rad {line} står redan i listan. Ta bort den ena.",
   "applications.approve": "Godkänn",
   "applications.approve_about": "Personen är medlem i {unit} från i dag, och får ett välkomstmejl.",
   "applications.approve_done": "{name} är medlem.",
@@ -208,7 +209,8 @@ export default {
   "calls.mentor_free": "Ledig",
   "calls.mentees": { one: "{count} adept", other: "{count} adepter" },
   "calls.mentor_none": "Ingen är mentor här än.",
-  "calls.mentor_not_found": "Ingen mentor hittades. Lägg till en under Sysslor, i listan Mentorer.",
+  "calls.mentor_add": "Lägg till en mentor i en ny flik",
+  "calls.mentor_not_found": "Ingen mentor hittades.",
   "calls.mentor_invalid": "Personen är inte längre mentor. Välj en annan.",
   "calls.register": "Registrera",
   "calls.register_about":
@@ -477,7 +479,7 @@ export default {
   "courses.withdraw_about": "Den som anmäls igen hamnar sist.",
   "courses.withdraw_replaced": "Platsen går direkt till den som står först i kön.",
   "courses.withdrawn": "{name} är avanmäld.",
-  "courses.complete": "Gick kursen",
+  "courses.complete": "Markera som klar",
   "courses.complete_all": "Alla gick kursen",
   "courses.has_completed": "Klar",
   "courses.completed": { one: "{count} deltagare är klar.", other: "{count} deltagare är klara." },
@@ -485,7 +487,7 @@ export default {
     one: "{count} kunde inte sparas. En kurs räknas en gång per år.",
     other: "{count} kunde inte sparas. En kurs räknas en gång per år.",
   },
-  "courses.void": "Gick inte",
+  "courses.void": "Ta bort markeringen",
   "courses.voided": "{name} står inte längre som klar.",
   "courses.no_course": "Det finns ingen kurs att hålla än. Skapa en under Kurser.",
   "courses.new_course": "Ny kurs",
@@ -510,6 +512,8 @@ export default {
   "courses.coverage": "Nästa medlemsutbildning inom 50 km",
   "courses.only_remote": "Bara på distans",
   "courses.no_session": "Inget planerat",
+  "courses.not_imported":
+    "Den som kom med en fil står här bara om medlemskapet eller uppdraget då var högst sex månader. Bjud in de andra från Medlemmar.",
   "courses.own.enrol": "Anmäl mig",
   "courses.own.name_shown": "Arrangören ser ditt namn när du har en plats.",
   "courses.own.queue": "Ställ mig i kö",
@@ -535,6 +539,7 @@ export default {
   "courses.own.grade.1": "1, dålig",
   "courses.own.graded": "Tack för ditt betyg.",
 
+  "courses.own.has_seat": "Du har plats vid ett annat tillfälle. Avanmäl dig där för att byta.",
   "districts.about":
     "Se var många inte röstade, och dela upp ett valdistrikt i områden för en kväll. Börja med att hämta valdistrikten som GeoJSON hos {source}.",
   "districts.all_begun": "Det finns inget distrikt kvar att föreslå.",
@@ -636,7 +641,7 @@ export default {
   "doors.draw": "Rita på karta",
   "doors.earlier_rounds": "Tidigare omgångar",
   "doors.empty.all":
-    "Här finns inga områden än. Välj ”Nytt område” och skriv adresserna som en volontär hinner med på en kväll.",
+    "Här finns inga områden än. Klistra in en lista med adresser, så delas den i områden som en volontär hinner med på en kväll.",
   "doors.empty.assigned": "Inget område är utdelat. Starta kvällen, så får varje volontär ett.",
   "doors.empty.done": "Inget område är klart än. Volontären säger till i telefonen när det är det.",
   "doors.empty.free": "Inget område är ledigt. Lägg till ett nytt, eller dela ut ett igen.",
@@ -726,6 +731,7 @@ export default {
   "doors.take_back": "Ta tillbaka",
   "doors.take_back_about":
     "{phone} förlorar området, och nästa volontär kan få det. Det som redan är rapporterat finns kvar.",
+  "doors.take_back_area": "Ta tillbaka området",
   "doors.take_back_title": "Ta tillbaka {name}?",
   "doors.to_knock": "{count} att knacka",
   "doors.too_many_doors": "Ett område kan ha högst 100 portar och 1 000 dörrar. Dela upp det.",
@@ -738,6 +744,7 @@ export default {
   "doors.until": "Slutar klockan",
   "doors.ends_today": "I dag.",
   "doors.ends_tomorrow": "Den tiden är i morgon.",
+  "doors.paste": "Klistra in adresser",
   "doors.tomorrow": "i morgon {time}",
   "doors.use_addresses": "Skriv adresser i stället",
   "doors.use_number": "Skriv bara antalet dörrar",
@@ -816,7 +823,7 @@ export default {
   "fees.system.has_details":
     "Filen har nya medlemmar, ändringar och utträden, med kontaktuppgifter. Medlemmarna och den som är {post.leadership} ser att du har exporterat.",
   "fees.system.has_names":
-    "Filen har namn, nummer och avgifter. Den som är {post.register} kan även hämta kontaktuppgifter och utträden. Medlemmarna och den som är {post.leadership} ser att du har exporterat.",
+    "Filen har de nya medlemmar och ändringar som avgiftssystemet inte har fått, med namn, nummer och avgifter. Den som är {post.register} kan även hämta kontaktuppgifter och utträden. Medlemmarna och den som är {post.leadership} ser att du har exporterat.",
   "fees.system.import": "Läs in månadens fil",
   "fees.system.lacks": {
     one: "Har ni ett avgiftssystem? Hämta filen till det under ”Fler val”. Den har en ändring i registret.",
@@ -843,12 +850,15 @@ export default {
   "contact.from_party": "Ärvd från {party.the}, så svaren hamnar centralt.",
   "contact.hint": "Vem som helst kan se den, så en gemensam brevlåda är bäst.",
   "contact.invalid": "Skriv en e-postadress, utan å, ä och ö före @.",
+  "contact.no_server":
+    "Samtal har ingen e-postserver än. Mejlet når ingen, och en inbjudan räknas inte som ett erbjudande. Be den som driver Samtal att ansluta en.",
   "contact.none": "Kontaktadress saknas, så svar når inte er. Den anges av {post.leadership}, under ”Styrelse”.",
   "contact.removed": "Kontaktadressen är borttagen.",
   "contact.replies": "Svar går till",
   "contact.saved": "Kontaktadressen är sparad.",
   "contact.set": "Ange adress",
   "contact.title": "Kontaktadress",
+  "contact.who_changes": "Den som är {post.leadership} kan ange en egen adress under Styrelse.",
   "first_day.title": "Kom igång",
   "first_day.progress": "{done} av {count} steg klara",
   "first_day.done": "Klart",
@@ -861,6 +871,10 @@ export default {
   "first_day.chairs": "Utse {post.leadership} i {district.a}",
   "first_day.chairs.about": "Hen får en inbjudan, och utser sedan {post.leadership} i {branch.the_other}.",
   "first_day.chairs.action": "Utse {post.leadership}",
+  "first_day.branch_chairs": "Utse {post.leadership} i {branch.a}",
+  "first_day.branch_chairs.about":
+    "Hen får en inbjudan, och utser sedan sina funktionärer. Den som kom med en fil behöver du bjuda in.",
+  "first_day.branch_chairs.action": "Utse {post.leadership}",
   "first_day.targets": "Sätt årets mål",
   "first_day.targets.about": "Tills dess gäller programmets siffror.",
   "first_day.targets.action": "Sätt mål",
@@ -879,6 +893,9 @@ export default {
   "first_day.officers": "Utse funktionärer",
   "first_day.officers.about": "Ännu vakant: {posts}. En person kan ha flera uppdrag.",
   "first_day.officers.action": "Utse funktionärer",
+  "first_day.invitations": "Bjud in dem som inte kan logga in",
+  "first_day.invitations.about": "Uppdraget kom med en fil, eller så har inbjudan gått ut.",
+  "first_day.invitations.action": "Till styrelsen",
   "first_day.meeting": "Planera det första mötet",
   "first_day.meeting.about": "Nya medlemmar och nyfikna behöver något att komma till.",
   "first_day.meeting.action": "Till mötena",
@@ -925,7 +942,7 @@ export default {
   "goals.group.members": "Medlemmar",
   "goals.group.officers": "Ansvariga",
   "goals.group.panel": "Medlemspanelen",
-  "goals.interval": "Felmarginal",
+  "goals.interval": "Ligger troligen mellan",
   "goals.lag_unknown": "Hur färska siffrorna är vet vi inte än.",
   "goals.lagging": "Siffrorna släpar efter med {seconds} s.",
   "goals.left_to_do": "Kvar att göra",
@@ -943,6 +960,7 @@ export default {
   "goals.nothing_below": "Det finns inga enheter att dela upp det på.",
   "goals.not_measured":
     "Samtal räknar inte medlemmar eller verksamhet för den här enheten. Det som görs lokalt räknas i varje {branch.one}.",
+  "goals.none_due": "En medlem räknas det år då fristen går ut.",
   "goals.none_behind": "Ingen enhet ligger efter.",
   "goals.of_target": "mål {target}",
   "goals.called_on_time": "Uppringda i tid",
@@ -1032,8 +1050,9 @@ export default {
     "Hälften av de medlemmar som tog sin första syssla eller sitt första uppdrag i år gjorde det inom så här många dagar efter inträdet. Bara de som gick med det senaste året räknas.",
   "goals.meaning.policy_inputs_received": "Förslag från medlemmar och allmänheten som har skickats in i år.",
   "goals.meaning.policy_inputs_answered": "Förslag som har fått svar i år.",
-  "goals.meaning.volunteers": "Olika personer som har rapporterat samtal i år.",
-  "goals.meaning.workplaces_reached": "Olika arbetsplatser där samtal har förts i år.",
+  "goals.meaning.volunteers":
+    "Olika volontärer och medlemmar som har rapporterat egna samtal i år. Funktionärers rapporter räknas inte. Räknas om var tionde minut.",
+  "goals.meaning.workplaces_reached": "Olika arbetsplatser där samtal har förts i år. Räknas om var tionde minut.",
   "goals.meaning.young_recruited":
     "Unga som har gått med i år. Siffran följer efter en tid, så att den inte berättar något om enskilda medlemmar.",
   "goals.meaning.union_active_recruited":
@@ -1071,13 +1090,14 @@ export default {
     "{Party.the} har inte utsett några mottagare av anmälningar än. Vänd dig till någon i {party.the} som du litar på.",
   "harassment.none": "Du har inte fått några anmälningar. Mottagare får ett mejl klockan 9 om det finns nya.",
   "harassment.read": "Läs anmälningar",
+  "harassment.recipient": "Du tar emot anmälningar om trakasserier",
   "harassment.reopen": "Öppna anmälningarna",
   "harassment.reopen_about": "Den som har kontot kan då läsa era tidigare anmälningar. Det går inte att ångra.",
   "harassment.reopened": "Anmälningarna är öppna igen.",
   "harassment.report": "Anmäl trakasserier",
   "harassment.send": "Skicka anmälan",
   "harassment.sent": "Anmälan är skickad. De två mottagarna får ett mejl om den inom ett dygn.",
-  "harassment.subtitle": "Bara du och den andra mottagaren kan läsa dem. Varje läsning loggas.",
+  "harassment.subtitle": "Bara de två mottagarna kan läsa dem. Varje läsning loggas.",
   "harassment.text": "Vad har hänt?",
   "harassment.text_hint": "Ditt namn sparas inte. Vill du bli kontaktad, skriv vem du är och hur du nås.",
   "harassment.to": "Vem ska läsa anmälan?",
@@ -1122,7 +1142,8 @@ export default {
     "Din fil ändrar bara avgifter och fyller i medlemsnummer som saknas. Den lägger inte till någon och avslutar inget medlemskap.",
   "import.fees_only.columns":
     "Två kolumner räcker: medlemsnummer och betald dag eller betalt år. För en ny medlem behövs också namnet, eller Samtal-id från den hämtade filen.",
-  "import.lacks": "Filen saknar {missing} av {members} medlemmar. De förblir medlemmar.",
+  "import.lacks":
+    "Filen saknar {missing} av {members} medlemmar. De förblir medlemmar. Nya som avgiftssystemet inte har fått än räknas inte som saknade.",
   "import.lacks_many": "Om alla ska vara med, spara filen på nytt från avgiftssystemet.",
   "import.members": "Medlemmar",
   "import.steps": "Steg",
@@ -1236,7 +1257,7 @@ export default {
   "import.field.union.consent_at": "Samtycke till fackuppgift",
   "import.help.columns":
     "En rad för varje person och en rad med rubriker. En ny medlem behöver ett namn och en enhet. Det som inte går att läsa lämnas tomt.",
-  "import.summary": "Nya: {created}. Ändrade: {changed}. Avslutade: {ended}.",
+  "import.summary": "Nya: {created}. Ändrade: {changed}. Avslutade: {ended}. Oförändrade: {unchanged}.",
   "import.ends_many":
     "Filen avslutar {ended} av {members} medlemskap. Kontrollera att det är rätt fil, och att rätt kolumn är utträdesdag.",
   "import.type_ended": "Skriv hur många medlemskap som ska avslutas",
@@ -1425,12 +1446,13 @@ export default {
   "leaders.any_topic": "alla ämnen",
   "leaders.find": "Hitta en folkvald",
   "leaders.hint": "Ledaren får frågan per mejl, och kan sedan se de anmäldas namn och bocka av dem.",
-  "leaders.invalid": "Välj en bekräftad medlem i enheten, eller en folkvald som har erbjudit sig.",
+  "leaders.invalid":
+    "Välj en bekräftad medlem i enheten, eller en folkvald som har erbjudit sig. Den som nyss gick med på egen hand bekräftas på sin sida under Medlemmar. Du kan spara utan ledare så länge.",
   "leaders.invalid_partners": "Skriv högst 20 namn på högst 100 tecken, utan kontaktuppgifter.",
   "leaders.leader": "Ledare",
   "leaders.more": "Det finns fler. Välj {district.one} eller ämne.",
   "leaders.no_offers":
-    "Ingen har erbjudit sig här. Sök bredare. Folkvalda erbjuder sig under Hjälp till på sin egen sida.",
+    "Ingen har erbjudit sig här. Sök bredare. Folkvalda erbjuder sig under Hjälp till på sin egen sida, när deras offentliga uppdrag har registrerats under Styrelse, Valberedning.",
   "leaders.other_partners": "Andra organisationer",
   "leaders.other_partners_hint": "Skilj namnen åt med semikolon.",
   "leaders.partners": "Samarbetspartner",
@@ -1470,6 +1492,7 @@ export default {
   "leading.offer_withdrawn": "Erbjudandet är tillbakataget.",
   "leading.offered": "Du har erbjudit dig att leda möten om: {topics}.",
   "leading.present": "Bocka för dem som var där",
+  "leading.present_hint": "Anmälda medlemmar är redan förbockade. Ta bort bocken för dem som inte kom.",
   "leading.public": "Visa mitt namn på den öppna sidan",
   "leading.public_about": "Då kan vem som helst se att du leder mötet.",
   "leading.question": "Vill du leda ”{title}”?",
@@ -1485,6 +1508,7 @@ export default {
   "leading.step_down": "Lämna återbud",
   "leading.step_down_about": "Mötet står då utan ledare. Det syns på arrangörens sida, men hör gärna av dig också.",
   "leading.tick": "Bocka av vilka som kom",
+  "leading.tick_later": "När mötet har börjat bockar du av här vilka som kom.",
   "leading.title": { one: "Din syssla", other: "Dina sysslor" },
   "leading.topics": "Ämnen",
   "leading.topics_hint": "Väljer du inget gäller erbjudandet alla ämnen.",
@@ -1736,6 +1760,8 @@ export default {
   "me.contacts.unreachable": "Medlemmarna ser ditt namn här, men inte hur de når dig.",
   "me.contacts.both": "Mentor och adept kan nå varandra när båda visar telefon eller e-post.",
   "me.contacts.none": "Ingen kontakt är inlagd än. Kom på ett möte, så träffar du oss.",
+  "me.contacts.no_way": "Ingen visar telefon eller e-post här än.",
+  "me.contacts.come": "Kom på ett möte, så träffar du oss.",
   "me.contacts.mentee": "Din adept",
   "me.contacts.mentor": "Din mentor",
   "me.contacts.title": "Dina kontakter",
@@ -1867,7 +1893,8 @@ export default {
   "meetings.calendar_revoked": "Adressen är avstängd.",
   "meetings.came": "Kom",
   "meetings.call_board": "Kalla styrelsen",
-  "meetings.call_board_about": "Kallelsen går till hela styrelsen, och ingen annan ser den.",
+  "meetings.call_board_about":
+    "Kallelsen går till alla som står under Styrelsen, också valda utan behörighet, som revisorer. Ingen annan ser den.",
   "meetings.cancel": "Ställ in",
   "meetings.cancel_signup": "Avanmäl",
   "meetings.cancel_signup_about": "{name} tas bort från listan. En ledig plats går till den som står först i kön.",
@@ -1920,6 +1947,7 @@ export default {
   "meetings.invalid_link": "Skriv hela länken, med https:// först.",
   "meetings.invitation_about":
     "Inbjudan skickas med mejl och går inte att ta tillbaka. Den har en länk för att anmäla sig.",
+  "meetings.invitations": "Inbjudan",
   "meetings.invite": "Bjud in",
   "meetings.is_signed_up": "{name} är anmäld.",
   "meetings.is_waiting": "Mötet är fullt. {name} står i kö.",
@@ -1943,8 +1971,11 @@ export default {
   "meetings.no_contact": "Kontaktadress saknas. Den anges under ”Styrelse”.",
   "meetings.no_name": "Namnet visas inte ({number})",
   "meetings.no_signups": "Ingen är anmäld. Medlemmar anmäler sig på Min sida, och andra med mötets länk.",
+  "meetings.no_signups_closed": "Ingen är anmäld. Man anmäler sig på Min sida.",
   "meetings.not_evaluated": "Skriv ner vad som fungerade, så blir nästa möte lättare att planera.",
   "meetings.notified": "De anmälda får ett mejl om mötet flyttas eller ställs in.",
+  "meetings.not_notified":
+    "Den som är inbjuden men inte anmäld får inget mejl. Bjud in igen om du flyttar mötet, eller gör ett utskick.",
   "meetings.told": "De anmälda får ett mejl om ändringen.",
   "meetings.once": "Bara en gång",
   "meetings.only_this": "Bara det här",
@@ -2134,6 +2165,7 @@ export default {
   "mentors.refused.mentor": "Personen kan inte vara mentor för den medlemmen. Välj en annan.",
   "mentors.started": "{mentor} är nu mentor för {mentee}.",
 
+  "mentors.tell": "Berätta det för mentorn, för inget mejl går ut.",
   "nominations.all": "Alla",
   "nominations.elect": "Registrera val",
   "nominations.elect_title": "Förtroendeuppdrag för {name}",
@@ -2193,6 +2225,7 @@ export default {
   "overview.plan": "Planera ett möte",
   "overview.signed_up": { one: "{count} anmäld", other: "{count} anmälda" },
   "overview.search": "Sök medlem",
+  "overview.support": "Vilka behöver stöd?",
   "overview.this_year": "Hittills i år",
 
   "own_calendar.create": "Prenumerera",
@@ -2542,7 +2575,7 @@ export default {
   "person.source.union": "Genom facket",
   "person.source.import": "Från ett annat register",
   "person.move": "Flytta",
-  "person.about.move": "Byt {branch.one} eller lokal enhet",
+  "person.about.move": "Byt lokal enhet. Ett byte av {branch.one} görs av någon ovanför båda",
   "person.home": "Sök {branch.one} eller lokal enhet",
   "person.home_none": "Inget passar i {unit}.",
   "person.move_to": "Flytta {name} till {unit}",
@@ -2722,6 +2755,7 @@ export default {
   "posts.invite": "Ny inbjudan",
   "posts.invite_about":
     "{name} får en länk för att skapa en nyckel. Har hen redan nycklar, inloggningar, inbjudningar eller kvällslänkar slutar de gälla. Gör så när uppdraget kom med en fil, en telefon är borttappad eller inbjudan har gått ut.",
+  "posts.invite_first": "Bjud in",
   "posts.invite_submit": "Skicka ny inbjudan",
   "posts.invite_title": "Ny inbjudan till {name}?",
   "posts.invited": "En ny inbjudan är på väg till {name}.",
@@ -2767,6 +2801,7 @@ export default {
     "{name} får se namn, telefon och e-post till medlemmar och intresserade i {unit}, anteckna ringningar, registrera nya medlemmar, bjuda in dem och ge dem mentor och uppgifter.",
   "posts.others": "Utanför styrelsen",
   "posts.no_rights": "Ger ingen behörighet",
+  "posts.other_titles": "Gäller det ett annat uppdrag, som revisor eller folkvald?",
   "posts.rights.meetings": "{name} får planera möten i {unit}, bjuda in medlemmar och pricka av vilka som kom.",
   "posts.rights.mailings": "{name} får göra utskick till medlemmarna.",
   "posts.rights.fees":
@@ -2798,7 +2833,7 @@ export default {
   "proposals.may_show_hint": "Då kan de stödja det. Du kan ångra dig.",
   "proposals.consent": "Tillåt att det visas för andra",
   "proposals.consented": "Förslaget får visas för andra medlemmar, utan ditt namn.",
-  "proposals.not_shown_yet": "Får visas, men visas inte just nu",
+  "proposals.not_shown_yet": "Får visas, men visas inte just nu. Det avgör funktionärerna.",
   "proposals.withdraw": "Ta tillbaka samtycket",
   "proposals.withdraw_about": "Andra medlemmar ser inte längre förslaget, och dess stöd raderas. Du får ändå svar.",
   "proposals.withdrawn": "Förslaget får inte visas för andra medlemmar.",
@@ -2980,7 +3015,7 @@ export default {
   "results.by_officers": "Utan telefon",
   "results.topics": "Dagens ämnen",
   "results.topics_tomorrow": "Ämnena visas i morgon, så att inget ämne kan knytas till en dörr.",
-  "results.no_topics": "Inga ämnen är rapporterade. De visas dagen efter att rapporten kom.",
+  "results.no_topics": "Det finns inga ämnen att visa. De visas dagen efter att rapporten kom.",
   "results.void": "Stryk rapporterna",
   "results.void_title": "Stryka rapporterna från {name}?",
   "results.void_about": "Alla dörrar och samtal som telefonen skickade {days} slutar räknas. Det går inte att ångra.",
@@ -3550,11 +3585,13 @@ export default {
   "units.no_members": "Inga medlemmar",
   "units.well": "I gång",
   "units.what": "Vad kom ni överens om?",
+  "units.what_hint": "Enhetens {post.leadership} kan läsa det här, under Styrelse, Enheter. Inget mejl går ut.",
   "units.what_invalid": "Skriv utan telefonnummer, e-post och personnummer.",
   "units.within": "{kind} i {parent}",
 
   "week.title": "Den här veckan",
   "week.nothing": "Inget väntar på er den här veckan.",
+  "week.for_others": "Det här gör någon med ett annat uppdrag.",
   "week.not_started": "Arbetet börjar när det finns medlemmar.",
   "week.missing": "En del av Samtal svarar inte, så det kan finnas mer att göra än vad som visas.",
   "week.more": "Visa {count} till",

@@ -116,6 +116,7 @@ export default {
   "meet.meeting_over": "That meeting is over, or was cancelled.",
   "meet.name_invalid": "Write your name on one line.",
   "meet.next": "Continue",
+  "meet.no_address": "We have no address to write to yet. You can come to an open meeting without signing up.",
   "meet.no_consent": "Tick the box, so that we may contact you.",
   "meet.no_contact": "Write a telephone number or an e-mail address.",
   "meet.no_email": "Enter your e-mail address to get invitations.",

@@ -116,6 +116,7 @@ export default {
   "meet.meeting_over": "Mötet har varit, eller är inställt.",
   "meet.name_invalid": "Skriv ditt namn på en rad.",
   "meet.next": "Fortsätt",
+  "meet.no_address": "Vi har ännu ingen adress att skriva till. Du kan komma på ett öppet möte utan att anmäla dig.",
   "meet.no_consent": "Kryssa i rutan, så att vi får höra av oss.",
   "meet.no_contact": "Skriv ett telefonnummer eller en e-postadress.",
   "meet.no_email": "Skriv din e-postadress för att få inbjudningar.",

@@ -37,5 +37,7 @@ export default {
   "purpose.tasks": "Volunteer tasks",
   "purpose.union_officials": "List of union officials",
   "purpose.union": "Contact about union work",
+  "letter.invitation": "Hello! We would like to invite you.",
+  "letter.welcome": "You are very welcome.",
   "wheel.title": "Yearly plan",
 };

@@ -37,5 +37,7 @@ export default {
   "purpose.tasks": "Sysslor",
   "purpose.union_officials": "Lista över fackligt förtroendevalda",
   "purpose.union": "Kontakt om fackligt arbete",
+  "letter.invitation": "Hej! Vi vill bjuda in dig.",
+  "letter.welcome": "Välkommen!",
   "wheel.title": "Årshjul",
 };

@@ -63,7 +63,8 @@ export default {
   "arena.online": "Online",
   "arena.member_activity": "Member activity",
   "after.topic": "Topic",
-  "after.too_late": "The topic was not added. The conversation counts.",
+  "after.too_late":
+    "The topic came too late, since sending had begun. The conversation counts. Choose a topic within half a minute.",
   "after.wants_more": "Wants to know more",
   "after.scan": "Let the person scan the code with their own phone.",
   "after.close": "Close",

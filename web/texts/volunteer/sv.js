@@ -63,7 +63,8 @@ export default {
   "arena.online": "Digitalt",
   "arena.member_activity": "Medlemsaktivitet",
   "after.topic": "Ämne",
-  "after.too_late": "Ämnet kom inte med. Samtalet räknas.",
+  "after.too_late":
+    "Ämnet kom inte med, för samtalet hade börjat skickas. Samtalet räknas. Välj ämne inom en halv minut.",
   "after.wants_more": "Vill veta mer",
   "after.scan": "Låt personen skanna koden med sin egen telefon.",
   "after.close": "Stäng",

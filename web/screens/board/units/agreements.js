@@ -37,7 +37,7 @@ export function addAgreement(unit) {
   return openForm({
     title: t("units.agree_with", { unit: unit.name }),
     fields: (fields) => html`
-      ${fields.textarea("text", t("units.what"), { maxLength: 2000, rows: 4, invalid: t("units.what_invalid") })}
+      ${fields.textarea("text", t("units.what"), { maxLength: 2000, rows: 4, hint: t("units.what_hint"), invalid: t("units.what_invalid") })}
       ${fields.input("until", t("units.follow_up"), { type: "date", min: day, value: addDays(day, FOLLOW_UP_DAYS), invalid: t("units.until_invalid") })}`,
     save: async (values) => {
       const body = { id, unit: unit.code, agreed_on: day, text: values.text("text"), until: values.text("until") };

@@ -7,16 +7,20 @@ import { empty, tag } from "../../../parts/layout.js";
 import { load } from "../../../parts/loading.js";
 import { Table } from "../../../parts/table.js";
 import { t } from "../../../texts/app/index.js";
-import { formatDay, formatNumber, today } from "../../../texts/formats.js";
+import { compareTexts, formatDay, formatNumber, today } from "../../../texts/formats.js";
 import { postName } from "../../../texts/posts.js";
 import { associationButtons } from "./associations.js";
 import { undoneLines } from "./undone.js";
 
 /** @typedef {Membership["NeedResponse"]} Need */
 
-/** Loads the units one level down, the greatest need first. @param {string} unit */
+/** Loads the units one level down, the greatest need first. Those without members follow by name. @param {string} unit */
 export const loadNeeds = (unit) =>
-  load(async () => (await get("/membership/support-needs", { query: { unit } })).items);
+  load(async () => {
+    const { items } = await get("/membership/support-needs", { query: { unit } });
+    const unstarted = items.filter(({ members }) => !members).sort((a, b) => compareTexts(a.name, b.name));
+    return [...items.filter(({ members }) => members), ...unstarted];
+  });
 
 /** @param {string} code */
 export const unitAddress = (code) => addressOf(`/units/${code}`);

@@ -2,7 +2,6 @@
 
 /** @import { Unit } from "../../../types.js" */
 import { download, post } from "../../../api/client.js";
-import { addressOf } from "../../../parts/address.js";
 import { openForm } from "../../../parts/form.js";
 import { html } from "../../../parts/html.js";
 import { button } from "../../../parts/layout.js";
@@ -38,7 +37,6 @@ function downloadChanges(unit, count, hasDetails) {
  * @param {boolean} hasDetails Whether the user may export contact details.
  */
 export const feeSystemButtons = (unit, count, hasDetails) => [
-  button(t("fees.system.import"), addressOf("/members/import")),
   count ? button(t("fees.system.download"), () => downloadChanges(unit, count, hasDetails)) : null,
 ];
 

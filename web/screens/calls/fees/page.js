@@ -158,7 +158,8 @@ export default function fees({ session, unit, query }) {
     const ticked = items.filter(({ id }) => table.selected.has(id));
     return name === "missing" ? missingBar(ticked, mayEnd ? table.selected : null) : dayField();
   };
-  const actions = button(t("fees.find"), () => findMember(unit.code), { variant: "primary", icon: "search" });
+  const actions = html`${button(t("fees.system.import"), addressOf("/members/import"), { variant: "primary" })}
+    ${button(t("fees.find"), () => findMember(unit.code), { icon: "search" })}`;
   // A treasurer has only this tab, and the menu calls it by its own name.
   const title = t(hasScope(session.scopes, "membership:welcome") ? "calls.title" : "fees.title");
   const content = () => html`${listMenu(t("frame.list"), entries())}${tools()}

@@ -22,8 +22,10 @@ const ONE_DOOR = /^\D*\d+(?! ?\p{L}? ?[-–,&+/] ?\p{L}(?!\p{L}))\D*$/u;
 /**
  * @param {"bad_line" | "twice"} problem
  * @param {number} line
+ * @param {string} text
  */
-const refusal = (problem, line) => new Invalid({ list: t(`addresses.${problem}`, { line }) });
+const refusal = (problem, line, text) =>
+  new Invalid({ list: t(`addresses.${problem}`, { line, text: text.trim().slice(0, MAX_LABEL) }) });
 
 /** A CSV file has no space after its commas, unlike a list of house numbers. @param {string} text */
 function cellsOf(text) {
@@ -60,13 +62,13 @@ export function readAddresses(list) {
     const [address, floors, doors, ...others] = cellsOf(text);
     const [, label = address, flat] = FLAT.exec(address) ?? [];
     const earlier = listed.get(label.toLowerCase());
-    if (earlier && !(flat && earlier.flats.length)) throw refusal("twice", index + 1);
+    if (earlier && !(flat && earlier.flats.length)) throw refusal("twice", index + 1, label);
     const flats = flat ? [...(earlier?.flats ?? []), flat] : [];
     const counted = flat ? entranceOfFlats(label, flats) : readEntrance(label, Number(floors || 1), doors || "1");
     const entrance = floors === UNKNOWN && !doors ? { label } : counted;
     const isDoubtful = !flat && !floors && !doors && !ONE_DOOR.test(label);
     const isWrong = !label || label.length > MAX_LABEL || others.some(Boolean) || (flat && (floors || doors));
-    if (!entrance || isWrong) throw refusal("bad_line", index + 1);
+    if (!entrance || isWrong) throw refusal("bad_line", index + 1, text);
     listed.set(label.toLowerCase(), { line: earlier?.line ?? index + 1, entrance, isDoubtful, flats });
   }
   if (!listed.size) throw new Invalid({ list: t("addresses.none") });

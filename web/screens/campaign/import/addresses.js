@@ -175,7 +175,7 @@ class Draft {
       });
     return html`${unknown && unknown === listed.length ? nothing : ofDoors()}
       ${unknown ? ofAddresses() : nothing}
-      ${unknown ? nothing : f.checkbox("mode", t("doors.by_door"), { hint: t("doors.by_door_hint") })}`;
+      ${unknown ? html`<p class="soft">${t("addresses.no_door_by_door")}</p>` : f.checkbox("mode", t("doors.by_door"), { hint: t("doors.by_door_hint") })}`;
   }
 
   /** Puts the file's addresses into the list, where they can be corrected. @param {Fields} f */

@@ -103,9 +103,9 @@ export const goalTable = (goals) =>
  * @param {Report} report
  * @param {string[]} keys
  */
-export const figureTable = ({ figures }, keys) =>
+export const figureTable = ({ figures, year }, keys) =>
   table(
-    [t("goals.other_figures"), t("goals.value")],
+    [t("goals.other_figures", { year: String(year) }), t("goals.value")],
     keys.flatMap((key) => {
       const value = figures[key];
       if (value === undefined) return [];

@@ -13,7 +13,7 @@ import { act, askAndAct } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
 import { formatMoment, nameOfUnit, resultBars } from "../../../subjects/consultations/views.js";
 import { t } from "../../../texts/app/index.js";
-import { formatNumber, formatShare } from "../../../texts/formats.js";
+import { compareTexts, formatNumber, formatShare } from "../../../texts/formats.js";
 import { statusTag } from "./status.js";
 
 /** @typedef {Awaited<ReturnType<typeof readConsultation>>} Consultation */
@@ -198,7 +198,7 @@ export default function consultationScreen({ path: { id = "" }, unit, session })
     tables.set(is_final, table);
     if (value.status === "withdrawn") return resultCard(value);
     return html`<div class="columns wide">${turnoutCard(value)}${resultCard(value)}</div>
-      ${children.length ? card({ title: t("consultations.by_unit") }, html`${note}${table.view(children)}`) : nothing}`;
+      ${children.length ? card({ title: t("consultations.by_unit") }, html`${note}${table.view([...children].sort((a, b) => compareTexts(a.name, b.name)))}`) : nothing}`;
   }
   return () => {
     const { value } = consultation;

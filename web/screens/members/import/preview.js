@@ -22,6 +22,7 @@ const summary = ({ counts }) =>
     created: formatNumber(counts.created),
     changed: formatNumber(counts.changed),
     ended: formatNumber(counts.ended),
+    unchanged: formatNumber(counts.unchanged),
   });
 
 /** @param {Import} upload */

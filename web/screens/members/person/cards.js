@@ -5,9 +5,8 @@
 /** @import { Member } from "./membership.js" */
 import { get } from "../../../api/client.js";
 import { ApiError } from "../../../api/requests.js";
-import { addressOf } from "../../../parts/address.js";
 import { html, nothing } from "../../../parts/html.js";
-import { card, rows } from "../../../parts/layout.js";
+import { button, card, rows } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { inviteToCourse, inviteToMeeting } from "../../../subjects/members/invite.js";
@@ -74,8 +73,9 @@ export function journeySteps(journey, member, scopes, unit) {
 /** @param {Member["assignments"][number]} assignment */
 export const assignmentName = ({ title, role }) => title ?? roleName(role);
 
-/** @type {(member: Member, scopes: string[]) => Content} */
-export function assignmentsCard({ assignments, left_on: leftOn }, scopes) {
+/** @type {(member: Member, scopes: string[], unit: Unit) => Content} */
+export function assignmentsCard(member, scopes, unit) {
+  const { assignments, left_on: leftOn } = member;
   if (leftOn && !assignments.length) return nothing;
   const entries = assignments.map((each) => {
     const from = each.is_start_known ? formatDay(each.started_on) : "";
@@ -84,7 +84,13 @@ export function assignmentsCard({ assignments, left_on: leftOn }, scopes) {
     return { title: assignmentName(each), about: [unitName(each.unit), period].filter(Boolean).join(", ") };
   });
   const canAppoint = !leftOn && scopes.includes("membership:appoint");
-  const actions = canAppoint && html`<a href=${addressOf("/posts")}>${t("person.appoint")}</a>`;
+  const appoint = async () =>
+    (await import("../../../subjects/posts/appoint.js")).openAppointment(
+      { ...member, contact: member },
+      unit,
+      undefined,
+    );
+  const actions = canAppoint && button(t("person.appoint"), appoint, { variant: "tertiary" });
   const none = html`<p class="soft">${t("person.no_assignments")}</p>`;
   return card({ title: t("person.assignments"), actions }, entries.length ? rows(entries) : none);
 }

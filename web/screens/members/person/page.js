@@ -79,7 +79,7 @@ export default function memberScreen({ path: { id = "" }, session, unit }) {
       return page({ ...heading({ ...member, to_call: null }, session), subtitle }, banners(member, canWrite));
     }
     const steps = part(journey, (value) => journeySteps(value, member, scopes, unit));
-    const cards = [detailsCard(member, vocabulary, scopes), assignmentsCard(member, scopes), courses()];
+    const cards = [detailsCard(member, vocabulary, scopes), assignmentsCard(member, scopes, unit), courses()];
     const unconfirmed = unconfirmedBanner(member, scopes.includes("membership:welcome"));
     const bounce = member.left_on ? nothing : bounceBanner(member.to_call, scopes, removeBounce);
     return page(

@@ -91,7 +91,7 @@ function receiptCard({ key, unit, wish, meeting }) {
 /**
  * @param {Branch} branch
  * @param {Resource<Meeting[]>} meetings
- * @param {string | null | undefined} email The branch's contact address.
+ * @param {string | null | undefined} email The branch's contact address. It is undefined while unknown.
  */
 function branchPage(branch, meetings, email) {
   const sent = receipts().filter(({ unit }) => unit === branch.code);
@@ -112,6 +112,7 @@ function branchPage(branch, meetings, email) {
       ${card({ title: t("meet.open_meetings") }, list)}
     </div>
     ${email ? html`<p class="elsewhere anywhere">${t("meet.write")} ${mailLink(email)}</p>` : nothing}
+    ${email === null ? html`<p class="elsewhere anywhere">${t("meet.no_address")}</p>` : nothing}
     <p class="elsewhere"><a href=${addresses.meet}>${t("meet.other_unit")}</a></p>`;
 }
 

@@ -49,7 +49,7 @@ def test_chair_sees_changed_and_shared_addresses_before_appointing(
     expect(row_of(page, OWN, member.name)).to_contain_text("För att logga in behövs en egen adress")
 
     own = "siv.parsson@example.org"
-    choose_more(row_of(page, OWN, member.name), "Ny inbjudan")
+    click(row_of(page, OWN, member.name), "Bjud in")
     dialog.get_by_label("Egen e-postadress").fill(address)
     click(dialog, "Skicka ny inbjudan")
     expect(dialog.get_by_role("alert")).to_contain_text("En annan medlem har den adressen")

@@ -169,7 +169,8 @@ function holderColumns(session, states) {
     const isOwn = holder.member_id === session.subject;
     const about = `${nameOf(holder)}, ${seat}`;
     const invite = () => inviteAgain(holder);
-    const isUninvited = !isOwn && stateOf(row, states)?.state === "uninvited";
+    const state = stateOf(row, states)?.state;
+    const isUninvited = !isOwn && (state === "uninvited" || state === "no_address");
     const rare = [
       !isOwn && !isUninvited && button(t("posts.invite"), invite),
       button(t("posts.end"), () => endPost(holder, unit, isOwn), { isDestructive: true }),

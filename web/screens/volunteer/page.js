@@ -15,6 +15,7 @@ import * as day from "./today.js";
 /** @import { Area, Conversation, Entry, Queued, Session } from "../../evening/types.js" */
 
 const DOUBLE_TAP_MS = 400;
+const AREA_WAIT_MS = 2000;
 const FORGET_AFTER_MS = 30 * 24 * 3600_000;
 
 const form = { arena: day.today.arena ?? "door", count: 1, isElsewhere: false };
@@ -150,6 +151,11 @@ function lastReport() {
     <button type="button" class="quiet" @click=${() => act(day.undo)}>${t("page.undo")}</button>`;
 }
 
+function stopWaiting() {
+  awaitsArea = false;
+  return redraw();
+}
+
 async function prepareOffline() {
   const { installWorker, persistStorage } = await import("../../evening/offline.js");
   await Promise.all([installWorker(), persistStorage()]);
@@ -167,14 +173,15 @@ if ((status.session?.seen_at ?? Infinity) < Date.now() - FORGET_AFTER_MS) {
   location.replace("/start");
 }
 awaitsArea = !status.session;
+// With poor coverage, reporting must not wait for an area.
+setTimeout(stopWaiting, AREA_WAIT_MS);
 await redraw();
 addEventListener("popstate", redraw);
 // The time may end while the page is open.
 setInterval(redraw, 60_000);
 await start(redraw);
 if (status.access === "open" && status.session && !isEnded(status.session)) await day.beginFirstArea(status.session);
-awaitsArea = false;
-await redraw();
+await stopWaiting();
 // A phone whose access was withdrawn stores nothing.
 if (status.access !== "withdrawn") prepareOffline().catch(() => {});
 if (status.access === "open") await refreshMark().then(redraw);

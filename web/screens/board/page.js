@@ -175,9 +175,7 @@ function holderColumns(session, states) {
       !isOwn && !isUninvited && button(t("posts.invite"), invite),
       button(t("posts.end"), () => endPost(holder, unit, isOwn), { isDestructive: true }),
     ];
-    return html`<span class="nowrap">
-      ${isUninvited ? button(t("posts.invite_first"), invite, { variant: "tertiary", about }) : nothing}${moreMenu(rare, about)}
-    </span>`;
+    return [isUninvited ? button(t("posts.invite_first"), invite, { variant: "tertiary", about }) : nothing, moreMenu(rare, about)];
   }
   return [
     { label: t("posts.who"), cell: nameCell, onPhone: "unlabelled" },

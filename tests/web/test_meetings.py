@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, Locator, Page, expect
 from infra.clock import now, rfc3339, today
 from tests.access.client import ok
 from tests.conftest import System
-from tests.web.conftest import check, expect_on_board, new_page, sign_in, site_of
+from tests.web.conftest import check, expect_on_board, new_page, sign_in, site_of, wait_until_loaded
 from tests.web.menus import choose_list, choose_more
 
 WEEK = timedelta(weeks=1)
@@ -191,6 +191,11 @@ def test_programme_officer_plans_a_series_and_ticks_who_came(page: Page, embedde
     save(page, "på väg", "Skicka inbjudan")
     [sent] = ok(embedded.call("GET", "mail", f"/messages?unit={unit}"))["items"]
     assert (sent["about_id"], sent["interest"]) == (dates[2]["id"], "skola")
+    for date_of_series, links in ((dates[2], 1), (dates[3], 0)):
+        with page.expect_response("**/mail/messages?*"):
+            page.goto(f"/meetings/{date_of_series['id']}")
+        wait_until_loaded(page)
+        expect(page.locator(f"dd a[href^='/mailings/{sent['id']}']")).to_have_count(links)
 
     embedded.settle()
     page.goto("/meetings?list=unreported")

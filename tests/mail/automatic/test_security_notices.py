@@ -32,7 +32,7 @@ def change_address(
     office: Office, prefix: str = "", *, had_address: bool = True, way: str = "edit"
 ) -> Any:
     """Return the member with the new address, and with the former one."""
-    member, change_id = office.person(), uuid4()
+    member, change_id = office.person(reply_to="styrelsen@example.se"), uuid4()
     former = office.others.former[change_id] = replace(
         member, person_id=change_id, email=f"{prefix}{uuid4().hex}@a.se"
     )
@@ -46,7 +46,8 @@ def change_address(
 def test_changed_address_is_reported_to_former_address(office: Office, smtp: SmtpServer) -> None:
     member, former = change_address(office)
     [mail] = smtp.received(former.email)
-    assert "kontakta den som är ordförande i Partiet i Malmö" in mail.text
+    assert "ordförande i Partiet i Malmö. Skriv till styrelsen@example.se" in mail.text
+    assert mail.email["Reply-To"] is None
     assert (member.email in mail.text, "avregistrera" in mail.text) == (False, False)
     assert not smtp.received(member.email)
 

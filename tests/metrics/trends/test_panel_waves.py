@@ -137,6 +137,11 @@ def test_wave_with_under_ten_answers_is_suppressed(metrics: Metrics) -> None:
     assert board(metrics, "SE")["voice_matters"].value == 1.0
 
 
+def test_wave_is_listed_for_a_question_without_answers(metrics: Metrics) -> None:
+    answer(metrics, FIRST, SE=[1] * 12)
+    assert [wave.hidden for wave in by_wave(metrics, "SE", "rewarding_conversation")] == [True]
+
+
 def test_change_between_waves_is_flagged_if_significant(metrics: Metrics) -> None:
     answer(metrics, FIRST, SE=[4] * 48 + [1] * 32)
     answer(metrics, SECOND, SE=[4] * 56 + [1] * 14)

@@ -175,7 +175,10 @@ function holderColumns(session, states) {
       !isOwn && !isUninvited && button(t("posts.invite"), invite),
       button(t("posts.end"), () => endPost(holder, unit, isOwn), { isDestructive: true }),
     ];
-    return [isUninvited ? button(t("posts.invite_first"), invite, { variant: "tertiary", about }) : nothing, moreMenu(rare, about)];
+    return [
+      isUninvited ? button(t("posts.invite_first"), invite, { variant: "tertiary", about }) : nothing,
+      moreMenu(rare, about),
+    ];
   }
   return [
     { label: t("posts.who"), cell: nameCell, onPhone: "unlabelled" },

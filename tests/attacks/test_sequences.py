@@ -314,6 +314,7 @@ def play(system: System, cast: Cast, sequences: int) -> None:
 
 
 @pytest.mark.tried
+@pytest.mark.timeout(examples(24) * 150)
 def test_rules_hold_over_any_sequence_of_requests(embedded: System, cast: Cast) -> None:
     play(embedded, cast, examples(24))
 

@@ -105,11 +105,13 @@ function branchPage(branch, meetings, email) {
   const list = part(meetings, (all) => (all.length ? meetingList(all, come, isSignedUp) : none));
   // The welcome must not turn into the invitation under the visitor's finger.
   if (idInLink("a") && !meetings.value && !meetings.error) return list;
+  // The greeting shows the linked meeting already.
+  const isOnly = linked && meetings.value?.length === 1 && !sent.length;
   return html`
     ${isOver ? html`<p class="ds-alert" data-color="info">${t("meet.meeting_over")}</p>` : nothing}
     <div class="meet">
       <div class="stack">${greeting(branch, sent, linked, meetings.value ?? [])}${sent.map(receiptCard)}</div>
-      ${card({ title: t("meet.open_meetings") }, list)}
+      ${isOnly ? nothing : card({ title: t("meet.open_meetings") }, list)}
     </div>
     ${email ? html`<p class="elsewhere anywhere">${t("meet.write")} ${mailLink(email)}</p>` : nothing}
     ${email === null ? html`<p class="elsewhere anywhere">${t("meet.no_address")}</p>` : nothing}

@@ -176,7 +176,7 @@ def test_broker_has_the_certificate_of_the_site(machine: Machine) -> None:
 
 
 def test_command_reads_and_writes_the_operators_files(machine: Machine, tmp_path: Path) -> None:
-    (machine.home / "new members.csv").write_text("name,unit,joined_on\nBo Ek,0180,2020-01-01\n")
+    (machine.home / "new members.csv").write_text("name,unit,joined_on\nTea Lind,0180,2020-01-01\n")
     result = machine.type(f"samtal import members 'new members.csv' && samtal backup {tmp_path}")
     assert result.returncode == 0, result.stdout
     [backup] = tmp_path.iterdir()

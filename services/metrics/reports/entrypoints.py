@@ -8,6 +8,7 @@ from infra.database.paging import Page
 from infra.errors import invalid
 from infra.http import Created, route
 from infra.organisation.tree import Tree
+from infra.validation.date_checks import check_not_future
 from services.metrics.dependencies import WithLag
 from services.metrics.goals import leavers
 from services.metrics.goals.leavers import ANY_UNIT
@@ -47,6 +48,8 @@ class ReportEntrypoints(WithLag):
         period, by = requested_period(body.year), f"{self.caller.logged_as} {self.caller.unit}"
         if period.year > period.day.year:
             raise invalid("year", "The year has not begun. Use this year or an earlier one.")
+        if body.lessons:
+            check_not_future("lessons.curves_as_of", body.lessons.curves_as_of)
         lagging = self.lag_watch.may_be_behind()
         with self.database.read_only() as session:
             repeatable_read(session)

@@ -5,7 +5,7 @@ import { getAll } from "../../../api/client.js";
 import { html, nothing } from "../../../parts/html.js";
 import { USAGE_COLUMNS } from "../../../subjects/meetings/template_usage.js";
 import { t } from "../../../texts/app/index.js";
-import { formatDay, formatShare } from "../../../texts/formats.js";
+import { formatDay, formatShare, today } from "../../../texts/formats.js";
 import { curveColumns, groupingsOf, groupName, readRetention } from "../retention.js";
 import { describeOptOuts, describeOutcome, describeResult } from "../trials/words.js";
 import { partOf, section, table } from "./tables.js";
@@ -58,7 +58,7 @@ export async function readLessons({ unit }, firstYear, lastYear) {
   ]);
   // Each grouping begins with the same curve of all members.
   const curves = retentions.flatMap((each, index) => each.curves.slice(index ? 1 : 0));
-  return { curves_as_of: retentions[0]?.as_of ?? to, curves, trials, templates };
+  return { curves_as_of: retentions[0]?.as_of ?? today(), curves, trials, templates };
 }
 
 /** @param {string} text */

@@ -20,6 +20,7 @@ MAY_BE_FUTURE = {
     "ends_at",
     "ends_on",
     "from",
+    "last_day",
     "mandate_until",
     "opens_at",
     "opens_on",
@@ -27,6 +28,7 @@ MAY_BE_FUTURE = {
     "send_at",
     "starts_at",
     "starts_on",
+    "time",
     "to",
     "until",
 }
@@ -222,7 +224,8 @@ def _wrong_shape(schema: Schema) -> Iterator[str]:
 
 
 def _wrong_numbers(schema: Schema) -> Iterator[Any]:
-    yield from (n for n in NUMBERS if not isinstance(n, int) or n not in range(2**53))
+    allowed = range(min(0, int(schema.get("minimum", 0))), 2**53)
+    yield from (n for n in NUMBERS if not isinstance(n, int) or n not in allowed)
     for bound, step in (("minimum", -1), ("maximum", 1)):
         if bound in schema:
             yield schema[bound] + step

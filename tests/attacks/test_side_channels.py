@@ -27,9 +27,14 @@ def registrar(embedded: System) -> Iterator[Member]:
         yield officer("registrar")
 
 
+def settled_member(system: System) -> Member:
+    """An imported member is owed no course, so no job marks one as overdue during a test."""
+    return Member(system, BRANCH, source="import")
+
+
 @pytest.fixture
 def recipients(system: System) -> list[Member]:
-    members = [Member(system, BRANCH), Member(system, BRANCH)]
+    members = [settled_member(system), settled_member(system)]
     named = {"members": [each.member_id for each in members]}
     ok(system.call("PUT", "membership", f"/units/{DISTRICT}/harassment-contacts", named))
     for each in members:
@@ -89,7 +94,7 @@ def test_code_never_goes_to_a_similar_mailbox(system: System, registrar: Member)
 def test_officers_export_hides_signing_in_and_reporting(
     system: System, registrar: Member, recipients: list[Member]
 ) -> None:
-    sender, recipient = Member(system, BRANCH), recipients[0]
+    sender, recipient = settled_member(system), recipients[0]
 
     def exports() -> list[Any]:
         system.settle_mail()

@@ -10,7 +10,7 @@ from tests.web.conftest import check, new_page, sign_in
 from tests.web.menus import choose_list, choose_more
 from tests.web.test_calls import press
 
-DISTRICT, BRANCH = "jamtland", "2313"
+DISTRICT, BRANCH = "jamtland", "2380"
 TITLE = "Fika för nya medlemmar"
 
 

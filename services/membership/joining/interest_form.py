@@ -155,10 +155,11 @@ def register_interest(
 ) -> None:
     """Register the person as a prospect of the unit. The call is idempotent.
 
-    An existing prospect is matched only if name, phone and e-mail are all the same. A looser match
-    would let a caller change another person's details.
+    An existing prospect is matched only if the request has no other name, phone or e-mail. A looser
+    match would let a caller change another person's details.
     """
-    email = request.email and request.email.casefold()
+    # Not casefold(), which would equal two mailboxes that differ by ß and ss.
+    email = request.email and request.email.lower()
     details = (request.unit, fold_name(request.name), request.phone, email)
     person_mark = vault.index("interest", "/".join(detail or "" for detail in details))
     # Serialise registrations, because concurrent requests would not see each other's new prospect.
@@ -238,7 +239,8 @@ def _adopt_invited(session: Session, vault: Vault, request: InterestRequest) -> 
     for prospect in session.scalars(query.order_by(Prospect.id).with_for_update()):
         stored = vault.decrypt(prospect.personal or b"")
         has_name = fold_name(stored.get("name") or "") == fold_name(request.name)
-        if has_name and request.phone in (None, stored.get("phone")):
+        has_email = stored["email"].lower() == request.email.lower()
+        if has_name and has_email and request.phone in (None, stored.get("phone")):
             prospect.confirmed = True
             return prospect
     return None

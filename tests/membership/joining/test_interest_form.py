@@ -137,6 +137,13 @@ def test_invited_prospect_who_signs_up_stays_one_person(form: Form) -> None:
     assert (len(form.wishes()), form.wishes()[prospect.id]) == (3, [])
 
 
+def test_similar_mailbox_is_another_person(form: Form) -> None:
+    create_prospect(form.database, form.vault, name="Kim Öst", email="kim@jonßon.se")
+    for email in ("kim@jonsson.se", "KIM@jonsson.se"):
+        form.send(phone=None, email=email)
+    assert sorted(form.wishes().values()) == [[], ["join"]]
+
+
 def test_door_stays_the_source_of_a_guest(form: Form) -> None:
     form.send(wish="come", activity_id=uuid4(), conversation_id=uuid4())
     with form.database.read_only() as session:

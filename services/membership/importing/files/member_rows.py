@@ -58,6 +58,9 @@ class MemberRows:
             field: [header for header in columns if columns[header] == field]
             for field in (*PLACE_FIELDS, "personal_number", "joined_on", "left_on")
         }
+        self._union_columns = {
+            n for n, each in enumerate(table.columns) if columns.get(each) == "union.organisation"
+        }
         self._people = People()
         self._claims: dict[tuple[str, str | None], set[str]] = defaultdict(set)
         self._last_rows: dict[str, tuple[int, str]] = {}
@@ -87,8 +90,7 @@ class MemberRows:
 
     def _without_union(self, row: Row) -> list[str]:
         """Return the row's texts. They are stored, which a union must not be without consent."""
-        fields = (self._columns.get(header) for header in self._table.columns)
-        return ["" if next(fields, None) == "union.organisation" else text for text in row.texts]
+        return ["" if n in self._union_columns else text for n, text in enumerate(row.texts)]
 
     def _records(self) -> Iterator[Row]:
         """Yield the rows, with the cell above in place of each ditto mark."""

@@ -16,6 +16,7 @@ from playwright.sync_api import Browser, Page
 from bench.results import Results, Row, limit_row
 from infra.config import SERVICES
 from infra.security.secrets import stored_data_keys
+from infra.texts import ADDRESSES
 from samtal.demo.state import DEFAULT_SCALE
 from tests.access.authenticator import Authenticator
 from tests.support import browser, process
@@ -33,7 +34,10 @@ BY_LINK = ("/svara", "/avregistrera")
 
 LISTS = {
     "/doors/areas/{id}": "/doors",
+    "/doors/campaigns/{id}": "/doors/results",
+    "/me/meetings/{id}": "/me",
     "/prospects/{id}": "/calls",
+    f"{ADDRESSES['petition']}/{{id}}": "/me/help",
     "/meetings/{id}": "/meetings?list=held",
 }
 """The screens that link to a thing's screen, where that is not the address above it."""

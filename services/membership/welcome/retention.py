@@ -214,7 +214,6 @@ def _spells(by: Grouping, as_of: date) -> CTE:
         ).where(
             Member.status != "merged",
             spell.joined_precision == "day",
-            spell.joined_on <= as_of,
             # Without the day of the import, nobody knows since when a leave would have been seen.
             Member.imported_on.is_not(None) | (spell.source != "import") | is_rejoin,
         )

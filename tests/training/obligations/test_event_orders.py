@@ -193,9 +193,9 @@ def final_state(
         if row.status != "cancelled":
             day = row.offered_on and row.offered_on.isoformat()
             last = newest[str(key)]
-            assert (last["unit"], last.get("offered_on")) == (row.unit, day)
+            assert (last["unit"], last.get("offered_on")) == (row.counted_in or row.unit, day)
     return {
-        key: (row.unit, row.status, row.opened_on, row.offered_on)
+        key: (row.unit, row.counted_in, row.status, row.opened_on, row.offered_on)
         for key, row in rows.items()
         # Ignore cancelled leader education, because its existence depends on event order. It is
         # never created if the member is merged before the election event arrives.

@@ -9273,6 +9273,7 @@ components:
           type: string
           enum:
           - party
+          - off_board
           - public
           description: This list may grow within the version. Accept values that you do not know.
         ended_on:
@@ -9334,6 +9335,7 @@ components:
           type: string
           enum:
           - party
+          - off_board
           - public
           description: This list may grow within the version. Accept values that you do not know.
         started_on:
@@ -9396,6 +9398,7 @@ components:
           type: string
           enum:
           - party
+          - off_board
           - public
           description: This list may grow within the version. Accept values that you do not know.
         started_on:

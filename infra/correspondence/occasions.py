@@ -40,6 +40,7 @@ class OccasionDetails:
 
     A session without times has only `starts_on`. A course that is always open has no day either.
     `is_over` is also true for an activity that was held. `later_dates` is the rest of a series.
+    A meeting that decides `is_formal`, and gets a notice instead of an invitation.
     """
 
     id: UUID
@@ -58,6 +59,7 @@ class OccasionDetails:
     is_cancelled: bool
     is_over: bool
     board_only: bool = False
+    is_formal: bool = False
     later_dates: list[SeriesDate] = field(default_factory=list)
 
 

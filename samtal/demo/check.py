@@ -3,14 +3,17 @@
 import time
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
+from datetime import timedelta
 from itertools import product
 from typing import NamedTuple
 
+from infra import clock
 from infra.organisation.commitments import CATALOGUE
 from infra.organisation.tree import ROOT
 from samtal.client import Client
 from samtal.demo.conversations import ARENAS
 from samtal.demo.facts import Count
+from samtal.demo.members import WAITING, WELCOME_DAYS
 from samtal.demo.plan import Path, Plan
 from samtal.demo.player import wait_for_events
 from services.metrics.counting.queries import ratio
@@ -63,7 +66,10 @@ class Expected:
     def __init__(self, counts: Iterable[Count]) -> None:
         self._totals: dict[tuple[str, str], Counter[int]] = defaultdict(Counter)
         fulfilled: dict[tuple[str, Path], set[int]] = defaultdict(set)
+        first_waiting = clock.today() - timedelta(days=WELCOME_DAYS)
         for name, day, path, change in counts:
+            if name == WAITING and day < first_waiting:
+                continue
             if name not in CATALOGUE:
                 self._add(name, day.year, path, change)
             elif LEVELS[len(path) - 1] in CATALOGUE[name].levels:
@@ -81,8 +87,11 @@ class Expected:
         """Return the value of a goal or a figure. A share of nothing is None."""
         if name not in SHARES:
             return self._total(name, unit, year)
-        on_time, due = (self._total(f"{SHARES[name]}.{n}", unit, year) for n in ("on_time", "due"))
-        return ratio(on_time, due)
+        on_time, due, waiting = (
+            self._total(f"{SHARES[name]}.{part}", unit, year)
+            for part in ("on_time", "due", "waiting")
+        )
+        return ratio(on_time, due - waiting)
 
     def _total(self, name: str, unit: str, year: int) -> int:
         totals = self._totals[name, unit]

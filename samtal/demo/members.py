@@ -33,6 +33,9 @@ LATEST_JOINS = (-1, -3, -6)
 """These days before the first run, somebody joins the demo branch and waits for a call."""
 
 WELCOME_DAYS = 7
+WAITING = "welcome_call.waiting"
+"""Counts the members without a call. The check leaves out those whose week is over."""
+
 FEE_CALLS = ((-3, "will_pay"), (-2, "no_reply"))
 WAITING_PROSPECTS = ((-2, None), (-4, None), (-5, None), (-12, "later"), (-30, "later"))
 """The day of each prospect's consent, and the answer if somebody has asked them to join."""
@@ -155,7 +158,7 @@ def join(member: Member) -> Fact:
         **member.person,
     }
     names = ["members_total"]
-    names += ["members_recruited", "welcome_call.due"] if member.is_recruit else []
+    names += ["members_recruited", "welcome_call.due", WAITING] if member.is_recruit else []
     names += ["prospects_joined"] if member.prospect_id else []
     counts = [Count(name, day, path) for name in names]
     return Fact(day, [BatchItem("membership", "/members/batch", body)], counts)
@@ -182,9 +185,10 @@ def calls(plan: Plan, members: list[Member]) -> Iterator[Fact]:
         if member.joined_on >= plan.welcomes_from(member.branch) and not is_for_visitors:
             days = rng.choice((1, 1, 2, 2, 3, 3, 4, 5, 6, 10))
             day = member.joined_on + timedelta(days=days)
-            count = Count("welcome_call.on_time", member.joined_on, member.path)
+            changes = {"welcome_call.on_time": 1, WAITING: -1}
+            counts = [Count(name, member.joined_on, member.path, n) for name, n in changes.items()]
             steps = [_call(plan, member, day, "reached")]
-            yield Fact(day, steps, [count] if days <= WELCOME_DAYS else [])
+            yield Fact(day, steps, counts if days <= WELCOME_DAYS else [])
     unpaid = [m for m in members[: plan.demo.size] if m.paid_until < plan.day(-3) and not m.left_on]
     for member, (offset, answer) in zip(unpaid, FEE_CALLS, strict=False):
         yield Fact(plan.started_on, [_call(plan, member, plan.day(offset), answer)])

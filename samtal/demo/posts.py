@@ -17,7 +17,7 @@ MORE_IN_DEMO = (
     *("study_organiser", "registrar", "mentor", "mentor", "mentor", "activity_leader"),
     *("secretary", "treasurer", "nominating_committee"),
 )
-ELECTED_IN_DEMO = {"Revisor": "party", "Ledamot i fullmäktige": "public"}
+ELECTED_IN_DEMO = {"Revisor": "off_board", "Ledamot i fullmäktige": "public"}
 COUNTS_OF_ROLE = {
     "welcome_officer": ("welcome_officers",),
     "programme_officer": ("programme_officers", "planning.programme_officer"),

@@ -39,6 +39,7 @@ OPEN = {
 BY_A_TOKEN_OF_ITS_OWN = {
     "/panel/answers",
     "/interest",
+    "/interest/invited",
     "/interest/withdraw",
     "/guest-signups/lookup",
     "/meeting-leaders/search",

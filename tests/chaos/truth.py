@@ -16,6 +16,7 @@ SPLIT = {
     "members_left": "left",
     "members_welcomed": "welcome_call",
 }
+DERIVED_PARTS = ("in_person", "waiting")
 COUNTED_AS_LEFT = ("own_request", "unpaid")
 
 Key = tuple[str, str, int]
@@ -123,7 +124,7 @@ def measures(board: dict[str, Any], unit: str, year: int) -> dict[Key, int]:
         if goal["key"] == "members_total":
             actual[unit, "members", year] = goal["value"]
         elif goal["key"] in SPLIT:
-            parts = {k: v for k, v in goal["split"].items() if k != "in_person"}
+            parts = {k: v for k, v in goal["split"].items() if k not in DERIVED_PARTS}
             for part, value in parts.items():
                 actual[unit, f"{SPLIT[goal['key']]}.{part}", year] = value
         if goal["key"] == "members_left":

@@ -9,6 +9,8 @@ from infra.correspondence.recipients import AnswerLinksRequest
 from infra.database import Database
 from infra.security.encryption import Cipher
 from services.access.links.consultations import create_links
+from services.membership.joining.personal_links import create_invitation_key
+from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.vault import Vaults
 from services.membership.panel.models import Drawn
 from services.membership.panel.use_cases import create_answer_links
@@ -31,6 +33,15 @@ def panel_tokens(membership: Running, wave_id: str) -> dict[str, str]:
             request = AnswerLinksRequest(question_id=UUID(wave_id), member_ids=list(drawn))
             links = create_answer_links(session, vault, request).links
     return {str(link.member_id): link.path.removeprefix("/svara#p=") for link in links}
+
+
+def invitation_key(membership: Running, prospect_id: str) -> str:
+    """Return the key with which the prospect signs up from an invitation."""
+    with closing(database_of(membership, "membership")) as database:
+        vault = Vaults(Cipher([DATA_KEY])).open(database)
+        with database.read_only() as session:
+            prospect = session.get_one(Prospect, UUID(prospect_id))
+    return create_invitation_key(vault, prospect.id, prospect.email_mark or b"")
 
 
 def database_of(running: Running, service: str) -> Database:

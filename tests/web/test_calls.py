@@ -105,7 +105,10 @@ def test_officer_calls_invites_and_gives_newcomer_a_mentor(page: Page, embedded:
     add_member(embedded, unit, "Ove Oringd", joined_on=f"{today().year}-01-01")
     member = add_member(embedded, unit, name, phone="+46701740651", email=email)
     sign_in(page, embedded, "welcome_officer", unit, name="Vilma Värd")
-    assert figures(embedded, unit)["members_welcomed"] == (0, {"due": 2})
+    # In the first week of January, the first can still be called in time.
+    is_late = today().timetuple().tm_yday > 8
+    before = (0, {"due": 2, "waiting": 1}) if is_late else (None, {"due": 2, "waiting": 2})
+    assert figures(embedded, unit)["members_welcomed"] == before
 
     page.goto("/calls?list=newcomers")
     first = page.get_by_role("row").filter(has=page.get_by_role("rowheader")).first
@@ -134,12 +137,19 @@ def test_officer_calls_invites_and_gives_newcomer_a_mentor(page: Page, embedded:
     assert read("/journey")["welcome_call"]["completed_on"] == str(today())
     eventually(lambda: email in recipients(embedded, "Ny i Borlänge"), "the invitation arrives")
     board = figures(embedded, unit)
-    assert (board["members_welcomed"], board["mentorships"]) == ((0.5, {"due": 2, "on_time": 1}), 1)
+    share, split = (0.5, {}) if is_late else (1, {"waiting": 1})
+    assert board["members_welcomed"] == (share, {"due": 2, "on_time": 1} | split)
+    assert board["mentorships"] == 1
     page.goto("/goals")
     goal = page.locator("[data-goal=members_welcomed]")
-    expect(goal).to_contain_text(re.compile(r"Uppringda inom en vecka.*50\s%", re.DOTALL))
+    expect(goal).to_contain_text(
+        re.compile(rf"Uppringda inom en vecka.*{share * 100:.0f}\s%", re.DOTALL)
+    )
     goal.get_by_role("link").click()
     expect(page.get_by_text("Uppringda i tid")).to_be_visible()
+    page.goto("/goals?goal=members_recruited")
+    expect(page.locator("h1")).to_have_text("Värvade medlemmar")
+    expect(page.get_by_role("main")).not_to_contain_text("i tid")
 
 
 def test_prospect_declines_is_brought_back_and_joins(page: Page, embedded: System) -> None:

@@ -54,13 +54,13 @@ def test_treasurer_keeps_samtal_and_the_fee_system_in_step(
     expect(main).to_contain_text("Filen saknar 1 av 8 medlemmar")
     check(page)
     apply(page, "Läs in 5 rader")
-    open_list(page, "Aldrig betalat", 3)
-    expect(row_of(page, "Aldrig betalat", "Finn Fur")).to_be_visible()
+    open_list(page, "Ingen betalning", 3)
+    expect(row_of(page, "Ingen betalning", "Finn Fur")).to_be_visible()
     open_list(page, "Saknas i senaste filen", 1)
     expect(row_of(page, "Saknas i senaste filen", "Gun Gran")).to_be_visible()
     expect(main.get_by_role("checkbox")).to_have_count(0)
 
-    expect(main).to_contain_text("Den har en ändring i registret")
+    expect(main).to_contain_text("Det saknar en ny eller ändrad medlem")
     choose_more(page, "Hämta fil till avgiftssystemet")
     with page.expect_download() as download:
         click(page.get_by_role("dialog"), "Hämta fil till avgiftssystemet")

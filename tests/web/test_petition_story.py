@@ -10,9 +10,9 @@ from tests.access.client import Member
 from tests.conftest import System
 from tests.support.secret_mail import joining_code_sent_to
 from tests.web import leaders
-from tests.web.conftest import expect_on_board, new_page, share_cookies, sign_in
+from tests.web.conftest import check, expect_on_board, new_page, share_cookies, sign_in
 from tests.web.test_bli_medlem import enter_code, send_details
-from tests.web.test_friends import come_as_guest, invite_prospects, mailed_path, share
+from tests.web.test_friends import invite_prospects, mailed_path, share
 from tests.web.test_meetings import click, field, save
 from tests.web.test_petitions import sign_petition, start_petition
 
@@ -57,7 +57,12 @@ def plan_with_representative(chair: Page, phone: Page, system: System) -> str:
 def accept_invitation_and_join(phone: Page, system: System, email: str) -> None:
     phone.goto(mailed_path(system, email, f"/mot-oss/{BRANCH}#a="))
     expect(phone.get_by_text(f"Leds av {REPRESENTATIVE}, Riksdagsledamot").first).to_be_visible()
-    come_as_guest(phone, SIGNER, email)
+    phone.locator(".hero").get_by_role("button", name="Jag kommer").click()
+    expect(phone.get_by_role("dialog")).to_contain_text("Mejlade vi inbjudan till dig?")
+    check(phone)
+    click(phone, "Ja, anmäl mig")
+    expect(phone.locator("h1")).to_contain_text("Vi ses")
+    check(phone)
     phone.get_by_role("link", name="Bli medlem").click()
     send_details(phone, SIGNER, email)
     enter_code(phone, joining_code_sent_to(system, email))

@@ -51,15 +51,15 @@ def test_chair_sees_changed_and_shared_addresses_before_appointing(
     own = "siv.parsson@example.org"
     click(row_of(page, OWN, member.name), "Bjud in")
     dialog.get_by_label("Egen e-postadress").fill(address)
-    click(dialog, "Skicka ny inbjudan")
+    click(dialog, "Skicka inbjudan")
     expect(dialog.get_by_role("alert")).to_contain_text("En annan medlem har den adressen")
     dialog.get_by_label("Egen e-postadress").fill(own)
-    click(dialog, "Skicka ny inbjudan")
+    click(dialog, "Skicka inbjudan")
     expect(row_of(page, OWN, member.name)).to_contain_text("Inbjuden")
     first = invitation_sent_to(embedded, own)
     choose_more(row_of(page, OWN, member.name), "Ny inbjudan")
     expect(dialog).to_contain_text(f"Inbjudan går till {own}")
-    click(dialog, "Skicka ny inbjudan")
+    click(dialog, "Skicka inbjudan")
     assert invitation_sent_to(embedded, own) != first
 
 

@@ -44,11 +44,11 @@ def plan(page: Page, kind: str, title: str) -> None:
     page.locator(".notice").get_by_role("link").click()
 
 
-def invite(page: Page, count: str) -> None:
+def invite(page: Page, count: str, submit: str = "Skicka inbjudan") -> None:
     """Send the open dialog's invitation, and open its page."""
     expect(page.get_by_role("dialog")).to_contain_text(count)
     check(page)
-    save(page, "på väg", "Skicka inbjudan")
+    save(page, "på väg", submit)
     page.locator(".notice").get_by_role("link").click()
 
 
@@ -59,7 +59,12 @@ def print_letters(page: Page) -> None:
     expect(sheets.locator("address")).to_have_text(
         ["Ada BergBo BergStorgatan 5467 30 Grästorp", "Cia CederByvägen 2467 30 Grästorp"]
     )
-    for text in ("Årsmöte i Grästorp", "Vi bjuder på tårta.", "Var: Folkets hus", CONTACT):
+    for text in (
+        "Kallelse: Årsmöte i Grästorp",
+        "Vi bjuder på tårta.",
+        "Var: Folkets hus",
+        CONTACT,
+    ):
         expect(sheets.first).to_contain_text(text)
     expect(page.locator(".ds-alert", has_text="postadress").locator("li")).to_have_text(["Dan Ek"])
     check(page)
@@ -89,7 +94,7 @@ def test_secretary_calls_the_board_and_the_annual_meeting(
     (agenda := tmp_path / "Dagordning.pdf").write_bytes(AGENDA)
     page.locator("input[type=file]").set_input_files(agenda)
     expect(page.get_by_role("dialog")).to_contain_text(agenda.name)
-    invite(page, "2 medlemmar får mejlet")
+    invite(page, "2 medlemmar får mejlet", "Skicka kallelse")
     expect(page.get_by_text("Klart", exact=True)).to_be_visible()
     assert addresses(embedded, "Styrelsen i Grästorp") == sorted([chair.email, secretary.email])
     (attached,) = mailed(embedded, "Styrelsen i Grästorp")[0].iter_attachments()

@@ -12,9 +12,12 @@ from infra.correspondence.occasions import OccasionDetails, Participants, Series
 from infra.correspondence.weeks import Calendar, Calendars
 from infra.database.queries import is_within
 from infra.organisation.tree import Tree
+from infra.programme.current import PROGRAMME
 from infra.validation.schema import from_attributes
 from services.campaign.meetings.models import Activity, Signup
 from services.campaign.meetings.signups import is_participant
+
+FORMAL_KINDS = {key for key, kind in PROGRAMME.meeting_kinds.items() if kind.decides}
 
 
 def details_of(activity: Activity, later: Sequence[Activity] = ()) -> OccasionDetails:
@@ -25,6 +28,7 @@ def details_of(activity: Activity, later: Sequence[Activity] = ()) -> OccasionDe
         version=activity.version + activity.seat_changes,
         later_dates=[from_attributes(SeriesDate, each) for each in later],
         starts_on=clock.day_of(activity.starts_at),
+        is_formal=activity.kind in FORMAL_KINDS,
         is_cancelled=activity.status == "cancelled",
         is_over=activity.status == "held" or activity.ends_at <= clock.now(),
     )

@@ -140,19 +140,23 @@ def read_paper_copy(database: Database, lookups: Lookups, message_id: UUID) -> P
             return None
         has_fault = (Delivery.message_id == message_id) & Delivery.reason.in_(ADDRESS_FAULTS)
         ids = _person_ids(session, has_fault)
-    details = ""
+    details, is_formal = "", False
     if message.source and message.about_id:
         occasion = lookups.occasion(message.source, message.about_id)
         occasion = skip_cancelled_date(message.kind, occasion)
         if occasion.is_over or occasion.is_cancelled:
             return None
-        phrases = PHRASES[DEFAULT_LANGUAGE]
+        phrases, is_formal = PHRASES[DEFAULT_LANGUAGE], occasion.is_formal
         details = phrases.format_details(replace(occasion, link=None), None)
         if later := [replace(occasion, **vars(each)) for each in occasion.later_dates]:
             details += f"\n\n{phrases.format_dates([occasion, *later], occasion, ())}"
     ids = [*lookups.remaining(message.audience, ids)]
     return PaperCopy(
-        unit=message.unit, board_only=message.board_only, details=details, member_ids=ids
+        unit=message.unit,
+        board_only=message.board_only,
+        is_formal=is_formal,
+        details=details,
+        member_ids=ids,
     )
 
 

@@ -93,7 +93,7 @@ class ContentReader:
         try:
             if message.kind in QUESTIONS:
                 return self._question_contents(message, message.source, message.about_id, ids)
-            return self._occasion_contents(message, message.source, ids)
+            return self._occasion_contents(message, message.source, recipients)
         except NotFound:
             return {}
 
@@ -167,13 +167,16 @@ class ContentReader:
         current = [each for each in current if each.open or not message.is_to_prospects]
         return sorted(current, key=lambda each: each.starts_at or clock.now())
 
-    def _occasion_contents(self, message: Message, source: str, ids: list[UUID]) -> Contents:
+    def _occasion_contents(
+        self, message: Message, source: str, recipients: Sequence[Recipient]
+    ) -> Contents:
         occasions, kind = self._current_occasions(message, source), message.kind
         if not occasions:
             return {}
-        occasion = occasions[0]
+        occasion, ids = occasions[0], [each.person_id for each in recipients]
         if kind == "meeting":
-            return dict.fromkeys(ids, self._meeting_invitation(message, occasion))
+            invitation = self._meeting_invitation(message, occasion)
+            return {each.person_id: _with_key(invitation, each) for each in recipients}
         if kind == "leader_request":
             values = self._with_dates(self._invitation_values(occasion), occasion, occasions)
             return dict.fromkeys(ids, Content(values | {"overview_link": f"{self.site}/me"}))
@@ -215,6 +218,7 @@ class ContentReader:
             path = public_path_of(self.tree, occasion.unit, occasion.id)
             values["signup_link"] = self.site + path
         values = self._with_dates(values, occasion, [occasion, *later])
+        values["is_formal"] = "yes" if occasion.is_formal else ""
         return Content(values | self.sender_values(message))
 
     def _participant_content(
@@ -325,6 +329,13 @@ def calendar_entry(
         about=details,
         place=(occasion.link or phrases.online) if occasion.mode == "remote" else occasion.place,
     )
+
+
+def _with_key(invitation: Content, recipient: Recipient) -> Content:
+    if recipient.invitation_key is None:
+        return invitation
+    link = f"{invitation.values['signup_link']}&i={recipient.invitation_key}"
+    return replace(invitation, values={**invitation.values, "signup_link": link})
 
 
 def _with_trial(welcome: Content, recipient: Recipient) -> Content:

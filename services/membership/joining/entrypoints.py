@@ -183,6 +183,17 @@ class JoiningEntrypoints(EntrypointsBase):
         )
         return interest_form.InterestResponse()
 
+    @route("POST", "/interest/invited", None, max_body=MAX_BODY)
+    def sign_up_invited(
+        self, session: Session, vault: Vault, body: interest_form.InvitedSignupRequest
+    ) -> interest_form.InterestResponse:
+        """Sign a prospect up for an open activity, by the link in their invitation.
+
+        A repeat replaces the sign-up. After five in 24 hours, the link gets status 429.
+        """
+        interest_form.sign_up_invited(session, vault, body)
+        return interest_form.InterestResponse()
+
     @route("POST", "/interest/withdraw", None, max_body=MAX_BODY)
     def withdraw_interest(
         self, session: Session, body: interest_form.WithdrawalRequest

@@ -25,7 +25,7 @@ from infra.security.url_keys import digest
 from infra.validation.fields import NewId, Text, UnitCode, Word
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipFact
-from services.membership.joining.personal_links import Via, find_recruiter
+from services.membership.joining.personal_links import Via, find_recruiter, lock_invited
 from services.membership.joining.prospects.mail_list import has_withdrawn
 from services.membership.joining.prospects.models import (
     OPEN_STATUSES,
@@ -34,7 +34,6 @@ from services.membership.joining.prospects.models import (
     InterestKey,
     Prospect,
 )
-from services.membership.joining.prospects.queries import is_to_contact
 from services.membership.joining.prospects.retention import withdraw_prospect
 from services.membership.joining.prospects.schemas import ProspectRequest, Wish
 from services.membership.joining.prospects.use_cases import REGISTRATIONS_LOCK, register_prospect
@@ -95,6 +94,15 @@ class InterestRequest:
             raise ValidationError("Send a telephone number or an e-mail address.", "phone")
         if not self.consent:
             raise ValidationError("The person must agree that this is stored.", "consent")
+
+
+@dataclass(frozen=True, kw_only=True)
+class InvitedSignupRequest:
+    """`invitation_key` is in the link of a prospect's invitation. The rest is as in the form."""
+
+    invitation_key: Annotated[str, Text(high=100)]
+    activity_id: UUID
+    series: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -169,11 +177,7 @@ def register_interest(
     # Check before looking up the person, so that known and unknown people get the same errors.
     tree.check_active_on(request.unit, clock.today())
     _count_request(session, vault, request.unit, client)
-    prospect = (
-        _same_person(session, person_mark)
-        or _adopt_invited(session, vault, request)
-        or prospect_to_reuse(session, vault, request)
-    )
+    prospect = _same_person(session, person_mark) or prospect_to_reuse(session, vault, request)
     if prospect is None:
         # Only a new prospect gets a recruiter, since anybody can send a known person's details.
         recruiter = find_recruiter(session, vault, request.via)
@@ -202,6 +206,23 @@ def register_interest(
     _summarise(prospect, [*earlier, stored])
 
 
+def sign_up_invited(session: Session, vault: Vault, request: InvitedSignupRequest) -> None:
+    """Sign up the prospect whom the invitation was mailed to.
+
+    A link can be forwarded, so it renews no consent, and changes nothing in the prospect's record.
+    """
+    prospect = lock_invited(session, vault, request.invitation_key)
+    if not use_attempt(session, vault, "invited", prospect.id.hex, MAX_DAILY_SIGNUPS_PER_MAILBOX):
+        raise _too_many("invitation_key", "The link")
+    signup = ProspectSignedUp(
+        prospect_id=prospect.id,
+        activity_id=request.activity_id,
+        signup_id=new_id(),
+        series=request.series or None,
+    )
+    outbox.append(session, signup)
+
+
 def _is_replay(session: Session, request: InterestRequest, person_mark: bytes) -> bool:
     stored = session.get(InterestKey, digest(request.key))
     if stored is None:
@@ -217,33 +238,6 @@ def _same_person(session: Session, person_mark: bytes) -> Prospect | None:
     sent_before = select(InterestKey.prospect_id).where(InterestKey.person_mark == person_mark)
     query = select(Prospect).where(Prospect.id.in_(sent_before), Prospect.status.in_(OPEN_STATUSES))
     return session.scalars(query.order_by(Prospect.id).with_for_update()).first()
-
-
-def _adopt_invited(session: Session, vault: Vault, request: InterestRequest) -> Prospect | None:
-    """Return the signer or registered prospect who answers an invitation with the same details.
-
-    They become `confirmed`, so that withdrawing the request does not erase them.
-    """
-    if request.email is None:
-        return None
-    query = select(Prospect).where(
-        Prospect.unit == request.unit,
-        Prospect.email_mark == vault.index("email", request.email.casefold()),
-        Prospect.status.in_(OPEN_STATUSES),
-        # The form's requests would replace these.
-        Prospect.wish.is_(None),
-        Prospect.conversation_id.is_(None),
-        Prospect.activity_id.is_(None),
-        is_to_contact(),
-    )
-    for prospect in session.scalars(query.order_by(Prospect.id).with_for_update()):
-        stored = vault.decrypt(prospect.personal or b"")
-        has_name = fold_name(stored.get("name") or "") == fold_name(request.name)
-        has_email = stored["email"].lower() == request.email.lower()
-        if has_name and has_email and request.phone in (None, stored.get("phone")):
-            prospect.confirmed = True
-            return prospect
-    return None
 
 
 def _sign_up(session: Session, request: InterestKey, earlier: list[InterestKey]) -> None:
@@ -358,10 +352,14 @@ def _count_request(session: Session, vault: Vault, unit: str, client: str) -> No
     has_room = use_attempt(session, vault, "unit", unit, MAX_DAILY_REQUESTS_PER_UNIT)
     has_few = use_attempt(session, vault, "client", f"{unit} {client}", MAX_PER_CLIENT_IN_FULL_UNIT)
     if not (has_room or has_few):
-        message = "The unit has had too many requests in 24 hours. Try again tomorrow."
-        error = TooManyRequests(message, {"unit": [message]})
-        error.headers["Retry-After"] = str(RETRY_SECONDS)
-        raise error
+        raise _too_many("unit", "The unit")
+
+
+def _too_many(field: str, subject: str) -> TooManyRequests:
+    message = f"{subject} has had too many requests in 24 hours. Try again tomorrow."
+    error = TooManyRequests(message, {field: [message]})
+    error.headers["Retry-After"] = str(RETRY_SECONDS)
+    return error
 
 
 def prospect_to_reuse(session: Session, vault: Vault, request: InterestRequest) -> Prospect | None:

@@ -1,8 +1,9 @@
-"""Members' personal links. A person who joins by one counts as recruited by that member.
+"""Personal links: a member's, which recruits friends, and the one in a prospect's invitation.
 
-A link's key is the member's id, encrypted. So nothing is stored, and the key reveals nothing.
+A link's key is the person's id, encrypted. So nothing is stored, and the key reveals nothing.
 """
 
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Annotated
 from uuid import UUID
@@ -11,9 +12,10 @@ from cryptography.hazmat.primitives.keywrap import InvalidUnwrap, aes_key_unwrap
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.errors import NotFound
 from infra.organisation.tree import Tree
 from infra.validation.fields import Text
-from services.membership.joining.prospects.models import Prospect
+from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.joining.prospects.schemas import ProspectRequest
 from services.membership.joining.prospects.use_cases import register_prospect
 from services.membership.member_details.member import Member
@@ -43,6 +45,24 @@ def find_recruiter(session: Session, vault: Vault, via: str | None) -> str | Non
         return None
     member = _after_merges(session, member_id)
     return str(member.id) if member and member.status == "member" else None
+
+
+def create_invitation_key(vault: Vault, prospect_id: UUID, email_mark: bytes) -> str:
+    """Return the key with which a prospect signs up. It works while they have this address."""
+    return aes_key_wrap(
+        vault.index("secret", "invitation"), prospect_id.bytes + email_mark[:8]
+    ).hex()
+
+
+def lock_invited(session: Session, vault: Vault, key: str) -> Prospect:
+    """Return the open prospect whose invitation has this key, or raise NotFound."""
+    with suppress(InvalidUnwrap, ValueError):
+        content = aes_key_unwrap(vault.index("secret", "invitation"), bytes.fromhex(key))
+        prospect = session.get(Prospect, UUID(bytes=content[:16]), with_for_update=True)
+        has_address = prospect and (prospect.email_mark or b"")[:8] == content[16:]
+        if prospect and has_address and prospect.status in OPEN_STATUSES:
+            return prospect
+    raise NotFound("`invitation_key` is wrong or too old. Sign up with `POST /interest`.")
 
 
 def recruiter_of(session: Session, member: Member) -> UUID | None:

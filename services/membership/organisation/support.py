@@ -14,6 +14,7 @@ from sqlalchemy import (
     Select,
     String,
     cast,
+    exists,
     func,
     literal,
     null,
@@ -28,6 +29,7 @@ from infra.database.paging import Page, page
 from infra.database.queries import is_within
 from infra.errors import Conflict
 from infra.ids import new_id
+from infra.organisation.posts import LEADERS
 from infra.organisation.tree import Node, Tree
 from infra.organisation.units import Unit
 from infra.validation.date_checks import check_not_before, check_not_future
@@ -141,6 +143,7 @@ class NeedResponse:
     """A summary of how much support a unit needs.
 
     `need` is 0 for a unit without members, because nobody is there to support.
+    `lacks_chair` is true if nobody holds a post that appoints, except in an association.
 
     `heard_on` is the last day in the past year when the unit or a descendant was active. New
     members, conversations, activities, courses, new assignments and recorded commitments all count.
@@ -156,6 +159,7 @@ class NeedResponse:
     name: str
     need: int
     vacancies: list[Annotated[str, Word(*OFFICER_ROLES)]]
+    lacks_chair: bool
     silent: bool
     heard_on: date | None
     members: int
@@ -244,6 +248,7 @@ class UnitActivity:
     members: int = 0
     change: int = 0
     is_established: bool = False
+    has_chair: bool = False
     active_on: date | None = None
     vacancies: list[str] = field(default_factory=list)
     follow_up_days: list[date] = field(default_factory=list)
@@ -256,8 +261,8 @@ class UnitActivity:
 def list_support_needs(session: Session, tree: Tree, unit: str, today: date) -> list[NeedResponse]:
     """Return the child units of `unit`, greatest need for support first.
 
-    The need is a score for vacancies, inactivity and falling membership. In a tie, the unit that
-    lost the largest share of its members comes first. Units without members come last.
+    The need is a score for a missing chair, vacancies, inactivity and falling membership. In a tie,
+    the unit that lost the largest share of its members comes first. Units without members are last.
     """
     return get_support_need(session, tree, unit, today).children
 
@@ -274,12 +279,14 @@ def get_support_need(session: Session, tree: Tree, unit: str, today: date) -> Un
 def _need(node: Node, activity: UnitActivity, today: date) -> NeedResponse:
     inactive = activity.active_on is None or activity.active_on < today - INACTIVE_AFTER
     silent = inactive and activity.is_established and node.kind in REPORTING_KINDS
-    need = len(activity.vacancies) + silent + (activity.change < 0)
+    lacks_chair = not activity.has_chair and node.kind in REPORTING_KINDS
+    need = lacks_chair + len(activity.vacancies) + silent + (activity.change < 0)
     return NeedResponse(
         unit=node.code,
         name=node.name,
         need=need if activity.members else 0,
         vacancies=activity.vacancies,
+        lacks_chair=lacks_chair,
         silent=silent,
         heard_on=activity.active_on,
         members=activity.members,
@@ -308,8 +315,9 @@ def _activities(
             activity.members += members
             activity.change += change
             activity.add_active_day(joined_on)
-    for unit, is_established, *days in _last_signs_of_life(session, by_unit, since):
+    for unit, has_chair, is_established, *days in _last_signs_of_life(session, by_unit, since):
         for activity in by_unit[unit]:
+            activity.has_chair |= has_chair and activity is activities.get(unit)
             activity.is_established |= is_established
             activity.add_active_day(max(filter(None, days), default=None))
     for unit, roles in vacancies_of_units(session, units).items():
@@ -323,9 +331,9 @@ def _activities(
 
 
 def _last_signs_of_life(session: Session, units: Collection[str], since: date) -> Iterable[Any]:
-    """Return one row per unit: its code, whether it is established, and its last activities.
+    """Return one row per unit: its code, whether it has a chair and is established, and its days.
 
-    Dates before `since` are ignored. New memberships do not count as activity here.
+    The days are those of its last activities after `since`. New members do not count here.
     """
     fulfilled = select(func.max(Commitment.fulfilled_on)).where(
         Commitment.unit == Unit.code, Commitment.fulfilled_on > since
@@ -339,7 +347,11 @@ def _last_signs_of_life(session: Session, units: Collection[str], since: date) -
     days = [fulfilled.scalar_subquery(), appointed.scalar_subquery()]
     days += (last_day(fact, since) for fact in SIGNS_OF_LIFE)
     is_established = has_members(before=since + YEAR - INACTIVE_AFTER)
-    return session.execute(select(Unit.code, is_established, *days).where(Unit.code.in_(units)))
+    has_chair = exists().where(
+        Assignment.unit == Unit.code, Assignment.role.in_(LEADERS), Assignment.ended_on.is_(None)
+    )
+    query = select(Unit.code, has_chair, is_established, *days)
+    return session.execute(query.where(Unit.code.in_(units)))
 
 
 def _member_counts(units: Collection[str], since: date) -> CompoundSelect[Any]:

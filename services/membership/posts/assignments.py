@@ -75,7 +75,7 @@ class AssignmentRequest:
     title: Annotated[str | None, Label()] = None
     """The name of an elected post or a local task."""
     sphere: Annotated[str | None, Word(*SPHERES)] = None
-    """Whether an elected post is in the party or is a public office."""
+    """Whether an elected post is on the unit's board (`party`), outside it, or a public office."""
     area: Annotated[str | None, Label()] = None
     """The area that the assignment concerns."""
     question: Annotated[str | None, Label()] = None

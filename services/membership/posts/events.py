@@ -12,7 +12,9 @@ from services.membership.member_details.events import Revision
 ROLES = (ELECTED_POST, *PROGRAMME.posts, *TASK_ROLES)
 """The roles that a member can be given."""
 
-SPHERES = ("party", "public")
+SPHERES = ("party", "off_board", "public")
+"""A title in the party is on its unit's board, unless it is `off_board`, like an auditor's."""
+
 Role = Annotated[str, Text(1, 40, metadata={"examples": [ELECTED_POST, "mentor"]})]
 """A role as stored, which can be a post of an earlier programme."""
 

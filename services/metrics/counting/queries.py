@@ -61,14 +61,18 @@ def values_in_year(
 
 
 def changes_after(
-    session: Session, units: Sequence[str], measures: Collection[str], day: date
+    session: Session,
+    units: Sequence[str],
+    measures: Collection[str],
+    day: date,
+    last: date | None = None,
 ) -> list[tuple[str, str, int]]:
-    """Return how much each unit's measures change between `day` and the end of the year.
+    """Return how much each unit's measures change from `day` until `last`, or the year's end.
 
     Changes on `day` itself are not included.
     """
     parameters = {"units": units, "measures": sorted(measures), "day": day}
-    rows = session.execute(_changes_after(), parameters | {"last": date(day.year, 12, 31)})
+    rows = session.execute(_changes_after(), parameters | {"last": last or date(day.year, 12, 31)})
     return [(unit, measure, int(value)) for unit, measure, value in rows]
 
 

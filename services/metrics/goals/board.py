@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from datetime import date
 from statistics import median
 from typing import NamedTuple
 
@@ -33,6 +34,7 @@ from services.metrics.goals.programme import (
     goals_of,
 )
 from services.metrics.goals.targets.models import EffectiveTargets, effective_targets
+from services.metrics.goals.waiting_calls import WAITING, count_waiting
 
 
 class SlowInputs(NamedTuple):
@@ -182,6 +184,10 @@ class GoalReader:
         if later and year == day.year:
             for unit, measure, count in changes_after(self.session, units, later, day):
                 measures[unit][measure] -= count
+        if goal is None or matches(WAITING, goal.measures):
+            first, last = date(year, 1, 1), self.period.as_of
+            for unit, count in count_waiting(self.session, units, first, last).items():
+                measures[unit][WAITING] = count
         return measures
 
     def _describe(

@@ -122,7 +122,8 @@ class Goal(model.Goal):
         """
         if self.kind in SHARES:
             names = ("good", "answers") if self.kind is Kind.PANEL else ("on_time", "due")
-            return ratio(*(measures.get(f"{self.part}.{name}", 0) for name in names))
+            part, whole = (measures.get(f"{self.part}.{name}", 0) for name in names)
+            return ratio(part, whole - measures.get(f"{self.part}.waiting", 0))
         return sum(count for name, count in measures.items() if matches(name, self.measures))
 
     def has_split_in(self, unit_kind: str) -> bool:

@@ -10,11 +10,13 @@ from sqlalchemy.orm import Session
 
 from infra.errors import invalid
 from infra.organisation.tree import Tree
+from infra.programme.vocabulary import WELCOME_CALL
 from services.metrics.counting.counters import DayCounter, YearCounter
 from services.metrics.counting.queries import matches, ratio
 from services.metrics.goals.pace import expected_value
 from services.metrics.goals.programme import Goal, Kind
 from services.metrics.goals.targets.models import effective_targets
+from services.metrics.goals.waiting_calls import DUE, count_waiting
 from services.metrics.trends.schemas import PointResponse, SeriesResponse
 
 MAX_POINTS = 3_660  # ten years of daily points
@@ -135,7 +137,8 @@ class StepReader:
             return [StepValues(value) for value in self._stock(*goal.measures)]
         if goal.kind is Kind.SHARE:
             read = self._stock if goal.stocks else self._sums
-            pairs = zip(read(f"{goal.part}.due"), read(f"{goal.part}.on_time"), strict=True)
+            dues = self._calls_due() if goal.part == WELCOME_CALL else read(f"{goal.part}.due")
+            pairs = zip(dues, read(f"{goal.part}.on_time"), strict=True)
             return [
                 StepValues(ratio(on_time or 0, due or 0), due=due, on_time=on_time)
                 for due, on_time in pairs
@@ -147,6 +150,13 @@ class StepReader:
             total = totals[step.last] - totals[date(step.last.year, 1, 1) - ONE_DAY]
             values.append(StepValues() if step.first > self.today else StepValues(value, total))
         return values
+
+    def _calls_due(self) -> list[int | None]:
+        """Leave out the welcome calls that can still be on time."""
+        return [
+            (due or 0) - count_waiting(self.session, [self.unit], step.first, step.last)[self.unit]
+            for step, due in zip(self.steps, self._sums(DUE), strict=True)
+        ]
 
     def _sums(self, *measures: str) -> list[int | None]:
         totals = self._running_totals(*measures)

@@ -73,6 +73,7 @@ def details_of(session: Session, tree: Tree, course_session: CourseSession) -> O
         link=course_session.link or (INTRODUCTION_PAGE if course.id == INTRODUCTION_ID else None),
         is_cancelled=course_session.status == "cancelled",
         board_only=False,
+        is_formal=False,
         later_dates=[],
     )
 

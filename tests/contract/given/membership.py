@@ -20,7 +20,7 @@ from tests.contract.given.values import (
     letters_only,
 )
 from tests.support import people
-from tests.support.answer_links import panel_tokens
+from tests.support.answer_links import invitation_key, panel_tokens
 from tests.support.process import eventually
 from tests.support.secret_mail import address_code_sent_to, joining_code_sent_to
 from tests.support.uploads import BUSY, WAIT_SECONDS, Uploader
@@ -421,6 +421,14 @@ def _follow_up(given: Given) -> Body:
     }
 
 
+def _invited_signup(given: Given) -> Body:
+    membership = given.api.system.running["membership"]
+    return {
+        "invitation_key": invitation_key(membership, given.membership.curious_prospect()),
+        "activity_id": given.campaign.activity_id,
+    }
+
+
 def _interest(given: Given) -> Body:
     return {
         "id": str(uuid4()),
@@ -598,6 +606,7 @@ EXAMPLES = {
     },
     "membership GET /fee-system/changes": Example(extra_scope="membership:personal"),
     "membership POST /interest": Example(_interest, replay="harmless"),
+    "membership POST /interest/invited": Example(_invited_signup, replay="differs"),
     "membership POST /interest/withdraw": Example(
         lambda given: {"key": given.membership.interest_key()}, replay="harmless"
     ),

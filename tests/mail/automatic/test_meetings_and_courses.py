@@ -246,3 +246,9 @@ def test_replies_reach_the_organiser_and_the_welcoming_unit(mail: MailSystem) ->
     assert confirmation.email["Reply-To"] == "styrelsen@example.se"
     assert entry(confirmation, "ORGANIZER") == "mailto:styrelsen@example.se"
     assert mail.wait_for_mail(person, "Välkommen").email["Reply-To"] == "distriktet@example.se"
+
+    membership, changed = mail.running["membership"], {"email": f"{uuid4().hex}@example.se"}
+    url = f"{membership.url('membership')}/members/{person.id}"
+    headers = {"Authorization": f"Bearer {membership.token()}", "X-Purpose": "Correction"}
+    assert membership.http.patch(url, json=changed, headers=headers).ok
+    assert "distriktet@example.se" in mail.wait_for_mail(person, "e-postadress").text

@@ -33,13 +33,25 @@ def invite(office: Office) -> None:
 
 
 def test_invitation_links_to_public_page_and_withdrawal(office: Office, smtp: SmtpServer) -> None:
-    prospect = office.person(first_name=None)
+    prospect = office.person(first_name=None, invitation_key="0a1b")
     invite(office)
     office.send()
     (received,) = smtp.received(prospect.email)
-    link = f"https://samtal.party.example/mot-oss/1280#a={office.others.details.id}"
+    link = f"https://samtal.party.example/mot-oss/1280#a={office.others.details.id}&i=0a1b"
     assert f"Anmäl dig här: {link}" in received.text
     assert "få dina uppgifter raderade" in received.text
+
+
+@pytest.mark.parametrize(("is_formal", "word"), [(False, "Inbjudan"), (True, "Kallelse")])
+def test_meeting_that_decides_gets_a_notice(
+    office: Office, smtp: SmtpServer, is_formal: bool, word: str
+) -> None:
+    office.others.details = meeting(is_formal=is_formal)
+    person = office.person(first_name=None)
+    invite(office)
+    office.send()
+    (received,) = smtp.received(person.email)
+    assert received.subject == f"{word}: {office.others.details.title}"
 
 
 def test_prospect_who_left_the_list_gets_nothing(

@@ -98,6 +98,20 @@ def test_only_certain_post_gives_rights(database: Database, upload, cell: str, e
     assert posts(database) == expected
 
 
+def test_auditor_and_district_chair_are_outside_the_board(database: Database, upload) -> None:
+    upload(
+        HEADER, "1;Bo Ek;Lund;;revisor, distriktsordförande, ledamot, kommunalråd"
+    ).preview().apply()
+    with database.read_only() as session:
+        spheres = dict(session.execute(select(Assignment.title, Assignment.sphere)).all())
+    assert spheres == {
+        "Revisor": "off_board",
+        "Distriktsordförande": "off_board",
+        "Ledamot": "party",
+        "Kommunalråd": "public",
+    }
+
+
 def test_rival_chairs_are_asked_and_titles_are_numbered(database: Database, upload) -> None:
     lines = HEADER, "1;Bo Ek;Lund;;ordförande, ledamot", "2;Al Ek;Lund;;ordförande, ledamot"
     first = upload(*lines).preview()

@@ -9,32 +9,38 @@ from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import select, update
 
 from infra import clock
+from infra.correspondence.recipients import RecipientsRequest
 from infra.database import Database
-from infra.errors import Conflict, Invalid, TooManyRequests
+from infra.errors import Conflict, Invalid, NotFound, TooManyRequests
 from infra.organisation.units import load_tree
 from services.membership.joining.interest_form import (
+    MAX_DAILY_SIGNUPS_PER_MAILBOX,
     MAX_PROSPECTS_PER_NUMBER,
     InterestRequest,
+    InvitedSignupRequest,
     discard_requests,
     register_interest,
     reused_prospects,
+    sign_up_invited,
     wishes_of,
     withdraw_interest,
 )
+from services.membership.joining.personal_links import get_link
 from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.joining.prospects.retention import delete_old_prospects
 from services.membership.joining.prospects.use_cases import claim_prospect, lock_prospects
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
+from services.membership.register.correspondence.recipients import get_recipients
 from services.membership.welcome.curious_to_active import describe_path
 from tests.membership.factories.members import published_events
 from tests.membership.factories.prospects import create_prospect
 from tests.support.concurrency import during
 
-PHONE = "+46701740605"
+PHONE, ADDRESS = "+46701740605", "kim@example.org"
 
 
 class Form:
@@ -51,6 +57,21 @@ class Form:
     def send_again(self, request: InterestRequest, client: str = "") -> None:
         with self.database.transaction() as session:
             register_interest(session, lock_tree(session), request, self.vault, client)
+
+    def accept(self, prospect_id: UUID) -> InvitedSignupRequest:
+        """Sign up with the key that mail gets for the prospect's invitation."""
+        with self.database.transaction() as session:
+            lookup = RecipientsRequest(person_ids=[prospect_id], purpose="Invitation")
+            (recipient,) = get_recipients(session, self.vault, lookup, "mail").recipients
+        request = InvitedSignupRequest(
+            invitation_key=recipient.invitation_key or "", activity_id=uuid4()
+        )
+        self.accept_again(request)
+        return request
+
+    def accept_again(self, request: InvitedSignupRequest) -> None:
+        with self.database.transaction() as session:
+            sign_up_invited(session, self.vault, request)
 
     def withdraw(self, request: InterestRequest) -> None:
         with self.database.transaction() as session:
@@ -124,17 +145,49 @@ def test_withdrawal_does_not_delete_prospect_that_officer_registered(form: Form)
 
 
 def test_invited_prospect_who_signs_up_stays_one_person(form: Form) -> None:
-    prospect = create_prospect(form.database, form.vault, name="Kim Öst", email="kim@example.org")
-    answer = {"phone": None, "email": "Kim@example.org", "wish": "come", "activity_id": uuid4()}
+    prospect = create_prospect(form.database, form.vault, email=ADDRESS)
 
-    request = form.send(**answer)
-    assert form.wishes() == {prospect.id: ["come"]}
-    form.withdraw(request)
+    request = form.accept(prospect.id)
+
+    name, signup = published_events(form.database)[-1]
+    assert (name, signup["prospect_id"]) == ("prospect_signed_up", str(prospect.id))
+    assert signup["activity_id"] == str(request.activity_id)
     assert form.wishes() == {prospect.id: []}
 
-    form.send(**answer, name="Alex Öst")
-    form.send(**answer | {"phone": PHONE})
-    assert (len(form.wishes()), form.wishes()[prospect.id]) == (3, [])
+
+def test_stranger_cannot_sign_up_an_invited_prospect(form: Form) -> None:
+    prospect = create_prospect(form.database, form.vault, name="Kim Öst", email=ADDRESS)
+    request = form.accept(prospect.id)
+
+    form.send(phone=None, email=ADDRESS, wish="come", activity_id=uuid4())
+
+    assert (len(form.wishes()), form.wishes()[prospect.id]) == (2, [])
+    members_link = get_link(form.vault, prospect.id).key
+    for forged in ("", "zz", "00" * 32, members_link, request.invitation_key[:-2]):
+        with pytest.raises(NotFound, match="invitation_key"):
+            form.accept_again(replace(request, invitation_key=forged))
+
+
+@pytest.mark.parametrize("change", [{"email_mark": bytes(32)}, {"status": "declined"}])
+def test_invitation_ends_with_address_or_interest(form: Form, change: dict[str, Any]) -> None:
+    request = form.accept(create_prospect(form.database, form.vault, email=ADDRESS).id)
+    with form.database.transaction() as session:
+        session.execute(update(Prospect).values(change))
+    with pytest.raises(NotFound):
+        form.accept_again(request)
+
+
+def test_used_invitation_does_not_prevent_withdrawal(form: Form) -> None:
+    own = form.send(email=ADDRESS)
+    (prospect_id,) = form.wishes()
+    for _ in range(MAX_DAILY_SIGNUPS_PER_MAILBOX):
+        form.accept(prospect_id)
+    with pytest.raises(TooManyRequests):
+        form.accept(prospect_id)
+
+    form.withdraw(own)
+
+    assert (form.wishes(), form.counted()) == ({}, 0)
 
 
 def test_similar_mailbox_is_another_person(form: Form) -> None:

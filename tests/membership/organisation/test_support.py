@@ -215,11 +215,22 @@ def test_neediest_units_are_listed_first(
     needs = needs_by_unit(small_database, "norr")
 
     assert [(unit, row["need"]) for unit, row in needs.items()] == [
-        ("0005", 2),
-        ("0002", 1),
-        ("0001", 1),
-        ("0004", 0),
+        ("0005", 3),
+        ("0002", 2),
+        ("0001", 2),
+        ("0004", 1),
     ]
+
+
+def test_branch_without_a_chair_has_a_greater_need(database: Database, vault: Vault) -> None:
+    member = create_member(database, vault, unit="1280", joined_on=LATELY)
+    before = needs_by_unit(database, "skane")["1280"]
+    create_assignment(database, assignment_request(member.id, role="chair", started_on=LATELY))
+    after = needs_by_unit(database, "skane")["1280"]
+
+    assert (before["lacks_chair"], after["lacks_chair"]) == (True, False)
+    assert before["need"] == after["need"] + 1
+    assert needs_by_unit(database, "SE")["skane"]["lacks_chair"]
 
 
 def test_unit_without_members_has_no_need_and_comes_last(

@@ -7,6 +7,7 @@ from uuid import uuid4
 
 import pytest
 
+from infra import clock
 from infra.errors import Invalid
 from infra.organisation.units import load_tree
 from infra.programme.checks import counters_of
@@ -51,6 +52,27 @@ def test_goal_breakdown_includes_only_its_own_measures() -> None:
 def test_deaths_are_listed_but_not_counted_as_leavers() -> None:
     goal, measures = GOALS["members_left"], {"left.unpaid": 2, "left.death": 1}
     assert (goal.value(measures), goal.split(measures)) == (2, {"death": 1, "unpaid": 2})
+
+
+@pytest.mark.parametrize(
+    ("today", "share"),
+    [(date(2025, 12, 29), 1), (date(2026, 1, 5), 1), (date(2026, 1, 6), 0.25)],
+)
+def test_uncalled_newcomer_counts_only_after_their_week(
+    metrics: Metrics, monkeypatch: pytest.MonkeyPatch, today: date, share: float
+) -> None:
+    monkeypatch.setattr(clock, "today", lambda: today)
+    start_units(metrics)
+    joined, goal = date(2025, 12, 29), GOALS["members_welcomed"]
+    count(metrics, {"welcome_call.due": 4, "welcome_call.on_time": 1}, joined)
+
+    with metrics.database.read_only() as session:
+        tree = load_tree(session)
+        (month,) = goal_series(session, tree, goal, "SE", (joined, joined, "month"), today).points
+        (result,) = GoalReader(session, tree, Period(2025, today)).goals(["SE"], goal)["SE"]
+    assert board(metrics, "1001", 2025, today)[goal.key].value == share
+    assert (month.value, result.value) == (share, share)
+    assert board(metrics, "1001", 2026, today)[goal.key].split == {}
 
 
 def test_added_goals_show_history_from_existing_counters(metrics: Metrics) -> None:

@@ -26,7 +26,7 @@ import { addWilling, willingColumns } from "./willing.js";
 /** @typedef {Membership["Mandate"] | Membership["ListedAssignment"]} Mandate */
 
 const purpose = PURPOSES.nominations;
-const SPHERES = /** @type {const} */ (["party", "public"]);
+const SPHERES = /** @type {const} */ (["party", "off_board", "public"]);
 const GROUPS = /** @type {const} */ (["women", "young", "union"]);
 const UNKNOWNS = /** @type {const} */ (["gender_unknown", "age_unknown"]);
 
@@ -165,13 +165,13 @@ async function recordElection(unit) {
     title: t("nominations.elect_title", { name: shown(name) }),
     fields: (f) => html`
       ${f.input("title", t("posts.post"), title)}
-      ${f.choices("sphere", t("nominations.sphere"), spheres, { value: "party" })}
+      ${f.choices("sphere", t("nominations.sphere"), spheres, {})}
       ${f.input("started_on", t("nominations.from"), { type: "date", value: today(), min: firstDay(member.joined_on), max: today() })}
       ${f.input("mandate_until", t("nominations.until"), { type: "date", isOptional: true, invalid: t("nominations.until_invalid") })}
       <p class="soft">${t("nominations.no_rights")}</p>`,
     explain: ({ status }) => (status === 409 ? t("nominations.refused.taken") : undefined),
     save: (values) => {
-      const sphere = values.text("sphere") === "public" ? "public" : "party";
+      const sphere = SPHERES.find((each) => each === values.text("sphere")) ?? "party";
       const days = { started_on: values.text("started_on"), mandate_until: values.optional("mandate_until") };
       return start({ ...seat, title: values.text("title"), sphere, ...days }, name);
     },

@@ -51,7 +51,7 @@ export function inviteMembers({ id: about_id, unit, unit_name, board_only, open 
     )}`;
   return openForm({
     title: t(board_only ? "meetings.call_board" : "invite.title.meeting"),
-    submit: t("meetings.send_invitation"),
+    submit: t(board_only ? "meetings.send_notice" : "meetings.send_invitation"),
     fields: (fields) => html`
       ${board_only ? html`<p>${t("meetings.call_board_about")}</p>` : listFields(fields)}
       ${extras.view(fields)}

@@ -113,7 +113,7 @@ function actionsOf(meeting, { canInvite, invitations }) {
     return { more: [copy, button(t("meetings.remove_report"), () => removeReport(meeting), destructive)] };
   const invite = canInvite
     ? button(t(meeting.board_only ? "meetings.call_board" : "meetings.invite"), () => inviteMembers(meeting), {
-        ...primary,
+        ...(!hasInvited && primary),
         icon: "mail",
       })
     : nothing;
@@ -173,7 +173,7 @@ function detailsCard(meeting, { contact, leader, invitations }) {
       [t("meetings.organiser"), meeting.unit_name],
       [t("leaders.leader"), leaderOf(meeting, leader.value)],
       [t("leaders.partners"), partnersOf(meeting)],
-      [t("meetings.questions"), contact.value],
+      [t("meetings.questions"), meeting.board_only ? null : contact.value],
       [t("meetings.audience"), open ? t("meetings.everybody") : closed],
       [t("meetings.invitations"), invitations.value?.length ? invitations.value.map(invitationLink) : null],
       [t("meetings.description"), description ? description.split("\n").map((line) => html`<p>${line}</p>`) : null],
@@ -183,7 +183,7 @@ function detailsCard(meeting, { contact, leader, invitations }) {
 
 /** @param {Mail["MessageResponse"]} message */
 const invitationLink = ({ id, due_at }) =>
-  html`<div><a href=${addressOf(`/mailings/${id}`)}>${formatInstant(due_at)}</a></div>`;
+  html`<div><a href=${addressOf(`/mailings/${id}`)}>${t("meetings.invitation_link", { time: formatInstant(due_at) })}</a></div>`;
 
 /** @type {(meeting: Meeting, leader: Membership["NamedLeader"] | undefined) => Content} */
 function leaderOf({ leader_answer: answer }, leader) {

@@ -44,8 +44,9 @@ const DETAILS_INTERVAL_MS = 10_000;
  */
 function figures(goal, outlook) {
   const format = (/** @type {number | null | undefined} */ value) => (value ? formatValue(goal, value) : null);
-  const [low, high] = [format(outlook?.forecast_low), format(outlook?.forecast_high)];
-  const { due, on_time = 0, took_part = 0 } = goal.split;
+  const [low, high] = [outlook?.forecast_low, outlook?.forecast_high].map((each) => format(each && Math.round(each)));
+  const { on_time = 0, took_part = 0, waiting = 0 } = goal.split;
+  const due = (goal.split.due ?? 0) - waiting;
   const onTime = t(isOffer(goal) ? "goals.offered_on_time" : "goals.called_on_time");
   return facts([
     [t("goals.expected"), isSum(goal) && goal.expected !== goal.target ? format(goal.expected) : null],
@@ -53,7 +54,8 @@ function figures(goal, outlook) {
     [t("goals.forecast"), outlook?.forecast === outlook?.value ? null : format(outlook?.forecast)],
     [t("goals.forecast_interval"), low && low !== high ? `${low}–${high}` : null],
     [t("goals.local_target"), format(goal.local_target)],
-    [onTime, due && t("goals.part_of", { part: formatNumber(on_time), whole: formatNumber(due) })],
+    [onTime, due ? t("goals.part_of", { part: formatNumber(on_time), whole: formatNumber(due) }) : null],
+    [t("goals.not_yet_late"), waiting ? formatNumber(waiting) : null],
     [
       t("courses.took_part"),
       isOffer(goal) && due ? t("goals.part_of", { part: formatNumber(took_part), whole: formatNumber(due) }) : null,

@@ -43,16 +43,19 @@ function sheet(mailing, all, letter) {
     redraw();
   };
   const day = formatDate(Date.now(), { dateStyle: "long" }, programme.locales[programme.languages[0]]);
+  const sender = html`${organisation.name ?? t("frame.party")}<br>${mailing.unit_name}`;
+  const files = mailing.files.map((each) => each.name).join(", ");
   return html`<article class="sheet">
     <header>
-      <p class="sender"><b>${organisation.name ? html`${organisation.name}<br>` : nothing}${mailing.unit_name}</b><br>${all.contact ? html`${all.contact}<br>` : nothing}${day}</p>
+      <p class="sender"><b>${sender}</b><br>${all.contact ? html`${all.contact}<br>` : nothing}${day}</p>
       <address>${[...names, street, [postal_code, city].filter(Boolean).join(" ")].map((line) => html`<div>${line}</div>`)}</address>
     </header>
     ${names.length > 1 ? html`<div class="buttons">${button(t("letters.split"), split, { about: names.join(", ") })}</div>` : nothing}
-    <h2>${nameOf(mailing)}</h2>
-    ${all.details && !all.text ? html`<p>${storedText("letter.invitation")}</p>` : nothing}
+    <h2>${all.is_formal ? `${storedText("letter.notice")}: ` : nothing}${nameOf(mailing)}</h2>
+    ${all.details && !all.text ? html`<p>${storedText(all.is_formal ? "letter.summons" : "letter.invitation")}</p>` : nothing}
     ${all.text?.cloneNode(true) ?? nothing}
-    ${all.details ? html`<p class="details">${all.details}</p><p>${storedText("letter.welcome")}<br>${mailing.unit_name}</p>` : nothing}
+    ${all.details ? html`<p class="details">${all.details}</p><p>${storedText("letter.welcome")}<br>${sender}</p>` : nothing}
+    ${files ? html`<p>${storedText("letter.enclosed")}: ${files}</p>` : nothing}
   </article>`;
 }
 

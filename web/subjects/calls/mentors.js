@@ -26,11 +26,12 @@ export class MentorField {
   }
 
   async #choose() {
-    /** @type {Membership["Mentor"][] | undefined} */
-    let mentors;
+    // After a failure, the picker tries again and shows the error.
+    let mentors = await readMentors(this.#memberId).catch(() => undefined);
+    this.#hasNone = mentors?.length === 0;
+    if (this.#hasNone) return redraw();
     const search = async (/** @type {string} */ text) => {
       mentors ??= await readMentors(this.#memberId);
-      this.#hasNone = !mentors.length;
       return mentors.filter((mentor) => nameOf(mentor).toLowerCase().includes(text.toLowerCase()));
     };
     const about = (/** @type {Membership["Mentor"]} */ { mentees: count }) =>

@@ -118,8 +118,12 @@ export function figure(goal, { isLarge = false } = {}) {
   return html`<span class="figure"><b>${formatValue(goal, goal.value)}</b>${after}</span>`;
 }
 
-/** Mail makes offering easy, so a goal about offers also shows how many took part. @param {Goal} goal */
-function tookPart({ counts, split: { due, took_part = 0 } }) {
+/**
+ * Says how many do not count yet. Mail makes offering easy, so a goal about offers shows how many took part.
+ * @param {Goal} goal
+ */
+function shareNote({ counts, split: { due, took_part = 0, waiting } }) {
+  if (waiting) return html`<small class="soft took-part">${t("goals.not_yet_late")}: ${formatNumber(waiting)}</small>`;
   if (!isOffer({ counts })) return nothing;
   if (!due)
     return counts.endsWith("leader_education")
@@ -197,7 +201,7 @@ export const goalRows = (board, goals) => html`
     ${goals.map(
       (goal) => html`<li class="goal" data-goal=${goal.key}>
         ${goalLink(board, goal)}${statusTag(goal)}${figure(goal)}${goalBar(goal)}
-        ${tookPart(goal)}
+        ${shareNote(goal)}
       </li>`,
     )}
   </ul>`;

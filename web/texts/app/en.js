@@ -811,7 +811,7 @@ export default {
   "fees.mark_paid": "Mark as paid",
   "fees.joined": "Joined",
   "fees.list.missing": "Not in the latest file",
-  "fees.list.never_paid": "Never paid",
+  "fees.list.never_paid": "No payment",
   "fees.list.paid": "Paid",
   "fees.list.unknown": "Unknown",
   "fees.list.unpaid": "Fee run out",
@@ -820,6 +820,7 @@ export default {
   "fees.missing_since": "Missing since",
   "fees.missing_tick":
     "These members were not in the fee system’s latest complete file. Tick those whose membership should end.",
+  "fees.never_paid_about": "These members have not paid since they joined, or had an empty fee in an imported file.",
   "fees.not_listed": "That member’s fee is kept outside Samtal.",
   "fees.now": "The fee is now paid until {day}.",
   "fees.now_unknown": "No payment is recorded.",
@@ -835,8 +836,9 @@ export default {
     "The file has the new members and changes that the fee system lacks, with names, numbers and fees. The {post.register} can also download contact details and leavers. The {post.leadership} and the members see that you exported it.",
   "fees.system.import": "Import this month’s file",
   "fees.system.lacks": {
-    one: "Do you use a fee system? Download its file under “More options”. It has one change to the register.",
-    other: "Do you use a fee system? Download its file under “More options”. It has {count} changes to the register.",
+    one: "Do you use a fee system? It lacks one new or changed member. Download the file under “More options”. This stays until an imported file has the change.",
+    other:
+      "Do you use a fee system? It lacks {count} new or changed members. Download the file under “More options”. They count until an imported file has them.",
   },
   "fees.system.lacks_nothing": "The fee system has all new members and changes.",
   "fees.unconfirmed": "Unconfirmed",
@@ -1075,6 +1077,7 @@ export default {
   "goals.meaning.union_unknown_recruited":
     "This year's new members who have not stated a union. Some of them may be in one.",
 
+  "goals.not_yet_late": "Can still be called in time",
   "guides.about": "What the posts involve, and how to run a campaign",
   "guides.change": "Change the guide",
   "guides.change_about": "Every member sees the text as soon as you save.",
@@ -1904,7 +1907,7 @@ export default {
   "meetings.came": "Came",
   "meetings.call_board": "Call the board",
   "meetings.call_board_about":
-    "The invitation goes to everybody who is listed under The board, also to those elected without rights, such as auditors. Nobody else sees it.",
+    "The notice goes to everybody who is listed under The board, also to those elected without rights. Nobody else sees it.",
   "meetings.cancel": "Call off",
   "meetings.cancel_signup": "Cancel sign-up",
   "meetings.cancel_signup_about": "{name} is taken off the list. A free seat goes to the first person who is waiting.",
@@ -1955,8 +1958,8 @@ export default {
   "meetings.in_queue": "On the waiting list",
   "meetings.invalid_kind": "The unit cannot hold such a meeting on that day. Choose another type or day.",
   "meetings.invalid_link": "Write the whole link, beginning with https://.",
-  "meetings.invitation_about":
-    "The invitation is sent by e-mail and cannot be taken back. It has a link for signing up.",
+  "meetings.invitation_about": "The mail cannot be taken back. It has a link for signing up.",
+  "meetings.invitation_link": "{time}: recipients and letters",
   "meetings.invitations": "Invitation",
   "meetings.invite": "Invite",
   "meetings.is_signed_up": "{name} is signed up.",
@@ -2017,6 +2020,7 @@ export default {
   "meetings.save_count": "Save: {count} came",
   "meetings.seats": "Seats",
   "meetings.send_invitation": "Send invitation",
+  "meetings.send_notice": "Send notice",
   "meetings.series_of": "Dates of the series ({count})",
   "meetings.share": "Invite guests",
   "meetings.share_about": "Anybody can sign up with the code or the link.",
@@ -2194,7 +2198,8 @@ export default {
   "nominations.age_unknown": "Age unknown",
   "nominations.gender_unknown": "Gender unknown",
   "nominations.sphere": "Kind",
-  "nominations.sphere.party": "In {party.the}",
+  "nominations.sphere.off_board": "Outside the board",
+  "nominations.sphere.party": "On the board",
   "nominations.sphere.public": "Public office",
   "nominations.suppressed":
     "The shares of each group, such as women and young members, are shown for {district.other} and {party.the}, if the groups are large enough.",
@@ -2774,9 +2779,9 @@ export default {
   "posts.invite_about":
     "{name} gets a link to create a passkey. Any passkeys, sessions, invitations and evenings’ links that they have end. Do this when the post came with a file, a phone is lost, or an invitation has expired.",
   "posts.invite_first": "Invite",
-  "posts.invite_submit": "Send a new invitation",
-  "posts.invite_title": "New invitation to {name}?",
-  "posts.invited": "A new invitation is on its way to {name}.",
+  "posts.invite_submit": "Send invitation",
+  "posts.invite_title": "Invite {name}?",
+  "posts.invited": "An invitation is on its way to {name}.",
   "posts.invited_until": "Valid until {time}",
   "posts.mailbox":
     "Samtal has no mail server, so invitations go to the local mailbox. The operator of Samtal reads it with",
@@ -2847,7 +2852,7 @@ export default {
   "proposals.new": "New proposal",
   "proposals.none": "What should {party.the} work for? Send a proposal, and see the answer here.",
   "proposals.send": "Send the proposal",
-  "proposals.sent": "Thank you. The proposal has been sent.",
+  "proposals.sent": "Thank you! The proposal is sent. The answer will appear here.",
   "proposals.may_show": "The proposal may be shown to other members",
   "proposals.may_show_hint": "They can then support it. You can change your mind.",
   "proposals.consent": "Let it be shown to others",
@@ -2919,7 +2924,7 @@ export default {
   "report.about_commitments":
     "How many units have fulfilled each commitment. An empty cell means that it does not apply at that level. Units that have not started are left out.",
   "report.about_missing":
-    "The figures show what was reported in Samtal. “Not reported” means that there is no record, not that nothing happened. “This year” and “now” mean the report's year and last day.",
+    "The figures show what was reported in Samtal. “Not reported” means that there is no record, not that nothing happened. The goal board then shows 0. “This year” and “now” mean the report's year and last day.",
   "report.about_panel":
     "From the wave that closed on {day}. Under each share are the number of answers and the margin of error (95 % confidence interval).",
   "report.about_trends":
@@ -3422,6 +3427,7 @@ export default {
   "templates.variable.withdraw_link": "The link with which the person withdraws",
   "templates.variable.dates": "The list of dates, for a series",
   "templates.variable.details": "Time, place and link",
+  "templates.variable.is_formal": "True if the meeting decides, and the mail is its notice",
   "templates.variable.first_name": "The first name, if it is known",
   "templates.variable.things": "The week's things, with reasons and links",
   "templates.variable.overview_link": "The link to the overview",

@@ -802,7 +802,7 @@ export default {
   "fees.mark_paid": "Markera betald",
   "fees.joined": "Gick med",
   "fees.list.missing": "Saknas i senaste filen",
-  "fees.list.never_paid": "Aldrig betalat",
+  "fees.list.never_paid": "Ingen betalning",
   "fees.list.paid": "Betald",
   "fees.list.unknown": "Okänt",
   "fees.list.unpaid": "Utgången avgift",
@@ -811,6 +811,8 @@ export default {
   "fees.missing_since": "Saknas sedan",
   "fees.missing_tick":
     "De här medlemmarna fanns inte i avgiftssystemets senaste fullständiga fil. Markera dem vars medlemskap ska avslutas.",
+  "fees.never_paid_about":
+    "De här medlemmarna har inte betalat sedan de gick med, eller hade en tom avgift i en inläst fil.",
   "fees.not_listed": "Den medlemmens avgift hanteras utanför Samtal.",
   "fees.now": "Avgiften är nu betald till {day}.",
   "fees.now_unknown": "Ingen betalning är registrerad.",
@@ -826,8 +828,9 @@ export default {
     "Filen har de nya medlemmar och ändringar som avgiftssystemet inte har fått, med namn, nummer och avgifter. Den som är {post.register} kan även hämta kontaktuppgifter och utträden. Medlemmarna och den som är {post.leadership} ser att du har exporterat.",
   "fees.system.import": "Läs in månadens fil",
   "fees.system.lacks": {
-    one: "Har ni ett avgiftssystem? Hämta filen till det under ”Fler val”. Den har en ändring i registret.",
-    other: "Har ni ett avgiftssystem? Hämta filen till det under ”Fler val”. Den har {count} ändringar i registret.",
+    one: "Har ni ett avgiftssystem? Det saknar en ny eller ändrad medlem. Hämta filen under ”Fler val”. Texten står kvar tills en inläst fil har ändringen.",
+    other:
+      "Har ni ett avgiftssystem? Det saknar {count} nya eller ändrade medlemmar. Hämta filen under ”Fler val”. De räknas tills en inläst fil har dem.",
   },
   "fees.system.lacks_nothing": "Avgiftssystemet har alla nya medlemmar och ändringar.",
   "fees.unconfirmed": "Obekräftad",
@@ -1064,6 +1067,7 @@ export default {
   "goals.meaning.union_unknown_recruited":
     "Årets nya medlemmar som inte har angett något fackförbund. En del av dem kan vara med i ett.",
 
+  "goals.not_yet_late": "Kan ännu ringas i tid",
   "guides.about": "Vad uppdragen innebär, och hur man gör en kampanj",
   "guides.change": "Ändra guiden",
   "guides.change_about": "Alla medlemmar ser texten så fort du sparar.",
@@ -1894,7 +1898,7 @@ export default {
   "meetings.came": "Kom",
   "meetings.call_board": "Kalla styrelsen",
   "meetings.call_board_about":
-    "Kallelsen går till alla som står under Styrelsen, också valda utan behörighet, som revisorer. Ingen annan ser den.",
+    "Kallelsen går till alla som står under Styrelsen, också valda utan behörighet. Ingen annan ser den.",
   "meetings.cancel": "Ställ in",
   "meetings.cancel_signup": "Avanmäl",
   "meetings.cancel_signup_about": "{name} tas bort från listan. En ledig plats går till den som står först i kön.",
@@ -1945,8 +1949,8 @@ export default {
   "meetings.in_queue": "Stod i kö",
   "meetings.invalid_kind": "Enheten kan inte ha ett sådant möte den dagen. Välj en annan typ eller dag.",
   "meetings.invalid_link": "Skriv hela länken, med https:// först.",
-  "meetings.invitation_about":
-    "Inbjudan skickas med mejl och går inte att ta tillbaka. Den har en länk för att anmäla sig.",
+  "meetings.invitation_about": "Mejlet går inte att ta tillbaka. Det har en länk för att anmäla sig.",
+  "meetings.invitation_link": "{time}: mottagare och brev",
   "meetings.invitations": "Inbjudan",
   "meetings.invite": "Bjud in",
   "meetings.is_signed_up": "{name} är anmäld.",
@@ -2007,6 +2011,7 @@ export default {
   "meetings.save_count": "Spara: {count} kom",
   "meetings.seats": "Antal platser",
   "meetings.send_invitation": "Skicka inbjudan",
+  "meetings.send_notice": "Skicka kallelse",
   "meetings.series_of": "Seriens datum ({count})",
   "meetings.share": "Bjud in gäster",
   "meetings.share_about": "Med koden eller länken kan vem som helst anmäla sig.",
@@ -2184,7 +2189,8 @@ export default {
   "nominations.age_unknown": "Okänd ålder",
   "nominations.gender_unknown": "Okänt kön",
   "nominations.sphere": "Slag",
-  "nominations.sphere.party": "I {party.the}",
+  "nominations.sphere.off_board": "Utanför styrelsen",
+  "nominations.sphere.party": "I styrelsen",
   "nominations.sphere.public": "Offentligt",
   "nominations.suppressed":
     "Andelen i varje grupp, som kvinnor och unga, visas för {district.other} och hela {party.the}, när grupperna är stora nog.",
@@ -2756,9 +2762,9 @@ export default {
   "posts.invite_about":
     "{name} får en länk för att skapa en nyckel. Har hen redan nycklar, inloggningar, inbjudningar eller kvällslänkar slutar de gälla. Gör så när uppdraget kom med en fil, en telefon är borttappad eller inbjudan har gått ut.",
   "posts.invite_first": "Bjud in",
-  "posts.invite_submit": "Skicka ny inbjudan",
-  "posts.invite_title": "Ny inbjudan till {name}?",
-  "posts.invited": "En ny inbjudan är på väg till {name}.",
+  "posts.invite_submit": "Skicka inbjudan",
+  "posts.invite_title": "Bjuda in {name}?",
+  "posts.invited": "En inbjudan är på väg till {name}.",
   "posts.invited_until": "Gäller till {time}",
   "posts.mailbox":
     "Samtal har ingen e-postserver, så inbjudningarna hamnar i den lokala brevlådan. Den som driver Samtal läser den med",
@@ -2828,7 +2834,7 @@ export default {
   "proposals.new": "Nytt förslag",
   "proposals.none": "Vad borde {party.the} driva? Skicka ett förslag, så ser du svaret här.",
   "proposals.send": "Skicka förslaget",
-  "proposals.sent": "Tack! Förslaget är skickat.",
+  "proposals.sent": "Tack! Förslaget är skickat. Svaret kommer att stå här.",
   "proposals.may_show": "Förslaget får visas för andra medlemmar",
   "proposals.may_show_hint": "Då kan de stödja det. Du kan ångra dig.",
   "proposals.consent": "Tillåt att det visas för andra",
@@ -2899,7 +2905,7 @@ export default {
   "report.about_commitments":
     "Så många enheter har uppfyllt varje åtagande. En tom ruta betyder att åtagandet inte gäller den nivån. Enheter som inte är igång räknas inte.",
   "report.about_missing":
-    "Siffrorna visar vad som har rapporterats i Samtal. ”Ej rapporterat” betyder att uppgift saknas, inte att inget har hänt. ”I år” och ”nu” avser rapportens år och sista dag.",
+    "Siffrorna visar vad som har rapporterats i Samtal. ”Ej rapporterat” betyder att uppgift saknas, inte att inget har hänt. Under Mål står då 0. ”I år” och ”nu” avser rapportens år och sista dag.",
   "report.about_panel":
     "Från omgången som avslutades {day}. Under varje andel står antalet svar och felmarginalen (95 % konfidensintervall).",
   "report.about_trends":
@@ -3397,6 +3403,7 @@ export default {
   "templates.variable.withdraw_link": "Länken där personen avanmäler sig",
   "templates.variable.dates": "Listan med datum, för en serie",
   "templates.variable.details": "Tid, plats och länk",
+  "templates.variable.is_formal": "Gäller om mötet fattar beslut, och mejlet är en kallelse",
   "templates.variable.first_name": "Förnamnet, om det är känt",
   "templates.variable.things": "Veckans saker, med skäl och länkar",
   "templates.variable.overview_link": "Länken till översikten",

@@ -289,6 +289,7 @@ export default {
   "word.volunteer_administration": "Volunteer in administration",
   "word.local": "Local task",
   "word.party": "In {party.the}",
+  "word.off_board": "Outside the board",
   "word.public": "Public",
   "word.read": "Read",
   "word.list": "Saw in a list",

@@ -289,6 +289,7 @@ export default {
   "word.volunteer_administration": "Volontär i administration",
   "word.local": "Lokal syssla",
   "word.party": "I {party.the}",
+  "word.off_board": "Utanför styrelsen",
   "word.public": "Offentligt",
   "word.read": "Läste",
   "word.list": "Såg i en lista",

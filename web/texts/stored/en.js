@@ -37,7 +37,10 @@ export default {
   "purpose.tasks": "Volunteer tasks",
   "purpose.union_officials": "List of union officials",
   "purpose.union": "Contact about union work",
+  "letter.enclosed": "Enclosed",
   "letter.invitation": "Hello! We would like to invite you.",
+  "letter.notice": "Notice of meeting",
+  "letter.summons": "Hello! This is your notice of the meeting.",
   "letter.welcome": "You are very welcome.",
   "wheel.title": "Yearly plan",
 };

@@ -37,7 +37,10 @@ export default {
   "purpose.tasks": "Sysslor",
   "purpose.union_officials": "Lista över fackligt förtroendevalda",
   "purpose.union": "Kontakt om fackligt arbete",
+  "letter.enclosed": "Bifogat",
   "letter.invitation": "Hej! Vi vill bjuda in dig.",
+  "letter.notice": "Kallelse",
+  "letter.summons": "Hej! Du kallas till det här mötet.",
   "letter.welcome": "Välkommen!",
   "wheel.title": "Årshjul",
 };

@@ -117,7 +117,8 @@ class RowPosts:
         """Number the title if it is taken, since each has only one holder in a unit."""
         query = select(Assignment.post).filter_by(unit=request.unit, ended_on=None)
         held_posts = set(self.session.scalars(query))
-        sphere = "public" if WORDS["public_office"].search(title) else "party"
+        sphere = "off_board" if WORDS["off_board"].search(title) else "party"
+        sphere = "public" if WORDS["public_office"].search(title) else sphere
         titles = (title if number == 1 else f"{title} {number}" for number in count(1))
         requests = (replace(request, title=each, sphere=sphere) for each in titles)
         return next(each for each in requests if post_of(each) not in held_posts)

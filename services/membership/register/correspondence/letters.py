@@ -34,9 +34,11 @@ class LettersResponse:
     """`details` has the time and place of an invitation's occasion, and is empty for a mailing.
 
     `without_address` names the members who have no postal address either.
+    `is_formal` marks the notice of a meeting that decides.
     """
 
     details: str
+    is_formal: bool
     letters: list[Letter]
     without_address: list[str]
 
@@ -54,7 +56,9 @@ def read_addressees(
     }
 
 
-def address_letters(people: Collection[PersonalData], details: str) -> LettersResponse:
+def address_letters(
+    people: Collection[PersonalData], details: str, *, is_formal: bool = False
+) -> LettersResponse:
     """Return one letter for each household, in order of name."""
     households: dict[tuple[str, str], list[PersonalData]] = defaultdict(list)
     without_address = []
@@ -68,7 +72,9 @@ def address_letters(people: Collection[PersonalData], details: str) -> LettersRe
     for household in households.values():
         groups = [household] if len(household) <= MAX_NAMES else [[each] for each in household]
         letters += map(_address_letter, groups)
-    return LettersResponse(details=details, letters=letters, without_address=without_address)
+    return LettersResponse(
+        details=details, is_formal=is_formal, letters=letters, without_address=without_address
+    )
 
 
 def _simplify(text: str) -> str:

@@ -140,7 +140,7 @@ class ListEntrypoints(EntrypointsBase):
             with self.database.transaction() as session:
                 report_export(session, tree, caller, copy.unit)
         self._log_listed(people, headers.purpose, "export")
-        return letters.address_letters(people.values(), copy.details)
+        return letters.address_letters(people.values(), copy.details, is_formal=copy.is_formal)
 
     @route("POST", "/members/search", CONTACTS_SCOPE, writes=False, public=True)
     def search_members(

@@ -8,7 +8,7 @@ import { load } from "../../../parts/loading.js";
 import { Table } from "../../../parts/table.js";
 import { t } from "../../../texts/app/index.js";
 import { compareTexts, formatDay, formatNumber, today } from "../../../texts/formats.js";
-import { postName } from "../../../texts/posts.js";
+import { FIRST_LEADER, postName } from "../../../texts/posts.js";
 import { associationButtons } from "./associations.js";
 import { undoneLines } from "./undone.js";
 
@@ -47,6 +47,7 @@ export function reasons(need, kind) {
     ? t("units.vacancies", { count: need.vacancies.length })
     : vacancy && t("units.vacancy", { post: postName(vacancy) });
   const tags = [
+    need.lacks_chair && tag(t("units.vacancy", { post: postName(FIRST_LEADER) }), "danger"),
     need.silent && tag(t("units.silent"), "danger"),
     vacancies && tag(vacancies, "warning"),
     changeOf(need) < 0 && tag(t("units.shrinking"), "warning"),

@@ -12,7 +12,7 @@ import { isMeasured, mainGoals, notMeasured } from "../../../subjects/goals/goal
 import { breakDownButton } from "../../../subjects/goals/target_links.js";
 import { t } from "../../../texts/app/index.js";
 import { formatNumber } from "../../../texts/formats.js";
-import { POSTS, postTitle } from "../../../texts/posts.js";
+import { FIRST_LEADER, POSTS, postTitle } from "../../../texts/posts.js";
 import { storedText } from "../../../texts/stored/index.js";
 import { addAgreement, agreementList } from "./agreements.js";
 import { formatChange, lastActive, needTable, reasons, unitAddress } from "./needs.js";
@@ -30,7 +30,7 @@ async function getOfficers(unit) {
 
 /**
  * @param {Awaited<ReturnType<typeof getOfficers>>} officers
- * @param {Membership["NeedResponse"]["vacancies"]} vacancies
+ * @param {string[]} vacancies
  */
 function posts(officers, vacancies) {
   const entries = [
@@ -43,6 +43,9 @@ function posts(officers, vacancies) {
   ];
   return entries.length ? rows(entries) : empty(t("units.no_officers"));
 }
+
+/** @param {Membership["NeedResponse"]} need */
+const vacantPosts = ({ lacks_chair, vacancies }) => (lacks_chair ? [FIRST_LEADER, ...vacancies] : vacancies);
 
 /** @type {(need: Membership["NeedResponse"], kind: string) => unknown} */
 const state = (need, kind) => html`
@@ -95,7 +98,7 @@ function details(code, session) {
   const officerCard = () =>
     card(
       { title: t("units.officers") },
-      part(officers, (all) => posts(all, need.value?.vacancies ?? [])),
+      part(officers, (all) => posts(all, need.value ? vacantPosts(need.value) : [])),
     );
   const agreementCard = () => card({ title: t("units.list.agreements") }, agreements());
   /** @param {Access["PlacedUnit"]} shown */

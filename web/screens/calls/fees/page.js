@@ -156,7 +156,8 @@ export default function fees({ session, unit, query }) {
     const items = rows.value?.items ?? [];
     if (!items.length || name === "paid") return nothing;
     const ticked = items.filter(({ id }) => table.selected.has(id));
-    return name === "missing" ? missingBar(ticked, mayEnd ? table.selected : null) : dayField();
+    if (name === "missing") return missingBar(ticked, mayEnd ? table.selected : null);
+    return html`${name === "never_paid" ? html`<p class="soft">${t("fees.never_paid_about")}</p>` : nothing}${dayField()}`;
   };
   const actions = html`${button(t("fees.system.import"), addressOf("/members/import"), { variant: "primary" })}
     ${button(t("fees.find"), () => findMember(unit.code), { icon: "search" })}`;

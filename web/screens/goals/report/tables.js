@@ -56,19 +56,20 @@ const defined = (name, meaning) => html`<b>${name}</b>${meaning ? html`<small>${
 /** @param {Goal} goal */
 export function result(goal) {
   if (goal.status === "not_reported") return notReported();
+  if (goal.value === null && goal.split.waiting) return soft(t("goals.not_yet_late"));
   if (goal.value === null) return soft(t(goal.wave ? "goals.too_few_answers" : "report.nobody_due"));
   return html`<b>${formatValue(goal, goal.value)}</b>`;
 }
 
 /** What a share is a share of. @param {Goal} goal */
-function base({ counts, value, wave, split: { due, on_time = 0, took_part } }) {
+function base({ counts, value, wave, split: { due, on_time = 0, took_part, waiting = 0 } }) {
   if (wave?.answers) {
     const interval = `${formatShare(wave.low ?? 0)}–${formatShare(wave.high ?? 1)}`;
     return html`<small>${t("report.answers", { count: wave.answers })}</small><small>${interval}</small>`;
   }
-  if (!due) return nothing;
+  if (!due || due === waiting) return nothing;
   const tookPart = took_part && isOffer({ counts }) && { part: formatNumber(took_part), whole: formatNumber(due) };
-  return html`<small>${value === null ? t("report.due", { count: due }) : partOf(on_time, due)}</small>
+  return html`<small>${value === null ? t("report.due", { count: due }) : partOf(on_time, due - waiting)}</small>
     ${tookPart ? html`<small>${t("goals.took_part", tookPart)}</small>` : nothing}`;
 }
 

@@ -5,9 +5,12 @@
 import { post } from "../../../api/client.js";
 import { ApiError, newId, Unreachable } from "../../../api/requests.js";
 import { linkValue } from "../../../parts/address.js";
+import { openDialog } from "../../../parts/dialog.js";
 import { Invalid } from "../../../parts/errors.js";
 import { openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
+import { button } from "../../../parts/layout.js";
+import { act } from "../../../parts/notice.js";
 import { nameIn } from "../../../parts/organisation.js";
 import { via } from "../../../parts/via.js";
 import { programme } from "../../../texts/programme.js";
@@ -15,7 +18,7 @@ import { t } from "../../../texts/public/index.js";
 import { description, meetingFacts } from "./meetings.js";
 
 /** @typedef {Membership["InterestRequest"]["wish"]} Wish */
-/** @typedef {{key: string, unit: string, wish: Wish, meeting: Meeting | undefined}} Receipt */
+/** @typedef {{key: string, unit: string, wish: Wish, meeting: Meeting | undefined, isInvited?: boolean}} Receipt */
 
 const RECEIPTS = "receipts";
 
@@ -68,6 +71,52 @@ async function register(request) {
   return key;
 }
 
+/** The key in the link of a prospect's own invitation. */
+export const invitationKey = () => /^[0-9a-f]{64}/.exec(linkValue("i") ?? "")?.[0] ?? null;
+
+/** @param {Receipt} receipt */
+const addReceipt = (receipt) => sessionStorage.setItem(RECEIPTS, JSON.stringify([receipt, ...receipts()]));
+
+/**
+ * Signs up the prospect whom the link was mailed to. Returns false if the link no longer works.
+ * @param {string} invitation_key
+ * @param {string} unit
+ * @param {Meeting} meeting
+ */
+async function signUpInvited(invitation_key, unit, meeting) {
+  const body = { invitation_key, activity_id: meeting.id, series: Boolean(meeting.dates) };
+  try {
+    await post("/membership/interest/invited", { body, token: null });
+  } catch (error) {
+    if (error instanceof ApiError && error.status === 404) return false;
+    throw error;
+  }
+  addReceipt({ key: newId(), unit, wish: "come", meeting, isInvited: true });
+  return true;
+}
+
+/**
+ * Asks whose invitation it is, since it may have been forwarded. Returns whether the form is needed.
+ * @param {Parameters<typeof signUpInvited>} signup
+ */
+export async function answerInvitation(...signup) {
+  const isOwn = await openDialog(
+    t("meet.is_own_link"),
+    (close) => html`<p>${t("meet.own_link")}</p>
+      <div class="buttons">
+        ${button(t("meet.sign_me_up"), () => close(true), { variant: "primary" })}
+        ${button(t("meet.somebody_else"), () => close(false))}
+      </div>`,
+  );
+  let needsForm = isOwn === false;
+  if (isOwn)
+    await act(async () => {
+      needsForm = !(await signUpInvited(...signup));
+      return undefined;
+    });
+  return needsForm;
+}
+
 /** @param {unknown} error @returns {never} */
 export function explainLimit(error) {
   if (!(error instanceof Unreachable && error.isOften)) throw error;
@@ -108,7 +157,7 @@ export async function askForContact({ code: unit, name: place }, wish, meeting) 
       via: via(),
     };
     const key = await register({ unit, wish, ...person, consent: true, ...origin }).catch(explainLimit);
-    sessionStorage.setItem(RECEIPTS, JSON.stringify([{ key, unit, wish, meeting }, ...receipts()]));
+    addReceipt({ key, unit, wish, meeting });
     sessionStorage.setItem(VISITOR, JSON.stringify(person));
     isSent = true;
   };

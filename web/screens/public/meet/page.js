@@ -16,7 +16,7 @@ import { copyableLink } from "../../../parts/share.js";
 import { addresses, programme } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
 import { branchCodeIn, readBranches } from "./branches.js";
-import { askForContact, idInLink, receipts } from "./interest.js";
+import { answerInvitation, askForContact, idInLink, invitationKey, receipts } from "./interest.js";
 import { invitation, meetingFacts, meetingList, readMeetings, seriesButton, startOf } from "./meetings.js";
 import { removal } from "./removal.js";
 import { withdrawal } from "./withdrawal.js";
@@ -44,7 +44,9 @@ const hero = (title, content) => html`<section class="hero"><h1 tabindex="-1">${
  * @param {Meeting} [meeting]
  */
 async function ask(branch, wish, meeting) {
-  if (!(await askForContact(branch, wish, meeting))) return;
+  const key = meeting?.id === idInLink("a") && invitationKey();
+  const needsForm = key && meeting ? await answerInvitation(key, branch.code, meeting) : true;
+  if (needsForm && !(await askForContact(branch, wish, meeting))) return;
   document.querySelector("h1")?.focus();
   scrollTo(0, 0);
 }
@@ -77,7 +79,12 @@ function greeting(branch, sent, linked, meetings) {
 }
 
 /** @param {Receipt} receipt */
-function receiptCard({ key, unit, wish, meeting }) {
+function receiptCard({ key, unit, wish, meeting, isInvited }) {
+  if (meeting && isInvited)
+    return card(
+      { title: t("meet.signed_up") },
+      html`${meetingFacts(meeting)}<p class="soft">${t("meet.confirmation")}</p>`,
+    );
   const address = `${location.origin}${addresses.meet}/${unit}#w=${key}`;
   return card(
     { title: t(`meet.sent.${wish}`) },

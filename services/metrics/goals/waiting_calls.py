@@ -1,0 +1,29 @@
+"""New members whose welcome call can still be on time. They do not lower the goal's share."""
+
+from collections import Counter
+from collections.abc import Sequence
+from datetime import date, timedelta
+
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.programme.current import PROGRAMME
+from infra.programme.vocabulary import WELCOME_CALL
+from services.metrics.counting.queries import changes_after
+
+DUE, ON_TIME, WAITING = (f"{WELCOME_CALL}.{name}" for name in ("due", "on_time", "waiting"))
+
+
+def count_waiting(session: Session, units: Sequence[str], first: date, last: date) -> Counter[str]:
+    """Count them by unit, among those who joined from `first` to `last`."""
+    waiting = Counter[str]()
+    obligation = PROGRAMME.obligations.get(WELCOME_CALL)
+    if obligation is None or obligation.within_days is None:
+        return waiting
+    first = max(first, clock.today() - timedelta(days=obligation.within_days))
+    if first <= min(last, clock.today()):
+        before = first - timedelta(days=1)
+        for unit, measure, count in changes_after(session, units, (DUE, ON_TIME), before, last):
+            waiting[unit] += count if measure == DUE else -count
+    # A call can be counted before its join.
+    return +waiting

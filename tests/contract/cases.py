@@ -87,7 +87,10 @@ def send_many(system: System, service: str, count: int, number: int = 0) -> Mapp
             status_counts[response.status_code] += 1
             if _has_long_line(response.request) and response.status_code in (400, 414):
                 return
-            case.validate_response(response, checks=CHECKS)
+            # No watcher runs here, and `/health` says so with its documented status.
+            is_unwell = (service, case.path, response.status_code) == ("access", "/health", 503)
+            excluded = [not_a_server_error] if is_unwell else None
+            case.validate_response(response, checks=CHECKS, excluded_checks=excluded)
             known.learn(case, response)
 
         send()

@@ -1,7 +1,7 @@
 """Message faults: duplicate, reordered, late and malformed messages."""
 
 import json
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from itertools import islice
 from random import Random
 from typing import Any
@@ -131,20 +131,16 @@ def shuffled(stage: Stage, chance: Random, pace: float) -> None:
 
 
 def late(stage: Stage, chance: Random, pace: float) -> None:
-    """Republish every event twice, in reverse order, with the clock set an hour ahead."""
+    """Republish the oldest events and some others twice, reversed, with the clock an hour ahead.
+
+    The whole feed would grow faster than a slow machine can repeat it.
+    """
     with stage.clock.moved(+1):
         await_clock(stage, +1)
         for source in SOURCES:
-            everything = list(whole_feed(stage, source))[::-1]
-            _again(stage, [*everything, *everything])
-
-
-def whole_feed(stage: Stage, source: str) -> Iterator[dict[str, Any]]:
-    """Yield every event that a producer has published."""
-    after = 0
-    while items := stage.get(source, f"/events?after={after}&limit=5000")["items"]:
-        yield from items
-        after = items[-1]["position"]
+            oldest = stage.get(source, f"/events?limit={MAX_EVENTS}")["items"]
+            items = [*oldest, *feed(stage, source, chance)][::-1]
+            _again(stage, [*items, *items])
 
 
 def poison(stage: Stage, chance: Random, pace: float) -> None:

@@ -49,6 +49,7 @@ class Consumer:
         self._database = outages.database(subscription.database.service)
         self._last_retry = 0.0
         self._declarations = 0
+        self._has_bound = False
         self._fell_behind = Signal()
         self._count_redelivered = telemetry.REDELIVERED.labels(subscription.name).inc
 
@@ -112,6 +113,11 @@ class Consumer:
         """Declare and bind the queue. If it is new, schedule a catch-up from the feeds."""
         with time_limit(self._nodes.answer_timeout):
             is_new = not queue_exists(connection, self._queue)
+        # A busy cluster takes seconds to repeat the bindings. Another replica that has made the
+        # queue anew, and may not have bound it, has scheduled a catch-up first.
+        if self._has_bound and not is_new and not self._reader.behind():
+            return
+        self._has_bound = False
         if is_new:
             # Schedule the catch-up before declaring the queue. After a crash, the queue would exist
             # and no catch-up would be scheduled.
@@ -131,6 +137,7 @@ class Consumer:
         self._declarations += 1
         if is_new:
             self._reader.fall_behind()
+        self._has_bound = True
         self._fell_behind.set()
 
     def _handle_suspects(self, connection: amqp.Connection) -> None:

@@ -1,9 +1,12 @@
 """Samtal loses no events in the situations where a plain nameko service does."""
 
+import signal
 from contextlib import closing
 
+import pika
 import psycopg2
 
+from infra.rabbitmq.topology import queues
 from tests.chaos.proxy import Withheld, withheld
 from tests.e2e.shared import Platform
 from tests.support.process import eventually
@@ -111,3 +114,21 @@ def test_no_event_is_lost_when_active_queue_is_deleted(platform: Platform, befor
     for _ in range(5):
         platform.report(2)
     platform.counts(before + 10)
+
+
+def test_queue_left_unbound_by_another_replica_is_bound(platform: Platform, before: int) -> None:
+    metrics = platform.running["metrics"].process
+    metrics.send_signal(signal.SIGSTOP)
+    try:
+        platform.delete_queues("metrics.subscription")
+        # A replica schedules the catch-up, declares the queue, and is killed.
+        platform.database.execute("UPDATE cursor SET behind = true", database="metrics")
+        _, queue = queues("metrics")
+        with closing(pika.BlockingConnection(pika.URLParameters(platform.broker.uri))) as other:
+            other.channel().queue_declare(queue.name, durable=True, arguments=queue.declared())
+        platform.report(2)
+    finally:
+        metrics.send_signal(signal.SIGCONT)
+    platform.counts(before + 2)
+    platform.report(3)
+    platform.counts(before + 5)

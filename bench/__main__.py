@@ -75,7 +75,7 @@ def render_table(results: dict[str, Results]) -> str:
     table = TABLE_HEAD
     for name, part in PARTS.items():
         if name not in results:
-            table += f"| {name} | not measured yet | | | |\n"
+            table += f"| {name} | not measured on this code | | | |\n"
             continue
         for row in part.rows(results[name]):
             met = {None: "", True: "yes", False: "**no**"}[row.met]

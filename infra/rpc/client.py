@@ -4,7 +4,9 @@ from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any
 from uuid import uuid4
+from weakref import WeakKeyDictionary
 
+import amqp
 import eventlet
 from nameko.exceptions import deserialize
 from nameko.extensions import DependencyProvider
@@ -38,6 +40,7 @@ class RpcClient(DependencyProvider):
     def setup(self) -> None:
         uri = self.resources.settings.amqp_uri
         self._channels = None if uri is None else ChannelPool(uri)
+        self._reply_keys = WeakKeyDictionary[amqp.Connection, str]()
 
     def stop(self) -> None:
         if self._channels is not None:
@@ -77,21 +80,35 @@ class RpcClient(DependencyProvider):
             server = embedded_servers[self._service]
             # The call goes on in its own thread if the time limit interrupts this one.
             return bytes(server.calls.spawn(server.answer, method, payload, headers).wait())
-        key, replies = str(uuid4()), []  # type: ignore[var-annotated]
-        queue = f"rpc.reply-{self.container.service_name}-{key}"
+        call_id, replies = str(uuid4()), list[amqp.Message]()
         # The broker drops a call that no service has taken when the time is up.
         expiration = str(round(self._timeout_seconds * 1000))
-        call = json_message(
-            payload, reply_to=key, application_headers=headers, expiration=expiration
-        )
+        properties = {"application_headers": headers, "expiration": expiration}
         with self._channels.borrow() as channel:
-            channel.queue_declare(queue, exclusive=True)
-            channel.queue_bind(queue, RPC_EXCHANGE, key)
-            channel.basic_consume(queue, no_ack=True, callback=replies.append)
+            key = self._reply_key(channel)
+            channel.basic_consume(self._reply_queue(key), no_ack=True, callback=replies.append)
+            call = json_message(payload, reply_to=key, correlation_id=call_id, **properties)
             channel.basic_publish(call, RPC_EXCHANGE, f"{self._service}.{method}", mandatory=True)
-            while not replies:
+            # An earlier call that was redelivered has left a second reply.
+            while not (own := [each for each in replies if _is_reply(each, call_id)]):
                 channel.connection.drain_events()
-        return bytes(replies[0].body)
+        return bytes(own[0].body)
+
+    def _reply_key(self, channel: amqp.Channel) -> str:
+        """Each connection keeps one queue for replies, since a cluster is slow to declare one."""
+        if channel.connection not in self._reply_keys:
+            key = str(uuid4())
+            channel.queue_declare(self._reply_queue(key), exclusive=True, auto_delete=False)
+            channel.queue_bind(self._reply_queue(key), RPC_EXCHANGE, key)
+            self._reply_keys[channel.connection] = key
+        return self._reply_keys[channel.connection]
+
+    def _reply_queue(self, key: str) -> str:
+        return f"rpc.reply-{self.container.service_name}-{key}"
+
+
+def _is_reply(message: amqp.Message, call_id: str) -> bool:
+    return bool(message.properties.get("correlation_id") == call_id)
 
 
 def _error_of(error: Mapping[str, Any]) -> Exception:

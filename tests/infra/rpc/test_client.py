@@ -1,6 +1,7 @@
 """Tests `RpcClient` in embedded mode, and in real mode with the broker user of access."""
 
 import json
+import re
 import time
 from collections.abc import Iterator, Mapping
 from contextlib import ExitStack, closing, contextmanager
@@ -12,6 +13,8 @@ import requests
 
 from infra.config import SERVICES
 from infra.rabbitmq.connections import MAX_IDLE, ChannelPool
+from infra.rabbitmq.topology import RPC_EXCHANGE
+from infra.rpc.server import json_message
 from tests.chaos.proxy import Proxy
 from tests.infra.rpc.conftest import VHOST, Callee
 from tests.infra.rpc.test_entrypoint import joining
@@ -146,9 +149,27 @@ def test_connections_lost_while_idle_fail_no_call(by_broker: Running, proxy: Pro
 
 
 @pytest.mark.long
-def test_calls_leave_no_queue(callee: Callee, by_broker: Running) -> None:
+def test_calls_share_a_queue_that_ends_with_the_connection(
+    callee: Callee, by_broker: Running, proxy: Proxy
+) -> None:
+    assert "result" in get_unit(by_broker)
+    first = reply_keys(callee)
     assert all("result" in get_unit(by_broker) for _ in range(3))
-    eventually(lambda: "rpc.reply-access" not in queues(callee, "messages"), "the queues are gone")
+    assert first
+    assert reply_keys(callee) <= first
+    proxy.cut()
+    proxy.heal()
+    eventually(lambda: not reply_keys(callee), "the queues are gone")
+
+
+@pytest.mark.long
+def test_second_reply_to_an_earlier_call_is_ignored(callee: Callee, by_broker: Running) -> None:
+    assert "result" in get_unit(by_broker)
+    stale = json_message(b'{"error":null,"result":{"name":"Lund"}}', correlation_id="earlier")
+    with closing(ChannelPool(callee.uri("membership"))) as pool, pool.borrow() as channel:
+        for key in reply_keys(callee):
+            channel.basic_publish_confirm(stale, RPC_EXCHANGE, key, mandatory=True)
+    assert get_unit(by_broker)["result"]["name"] == "Malmö"
 
 
 def test_pool_keeps_few_connections_after_a_burst(callee: Callee) -> None:
@@ -158,6 +179,10 @@ def test_pool_keeps_few_connections_after_a_burst(callee: Callee) -> None:
         assert sum(bool(each.connected) for each in used) == MAX_IDLE
         with pool.borrow() as channel:
             assert channel.connection in used
+
+
+def reply_keys(callee: Callee) -> set[str]:
+    return set(re.findall(r"rpc\.reply-access-(\S+)", queues(callee, "messages")))
 
 
 def queues(callee: Callee, column: str) -> str:

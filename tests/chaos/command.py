@@ -38,7 +38,7 @@ def follow_clock() -> None:
 
 def hurry_mail() -> None:
     """Shorten mail's waits, so that they also run out during a short fault."""
-    deliveries.LEASE = deliveries.SENDING_LIMIT = deliveries.FIRST_RETRY = timedelta(seconds=2)
+    deliveries.LEASE = deliveries.SENDING_TIMEOUT = deliveries.FIRST_RETRY = timedelta(seconds=2)
 
 
 def no_marks() -> None:

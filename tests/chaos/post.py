@@ -27,7 +27,9 @@ ENDINGS = {
 
 COPIES = {"sent": (1,), "unknown": (0, 1)}
 MEMBERS_IN_BRANCH = 12
-RETRY_MARGIN = timedelta(seconds=30)
+CLOCK_MARGIN = timedelta(minutes=30)
+"""Covers the longest wait for a retry, and a service whose clock lags the stage's."""
+
 DELIVERIES = """
     SELECT concat_ws('|', person_id, coalesce(subject, kind), state)
     FROM delivery JOIN message ON message.id = message_id"""
@@ -110,14 +112,18 @@ def make_postdated_mail_due(stage: Stage) -> None:
     for start, end in stage.clock.periods_ahead:
         for table in ("message", "delivery"):
             update = f"UPDATE {table} SET due_at = '{clock.now()}'"
-            where = f"WHERE due_at BETWEEN '{start}' AND '{end + RETRY_MARGIN}'"
+            where = f"WHERE due_at BETWEEN '{start - CLOCK_MARGIN}' AND '{end + CLOCK_MARGIN}'"
             stage.database.execute(f"{update} {where}", database="mail")
 
 
 def settled_deliveries(stage: Stage, seconds: float) -> list[tuple[Letter, str]]:
-    """Wait until no mail is on its way, or the time is up. Returns each delivery with its state."""
+    """Wait until no mail is on its way, or none has left for so long. Returns every delivery.
+
+    The backlog of a long run depends on the machine's speed, so only a standstill is a fault.
+    """
     with suppress(AssertionError):
-        eventually(lambda: _is_finished(stage), "no mail waits", seconds)
+        while backlog := _count_unfinished(stage):
+            eventually(lambda: _count_unfinished(stage) != backlog, "mail leaves", seconds)
     rows = (
         row.split("|") for row in stage.database.execute(DELIVERIES, database="mail").split("\n")
     )
@@ -140,5 +146,5 @@ def mistakes(
         yield f"{len(deliveries) - len(states)} letters have several deliveries"
 
 
-def _is_finished(stage: Stage) -> bool:
-    return stage.database.execute(UNFINISHED, database="mail") == "0"
+def _count_unfinished(stage: Stage) -> int:
+    return int(stage.database.execute(UNFINISHED, database="mail"))

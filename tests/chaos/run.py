@@ -18,6 +18,8 @@ from tests.chaos.watch import Watch
 from tests.support.process import eventually
 
 SETTLED = 180.0
+USUAL_BACKLOG = 500
+"""The most messages that wait in the queues when no fault is being caught up."""
 
 
 @dataclass(frozen=True)
@@ -158,8 +160,13 @@ def under_faults(
     pace: float,
     tell: Callable[[Strike], None],
 ) -> None:
-    """Inject the planned faults in order, with a random pause before each step."""
+    """Inject the planned faults in order, with a random pause before each step.
+
+    A fault with a time limit waits for the backlog of the one before, which it would be blamed for.
+    """
     for faults in plan:
+        if len(faults) == 1 and (faults[0].limit or faults[0].after):
+            eventually(lambda: stage.waiting() < USUAL_BACKLOG, "the backlog is gone", SETTLED)
         time.sleep(chance.uniform(0.2, 2.0) * pace)
         busy.check()
         result = strike(stage, watch, faults, chance, pace)

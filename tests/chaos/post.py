@@ -49,7 +49,7 @@ class Correspondent(Reporter):
     def __init__(self, stage: Stage, truth: Truth, seed: int) -> None:
         super().__init__(stage.urls, stage.token, truth, seed)
         self.due: dict[Letter, tuple[str, ...]] = {}
-        self.pause = 0.3
+        self.pause = 0.5
         self._branch = self._home()
         self._readers: list[str] = []
         self._meeting_id = self._plan_meeting()

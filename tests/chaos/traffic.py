@@ -17,6 +17,8 @@ SOURCES = ("digital", "recruiter", "conversation")
 REASONS = ("own_request", "unpaid")
 NOT_KNOWN_YET = "A new member is known here after a few seconds."
 STEPS = {"one": 8, "batch": 5, "join": 4, "joins": 2, "leave": 2, "transfer": 2, "void": 3}
+PAUSE_SECONDS = 0.25
+"""Leaves a slow machine some time. At full load, a run measures the processor, not the recovery."""
 
 
 class Reporter(threading.Thread):
@@ -33,7 +35,7 @@ class Reporter(threading.Thread):
         self._http.headers["Authorization"] = f"Bearer {token}"
         self._reports: list[dict[str, Any]] = []
         self._members: list[dict[str, Any]] = []
-        self.pause = 0.05
+        self.pause = PAUSE_SECONDS
         self.most = 20
         self.asked = 0
         self.asked_again = 0

@@ -834,7 +834,7 @@ export default {
     "The file has new members, changes and leavers, with contact details. The {post.leadership} and the members see that you exported it.",
   "fees.system.has_names":
     "The file has the new members and changes that the fee system lacks, with names, numbers and fees. The {post.register} can also download contact details and leavers. The {post.leadership} and the members see that you exported it.",
-  "fees.system.import": "Import this month’s file",
+  "fees.system.import": "Import this month’s member file",
   "fees.system.lacks": {
     one: "Do you use a fee system? It lacks one new or changed member. Download the file under “More options”. This stays until an imported file has the change.",
     other:

@@ -826,7 +826,7 @@ export default {
     "Filen har nya medlemmar, ändringar och utträden, med kontaktuppgifter. Medlemmarna och den som är {post.leadership} ser att du har exporterat.",
   "fees.system.has_names":
     "Filen har de nya medlemmar och ändringar som avgiftssystemet inte har fått, med namn, nummer och avgifter. Den som är {post.register} kan även hämta kontaktuppgifter och utträden. Medlemmarna och den som är {post.leadership} ser att du har exporterat.",
-  "fees.system.import": "Läs in månadens fil",
+  "fees.system.import": "Läs in månadens medlemsfil",
   "fees.system.lacks": {
     one: "Har ni ett avgiftssystem? Det saknar en ny eller ändrad medlem. Hämta filen under ”Fler val”. Texten står kvar tills en inläst fil har ändringen.",
     other:

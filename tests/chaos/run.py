@@ -163,9 +163,10 @@ def under_faults(
     """Inject the planned faults in order, with a random pause before each step.
 
     A fault with a time limit waits for the backlog of the one before, which it would be blamed for.
+    So does a fault of the broker, which needs a working cluster to begin.
     """
     for faults in plan:
-        if len(faults) == 1 and (faults[0].limit or faults[0].after):
+        if any(each.limit or each.after or each.family == "broker" for each in faults):
             eventually(lambda: stage.waiting() < USUAL_BACKLOG, "the backlog is gone", SETTLED)
         time.sleep(chance.uniform(0.2, 2.0) * pace)
         busy.check()

@@ -22,7 +22,7 @@ from tests.chaos.proxy import Network
 from tests.chaos.watch import Watch
 from tests.e2e import scripted
 from tests.samtal import in_process
-from tests.servers import PostgresServer, RabbitServer, free_ports, postgres, rabbitmq
+from tests.servers import PostgresServer, RabbitServer, ServerFailed, free_ports, postgres, rabbitmq
 from tests.servers.guard import Guard
 from tests.servers.smtp import SmtpServer
 from tests.support import process
@@ -149,8 +149,8 @@ class Stage:
 
     def waiting(self) -> int:
         """Return the number of ready or unacknowledged messages in the subscription queues."""
-        lines = self.broker.ctl("list_queues", "--no-table-headers", "name", "messages")
-        return sum(int(line.split()[1]) for line in lines.splitlines() if ".subscription" in line)
+        lines = eventually(self._queues, "the broker lists its queues", 120)
+        return sum(int(line.split()[1]) for line in lines if ".subscription" in line)
 
     def expect_letter(self, body: bytes) -> None:
         """Record that the metrics service should dead-letter this message body."""
@@ -188,6 +188,14 @@ class Stage:
         except requests.RequestException:
             return []
         return [answer] if answer.status_code != 503 else []
+
+    def _queues(self) -> list[str]:
+        try:
+            lines = self.broker.ctl("list_queues", "--no-table-headers", "name", "messages")
+        except ServerFailed:
+            # A node can restart itself some seconds after a partition has healed.
+            return []
+        return lines.splitlines()
 
     def _ended(self, running: Running) -> None:
         self._guard.process_ended(running.process.pid, signal.SIGKILL)

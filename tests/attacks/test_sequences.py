@@ -145,7 +145,8 @@ class HostileBranch(RuleBasedStateMachine):
     def import_file(self, post: str, record: int) -> None:
         """An import takes seconds, so the short run leaves it to the fixed sequence."""
         self.has_imported = True
-        uploader = Uploader(self.system.running["membership"], self.cast[post].session()["token"])
+        membership = self.system.running["membership"]
+        uploader = Uploader(membership, lambda: self.cast[post].session()["token"])
         content = f"id;email\n{self.pick(record)};{self.new_mailbox()}"
         import_id = uploader.upload(content.encode(), BRANCH)
         uploader.preview(import_id)

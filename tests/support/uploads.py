@@ -1,6 +1,7 @@
 """Imports a file over HTTP, as the page does."""
 
 from base64 import b64encode
+from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
@@ -13,12 +14,15 @@ WAIT_SECONDS = 300
 
 @dataclass
 class Uploader:
+    """A person's token expires within a minute, so give a function that fetches a new one."""
+
     membership: Running
-    token: str | None = None
+    token: str | Callable[[], str] | None = None
     wait_seconds: int = WAIT_SECONDS
 
     def call(self, method: str, path: str, body: Any = None) -> Any:
-        response = self.membership.call(method, "membership", f"/imports{path}", body, self.token)
+        token = self.token() if callable(self.token) else self.token
+        response = self.membership.call(method, "membership", f"/imports{path}", body, token)
         assert response.ok, response.text
         return response.json()
 

@@ -1,8 +1,9 @@
 """Attempts to get a higher post's rights, or to keep those of a post that has ended."""
 
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import closing
+from functools import partial
 from typing import Any
 from uuid import uuid4
 
@@ -71,11 +72,11 @@ def takeover(way: str, victim: Member, accomplice: Member) -> tuple[str, Any]:
     }[way]
 
 
-def import_address(system: System, token: str, victim: Member) -> bool:
+def import_address(system: System, token: Callable[[], str], victim: Member) -> bool:
     """Import a file with a new address for the victim, and return whether it was changed."""
     content = f"id;email\n{victim.member_id};{uuid4().hex}@example.se".encode()
     announcement = {"unit": BRANCH, "name": "adress.csv", "size": len(content)}
-    if send(system, token, "membership POST /imports", announcement).status_code in (401, 403):
+    if send(system, token(), "membership POST /imports", announcement).status_code in (401, 403):
         return False
     uploader = Uploader(system.running["membership"], token)
     import_id = uploader.upload(content, BRANCH)
@@ -90,10 +91,10 @@ def test_only_a_peer_can_take_over_a_district_chair(
     victim, peer = officer(CHAIR, DISTRICT), officer("vice_chair", DISTRICT)
     accomplice = Member(system, BRANCH)
 
-    def succeeds(token: str) -> bool:
+    def succeeds(token: Callable[[], str]) -> bool:
         if way == "import":
             return import_address(system, token, victim)
-        answer = send(system, token, *takeover(way, victim, accomplice))
+        answer = send(system, token(), *takeover(way, victim, accomplice))
         assert answer.status_code < 500
         return answer.ok
 
@@ -101,12 +102,13 @@ def test_only_a_peer_can_take_over_a_district_chair(
     ok(mailbox_reader.use_code())
     last_token = token_of(peer)
     peer.step_down()
-    tokens = ["stranger", last_token, *map(token_of, (mailbox_reader, *attackers))]
+    renewed = [partial(token_of, each) for each in (mailbox_reader, *attackers)]
+    tokens: list[Callable[[], str]] = [lambda: "stranger", lambda: last_token, *renewed]
     assert [succeeds(token) for token in tokens] == [False] * len(tokens)
     assert victim.session()["unit"] == DISTRICT
     assert ok(victim.call("GET", "membership", "/me"))["email"] == victim.email
     peer.appoint("vice_chair", DISTRICT)
-    assert succeeds(token_of(peer))
+    assert succeeds(partial(token_of, peer))
 
 
 def test_local_post_gives_its_chair_no_hold_on_higher(system: System, officer: Officers) -> None:

@@ -7,6 +7,7 @@ from datetime import timedelta
 from typing import Any
 
 from infra import clock
+from services.mail.messages.deliveries import MAX_RETRY
 from tests.chaos.stage import Stage
 from tests.chaos.traffic import Reporter
 from tests.chaos.truth import Truth
@@ -27,8 +28,8 @@ ENDINGS = {
 
 COPIES = {"sent": (1,), "unknown": (0, 1)}
 MEMBERS_IN_BRANCH = 12
-CLOCK_MARGIN = timedelta(minutes=30)
-"""Covers the longest wait for a retry, and a service whose clock lags the stage's."""
+CLOCK_LAG = timedelta(seconds=5)
+"""How far a service's clock may lag the stage's."""
 
 DELIVERIES = """
     SELECT concat_ws('|', person_id, coalesce(subject, kind), state)
@@ -112,7 +113,7 @@ def make_postdated_mail_due(stage: Stage) -> None:
     for start, end in stage.clock.periods_ahead:
         for table in ("message", "delivery"):
             update = f"UPDATE {table} SET due_at = '{clock.now()}'"
-            where = f"WHERE due_at BETWEEN '{start - CLOCK_MARGIN}' AND '{end + CLOCK_MARGIN}'"
+            where = f"WHERE due_at BETWEEN '{start - CLOCK_LAG}' AND '{end + MAX_RETRY}'"
             stage.database.execute(f"{update} {where}", database="mail")
 
 

@@ -41,6 +41,7 @@ class OccasionDetails:
     A session without times has only `starts_on`. A course that is always open has no day either.
     `is_over` is also true for an activity that was held. `later_dates` is the rest of a series.
     A meeting that decides `is_formal`, and gets a notice instead of an invitation.
+    `leader_id` is set only for a leader who has agreed to be named in public, on all these dates.
     """
 
     id: UUID
@@ -60,6 +61,7 @@ class OccasionDetails:
     is_over: bool
     board_only: bool = False
     is_formal: bool = False
+    leader_id: UUID | None = None
     later_dates: list[SeriesDate] = field(default_factory=list)
 
 

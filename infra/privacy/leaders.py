@@ -1,7 +1,10 @@
-"""What membership asks campaign, before it names a meeting's leader or shows a leader names."""
+"""What the services ask each other, to name a meeting's leader or to show a leader names."""
 
 from dataclasses import dataclass
+from typing import Annotated
 from uuid import UUID
+
+from infra.validation.fields import Text
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -28,6 +31,18 @@ class Leaders:
     """The leaders whose names the reader may see."""
 
     items: list[Leader]
+
+
+@dataclass(frozen=True, kw_only=True)
+class BylineRequest:
+    member_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class Byline:
+    """A leader's name and public offices. `text` is null for somebody who has left."""
+
+    text: Annotated[str | None, Text(high=20_000)]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -36,6 +36,7 @@ from infra.correspondence.recipients import (
     SignersRequest,
 )
 from infra.errors import Invalid, NotFound, Problem, Unavailable
+from infra.privacy.leaders import Byline, BylineRequest
 from infra.validation.schema import dump, schema_of
 
 Result = TypeVar("Result")
@@ -139,6 +140,10 @@ class Lookups:
     def occasion(self, source: str, occasion_id: UUID) -> occasions.OccasionDetails:
         request = occasions.OccasionRequest(id=occasion_id)
         return self._call(source, "get_occasion", request, occasions.OccasionDetails)
+
+    def byline(self, leader_id: UUID) -> str | None:
+        request = BylineRequest(member_id=leader_id)
+        return self._call("membership", "get_byline", request, Byline).text
 
     def participants(self, source: str, occasion_id: UUID) -> occasions.Participants:
         request = occasions.OccasionRequest(id=occasion_id)

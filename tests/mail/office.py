@@ -124,6 +124,9 @@ class FakeLookups:
     def occasion(self, source: str, occasion_id: UUID) -> OccasionDetails:
         return self.details
 
+    def byline(self, leader_id: UUID) -> str | None:
+        return None if leader_id in self.gone else "Rut Provlind, Riksdagsledamot"
+
     def participants(self, source: str, occasion_id: UUID) -> Participants:
         return Participants(seated=[*self.people.keys() - self.waiting], waiting=[*self.waiting])
 

@@ -8,7 +8,7 @@ from playwright.sync_api import Browser, Page, expect
 from infra.clock import today
 from tests.access.client import Member
 from tests.conftest import System
-from tests.support.secret_mail import joining_code_sent_to
+from tests.support.secret_mail import joining_code_sent_to, texts_sent_to
 from tests.web import leaders
 from tests.web.conftest import check, expect_on_board, new_page, share_cookies, sign_in
 from tests.web.test_bli_medlem import enter_code, send_details
@@ -56,6 +56,7 @@ def plan_with_representative(chair: Page, phone: Page, system: System) -> str:
 
 def accept_invitation_and_join(phone: Page, system: System, email: str) -> None:
     phone.goto(mailed_path(system, email, f"/mot-oss/{BRANCH}#a="))
+    assert f"Ledare: {REPRESENTATIVE}, Riksdagsledamot" in "".join(texts_sent_to(system, email))
     expect(phone.get_by_text(f"Leds av {REPRESENTATIVE}, Riksdagsledamot").first).to_be_visible()
     phone.locator(".hero").get_by_role("button", name="Jag kommer").click()
     expect(phone.get_by_role("dialog")).to_contain_text("Mejlade vi inbjudan till dig?")

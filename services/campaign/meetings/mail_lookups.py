@@ -21,6 +21,8 @@ FORMAL_KINDS = {key for key, kind in PROGRAMME.meeting_kinds.items() if kind.dec
 
 
 def details_of(activity: Activity, later: Sequence[Activity] = ()) -> OccasionDetails:
+    dates = [each for each in (activity, *later) if each.status != "cancelled"]
+    leaders = {each.leader_id if _names_leader(each) else None for each in dates}
     return from_attributes(
         OccasionDetails,
         activity,
@@ -29,9 +31,15 @@ def details_of(activity: Activity, later: Sequence[Activity] = ()) -> OccasionDe
         later_dates=[from_attributes(SeriesDate, each) for each in later],
         starts_on=clock.day_of(activity.starts_at),
         is_formal=activity.kind in FORMAL_KINDS,
+        leader_id=leaders.pop() if len(leaders) == 1 else None,
         is_cancelled=activity.status == "cancelled",
         is_over=activity.status == "held" or activity.ends_at <= clock.now(),
     )
+
+
+def _names_leader(activity: Activity) -> bool:
+    """An invitation can be forwarded, so it names no more than the public page does."""
+    return activity.open and activity.has_leader and activity.leader_is_public
 
 
 def later_dates(session: Session, activity: Activity) -> Sequence[Activity]:

@@ -147,7 +147,8 @@ def read_paper_copy(database: Database, lookups: Lookups, message_id: UUID) -> P
         if occasion.is_over or occasion.is_cancelled:
             return None
         phrases, is_formal = PHRASES[DEFAULT_LANGUAGE], occasion.is_formal
-        details = phrases.format_details(replace(occasion, link=None), None)
+        leader = lookups.byline(occasion.leader_id) if occasion.leader_id else None
+        details = phrases.format_details(replace(occasion, link=None), None, leader)
         if later := [replace(occasion, **vars(each)) for each in occasion.later_dates]:
             details += f"\n\n{phrases.format_dates([occasion, *later], occasion, ())}"
     ids = [*lookups.remaining(message.audience, ids)]

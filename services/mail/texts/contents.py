@@ -211,10 +211,11 @@ class ContentReader:
 
     def _meeting_invitation(self, message: Message, occasion: OccasionDetails) -> Content:
         later = [replace(occasion, **vars(each)) for each in occasion.later_dates]
-        values = self._invitation_values(occasion)
+        leader = self.lookups.byline(occasion.leader_id) if occasion.leader_id else None
+        values = self._invitation_values(occasion, leader=leader)
         if message.is_to_prospects:
             # The link for signing up replaces the one to the public page.
-            values = self._invitation_values(replace(occasion, open=False))
+            values = self._invitation_values(replace(occasion, open=False), leader=leader)
             path = public_path_of(self.tree, occasion.unit, occasion.id)
             values["signup_link"] = self.site + path
         values = self._with_dates(values, occasion, [occasion, *later])
@@ -261,20 +262,22 @@ class ContentReader:
         return values | {"when": when, "dates": listed, "details": details}
 
     def _invitation_values(
-        self, occasion: OccasionDetails, source: str = "campaign"
+        self, occasion: OccasionDetails, source: str = "campaign", leader: str | None = None
     ) -> dict[str, str]:
         """Describe a meeting or course for an invitation. Omit the online meeting link."""
-        values = self._occasion_values(source, replace(occasion, link=None))
+        values = self._occasion_values(source, replace(occasion, link=None), leader)
         return values | {"signup_link": f"{self.site}/me/calendar"}
 
-    def _occasion_values(self, source: str, occasion: OccasionDetails) -> dict[str, str]:
+    def _occasion_values(
+        self, source: str, occasion: OccasionDetails, leader: str | None = None
+    ) -> dict[str, str]:
         has_page = source == "campaign" and occasion.open
         page = f"{self.site}{ADDRESSES['meet']}/{occasion.unit}" if has_page else None
         return {
             "unit": self._unit_name(occasion.unit),
             "title": occasion.title,
             "when": self.phrases.format_when(occasion),
-            "details": self.phrases.format_details(self._with_site(occasion), page),
+            "details": self.phrases.format_details(self._with_site(occasion), page, leader),
         }
 
     def _with_site(self, occasion: OccasionDetails) -> OccasionDetails:

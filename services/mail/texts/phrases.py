@@ -27,6 +27,7 @@ class Phrases:
     any_time: str
     when: str
     where: str
+    leader: str
     online: str
     also_online: str
     link_follows: str
@@ -88,14 +89,18 @@ class Phrases:
             lines.append(f"{line} ({self.waiting_list})" if each in waits else line)
         return "\n".join(lines)
 
-    def format_details(self, occasion: OccasionDetails, page: str | None) -> str:
-        """Format the time, place or link, agenda and URL of the public page."""
+    def format_details(
+        self, occasion: OccasionDetails, page: str | None, leader: str | None = None
+    ) -> str:
+        """Format the time, place or link, leader, agenda and URL of the public page."""
         lines = [f"{self.when}: {self.format_when(occasion)}"]
         if occasion.mode != "remote" and occasion.place:
             lines.append(f"{self.where}: {occasion.place}")
         if occasion.mode != "physical":
             label = self.online if occasion.mode == "remote" else self.also_online
             lines.append(f"{label}: {occasion.link or self.link_follows}")
+        if leader:
+            lines.append(f"{self.leader}: {leader}")
         paragraphs = ["\n".join(lines), occasion.description, page and f"{self.is_open}: {page}"]
         return "\n\n".join(filter(None, paragraphs))
 

@@ -74,6 +74,7 @@ def details_of(session: Session, tree: Tree, course_session: CourseSession) -> O
         is_cancelled=course_session.status == "cancelled",
         board_only=False,
         is_formal=False,
+        leader_id=None,
         later_dates=[],
     )
 

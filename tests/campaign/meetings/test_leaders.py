@@ -62,6 +62,18 @@ def is_named(session: Session, activity: Activity, **reader: Any) -> bool:
     return bool(leaders.list_leaders(session, load_tree(session), request))
 
 
+def test_invitation_names_only_a_public_leader_of_all_dates(session: Session) -> None:
+    public, again = (led_by_anna(session, is_public=True) for _ in range(2))
+    private, closed = led_by_anna(session), led_by_anna(session, is_public=True)
+    apply_change(session, closed, **CLOSED)
+    assert mail_lookups.details_of(public, [again]).leader_id == ANNA
+    assert mail_lookups.details_of(public, [private]).leader_id is None
+    for unnamed in (private, closed, make_activity(session, leader_id=ANNA)):
+        assert mail_lookups.details_of(unnamed).leader_id is None
+    cancel_activity(session, private, "weather")
+    assert mail_lookups.details_of(private, [public]).leader_id == ANNA
+
+
 def test_other_units_need_an_offer_and_a_public_office(session: Session) -> None:
     offer = OwnOfferRequest(is_offered=True, topics=["skola"])
     appoint(session, ANNA, "elected_post", sphere="party")

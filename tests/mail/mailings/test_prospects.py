@@ -47,11 +47,27 @@ def test_meeting_that_decides_gets_a_notice(
     office: Office, smtp: SmtpServer, is_formal: bool, word: str
 ) -> None:
     office.others.details = meeting(is_formal=is_formal)
+    office.others.contacts["1280"] = "malmo@party.example"
     person = office.person(first_name=None)
     invite(office)
     office.send()
     (received,) = smtp.received(person.email)
     assert received.subject == f"{word}: {office.others.details.title}"
+    assert ("Kan du inte komma? Svara" in received.text) == is_formal
+
+
+@pytest.mark.parametrize("has_left", [False, True])
+def test_invitation_names_a_leader_who_is_still_a_member(
+    office: Office, smtp: SmtpServer, has_left: bool
+) -> None:
+    leader_id = uuid4()
+    office.others.details = meeting(leader_id=leader_id)
+    office.others.gone = {leader_id} if has_left else set()
+    person = office.person(first_name=None)
+    invite(office)
+    office.send()
+    (received,) = smtp.received(person.email)
+    assert ("Ledare: Rut Provlind, Riksdagsledamot" in received.text) != has_left
 
 
 def test_prospect_who_left_the_list_gets_nothing(

@@ -929,7 +929,7 @@ export default {
   "friends.share_petition": "Share the petition",
   "friends.title": "Ask a friend",
   "friends.about":
-    "The link is your own, but does not show who you are. Somebody who joins by it counts as your recruit.",
+    "The link is your own, but does not show who you are. Somebody who joins by it counts as your recruit. You do not see who joins, since membership is private.",
   "goals.all": "All goals",
   "goals.all_counted": "Everything that has happened is counted. The figures update by themselves.",
   "goals.answers": "Answers",
@@ -1510,7 +1510,7 @@ export default {
   "leading.present": "Tick those who were there",
   "leading.present_hint": "Members who signed up are ticked already. Untick those who did not come.",
   "leading.public": "Show my name on the public page",
-  "leading.public_about": "Anybody can then see that you lead the meeting.",
+  "leading.public_about": "Anybody can then see that you lead the meeting, and the invitation names you.",
   "leading.question": "Would you lead “{title}”?",
   "leading.reported_meanwhile":
     "Somebody has reported who came, or changed the meeting, since you opened the page. Reload it, and correct what is wrong.",

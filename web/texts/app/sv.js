@@ -919,7 +919,8 @@ export default {
   "friends.share_join": "Dela länken för att gå med",
   "friends.share_petition": "Dela uppropet",
   "friends.title": "Fråga en vän",
-  "friends.about": "Länken är din egen, men visar inte vem du är. Den som går med genom den räknas som värvad av dig.",
+  "friends.about":
+    "Länken är din egen, men visar inte vem du är. Den som går med genom den räknas som värvad av dig. Du ser inte vilka som går med, eftersom medlemskapet är privat.",
   "goals.all": "Alla mål",
   "goals.all_counted": "Allt som har hänt är räknat. Siffrorna uppdateras av sig själva.",
   "goals.answers": "Svar",
@@ -1498,7 +1499,7 @@ export default {
   "leading.present": "Bocka för dem som var där",
   "leading.present_hint": "Anmälda medlemmar är redan förbockade. Ta bort bocken för dem som inte kom.",
   "leading.public": "Visa mitt namn på den öppna sidan",
-  "leading.public_about": "Då kan vem som helst se att du leder mötet.",
+  "leading.public_about": "Då kan vem som helst se att du leder mötet, och namnet står i inbjudan.",
   "leading.question": "Vill du leda ”{title}”?",
   "leading.reported_meanwhile":
     "Någon har rapporterat närvaron eller ändrat mötet sedan du öppnade sidan. Ladda om den och rätta det som är fel.",

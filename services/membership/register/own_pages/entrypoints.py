@@ -10,6 +10,8 @@ from infra.errors import Conflict, NotFound, Unavailable
 from infra.http import route
 from infra.organisation.tree import ROOT, Tree
 from infra.privacy.leaders import (
+    Byline,
+    BylineRequest,
     Leaders,
     LeadersRequest,
     Offers,
@@ -191,6 +193,14 @@ class LeaderEntrypoints(EntrypointsBase):
         with self.database.read_only() as session:
             view = MemberView(session, "", None, None, whole=False)
             return Page(leaders.name_leaders(view, vault, lambda _: False, reply.items), None)
+
+    @internal("membership:mail")
+    def internal_get_byline(self, body: BylineRequest) -> Byline:
+        """Name a leader for an invitation. Campaign has said that they agreed to that."""
+        vault = self.open_vault()
+        with self.database.read_only() as session:
+            self.authorise_unit(session, ROOT)
+            return leaders.get_byline(session, vault, body.member_id)
 
     @route("POST", "/me/meeting-leaders/search", "me", writes=False)
     def find_leaders(

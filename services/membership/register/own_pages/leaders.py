@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
 from infra.organisation.tree import ROOT, Tree
-from infra.privacy.leaders import Leader, Offer, Sheet, SheetEntry
+from infra.privacy.leaders import Byline, Leader, Offer, Sheet, SheetEntry
 from infra.programme.vocabulary import ELECTED_POST
 from infra.texts import TEXTS
 from infra.validation.fields import UnitCode
@@ -118,6 +118,14 @@ def name_leaders(
         )
     view.log(asked, "list")
     return named
+
+
+def get_byline(session: Session, vault: Vault, member_id: UUID) -> Byline:
+    member = session.get(Member, member_id)
+    if member is None or member.status != "member":
+        return Byline(text=None)
+    name = vault.decrypt(member.personal)["name"]
+    return Byline(text=", ".join([name, *_titles(session, member_id)]))
 
 
 def name_offers(

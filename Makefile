@@ -11,10 +11,11 @@ SHORT_TESTS = tests/access tests/campaign tests/infra tests/mail tests/membershi
 export PYTHONDONTWRITEBYTECODE =
 
 .PHONY: help setup run test test-all test-host containers mutants chaos check format bench docs pictures audit lock clean
+.PHONY: kubernetes
 .DEFAULT_GOAL := help
 
 help: ## list the targets
-	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 12
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-12s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 setup: ## create .venv with the development dependencies
 	@scripts/setup
@@ -42,8 +43,13 @@ test-host: setup ## run all tests except those of the containers
 	exit $$failed
 
 containers: setup ## test the Compose files with Docker
+	@tests/containers/images/provide
 	@docker compose version
 	@TEST_CLOCK_OFFSET_SECONDS=0 scripts/run-tests --numprocesses 0 $(or $(TESTS),tests/containers) $(PYTEST_ARGS)
+
+kubernetes: setup ## try the manifests on a real Kubernetes node, as root; not part of test-all
+	@tests/containers/images/provide
+	@.venv/bin/python -m tests.kubernetes
 
 mutants: setup ## run mutation tests on the risky modules; MUTANTS_ARGS="--far"
 	@scripts/servers-install

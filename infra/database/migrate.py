@@ -4,7 +4,6 @@ import random
 import re
 import threading
 import time
-from collections.abc import Mapping
 from functools import cache
 from pathlib import Path
 
@@ -88,11 +87,7 @@ def state(connection: Connection, service: str) -> str:
 
     Returns "older", "newer", "current" or "obsolete". An obsolete schema cannot be migrated.
     """
-    return compare(read_revisions(connection), service)
-
-
-def compare(revisions: Mapping[str, str | None], service: str) -> str:
-    """Like `state`, but for the result of `read_revisions`."""
+    revisions = read_revisions(connection)
     states = [_state(revisions[part], part, service) for part in PARTS]
     return next(state for state in ("obsolete", "older", "newer", "current") if state in states)
 
@@ -100,6 +95,16 @@ def compare(revisions: Mapping[str, str | None], service: str) -> str:
 def read_revisions(connection: Connection) -> dict[str, str | None]:
     """Return the database's revision for each of PARTS, or None if it was never migrated."""
     return {part: _read_revision(connection, part) for part in PARTS}
+
+
+def newest_revisions(service: str) -> dict[str, str | None]:
+    """Return the newest revision that this release has, for each of PARTS."""
+    return {part: _revisions(part, service)[0] for part in PARTS}
+
+
+def is_known(revision: str | None, part: str, service: str) -> bool:
+    """Whether this release has the migration with this revision id."""
+    return revision in _revisions(part, service)
 
 
 def _read_revision(connection: Connection, part: str) -> str | None:

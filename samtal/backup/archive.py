@@ -9,7 +9,6 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import asdict, dataclass
 from datetime import datetime
-from importlib.metadata import version
 from pathlib import Path
 from zipfile import ZIP_DEFLATED, ZipFile
 
@@ -18,6 +17,7 @@ import click
 from infra.config import SERVICES
 from infra.database import migrate
 from infra.security.encryption import Cipher
+from samtal import build
 from samtal.backup import encryption
 
 MANIFEST = "manifest.json"
@@ -26,23 +26,34 @@ SUBSCRIBERS = "subscribers.json"
 DRAFT_PREFIX = ".unfinished-"
 MAX_DRAFT_AGE_SECONDS = 20 * 3600
 
+Revisions = dict[str, dict[str, str | None]]
+"""The id of the newest migration, by service and by part of its schema (`migrate.PARTS`)."""
+
 
 @dataclass(frozen=True, kw_only=True)
 class Manifest:
     """What a backup contains.
 
+    `version`, `commit` and `known_revisions` describe the code that took the backup, and
+    `revisions` describes the databases. The two differ after a rollback, when the databases have
+    migrations that the code does not know.
+
     `engine` is "sqlite" or "postgresql". `files` maps each database to its file in the archive.
     `key_samples` are values that only the right data keys decrypt. `encrypted_token_key` is
     the key that embedded mode generated in the data folder, encrypted with the data key.
+    `why_no_subscribers` is the error that kept the broker's users out of the backup, if any.
     """
 
     version: str
+    commit: str | None
+    known_revisions: Revisions
     taken_at: str
     engine: str
     files: dict[str, str]
-    revisions: dict[str, dict[str, str | None]]
+    revisions: Revisions
     key_samples: list[str]
     encrypted_token_key: str | None
+    why_no_subscribers: str | None
 
     def write(self, archive: ZipFile) -> None:
         archive.writestr(MANIFEST, json.dumps(asdict(self), indent=2))
@@ -102,34 +113,47 @@ def move(source: Path, target: Path) -> None:
 
 
 def read_manifest(path: Path, archive: ZipFile) -> Manifest:
-    """Return the manifest, if this version can restore the backup."""
+    """Return the backup's manifest.
+
+    Raises ClickException if the backup is damaged, or if a newer version of Samtal took it. A
+    newer schema alone is accepted, because the version that took the backup was running on it.
+    """
     try:
         fields = json.loads(archive.read(MANIFEST))
-        # The version comes first, because a newer manifest may have other fields.
-        _check_version(path, fields["version"])
+        # This check comes first, because a newer manifest may have other fields.
+        _check_not_newer(path, fields["version"], fields["commit"], fields["known_revisions"])
         manifest = Manifest(**fields)
         datetime.fromisoformat(manifest.taken_at)
         for name in {*SERVICES, *manifest.files}:
             archive.getinfo(manifest.files[name])
-        states = {migrate.compare(manifest.revisions[name], name) for name in SERVICES}
+        list_unknown_migrations(manifest.revisions)
     except (LookupError, TypeError, ValueError) as error:
         raise encryption.Damaged(path) from error
     # A restore builds paths and database addresses from these names.
     if set(manifest.files) - set(SERVICES):
         raise encryption.Damaged(path)
-    if states & {"newer", "obsolete"}:
-        raise click.ClickException(
-            f"{path} has a schema that this Samtal does not know: restore it with the build of "
-            f"Samtal {manifest.version} that took it."
-        )
     return manifest
 
 
-def _check_version(path: Path, taken_with: str) -> None:
-    if _release(taken_with) > _release(version("samtal")):
+def list_unknown_migrations(revisions: Revisions) -> list[str]:
+    """Name the migrations in `revisions` that this version lacks, such as "v1_1 of campaign"."""
+    unknown = {
+        f"{revisions[service][part]} of {service if part == 'service' else part}"
+        for service in SERVICES
+        for part in migrate.PARTS
+        if not migrate.is_known(revisions[service][part], part, service)
+    }
+    return sorted(unknown)
+
+
+def _check_not_newer(path: Path, version: str, commit: str | None, known: Revisions) -> None:
+    # Between two releases, only the migrations show which of two commits is the newer one.
+    unknown = list_unknown_migrations(known)
+    if unknown or _release(version) > _release(build.VERSION):
+        migrations = f" with the migration {', '.join(unknown)}" if unknown else ""
         raise click.ClickException(
-            f"{path} is from Samtal {taken_with}, which is newer than this one: install that "
-            "version, and restore again."
+            f"{path} is from {build.describe(version, commit)}{migrations}, which is newer than "
+            "this one: install that version or a later one, and restore again."
         )
 
 

@@ -34,7 +34,7 @@ def back_up_if_due(settings: Config, folder: Path) -> None:
         if backups and backups[-1][0] >= _last_night():
             return
         _check_room(folder, backups[-1][1].stat().st_size if backups else 0)
-        path, _ = take(settings, folder)
+        path, manifest = take(settings, folder)
         # The file is encrypted, and the folder's owner must be able to copy it elsewhere.
         path.chmod(0o644)
     except OSError as error:
@@ -43,6 +43,8 @@ def back_up_if_due(settings: Config, folder: Path) -> None:
             "the watcher's user write to it."
         ) from error
     log.info("backup_taken", file=path.name)
+    if manifest.why_no_subscribers:
+        log.warning("subscribers_not_saved", file=path.name, reason=manifest.why_no_subscribers)
 
 
 def _list_backups(folder: Path) -> list[tuple[datetime, Path]]:

@@ -3,14 +3,15 @@
 import json
 import signal
 import sqlite3
-from datetime import datetime
+import sys
+from datetime import datetime, timedelta
 from pathlib import Path
 from zipfile import ZipFile
 
 import click
 from sqlalchemy.exc import SQLAlchemyError
 
-from infra import config
+from infra import clock, config
 from infra.config import SERVICES, Config
 from infra.database import migrate
 from infra.observability.remedies import start_command
@@ -46,8 +47,9 @@ from samtal.preflight import UNFINISHED_RESTORE
 def command(path: Path, replace: bool, subscribers_only: bool) -> None:
     """Restore a backup into a stopped installation that has the backup's data key.
 
-    The command runs the services until they have caught up with each other. Afterwards, start
-    them as usual.
+    The command first says how old the backup is. On a terminal, it asks before it replaces data.
+    It then runs the services until they have caught up with each other. Afterwards, start them as
+    usual.
 
     A backup of embedded mode can also be restored into PostgreSQL.
     """
@@ -67,6 +69,7 @@ def command(path: Path, replace: bool, subscribers_only: bool) -> None:
                 click.echo(f"Restored the subscribers of {manifest.taken_at[:19]}Z.")
                 return
             has_data = target.check(settings, replace=replace)
+            _announce(manifest, replaces_data=has_data)
             # After a killed restore, the databases hold a part of the backup.
             if has_data and not (settings.home / UNFINISHED_RESTORE).exists():
                 removals.save(settings)
@@ -80,6 +83,11 @@ def command(path: Path, replace: bool, subscribers_only: bool) -> None:
         raise click.ClickException("The restore was interrupted: restore again.") from None
     click.echo(f"Restored the data of {manifest.taken_at[:19]}Z. The services are catching up.")
     click.echo(report)
+    if manifest.why_no_subscribers:
+        click.echo(
+            "This backup lacks the broker's users for other systems. If the broker has lost them, "
+            "run samtal restore --subscribers-only with an earlier backup."
+        )
     click.echo("Repeat any later end of a post, change of address, revocation or rotation.")
     _catch_up(config.load())  # The token key may have changed.
     click.echo(f"The restore is complete. Start Samtal with: {start_command()}")
@@ -92,6 +100,31 @@ def _check_engine(settings: Config, manifest: Manifest) -> None:
                 "This backup is from PostgreSQL: set SAMTAL_DATABASE_URL and SAMTAL_AMQP_URI."
             )
         postgres.check_installed("pg_restore")
+    elif not settings.embedded and (unknown := archive.list_unknown_migrations(manifest.revisions)):
+        # A move creates the tables by running the migrations, so it needs all of them.
+        raise click.ClickException(
+            f"This backup was taken after a rollback. To move it to PostgreSQL, install the "
+            f"version that has the migration {', '.join(unknown)}, and restore again."
+        )
+
+
+def _announce(manifest: Manifest, *, replaces_data: bool) -> None:
+    """State the backup's age. On a terminal, let the operator stop before data is replaced."""
+    age = clock.now() - datetime.fromisoformat(manifest.taken_at)
+    click.echo(
+        f"This backup is {describe_age(age)} old: it was taken at {manifest.taken_at[:19]}Z, "
+        "and has nothing that was entered later."
+    )
+    if replaces_data and sys.stdin.isatty():
+        click.confirm("Replace the present data with it?", abort=True)
+
+
+def describe_age(age: timedelta) -> str:
+    """Return an age in the largest unit that fits twice, such as "36 hours" or "3 days"."""
+    for unit in ("days", "hours", "minutes"):
+        if (count := age // timedelta(**{unit: 1})) > 1:
+            return f"{count} {unit}"
+    return "less than two minutes"
 
 
 def _restore_or_clear(settings: Config, manifest: Manifest, file: ZipFile) -> str:
@@ -115,7 +148,7 @@ def _restore_or_clear(settings: Config, manifest: Manifest, file: ZipFile) -> st
             token_key.restore(settings, manifest.encrypted_token_key)
         else:
             subscribers.delete_service_queues(ManagementApi(settings))
-            if not is_move:
+            if archive.SUBSCRIBERS in file.namelist():
                 _restore_subscribers(settings, file)
     except BaseException:
         for name in target.existing_databases(settings):
@@ -136,7 +169,10 @@ def _begin_epoch(settings: Config, service: str) -> None:
 
 def _restore_subscribers(settings: Config, file: ZipFile) -> None:
     if archive.SUBSCRIBERS not in file.namelist():
-        raise click.ClickException("This backup is from embedded mode, which has no subscribers.")
+        raise click.ClickException(
+            "This backup has no subscribers, because it is from embedded mode or RabbitMQ did not "
+            "answer when it was taken: choose another backup."
+        )
     subscribers.restore(ManagementApi(settings), json.loads(file.read(archive.SUBSCRIBERS)))
 
 

@@ -6,8 +6,8 @@ import signal
 import sqlite3
 from contextlib import ExitStack
 from datetime import datetime
-from importlib.metadata import version
 from pathlib import Path
+from zipfile import ZipFile
 
 import click
 from sqlalchemy.exc import SQLAlchemyError
@@ -16,6 +16,7 @@ from infra import clock, config
 from infra.config import SERVICES, Config
 from infra.database import Database, migrate
 from infra.security.encryption import Cipher
+from samtal import build
 from samtal.backup import archive, data_key, last_backup, postgres, sqlite, subscribers, token_key
 from samtal.backup.archive import Manifest
 from samtal.backup.snapshots import open_snapshots
@@ -32,6 +33,9 @@ def command(path: Path) -> None:
 
     PATH is a new file, or a folder in which the file is named by the time. The backup is
     encrypted with the data key, and does not contain it.
+
+    If RabbitMQ does not answer, the databases are still saved, and a warning says that the
+    subscribers are missing.
     """
     settings = config.load(decrypts=True)
     # Remove the unfinished file also when a supervisor stops the command.
@@ -41,6 +45,12 @@ def command(path: Path) -> None:
     except KeyboardInterrupt:
         raise click.ClickException("The backup was interrupted: take it again.") from None
     click.echo(f"Saved {path} ({path.stat().st_size / 1e6:.1f} MB).")
+    if manifest.why_no_subscribers:
+        click.echo(
+            "Warning: the backup has all databases, but not the broker's users and queues for "
+            f"other systems. {manifest.why_no_subscribers}",
+            err=True,
+        )
     location = data_key.location(settings)
     if not data_key.opens(settings, manifest.key_samples):
         click.echo(f"A restore needs the key in {location}, and the register's, which is another.")
@@ -80,35 +90,54 @@ def _write(settings: Config, path: Path) -> Manifest:
     engine = sqlite if settings.embedded else postgres
     cipher = Cipher(settings.secrets.data_keys)
     with archive.create(path, cipher, data_key.location(settings)) as file, ExitStack() as stack:
-        if not settings.embedded:
-            definitions = subscribers.export(ManagementApi(settings))
-            file.writestr(archive.SUBSCRIBERS, json.dumps(definitions, indent=2))
+        why_no_subscribers = None if settings.embedded else _add_subscribers(settings, file)
         databases = [Database(settings.database(name), name) for name in SERVICES]
         for database in databases:
             stack.callback(database.close)
         snapshots = stack.enter_context(open_snapshots(databases))
         manifest = Manifest(
-            version=version("samtal"),
+            version=build.VERSION,
+            commit=build.commit(),
+            known_revisions={name: migrate.newest_revisions(name) for name in SERVICES},
             taken_at=clock.rfc3339(clock.now()),
             engine=snapshots["membership"].dialect.name,
             revisions={name: migrate.read_revisions(snapshots[name]) for name in SERVICES},
             key_samples=data_key.read_samples(settings, snapshots["membership"]),
             encrypted_token_key=token_key.export(settings),
+            why_no_subscribers=why_no_subscribers,
             files={name: engine.dump(settings, snapshots[name], name, file) for name in SERVICES},
         )
         manifest.write(file)
     return manifest
 
 
+def _add_subscribers(settings: Config, file: ZipFile) -> str | None:
+    """Add the broker's definitions to the archive. If that fails, return the reason."""
+    try:
+        definitions = subscribers.export(ManagementApi(settings))
+    except click.ClickException as error:
+        return error.message
+    file.writestr(archive.SUBSCRIBERS, json.dumps(definitions, indent=2))
+    return None
+
+
 def _check_databases(settings: Config) -> None:
+    """Raise ClickException unless every database has a schema that a restore can migrate.
+
+    A newer schema remains after a rollback, and an older one during an unfinished upgrade.
+    """
     for name in SERVICES:
         if settings.embedded and not sqlite.file_of(settings, name).exists():
             raise click.ClickException(
                 f"{settings.home} has no {name}.db: set SAMTAL_HOME to the data folder."
             )
         with open_database(settings, name) as database, database.read_only() as session:
-            if migrate.state(session.connection(), name) != "current":
+            revisions = migrate.read_revisions(session.connection())
+            if (
+                None in revisions.values()
+                or migrate.state(session.connection(), name) == "obsolete"
+            ):
                 raise click.ClickException(
-                    f"The schema of {name} is missing or from another version: take the backup "
-                    "with the version of Samtal that last migrated it."
+                    f"No backup was taken, because the database of {name} is empty or from "
+                    "before version 1.0: run samtal doctor."
                 )

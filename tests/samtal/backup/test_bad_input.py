@@ -8,14 +8,16 @@ import subprocess
 import sys
 import zlib
 from contextlib import closing
+from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
 import pytest
 from cryptography.fernet import Fernet
 
+from infra import clock
 from infra.config import DEMO_FILE, SERVICES
-from samtal.backup import archive
+from samtal.backup import archive, restore
 from tests.samtal.backup.installation import CIPHER, Installation
 from tests.support import fork_server
 from tests.support.databases import copy_empty_file
@@ -84,10 +86,36 @@ def test_damaged_backup_replaces_nothing(source: Installation, backup: Path) -> 
 
 
 def test_backup_from_newer_version_is_refused(backup: Path) -> None:
-    rewrite(backup, {}, revisions={name: {"infra": "v9_0", "service": "v9_0"} for name in SERVICES})
-    assert "a schema that this Samtal does not know" in restore_refusal(backup)
-    rewrite(backup, {}, version="99.0.0", new_field=True)
+    with archive.decrypted(backup, CIPHER, backup.parent) as file:
+        known = archive.read_manifest(backup, file).known_revisions
+    newer = known | {"campaign": known["campaign"] | {"service": "v9_0"}}
+    rewrite(backup, {}, commit="abc1234", revisions=newer, known_revisions=newer)
+    named = "(commit abc1234) with the migration v9_0 of campaign, which is newer than this one"
+    assert named in restore_refusal(backup)
+    rewrite(backup, {}, version="99.0.0", commit=None, known_revisions=known, new_field=True)
     assert "is from Samtal 99.0.0, which is newer" in restore_refusal(backup)
+
+
+def test_backup_after_a_rollback_is_taken_and_restored(
+    source: Installation, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with closing(sqlite3.connect(source.home / "campaign.db")) as database, database:
+        database.execute("ALTER TABLE outbox ADD COLUMN later TEXT DEFAULT 'kept'")
+        database.execute("UPDATE schema_version_service SET version_num = 'v9_0'")
+    source.samtal("backup", path := tmp_path / "rolled-back.backup")
+    target, later = Installation(tmp_path / "target", {}), clock.now() + timedelta(days=3, hours=1)
+    monkeypatch.setattr(clock, "now", lambda: later)
+    # Starting the services takes seconds, and test_restore.py covers it.
+    monkeypatch.setattr(restore, "catch_up", lambda _: None)
+    assert target.samtal("restore", path).startswith("This backup is 3 days old")
+    with closing(sqlite3.connect(target.home / "campaign.db")) as database:
+        assert database.execute("SELECT later FROM outbox").fetchall() == [("kept",)]
+
+
+def test_backup_of_an_empty_database_is_refused(source: Installation, tmp_path: Path) -> None:
+    with closing(sqlite3.connect(source.home / "mail.db")) as database, database:
+        database.execute("DELETE FROM schema_version_service")
+    assert "the database of mail is empty" in source.samtal("backup", tmp_path, ok=False)
 
 
 def test_wrong_data_key_replaces_nothing(source: Installation, backup: Path) -> None:
@@ -107,7 +135,9 @@ def test_restore_over_used_installation_is_refused(source: Installation, backup:
 
 def test_restore_that_fails_halfway_leaves_no_database(backup: Path) -> None:
     rewrite(backup, {"metrics.db": b"not a database" * 100})
-    assert "not a database" in restore_refusal(backup)
+    target = Installation(backup.with_name("target"), {})
+    assert "not a database" in target.samtal("restore", backup, ok=False).splitlines()[-1]
+    assert list(target.home.glob("*.db")) == []
 
 
 @pytest.mark.long

@@ -171,6 +171,26 @@ def test_embedded_backup_moves_to_postgresql(
         check_counters(real_installation, system, members, 2)
 
 
+def test_backup_without_the_broker_has_the_databases(
+    real_installation: Installation, tmp_path: Path
+) -> None:
+    samtal, path, closed = real_installation, tmp_path / "no-broker.backup", free_ports(1)[0]
+    samtal.samtal("migrate")
+    with samtal.running() as system:
+        members = {join(system)}
+        report(system)
+    no_broker = {
+        "SAMTAL_AMQP_URI": f"amqp://127.0.0.1:{closed}",
+        "SAMTAL_BROKER_API": f"http://127.0.0.1:{closed}",
+    }
+    assert "but not the broker's users" in samtal.samtal("backup", path, **no_broker)
+    eventually(lambda: "has data" in samtal.samtal("restore", path, ok=False), "it is stopped")
+    assert "no subscribers" in samtal.samtal("restore", "--subscribers-only", path, ok=False)
+    assert "lacks the broker's users" in samtal.samtal("restore", "--replace", path)
+    with samtal.running() as system:
+        check_counters(samtal, system, members, 1)
+
+
 def add_prospect(system: System) -> str:
     body = {"unit": BRANCH, "name": "Bo Ek", "email": "bo@example.se", "source": "digital"}
     body["consent_at"] = f"{YEAR}-04-05T12:00:00Z"

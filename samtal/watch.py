@@ -28,6 +28,7 @@ from samtal.doctor.finding import (
     NIGHTLY_BACKUP,
     OPERATOR_MAIL,
     RENEWAL,
+    UPDATES,
     Finding,
     list_causes,
     state_of,
@@ -115,7 +116,9 @@ class Watcher:
             findings = [Finding(False, "watcher", _describe(error))]
         causes = list_causes(findings)
         if time.monotonic() >= self._quiet_until:
-            self._notifier.observe(causes)
+            # Old images are worth a mail, although they must not make /health fail.
+            outdated = [each for each in findings if each.name == UPDATES and each.remark]
+            self._notifier.observe(causes + outdated)
         self._mail.start_if_due()
         logging.DEDUPLICATOR.log_repeats()
         if any(cause.name == "database" for cause in causes):
@@ -137,7 +140,7 @@ class Watcher:
         # A renewal may fail for days before it matters.
         if state_of("certificate", findings) == "failing":
             findings += self._renewal.failures
-        if "failing" not in (state_of("database", findings), state_of("broker", findings)):
+        if state_of("database", findings) != "failing":
             self._backup.start_if_due()
             findings += self._backup.failures
         return findings + self._details + self._mail.failures
@@ -192,7 +195,7 @@ class Notifier:
 
     def _compose(self, causes: Sequence[Finding]) -> bytes:
         mail, site = self._settings.mail, self._settings.site
-        parts = ", ".join(dict.fromkeys(cause.part for cause in causes))
+        parts = ", ".join(dict.fromkeys(UPDATES if each.ok else each.part for each in causes))
         message = EmailMessage(policy.SMTP)
         message["From"], message["To"] = mail.sender, mail.operator or mail.sender
         state = "needs attention" if causes else "is well again"

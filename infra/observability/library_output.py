@@ -29,6 +29,8 @@ def forward() -> None:
     root.setLevel(logging.WARNING)
     for name in ERRORS_ONLY:
         logging.getLogger(name).setLevel(logging.ERROR)
+    # pika logs six errors for one failed connection, and then raises the error, which we report.
+    logging.getLogger("pika").setLevel(logging.CRITICAL)
     warnings.showwarning = _log_warning
     sys.excepthook = lambda _type, error, _traceback: _log_uncaught(error)
     sys.unraisablehook = lambda unraisable: _log_uncaught(unraisable.exc_value)

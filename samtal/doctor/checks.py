@@ -17,6 +17,7 @@ from samtal.doctor import (
     data_key,
     database,
     first_start,
+    images,
     key_location,
     mail,
     programme,
@@ -66,6 +67,10 @@ class Examination:
         self.is_running = all(finding.ok for finding in findings)
         if self._allows(data) and "membership" in self.running:
             findings.append(last_backup.finding(settings))
+        # Checked even when a server is down, because a full disk may be what stopped the server.
+        if settings.embedded or is_compose():
+            findings += about("disk", [check("disk", check_disk, settings.home)])
+        findings += images.findings()
         return findings + about("certificate", certificate_findings(settings))
 
     def check_details(self) -> Iterator[Finding]:
@@ -74,7 +79,6 @@ class Examination:
         if not (self.is_running or self.everything):
             return
         if settings.embedded:
-            yield from about("database", [check("disk", check_disk, settings.home)])
             yield from key_location.findings(settings)
         else:
             yield from about("broker", broker.findings(settings))

@@ -1,9 +1,11 @@
 import sys
+import time
 from collections.abc import Iterator
 
 import click
 
 from infra import config
+from infra.config import Config
 from infra.errors import ConfigError
 from infra.observability.remedies import start_command
 from samtal.client import Client
@@ -11,23 +13,33 @@ from samtal.doctor.checks import Examination
 from samtal.doctor.finding import CHORES, Finding, list_causes, state_of
 from services.access.pages.status import PARTS
 
+POLL_SECONDS = 3
+
 
 @click.command("doctor")
 @click.option("--all", "everything", is_flag=True, help="Run and list every check.")
-def command(everything: bool) -> None:
-    """Check the database, broker, services, mail, backup and certificate.
+@click.option(
+    "--wait",
+    type=click.IntRange(0),
+    default=0,
+    help="Seconds to wait for a starting installation to pass the checks, and /health to say so.",
+)
+def command(everything: bool, wait: int) -> None:
+    """Check the database, broker, services, disk, mail, backup and certificate.
 
     If something is wrong, the output names the cause and the remedy, and the exit status is 1.
+    A note, such as the one about container images older than three months, leaves the status at 0.
     """
     try:
         settings = config.load()
     except ConfigError as error:
         Finding(False, "configuration", str(error)).print(0)
         sys.exit(1)
-    examination = Examination(settings, everything=everything)
-    findings = [*examination.check_essentials(), *examination.check_details()]
-    if examination.is_running:
-        findings += _watcher_findings(examination.client)
+    deadline = time.monotonic() + wait
+    findings = _examine(settings, everything=everything)
+    while time.monotonic() < deadline and (list_causes(findings) or not _is_healthy(settings)):
+        time.sleep(POLL_SECONDS)
+        findings = _examine(settings, everything=everything)
     causes = list_causes(findings)
     if everything:
         for finding in findings:
@@ -38,6 +50,23 @@ def command(everything: bool) -> None:
         for finding in [*causes, *(each for each in findings if each.remark == "note")]:
             finding.print(0)
     sys.exit(1 if causes else 0)
+
+
+def _examine(settings: Config, *, everything: bool) -> list[Finding]:
+    examination = Examination(settings, everything=everything)
+    findings = [*examination.check_essentials(), *examination.check_details()]
+    if examination.is_running:
+        findings += _watcher_findings(examination.client)
+    return findings
+
+
+def _is_healthy(settings: Config) -> bool:
+    """Whether /health answers 200. It shows the watcher's last report, which can be outdated."""
+    try:
+        Client(settings, []).get_once("access", "/health")
+    except click.ClickException:
+        return False
+    return True
 
 
 def _watcher_findings(client: Client) -> Iterator[Finding]:

@@ -84,7 +84,7 @@ def _check_version(session: Session, _service: str) -> str:
 def _check_schema(session: Session, service: str) -> str:
     state = migrate.state(session.connection(), service)
     if state == "newer":
-        raise click.ClickException("its schema is newer than this Samtal. Install that version")
+        return "connected. The schema is newer than this Samtal, which is normal after a rollback"
     if state == "obsolete":
         raise click.ClickException("it is from a version that cannot be upgraded. Move it aside")
     if state == "older":
@@ -129,7 +129,7 @@ def _check_clock(session: Session, _service: str) -> str:
 
 CHECKS: dict[str, tuple[Part, Check]] = {
     "database access": ("database", _check_access),
-    "database disk": ("database", _check_disk),
+    "database disk": ("disk", _check_disk),
     "database clock": ("database", _check_clock),
     "publishing": ("broker", _check_publishing),
 }

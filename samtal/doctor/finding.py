@@ -14,8 +14,12 @@ NAME_WIDTH = 28
 CHORES = NIGHTLY_BACKUP, RENEWAL, OPERATOR_MAIL = "nightly backup", "renewal", "operator mail"
 """The findings about the watcher's own work."""
 
+UPDATES = "security updates"
+"""The finding about old container images."""
+
 CAUSES = {
-    "publishing": {"broker disk", "broker memory", "broker queues"},
+    "publishing": {"disk", "broker disk", "broker memory", "broker queues"},
+    "broker disk": {"disk"},
     "waiting": {"server"},
     OPERATOR_MAIL: {"server"},
     "backup": {NIGHTLY_BACKUP},
@@ -63,7 +67,8 @@ def check(name: str, function: Callable[..., str], *arguments: object) -> Findin
 
 
 def about(part: Part, findings: Iterable[Finding]) -> list[Finding]:
-    return [finding._replace(part=part) for finding in findings]
+    """Put the findings that still have the default `part` on this line of the status page."""
+    return [each._replace(part=part) if each.part == "services" else each for each in findings]
 
 
 def list_causes(findings: Iterable[Finding]) -> list[Finding]:

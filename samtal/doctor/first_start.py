@@ -20,7 +20,7 @@ def finding(settings: Config) -> Finding | None:
     """
     try:
         states = {_state(settings, service) for service in SERVICES}
-        if not states <= {"older", "current"} or _has_queues(settings):
+        if not states <= {"older", "current", "newer"} or _has_queues(settings):
             return None
     except click.ClickException:
         return None

@@ -8,10 +8,14 @@ from pathlib import Path
 import click
 
 from infra import clock
+from infra.observability.remedies import is_compose
 
 MAX_CLOCK_DIFFERENCE = timedelta(seconds=5)
 MIN_FREE_SHARE = 0.05
 GB = 10**9
+
+MIN_FREE_IN_COMPOSE_BYTES = 2 * GB
+"""Twice the limit at which RabbitMQ stops accepting events (infra/deploy/rabbitmq)."""
 
 
 def check_clock(read: Callable[[], datetime | None]) -> str:
@@ -35,11 +39,17 @@ def check_clock(read: Callable[[], datetime | None]) -> str:
 
 
 def check_disk(folder: Path) -> str:
+    """Describe the free space on the disk of `folder`. Raises ClickException if it is nearly full.
+
+    In Compose, every volume is on Docker's disk, so `folder` stands for the whole machine.
+    """
     usage = shutil.disk_usage(folder)
     text = f"{usage.free / GB:.1f} of {usage.total / GB:.1f} GB free"
-    if usage.free < MIN_FREE_SHARE * usage.total:
+    needed_bytes = MIN_FREE_IN_COMPOSE_BYTES if is_compose() else 0
+    if usage.free < max(MIN_FREE_SHARE * usage.total, needed_bytes):
+        remedy = "enlarge the server's disk" if is_compose() else f"move {folder} to a larger disk"
         raise click.ClickException(
-            f"{text}. Free some space, or move {folder} to a larger disk. On a full disk, the "
-            "services refuse writes, and lose nothing"
+            f"{text}. Free some space, or {remedy}. On a full disk, the services refuse writes, "
+            "and lose nothing"
         )
     return text

@@ -31,7 +31,7 @@ def findings(settings: Config) -> Iterator[Finding]:
     hosts = [str(urlsplit(uri).hostname) for uri in (settings.amqp_uri or "").split(";")]
     if len(hosts) > 1:
         yield check("broker nodes", _check_cluster, management, hosts)
-    yield check("broker disk", _check_disks, management)
+    yield check("broker disk", _check_disks, management)._replace(part="disk")
     yield check("broker memory", _check_memory, management)
     yield check("broker queues", check_overflow, management)
     yield check("broker users", check_users, management, Client(settings, ["access:settings"]))

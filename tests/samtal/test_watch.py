@@ -12,7 +12,7 @@ import requests
 from infra import config
 from infra.config import Config
 from samtal import watch
-from samtal.doctor.finding import Finding
+from samtal.doctor.finding import UPDATES, Finding
 from samtal.watch import Notifier, Watcher
 from tests.samtal.backup.installation import Installation, get
 from tests.servers import free_ports
@@ -107,12 +107,13 @@ def test_stopped_backups_reach_operator_page_monitor_and_doctor(
     folder.mkdir()
     watcher = Watcher(settings, folder)
     with samtal.running() as system:
-        well = dict.fromkeys(("database", "services", "mail", "backup"), "well")
+        well = dict.fromkeys(("database", "services", "disk", "mail", "backup"), "well")
         well |= dict.fromkeys(("broker", "certificate"), "unused")
         run_until(watcher, lambda: states() == well, "the first backup is taken")
         assert requests.get(monitor, timeout=60).json() == {"status": "well"}
         assert samtal.samtal("doctor") == (
-            "All is well: database, services, mail, backup. Not in use: broker, certificate.\n"
+            "All is well: database, services, disk, mail, backup. "
+            "Not in use: broker, certificate.\n"
         )
 
         shutil.rmtree(folder)
@@ -144,3 +145,13 @@ def test_operator_is_told_only_if_start_takes_long(
     monkeypatch.setattr(watch, "START_SECONDS", 0)
     run_until(Watcher(settings, None), lambda: subjects(smtp), "the operator is told")
     assert subjects(smtp) == ["Samtal needs attention: services"]
+
+
+def test_old_images_are_mailed_to_the_operator(
+    settings: Config, smtp: SmtpServer, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    old = Finding(True, UPDATES, "Run: scripts/upgrade", remark="note")
+    monkeypatch.setattr(watch, "START_SECONDS", 0)
+    monkeypatch.setattr(Watcher, "_examine", lambda _: [old])
+    run_until(Watcher(settings, None), lambda: subjects(smtp), "the operator is told")
+    assert subjects(smtp) == ["Samtal needs attention: security updates"]

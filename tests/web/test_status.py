@@ -12,7 +12,7 @@ REMEDY = "The disk of the backup folder has 40 MB free, and a backup needs 320 M
 def test_status_shows_stopped_backup_and_lost_database(page: Page, embedded: System) -> None:
     parts = [
         {"name": name, "state": "well", "time": None, "problems": []}
-        for name in ("database", "broker", "services", "mail", "backup", "certificate")
+        for name in ("database", "broker", "services", "mail", "backup", "certificate", "disk")
     ]
     parts[4] |= {"state": "failing", "problems": [{"check": "nightly backup", "text": REMEDY}]}
     parts[5] |= {"time": "2031-03-03T12:00:00Z"}

@@ -97,7 +97,7 @@ class PageEntrypoints(Service):
 
     @route("GET", "/status", "access:settings", polled=True)
     def get_status(self, session: Session) -> InstallationStatus:
-        """Say whether the database, broker, services, mail, backup and certificate are well."""
+        """Report the state of each part of the installation, such as its database and backups."""
         self.authorise_unit(session, ROOT)
         return status.read_status(session, is_demo=self.settings.plays_demo)
 

@@ -15,7 +15,7 @@ from infra.organisation.tree import ROOT
 from infra.validation.fields import Text
 from infra.validation.schema import dump, schema_of
 
-Part = Literal["database", "broker", "services", "mail", "backup", "certificate"]
+Part = Literal["database", "broker", "services", "disk", "mail", "backup", "certificate"]
 PARTS: tuple[Part, ...] = get_args(Part)
 
 State = Literal["well", "failing", "unused", "unknown"]
@@ -85,7 +85,7 @@ def save_report(session: Session, request: StatusRequest) -> None:
 def read_status(session: Session, *, is_demo: bool) -> InstallationStatus:
     row = session.get(StatusReport, ROOT)
     if is_demo:
-        parts = _list_parts(well=("database", "services"), others="unused")
+        parts = _list_parts(well=("database", "services", "disk"), others="unused")
         return InstallationStatus(watcher="demo", checked_at=None, parts=parts)
     if row is None or row.checked_at < clock.now() - MAX_AGE:
         parts = _list_parts(well=("database",), others="unknown")

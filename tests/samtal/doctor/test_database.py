@@ -95,7 +95,7 @@ def test_read_only_database_user_is_reported(site: Site) -> None:
 
 
 @pytest.mark.long
-def test_outdated_and_newer_schemas_get_different_advice(site: Site) -> None:
+def test_outdated_schema_fails_and_newer_schema_passes(site: Site) -> None:
     def says() -> str:
         return site.says("campaign database")
 
@@ -104,7 +104,7 @@ def test_outdated_and_newer_schemas_get_different_advice(site: Site) -> None:
     site.server.execute(f"DELETE FROM {table}", database=database)
     assert "missing or old. Run: samtal migrate" in says()
     site.server.execute(f"INSERT INTO {table} VALUES ('v9_0')", database=database)
-    assert "newer than this Samtal. Install that version" in says()
+    assert re.match("ok .*normal after a rollback", says())
     site.server.execute(f"UPDATE {table} SET version_num = '{current}'", database=database)
     assert says().startswith("ok ")
 
@@ -143,4 +143,15 @@ def test_low_disk_space_is_reported(monkeypatch: pytest.MonkeyPatch, tmp_path: P
     usage = type("Usage", (), {"total": 100 * machine.GB, "free": 2 * machine.GB})
     monkeypatch.setattr(machine.shutil, "disk_usage", lambda _: usage)
     with pytest.raises(click.ClickException, match=r"2\.0 of 100\.0 GB free\. Free some space"):
+        machine.check_disk(tmp_path)
+
+
+def test_disk_of_compose_fails_before_the_broker_blocks(
+    monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    usage = type("Usage", (), {"total": 20 * machine.GB, "free": 1.5 * machine.GB})
+    monkeypatch.setattr(machine.shutil, "disk_usage", lambda _: usage)
+    assert "GB free" in machine.check_disk(tmp_path)
+    monkeypatch.setenv("SAMTAL_INSTALLATION", "compose")
+    with pytest.raises(click.ClickException, match="enlarge the server's disk"):
         machine.check_disk(tmp_path)

@@ -17,6 +17,11 @@ def test_consequences_and_repeats_are_left_out() -> None:
     ]
 
 
+def test_full_disk_is_not_blamed_on_the_broker() -> None:
+    findings = [Finding(False, name, "bad") for name in ("broker disk", "disk", "mail publishing")]
+    assert [cause.name for cause in list_causes(findings)] == ["disk"]
+
+
 @pytest.mark.parametrize(
     ("variable", "value", "command"),
     [

@@ -35,7 +35,7 @@ async function readStatus() {
 function describe({ name, state, time }, isDemo = false) {
   if (state === "failing") return t(`status.${name}.failing`);
   if (state === "unused") {
-    if (name === "database" || name === "services") return null;
+    if (name === "database" || name === "services" || name === "disk") return null;
     return isDemo && name === "backup" ? t("status.backup.demo") : t(`status.${name}.unused`);
   }
   if (name === "backup" && time) return t("status.backup.last", { time: formatInstant(time) });

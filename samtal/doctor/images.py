@@ -1,0 +1,46 @@
+"""Warns when the running container images are so old that they probably lack security fixes."""
+
+import os
+from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+from infra import clock
+from infra.observability.remedies import is_compose
+from samtal.doctor.finding import UPDATES, Finding
+
+MAX_AGE = timedelta(days=92)
+
+PACKAGE_LIST = Path("/var/lib/dpkg/status")
+"""Samtal's image installs no Debian package, so this file was last written in the base image."""
+
+
+def findings() -> Iterator[Finding]:
+    """Yield one finding about the images' age, or none outside a container.
+
+    Old images give a note and not a failure, because the installation still works.
+    """
+    if not (is_compose() or "KUBERNETES_SERVICE_HOST" in os.environ):
+        return
+    dates = _read_dates()
+    old = [f"{name} ({at:%Y-%m-%d})" for name, at in dates.items() if at < clock.now() - MAX_AGE]
+    if not old:
+        yield Finding(True, UPDATES, f"the oldest image is from {min(dates.values()):%Y-%m-%d}")
+        return
+    remedy = "Run: scripts/upgrade" if is_compose() else "Build with --pull, and deploy again"
+    text = f"these images are over three months old, and may lack security fixes: {', '.join(old)}"
+    yield Finding(True, UPDATES, f"{text}. {remedy}", remark="note")
+
+
+def _read_dates() -> dict[str, datetime]:
+    """Return when each image was built, by its name.
+
+    A container cannot ask Docker about the other containers. So scripts/samtal passes their images
+    in SAMTAL_IMAGES, as words such as `nginx:1.30=2026-08-04T01:02:03Z`. The watcher knows only its
+    own base image, which is enough, because scripts/upgrade pulls all images together.
+    """
+    dates = {"Samtal's base image": datetime.fromtimestamp(PACKAGE_LIST.stat().st_mtime, UTC)}
+    for word in os.environ.get("SAMTAL_IMAGES", "").split():
+        name, _, built_at = word.partition("=")
+        dates[name] = datetime.fromisoformat(built_at)
+    return dates

@@ -2,6 +2,7 @@
 #
 #   docker compose up    # on this machine only
 #   scripts/install      # for everybody, with https and mail
+#   scripts/upgrade      # later: a new version, and security fixes for the images, whose tags name a series
 #
 # The first start makes secrets/samtal.env. Keep a copy of that file: a backup cannot be read without it.
 # Settings go into .env: docs/operating/configure.md. Apply them with `docker compose up --detach`.
@@ -17,8 +18,8 @@ x-careful: &careful
 
 x-samtal: &samtal
   <<: *careful
-  # Built once, for `secrets`.
-  image: samtal:1.0.0
+  # Built once, for `secrets`. The tag never changes, so the operator's commands work in the middle of an upgrade.
+  image: samtal:local
   pull_policy: never
   user: "10001:10001"
   init: true
@@ -96,7 +97,7 @@ services:
   # Gives each container its own secrets, all made from secrets/samtal.env.
   secrets:
     <<: *samtal
-    build: {context: ., dockerfile: infra/deploy/Dockerfile}
+    build: {context: ., dockerfile: infra/deploy/Dockerfile, args: {SAMTAL_COMMIT: "${SAMTAL_COMMIT:-}"}}
     command: [bash, infra/deploy/prepare]
     user: "0:0"
     cap_add: [CHOWN, DAC_OVERRIDE, FOWNER]
@@ -121,7 +122,7 @@ services:
   rabbitmq:
     <<: *careful
     # The plain image collects no numbers: `samtal doctor` would not see that a disk is nearly full.
-    image: rabbitmq:4.3.5-management
+    image: rabbitmq:4.3-management
     # A node's name, and so its data, goes by the host name.
     hostname: rabbitmq
     user: "999:999"
@@ -151,7 +152,8 @@ services:
 
   postgres:
     <<: *careful
-    image: postgres:18.7-bookworm
+    # The tag names the Debian release, because another C library can change the collation under existing indexes.
+    image: postgres:18-bookworm
     user: "999:999"
     # Two replicas of each service hold up to 190 connections; during an upgrade there are more.
     command: [postgres, -c, max_connections=400, -c, shared_buffers=256MB]
@@ -267,7 +269,7 @@ services:
 
   gateway:
     <<: *careful
-    image: nginx:1.30.4
+    image: nginx:1.30
     user: "101:101"
     # Not through the image's own entrypoint, which rewrites files of a read-only system.
     entrypoint: [nginx]

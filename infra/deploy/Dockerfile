@@ -1,7 +1,7 @@
 # One image for every service and command; the command says which.
 # Built from the project's root: docker build -f infra/deploy/Dockerfile .
 
-FROM python:3.12.13-slim-bookworm AS build
+FROM python:3.14-slim-trixie AS build
 WORKDIR /source
 # The packages are layers of their own, which stay as they are while only the code changes.
 COPY scripts/uv.lock requirements.lock ./
@@ -21,7 +21,7 @@ RUN /tools/bin/uv pip install --quiet --python /venv --offline --no-deps --no-bu
 
 # `samtal backup` and `samtal restore` need client programs in the server's version, so they come from the image that
 # docker-compose.yml runs. They bring their own libraries and loader, and so depend on nothing in the final image.
-FROM postgres:18.7-bookworm AS client
+FROM postgres:18-bookworm AS client
 RUN set -e; mkdir -p /client/bin /client/lib; \
     for name in pg_dump pg_restore; do \
         program=$(echo /usr/lib/postgresql/*/bin/$name); \
@@ -32,16 +32,22 @@ RUN set -e; mkdir -p /client/bin /client/lib; \
         /client/bin/$name --version; \
     done
 
-FROM python:3.12.13-slim-bookworm
+FROM python:3.14-slim-trixie
 # A new volume gets the owner of the folder on which it is mounted.
 RUN useradd --uid 10001 --no-create-home --shell /usr/sbin/nologin samtal \
     && install --directory --owner samtal --mode 700 /var/lib/samtal
 # The standard library comes without bytecode, and a read-only container would compile it at every start.
-RUN python -m compileall -q -x 'site-packages|idlelib|lib2to3|tkinter|turtle' /usr/local/lib/python3.*
+RUN python -m compileall -q -x 'site-packages|idlelib|tkinter|turtle' \
+    "$(python -c 'import sysconfig; print(sysconfig.get_path("stdlib"))')"
 COPY --from=client /client /client
 COPY --from=build /venv /venv
 COPY --from=build /app /app
 ENV PATH=/app/bin:/venv/bin:/client/bin:$PATH PYTHONPATH=/app PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1
+# A backup records the commit, so that a restore can name the version that it needs.
+ARG SAMTAL_COMMIT
+ENV SAMTAL_COMMIT=$SAMTAL_COMMIT
+# scripts/upgrade deletes the replaced images that have this label.
+LABEL org.opencontainers.image.title=samtal
 WORKDIR /app
 USER 10001:10001
 HEALTHCHECK --interval=5s --timeout=20s --start-period=10m --retries=10 CMD ["bash", "infra/deploy/healthcheck"]

@@ -1,5 +1,6 @@
 """Whether a request comes from this computer, where the demo opens its doors to everybody."""
 
+import os
 from dataclasses import dataclass, fields
 from typing import Annotated
 from urllib.parse import urlsplit
@@ -32,6 +33,12 @@ class HostHeader:
 
 
 def is_local_demo(settings: Config, headers: HostHeader) -> bool:
-    """Whether the demo listens on loopback only, and the request has passed no proxy."""
+    """Whether only this computer can reach the demo, and the request has passed no proxy.
+
+    The demo must listen on loopback only. The exception is the container of infra/deploy/demo.yml:
+    Docker cannot forward a port to a container's loopback, so that file limits the port instead.
+    """
     listeners = (HostHeader(host=settings.listen_address(name)) for name in SERVICES)
-    return settings.plays_demo and all(each.is_loopback for each in (headers, *listeners))
+    is_contained = os.environ.get("SAMTAL_INSTALLATION") == "demo"
+    is_private = is_contained or all(each.is_loopback for each in listeners)
+    return settings.plays_demo and is_private and headers.is_loopback

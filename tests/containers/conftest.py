@@ -10,8 +10,8 @@ collect_ignore_glob = [] if engine_answers() else ["test_*.py"]
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    # The guide removes its own stack before the shared one starts under the same project name.
-    items.sort(key=lambda item: not item.path.match("containers/test_guide.py"))
+    # These remove their own stacks before the shared one starts under the same project name.
+    items.sort(key=lambda item: item.path.name not in ("test_guide.py", "test_second_year.py"))
     # The story turns on TLS, which the other tests of the shared stack do not speak.
     items.sort(key=lambda item: item.path.match("containers/test_story.py"))
 

@@ -28,6 +28,7 @@ NAME = os.environ.get("COMPOSE_PROJECT_NAME", "samtal-test")
 CLONED = (
     "docker-compose.yml",
     ".dockerignore",
+    ".gitignore",
     "pyproject.toml",
     "requirements.lock",
     "infra",
@@ -39,6 +40,7 @@ CLONED = (
     "web",
 )
 PUBLISHED = ("gateway", "broker", "prometheus")
+GIT = ("git", "-c", "user.name=Developer", "-c", "user.email=developer@party.example")
 COMMAND_TIMEOUT_SECONDS = 900
 DAY, YEAR, BRANCH = "2025-05-01", 2025, "1280"
 
@@ -95,6 +97,26 @@ class Stack:
         compose = self.folder / BASE[0]
         text = compose.read_text("utf-8").replace("image: samtal:", f"image: {NAME}:")
         compose.write_text(text, "utf-8")
+
+    def add_remote(self) -> None:
+        """Make the folder a git clone of a repository beside it, to which `publish` commits."""
+        self.run("git", "init", "--initial-branch", "main")
+        self.run("git", "add", "--all")
+        self.run(*GIT, "commit", "--message", "Release")
+        self.run("git", "clone", ".", "../remote")
+        self.run("git", "remote", "add", "origin", "../remote")
+        self.run("git", "fetch")
+        self.run("git", "branch", "--set-upstream-to", "origin/main")
+
+    def publish(self, files: Mapping[str, str]) -> str:
+        """Commit these files, by path and text, to the remote. Returns the commit's short id."""
+        for name, text in files.items():
+            path = self.folder.with_name("remote") / name
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.write_text(text, "utf-8")
+        self.run("git", "-C", "../remote", "add", "--all")
+        self.run(*GIT, "-C", "../remote", "commit", "--message", "Change")
+        return self.run("git", "-C", "../remote", "rev-parse", "--short", "HEAD").strip()
 
     def compose(self, *arguments: str) -> str:
         return self.run("docker", "compose", *arguments)

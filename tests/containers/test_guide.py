@@ -22,13 +22,9 @@ CHAIR = ("Petra Partsson", "petra@example.org")
 
 @pytest.fixture(scope="module")
 def stack(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
-    """A clone that has never run, with a branch to pull from and the guide's example of a file."""
+    """A clone that has never run, with a remote to fetch from and the guide's example of a file."""
     with Stack.cloned(tmp_path_factory.mktemp("guide")) as stack:
-        stack.run("git", "init")
-        author = ("-c", "user.name=Operator", "-c", f"user.email={OPERATOR}")
-        stack.run("git", *author, "commit", "--allow-empty", "--message", "Release")
-        stack.run("git", "branch", "releases")
-        stack.run("git", "branch", "--set-upstream-to", "releases")
+        stack.add_remote()
         [register] = re.findall(r"```csv\n([^`]*)", (FOLDER / "import.md").read_text("utf-8"))
         (stack.folder / "register.csv").write_text(register, "utf-8")
         yield stack
@@ -45,6 +41,10 @@ def type_block(machine: Machine, block: str) -> str:
         answers = (*CHAIR, "yes")
     if "samtal doctor" in block:
         eventually(lambda: machine.health() == 200, "the watcher has reported", 300)
+    if "scripts/upgrade" in block and "--rollback" not in block:
+        machine.stack.publish({"NEWS": block})
+        # The guide's one exception: where the tests run, the base images may be stand-ins.
+        block = block.replace("scripts/upgrade", "scripts/upgrade --no-pull")
     if "$ID" in block:
         address, root = f"{machine.site}/metrics/goals", str(machine.authority.root)
         request_id = requests.get(address, verify=root, timeout=60).headers["X-Request-Id"]

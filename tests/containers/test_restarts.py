@@ -104,7 +104,7 @@ def test_gateway_returns_503_for_stopped_service(stack: Stack, caller: Caller) -
 
 def test_code_change_rebuilds_only_one_image_layer(stack: Stack) -> None:
     def layers() -> list[str]:
-        command = ["docker", "image", "inspect", f"{NAME}:1.0.0", "--format", "{{.RootFS.Layers}}"]
+        command = ["docker", "image", "inspect", f"{NAME}:local", "--format", "{{.RootFS.Layers}}"]
         result = subprocess.run(command, capture_output=True, text=True, check=True, env=os.environ)
         return result.stdout.strip("[]\n").split()
 

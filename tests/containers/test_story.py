@@ -134,6 +134,7 @@ def test_operator_installs_connects_is_warned_and_revokes(machine: Machine) -> N
     assert "refused the login with 535: check the user name and password" in result.stdout
     assert PASSWORD not in result.stdout
     assert keys.read_bytes() == before
+    assert machine.health() == 200
     assert machine.relay.received(OPERATOR)[0].email["From"] == SENDER
 
     expect.set_options(timeout=120_000)
@@ -150,7 +151,6 @@ def test_operator_installs_connects_is_warned_and_revokes(machine: Machine) -> N
         assert page.request.post("/access/sign-in/code", data=code, headers=own).ok
         eventually(lambda: machine.relay.received("petra@example.org"), "mail goes out", 120)
 
-        eventually(lambda: machine.health() == 200, "the monitor is content", 300)
         backups.chmod(0o550)
         for file in backups.iterdir():
             file.rename(machine.home / file.name)

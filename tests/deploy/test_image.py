@@ -9,7 +9,7 @@ def test_image_runs_as_non_root_on_pinned_base_image() -> None:
     text = (PROJECT / "infra" / "deploy" / "Dockerfile").read_text(encoding="utf-8")
     compose = (PROJECT / "docker-compose.yml").read_text(encoding="utf-8")
     [postgres] = re.findall(r"image: (postgres:\S+)", compose)
-    python = "python:3.12.13-slim-bookworm"
+    python = "python:3.14-slim-trixie"
     assert re.findall(r"^FROM (\S+)", text, re.MULTILINE) == [python, postgres, python]
     assert re.findall(r"^USER (\S+)", text, re.MULTILINE) == ["10001:10001"]
     dockerignore = (PROJECT / ".dockerignore").read_text(encoding="utf-8").splitlines()

@@ -18,7 +18,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: nginx
-          image: nginx:1.30.4
+          image: nginx:1.30
           command:
             - bash
             - -c

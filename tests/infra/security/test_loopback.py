@@ -17,3 +17,15 @@ def test_demo_is_open_only_on_loopback(tmp_path: Path, monkeypatch: pytest.Monke
     assert not is_local_demo(config.load(), HostHeader(host="evil.example"))
     monkeypatch.setenv("SAMTAL_ACCESS_ADDRESS", "0.0.0.0:8000")
     assert not is_local_demo(config.load(), LOCAL)
+
+
+def test_demo_container_is_open_only_under_a_loopback_name(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
+    monkeypatch.setenv("SAMTAL_ACCESS_ADDRESS", "0.0.0.0:8000")
+    monkeypatch.setenv("SAMTAL_INSTALLATION", "demo")
+    assert not is_local_demo(config.load(), LOCAL)
+    (tmp_path / config.DEMO_FILE).touch()
+    assert is_local_demo(config.load(), LOCAL)
+    assert not is_local_demo(config.load(), HostHeader(host="evil.example"))

@@ -1,0 +1,164 @@
+"""What scripts/upgrade decides, with real git and a Docker that only records its commands.
+
+tests/containers/test_second_year.py runs the script against real containers.
+"""
+
+import os
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from tests.containers.stack import GIT, Stack
+from tests.support.process import PROJECT
+
+COMPOSE = "image: postgres:18-bookworm\nimage: rabbitmq:4.3-management\n"
+# Shell functions, since the temporary folder may forbid programs. Docker fails at a command that
+# contains FAILING, and Ctrl-C is pressed during one that contains INTERRUPTED.
+FAKES = {
+    "docker": """
+        echo "$*" >>../commands
+        if [[ $1 == inspect || $* == *"${FAILING:-never}"* ]]; then return 1; fi
+        if [[ $* == *"${INTERRUPTED:-never}"* ]]; then kill -TERM $$; fi
+        if [[ $1 == info ]]; then echo .; fi
+    """,
+    "df": """printf 'header\\ndisk 0 0 %s\\n' "${FREE_MB:-9000}" """,
+    "scripts/samtal": """docker samtal "$@" """,
+}
+
+
+class Clone(Stack):
+    def upgrade(self, *arguments: str, ok: bool = True, **variables: str) -> str:
+        """Run the script, and return its output."""
+        fakes = "".join(f"{name}() {{\n{body}\n}}\n" for name, body in FAKES.items())
+        self.folder.with_name("fakes").write_text(fakes)
+        self.folder.with_name("commands").write_text("")
+        result = subprocess.run(
+            ["bash", "scripts/upgrade", *arguments],
+            cwd=self.folder,
+            env=os.environ | variables | {"BASH_ENV": str(self.folder.with_name("fakes"))},
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+            check=False,
+        )
+        assert (result.returncode == 0) == ok, result.stdout
+        return result.stdout
+
+    @property
+    def commands(self) -> str:
+        """The arguments of the last run's Docker commands, one command on each line."""
+        return self.folder.with_name("commands").read_text()
+
+    @property
+    def commit(self) -> str:
+        return self.run("git", "rev-parse", "--short", "HEAD").strip()
+
+
+@pytest.fixture
+def clone(tmp_path: Path) -> Clone:
+    clone = Clone(tmp_path / "samtal")
+    (clone.folder / "scripts").mkdir(parents=True)
+    for name in ("scripts/upgrade", "scripts/installation.sh"):
+        shutil.copy(PROJECT / name, clone.folder / name)
+    (clone.folder / "docker-compose.yml").write_text(COMPOSE)
+    (clone.folder / "units.csv").write_text("shipped")
+    clone.add_remote()
+    (clone.folder / "secrets").mkdir()
+    (clone.folder / "secrets/samtal.env").touch()
+    return clone
+
+
+def test_unchanged_version_gets_new_base_images(clone: Clone) -> None:
+    assert "--rollback" not in clone.upgrade()
+    steps = ["samtal backup", "compose pull", "build --pull", "samtal migrate", "--remove-orphans"]
+    positions = [clone.commands.index(step) for step in [*steps, "samtal doctor"]]
+    assert positions == sorted(positions)
+    assert "nothing to go back to" in clone.upgrade("--rollback", ok=False)
+
+
+def test_newest_release_tag_is_preferred_to_the_branch(clone: Clone) -> None:
+    commits = {}
+    for tag in ("v1.9.0", "v1.10.0", "v2.0.0rc1"):
+        commits[tag] = clone.publish({"code": tag})
+        clone.run("git", "-C", "../remote", "tag", tag)
+    clone.upgrade()
+    assert clone.commit == commits["v1.10.0"]
+    assert "is older than v1.10.0" in clone.upgrade("v1.9.0", ok=False)
+    clone.upgrade("main")
+    clone.upgrade()
+    assert clone.commit == commits["v2.0.0rc1"]
+
+
+@pytest.mark.parametrize("fault", ["FAILING", "INTERRUPTED"])
+@pytest.mark.parametrize(
+    ("step", "state"),
+    [
+        ("samtal backup", "has not changed the installation"),
+        ("compose pull", "Nothing was restarted"),
+        ("samtal migrate", "A migration that fails changes nothing"),
+        ("--remove-orphans", "Samtal may be stopped"),
+        ("samtal doctor", "is installed and started"),
+    ],
+)
+def test_repeated_upgrade_finishes_and_keeps_the_way_back(
+    clone: Clone, fault: str, step: str, state: str
+) -> None:
+    old, new = clone.commit, clone.publish({"code": "new"})
+    assert state in clone.upgrade(ok=False, **{fault: step})
+    assert f"To go back to {old}" in clone.upgrade()
+    assert clone.commit == new
+    clone.upgrade("--rollback")
+    assert clone.commit == old
+    assert not any(word in clone.commands for word in ("pull", "restore", "backup", "psql"))
+
+
+def test_rollback_of_an_unfinished_upgrade_returns_to_the_running_version(clone: Clone) -> None:
+    running = clone.publish({"code": "second"})
+    clone.upgrade()
+    clone.publish({"code": "third"})
+    clone.upgrade(ok=False, FAILING="samtal migrate")
+    clone.upgrade("--rollback", ok=False, FAILING="build")
+    clone.upgrade("--rollback")
+    assert clone.commit == running
+
+
+def test_too_little_disk_space_changes_nothing(clone: Clone) -> None:
+    assert "has 900 MB free, and an upgrade needs" in clone.upgrade(ok=False, FREE_MB="900")
+    assert "samtal backup" not in clone.commands
+
+
+def test_local_changes_are_never_lost(clone: Clone) -> None:
+    units = clone.folder / "units.csv"
+    units.write_text("ours")
+    kept = clone.publish({"code": "new"})
+    assert "Your local changes are kept: units.csv" in clone.upgrade()
+    clone.publish({"units.csv": "theirs"})
+    assert "units.csv" in clone.upgrade(ok=False)
+    assert (clone.commit, units.read_text()) == (kept, "ours")
+    clone.run(*GIT, "commit", "--all", "--message", "Our units")
+    assert "git merge origin/main" in clone.upgrade(ok=False)
+    clone.run(*GIT, "merge", "--strategy-option", "ours", "origin/main")
+    assert f"To go back to {kept}" in clone.upgrade()
+    assert units.read_text() == "ours"
+
+
+def test_release_that_a_migration_relies_on_is_not_skipped(clone: Clone) -> None:
+    needed = clone.publish({"docs/releases/1.1.0.txt": ""})
+    newest = clone.publish(
+        {"services/mail/migrations/versions/0003.py": 'survived_by = "v1.1.0"\n'}
+    )
+    assert f"with scripts/upgrade {needed}" in clone.upgrade(ok=False)
+    clone.upgrade(needed)
+    clone.upgrade()
+    assert clone.commit == newest
+
+
+def test_servers_are_never_given_files_that_they_cannot_use(clone: Clone) -> None:
+    new = clone.publish({"docker-compose.yml": COMPOSE.replace("4.3", "4.4")})
+    clone.upgrade()
+    assert "cannot use the files of rabbitmq:4.4" in clone.upgrade("--rollback", ok=False)
+    clone.publish({"docker-compose.yml": COMPOSE.replace("bookworm", "trixie")})
+    assert "needs postgres:18-trixie" in clone.upgrade(ok=False)
+    assert clone.commit == new

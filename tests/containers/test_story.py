@@ -7,6 +7,7 @@ import subprocess
 from collections.abc import Iterator
 from contextlib import ExitStack
 from dataclasses import dataclass
+from ipaddress import ip_network
 from pathlib import Path
 
 import pika
@@ -82,8 +83,10 @@ class Machine:
 @pytest.fixture(scope="module")
 def machine(stack: Stack, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Machine]:
     folder = tmp_path_factory.mktemp("internet")
-    template = "{{(index .IPAM.Config 0).Gateway}}"
-    host = stack.run("docker", "network", "inspect", "bridge", "--format", template).strip()
+    # The host has the subnet's first address. A new engine does not report it as the gateway.
+    template = "{{(index .IPAM.Config 0).Subnet}}"
+    subnet = stack.run("docker", "network", "inspect", "bridge", "--format", template).strip()
+    host = str(ip_network(subnet)[1])
     https_port, http_port, relay_port = free_ports(3)
     with ExitStack() as servers:
         authority = servers.enter_context(pebble(folder / "pebble", http_port, host))

@@ -14,6 +14,7 @@ theme:
     - {media: "(prefers-color-scheme: dark)", scheme: slate, primary: red}
 nav:
   - Samtal: index.md
+  - glossary.md
   - Members:
       - members.md
       - sv/medlemmar.md
@@ -57,7 +58,7 @@ nav:
       - contributing/nameko.md
       - contributing/make-a-release.md
       - performance.md
-      - words.md
+      - style.md
 validation:
   nav: {omitted_files: ignore}
   links: {anchors: warn}

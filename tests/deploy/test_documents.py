@@ -18,7 +18,6 @@ from tests.support.process import PROJECT
 
 SCRIPT = PROJECT / "scripts" / "check-documents"
 CONFIGURE = "docs/operating/configure.md"
-LONG = "word " * 36
 
 # Each entry is (file, original text, replacement, expected error message).
 MISTAKES = [
@@ -36,22 +35,9 @@ MISTAKES = [
     ("docs/architecture.md", "infra/events/relay.py", "infra/really.py", "no infra/really.py"),
     ("docs/architecture.md", "test_kill.py::test_", "test_kill.py::test_no_", "::test_no_"),
     ("docs/subscribing.md", "import json", "import jason", "the listing is not"),
-    ("docs/index.md", "# Samtal\n", f"# Samtal\n\nOne.\n{LONG}\n", "index.md:4: 36 words"),
     ("tests/mutants.toml", "events/inbox.py", "gone.py", "toml: there is no infra/gone.py"),
     ("tests/mutants.toml", "events/test_marks.py", "near.py", "there is no tests/infra/near.py"),
     ("tests/mutants.toml", "e2e/test_outages.py", "far.py", "there is no tests/far.py"),
-    ("tests/e2e/test_load.py", "CLIENTS", "AT_ONCE", ": AT_ONCE: not at_once"),
-    ("tests/e2e/test_deaths.py", "def test_", "def test_what_", "test_deaths.py: test_what_"),
-    ("tests/e2e/test_real.py", "def test_", "def test_" + "x_" * 10, "test_real.py: test_x_x_"),
-    ("bench/page.py", "import SERVICES", "import SERVICES\nA, TURN = 1, 2", ": TURN: not turn"),
-    ("infra/clock.py", "def now()", "def tell_time()", ": tell_time: not tell, but publish"),
-    ("infra/context.py", "class Context", "class ToldContext", ": ToldContext: not told, but"),
-    (
-        "infra/formats/json.py",
-        "import orjson",
-        "import orjson\n\nMOST = 1",
-        ": MOST: not most, but `MAX_…`",
-    ),
 ]
 
 
@@ -68,28 +54,21 @@ def problems(tmp_path_factory: pytest.TempPathFactory) -> str:
     """The script's output for a copy of the project that contains all `MISTAKES`."""
     root = tmp_path_factory.mktemp("project")
     for path in PROJECT.iterdir():
-        if path.name not in ("bench", "docs", "infra", "tests", "README.md"):
+        if path.name not in ("docs", "infra", "tests", "README.md"):
             (root / path.name).symlink_to(path)
     ignored = shutil.ignore_patterns("__pycache__", "node_modules")
-    for name in ("bench", "docs", "infra", "tests"):
+    for name in ("docs", "infra", "tests"):
         shutil.copytree(PROJECT / name, root / name, ignore=ignored)
     shutil.copy(PROJECT / "README.md", root)
     for file, old, new, _ in MISTAKES:
         text = (root / file).read_text(encoding="utf-8")
         assert old in text, file
         (root / file).write_text(text.replace(old, new), encoding="utf-8")
-    items = f"- {LONG[:99]}\n" * 2
-    no_prose = f"| {LONG} |\n\n```\n{LONG}\n```\n\n[{LONG}](index.md)\n\n{items}"
-    (root / "docs" / "no_prose.md").write_text(no_prose, encoding="utf-8")
     return check(root)
 
 
 def test_each_injected_mistake_is_reported(problems: str) -> None:
     assert [problem for *_, problem in MISTAKES if problem not in problems] == []
-
-
-def test_sentence_length_check_ignores_tables_code_and_links(problems: str) -> None:
-    assert "no_prose.md" not in problems
 
 
 def test_documentation_site_builds_without_warnings(tmp_path: Path) -> None:

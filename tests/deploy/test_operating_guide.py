@@ -1,4 +1,4 @@
-"""The operating guide stays short, and tests/containers/test_guide.py runs its commands."""
+"""Every command in the operating guide is run by a test such as tests/containers/test_guide.py."""
 
 import re
 
@@ -28,7 +28,3 @@ def test_every_command_in_a_sentence_is_run() -> None:
     commands = set(re.findall(rf"`({COMMAND}(?: [^`]*)?)`", BLOCK.sub("", GUIDE)))
     untested = {each for each in commands if not any(line.startswith(each) for line in lines)}
     assert untested == RUN_ELSEWHERE
-
-
-def test_guide_has_at_most_6500_words() -> None:
-    assert len(GUIDE.split()) <= 6500

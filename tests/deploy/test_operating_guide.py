@@ -1,4 +1,4 @@
-"""Every command in the operating guide is run by a test such as tests/containers/test_guide.py."""
+"""A test, usually tests/containers/test_guide.py, runs every command in the operating guide."""
 
 import re
 

@@ -55,22 +55,46 @@ chaos: setup ## inject faults at random times; CHAOS_ARGS="--seed 1 --only NAME"
 	@GENERATED_CASES=10000 .venv/bin/pytest --quiet tests/contract/test_generated.py
 	@.venv/bin/python -m tests.chaos $(CHAOS_ARGS)
 
-# All of it runs, so that one call shows everything that is wrong.
-check: setup ## check format, lint, types, imports, web pages, deployment, documents, published names and migrations
-	@failed=0; \
-	.venv/bin/ruff format --check --quiet --output-format concise . || { echo "Mended by: make format"; failed=1; }; \
-	.venv/bin/ruff check --quiet --output-format concise . || failed=1; \
-	.venv/bin/mypy || failed=1; \
-	.venv/bin/lint-imports --no-cache --no-logo || failed=1; \
-	.venv/bin/python scripts/check-web || failed=1; \
-	node --test --test-reporter=spec tests/web/unit/*.test.mjs || failed=1; \
-	.venv/bin/python scripts/check-swedish || failed=1; \
-	.venv/bin/python scripts/check-services || failed=1; \
-	.venv/bin/python scripts/check-documents || failed=1; \
-	.venv/bin/python scripts/generate-documents --check || failed=1; \
-	.venv/bin/python scripts/check-migrations || failed=1; \
-	.venv/bin/python scripts/release --check || failed=1; \
-	exit $$failed
+# The steps of check, slowest first, so that the short ones fill the gaps. Each also runs alone: make check-types.
+CHECKS = check-web check-types check-generated check-release check-imports check-web-unit check-swedish check-documents \
+	check-migrations check-services check-format check-lint
+.PHONY: $(CHECKS) node-packages
+# One step per processor. GNU make before 4.0 would mix the steps' output, so it runs them one after another.
+IN_PARALLEL = $(if $(filter output-sync,$(.FEATURES)),--output-sync=target --jobs=$(shell getconf _NPROCESSORS_ONLN))
+
+# Every step runs even if another fails, so that one call shows everything that is wrong.
+check: setup ## check code, web pages, documents and published names; check-types, check-web, ... run one step
+	@$(MAKE) --keep-going $(IN_PARALLEL) $(CHECKS)
+
+$(CHECKS): setup
+
+check-format:
+	.venv/bin/ruff format --check --quiet --output-format concise . || { echo "Mended by: make format"; exit 1; }
+
+check-lint:
+	.venv/bin/ruff check --quiet --output-format concise .
+
+check-types:
+	.venv/bin/mypy
+
+check-imports:
+	.venv/bin/lint-imports --no-cache --no-logo
+
+check-web check-swedish check-services check-documents check-migrations:
+	.venv/bin/python scripts/$@
+
+check-web-unit:
+	node --test --test-reporter=spec tests/web/unit/*.test.mjs
+
+check-generated:
+	.venv/bin/python scripts/generate-documents --check
+
+check-release:
+	.venv/bin/python scripts/release --check
+
+check-web check-web-unit: node-packages
+node-packages:
+	@scripts/servers-install node
 
 format: setup ## format the code and apply lint fixes
 	@.venv/bin/ruff check --quiet --fix . || true

@@ -5,12 +5,15 @@ because older events in the feed lack them.
 """
 
 import json
+import re
 from collections.abc import Iterator, Mapping
 
 from scripts.published.schema import Schema
 
 ANNOTATIONS = ("$schema", "title", "description", "examples")
 """JSON Schema keywords that can change without breaking compatibility."""
+
+RECORDED = re.compile(r"^event (\S+) (.+)$", re.MULTILINE)
 
 REMEDY = "Put it back, and publish the change as a new version beside this one."
 
@@ -25,6 +28,19 @@ def breaking_changes(published: Mapping[str, Schema], current: Mapping[str, Sche
         else:
             messages.append(f"{event_type} is gone. Put it back: other systems subscribe to it.")
     return messages
+
+
+def record_lines(schemas: Mapping[str, Schema]) -> list[str]:
+    """Return one line per event type for a release's record: `event TYPE SCHEMA`."""
+    return [
+        f"event {event_type} {json.dumps(_constraints(schema), sort_keys=True)}"
+        for event_type, schema in sorted(schemas.items())
+    ]
+
+
+def recorded_schemas(record: str) -> dict[str, Schema]:
+    """Return the schema of each event type in the text of a release's record."""
+    return {event_type: json.loads(schema) for event_type, schema in RECORDED.findall(record)}
 
 
 def _compare(old: Schema, new: Schema) -> Iterator[str]:

@@ -49,6 +49,12 @@ def stale(root: Path, files: dict[Path, str]) -> list[Path]:
     ]
 
 
+def obsolete_schemas(root: Path, files: dict[Path, str]) -> list[Path]:
+    """Return the schema files on disk whose event no longer exists in the code."""
+    paths = [path.relative_to(root) for path in sorted((root / SCHEMAS).glob("*.json"))]
+    return [path for path in paths if path not in files]
+
+
 def _replace_table(document: str, name: str, rows: Iterable[str]) -> str:
     """Return the document with the named Markdown table replaced.
 

@@ -30,8 +30,8 @@ Ignore fields that you do not know, and accept values that you do not know. Any 
 published as a new version. It has the routing key `<event>.v2` and its own schema, and the first
 version is still published beside it.
 
-`make check` compares the code with the JSON Schemas in `docs/events`, and refuses changes that
-break them. To change an event that was never released, delete its schema first.
+`make check` compares the code with the schemas that each release has recorded in `docs/releases`,
+and refuses changes that break them. An event or a field that is in no release may still change.
 
 ## Corrections
 

@@ -9,15 +9,13 @@ from infra.config import SERVICES
 from infra.http import openapi
 from samtal.main import cli
 from samtal.run import service_class
-from scripts.published import documents, metric_names
+from scripts.published import metric_names
 
 
 def published_names() -> Iterator[str]:
     """Yield one line per name, such as `command samtal goals --unit`."""
     for service in SERVICES:
         yield from _api_names(service, openapi.document(service_class(service), public=True))
-    for event_type, schema in documents.schemas().items():
-        yield from (f"event {event_type} {field}" for field in schema["properties"])
     yield from (f"metric {metric.name}" for metric in metric_names.metrics())
     yield from _command_names("samtal", cli)
 

@@ -16,6 +16,7 @@ from tests.samtal import in_process
 from tests.support.process import PROJECT
 
 SCHEMA = "docs/events/training.obligation_met.v1.json"
+OBSOLETE = "docs/events/training.former_name.v1.json"
 
 
 def test_asyncapi_lists_every_event_and_subscription() -> None:
@@ -70,15 +71,11 @@ def change_fields(root: Path, change: Callable[[dict[str, Any]], object]) -> Non
     (root / SCHEMA).write_text(json.dumps(schema), "utf-8")
 
 
-def test_documents_are_not_regenerated_after_breaking_change(tree: Path) -> None:
-    change_fields(tree, lambda fields: fields.update(remote={"type": "boolean"}))
-    before = {path: path.read_bytes() for path in tree.rglob("*") if path.is_file()}
-    for options in (["--check"], []):
-        status, output = generate(tree, *options)
-        assert status == 1
-        assert "training.obligation_met.v1: remote is gone. Put it back" in output
-        assert "new version" in output
-    assert {path: path.read_bytes() for path in tree.rglob("*") if path.is_file()} == before
+def test_unreleased_event_and_field_can_be_renamed(tree: Path) -> None:
+    change_fields(tree, lambda fields: fields.update(former_name=fields.pop("on_time")))
+    shutil.copy(tree / SCHEMA, tree / OBSOLETE)
+    assert generate(tree) == (0, f"written: {SCHEMA}\ndeleted: {OBSOLETE}\n")
+    assert not (tree / OBSOLETE).exists()
 
 
 @pytest.mark.long
@@ -88,10 +85,11 @@ def test_new_field_and_manual_edits_require_regenerating_documents(tree: Path) -
     for name in edited:
         text = (tree / name).read_text("utf-8")
         (tree / name).write_text(text.replace("campaign", "campaigns", 1), "utf-8")
+    shutil.copy(tree / SCHEMA, tree / OBSOLETE)
     status, output = generate(tree, "--check")
     *stale, last = output.splitlines()
     assert (status, last) == (1, "Run: scripts/generate-documents")
-    assert sorted(stale) == sorted(f"{name} is not current" for name in (SCHEMA, *edited))
+    assert sorted(stale) == sorted(f"{name} is not current" for name in (SCHEMA, OBSOLETE, *edited))
     assert generate(tree)[0] == 0
     for name in (SCHEMA, *edited):
         assert (tree / name).read_bytes() == (PROJECT / name).read_bytes()

@@ -1,5 +1,6 @@
-"""`scripts/release` records the published names, and refuses a change that removes one."""
+"""`scripts/release` records published names and events, and refuses a change that breaks one."""
 
+import re
 from pathlib import Path
 
 import pytest
@@ -24,7 +25,7 @@ def test_release_records_names_and_reports_removed_ones(tmp_path: Path) -> None:
         "operation campaign log_conversation POST /conversations",
         "parameter campaign list_conversations unit",
         "field campaign ConversationRequest arena",
-        "event campaign.conversation_logged.v1 count",
+        "event campaign.conversation_logged.v1 {",
         "command samtal dead-letters list --json",
         "setting SAMTAL_HOME",
         "metric samtal_",
@@ -32,9 +33,15 @@ def test_release_records_names_and_reports_removed_ones(tmp_path: Path) -> None:
     ):
         assert f"\n{line}" in text
 
+    # The record now says that 1.0.0 had another name for a field of this event.
+    (event,) = re.findall(r"event campaign.conversation_logged.v1 .*", text)
+    text = text.replace(event, event.replace('"count"', '"number"'))
     record.write_text(text + "setting SAMTAL_GONE\n", encoding="utf-8")
     status, output = release(tmp_path, "1.1.0", "--check")
-    gone, unrecorded = output.splitlines()
+    gone, renamed, required, unrecorded = output.splitlines()
     assert status == 1
     assert gone.startswith("setting SAMTAL_GONE: was published with 1.0.0.")
+    assert renamed.startswith("campaign.conversation_logged.v1: number is gone")
+    assert "new version" in renamed
+    assert required.startswith("campaign.conversation_logged.v1: count is new and required")
     assert unrecorded.startswith("1.1.0 has no record.")

@@ -87,11 +87,11 @@ def unchanged(api: Api, stored: Stored) -> Unchanged:
 
     @contextmanager
     def watch() -> Iterator[None]:
-        _still(api, stored)
+        wait_until_idle(api, stored)
         heads = {name: api.head(name) for name in SERVICES}
         before = held()
         yield
-        _still(api, stored)
+        wait_until_idle(api, stored)
         news = [event for name in SERVICES for event in api.feed(name, heads[name])]
         assert [event for event in news if event["type"] not in TIMERS] == []
         changed = {name: _changed(before[name], rows) for name, rows in held().items()}
@@ -109,7 +109,7 @@ def _changed(before: dict[str, Any], after: dict[str, Any]) -> dict[str, Any]:
     return {name: rows for name, rows in changes.items() if rows and name not in TABLES_OF_JOBS}
 
 
-def _still(api: Api, stored: Stored) -> None:
+def wait_until_idle(api: Api, stored: Stored) -> None:
     """Wait until all outboxes are empty and all events are handled."""
 
     def published() -> bool:

@@ -6,7 +6,7 @@ See docs/events.md and docs/subscribing.md.
 import json
 import re
 from collections.abc import Iterator
-from contextlib import closing, suppress
+from contextlib import closing
 from datetime import timedelta
 from pathlib import Path
 from typing import Any
@@ -22,6 +22,7 @@ from infra.programme.current import PROGRAMME
 from infra.programme.vocabulary import TASK_ROLES
 from infra.security.caller import Person
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS
+from samtal.catalogue import facts
 from scripts.published import documents
 from services.mail.choices.unsubscribe_links import unsubscribe
 from services.mail.messages.deliveries import record_offer
@@ -29,10 +30,11 @@ from services.mail.messages.returns import record_return
 from tests.access.client import Member
 from tests.conftest import System
 from tests.contract.api import Api
-from tests.contract.conftest import IN_BOTH_MODES
+from tests.contract.conftest import IN_BOTH_MODES, wait_until_idle
 from tests.contract.given import Given
 from tests.contract.given.petitions import closed_petition
 from tests.contract.given.values import LONG_AGO, RECENT, TODAY, TOMORROW, Body
+from tests.contract.stored import Stored
 from tests.mail.factories import key_sent_to, stored_delivery, stored_key, stored_message
 from tests.membership.factories.mail import mark_address
 from tests.servers import PostgresServer, RabbitServer
@@ -391,6 +393,11 @@ IN_THEIR_TIME = {
     "metrics.goal_status_changed.v1",
 }
 """Event types published by scheduled jobs that may not run during these tests."""
+
+WITHIN_SECONDS = {
+    "campaign.consultation_closed.v1",
+}
+"""Event types that a job publishes a few seconds after `drive` has returned."""
 
 ONCE_A_MINUTE = {
     "training.obligation_overdue.v1",
@@ -847,17 +854,23 @@ def real_event(api: Api, service: str, body: bytes) -> Body:
     return delivered
 
 
+def test_contract_lists_every_declared_event_type() -> None:
+    declared = {fact.type() for fact in facts()}
+    assert declared == set(EVENTS), "List each event type with its fields in EVENTS."
+
+
 @pytest.mark.parametrize(
-    "not_awaited",
+    "awaited",
     [
-        pytest.param(IN_THEIR_TIME | ONCE_A_MINUTE, id="at_once"),
-        pytest.param(IN_THEIR_TIME, id="with_timers", marks=pytest.mark.long),
+        pytest.param(WITHIN_SECONDS, id="at_once"),
+        pytest.param(WITHIN_SECONDS | ONCE_A_MINUTE, id="with_timers", marks=pytest.mark.long),
     ],
 )
 def test_published_event_types_match_contract_exactly(
-    driven: Given, api: Api, not_awaited: set[str]
+    driven: Given, api: Api, stored: Stored, awaited: set[str]
 ) -> None:
-    types, positions = set(not_awaited), dict.fromkeys(SERVICES, 0)
+    types: set[str] = set()
+    positions = dict.fromkeys(SERVICES, 0)
 
     def published() -> set[str]:
         for name in SERVICES:
@@ -866,10 +879,15 @@ def test_published_event_types_match_contract_exactly(
                 positions[name] = event["position"]
         return types
 
-    # Allow a long wait. The job for overdue obligations runs once a minute.
-    with suppress(AssertionError):
-        eventually(lambda: set(EVENTS) <= published(), "each type of event is in a feed", 400)
-    assert published() == set(EVENTS)
+    # Once the system is idle, only a job can add an event, so any other needs no waiting for.
+    wait_until_idle(api, stored)
+    missing = set(EVENTS) - published() - WITHIN_SECONDS - ONCE_A_MINUTE - IN_THEIR_TIME
+    assert not missing, (
+        f"Nothing published {sorted(missing)}. Trigger each in `drive`. "
+        "If a job publishes it, also add it to WITHIN_SECONDS or ONCE_A_MINUTE."
+    )
+    eventually(lambda: awaited <= published(), f"jobs publish {sorted(awaited)}")
+    assert published() <= set(EVENTS)
 
 
 @pytest.mark.parametrize("service", SERVICES)

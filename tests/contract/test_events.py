@@ -599,6 +599,7 @@ def drive(given: Given) -> None:
     export = api.operation("membership GET /member-list.xlsx")
     assert api.send(export, query=given.query(export)).ok
     given.membership.link_prospect()
+    given.campaign.led_activity()
     drive_welcome(given)
     drive_seats(given)
     drive_bounce(given)

@@ -6,7 +6,6 @@ SQLite runs one write transaction at a time, and yields to other green threads b
 
 from infra.database.bulk import (
     Row,
-    advisory_lock,
     increment_all,
     insert_all,
     insert_ignore,
@@ -16,17 +15,20 @@ from infra.database.bulk import (
 )
 from infra.database.columns import Base, BigKey, Instant
 from infra.database.engine import BACKGROUND, DATABASE_ERRORS, STARTED_AT, Database
+from infra.database.locks import AdvisoryLock, advisory_lock, advisory_lock_by_hash
 
 __all__ = [
     "BACKGROUND",
     "DATABASE_ERRORS",
     "STARTED_AT",
+    "AdvisoryLock",
     "Base",
     "BigKey",
     "Database",
     "Instant",
     "Row",
     "advisory_lock",
+    "advisory_lock_by_hash",
     "increment_all",
     "insert_all",
     "insert_ignore",

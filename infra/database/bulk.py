@@ -1,4 +1,4 @@
-"""Bulk insert, increment, upsert and update statements, and locking helpers."""
+"""Bulk insert, increment, upsert and update statements, and snapshot reads."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
@@ -194,16 +194,6 @@ def _keys(model: type[Base]) -> list[str]:
 
 def _table(model: type[Base]) -> Table:
     return cast("Table", inspect(model).local_table)
-
-
-def advisory_lock(session: Session, lock_id: int, *, shared: bool = False) -> None:
-    """Take an advisory lock until the commit.
-
-    Does nothing on SQLite, which has a single writer.
-    """
-    if _is_postgresql(session):
-        lock = func.pg_advisory_xact_lock_shared if shared else func.pg_advisory_xact_lock
-        session.execute(select(lock(lock_id)))
 
 
 def repeatable_read(session: Session) -> None:

@@ -15,6 +15,7 @@ from alembic.script import ScriptDirectory
 from sqlalchemy import Connection, Engine
 from sqlalchemy.exc import OperationalError
 
+from infra.database.locks import AdvisoryLock
 from infra.errors import ConfigError
 
 PROJECT = Path(__file__).resolve().parents[2]
@@ -59,7 +60,9 @@ def upgrade(engine: Engine, service: str) -> None:
 def _upgrade(engine: Engine, service: str) -> None:
     with _lock, engine.execution_options(writing=True).begin() as connection:
         if connection.dialect.name == "postgresql":
-            connection.exec_driver_sql("SELECT pg_advisory_xact_lock(20210321)")
+            connection.exec_driver_sql(
+                f"SELECT pg_advisory_xact_lock({AdvisoryLock.MIGRATIONS.value})"
+            )
             connection.exec_driver_sql(f"SET LOCAL lock_timeout = {LOCK_TIMEOUT_MS}")
         if state(connection, service) == "obsolete":
             raise ConfigError(

@@ -9,7 +9,7 @@ from sqlalchemy import LargeBinary, delete, exists, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, Database, Instant, advisory_lock
+from infra.database import AdvisoryLock, Base, Database, Instant, advisory_lock
 from infra.errors import Unauthorized
 from infra.events.event import Event
 from infra.security.caller import Caller
@@ -17,8 +17,6 @@ from infra.security.url_keys import digest
 from infra.service.base import Service
 from infra.service.subscribe import subscribe
 from infra.validation.fields import UnitCode
-
-REVOCATIONS_LOCK = 20261363
 
 LAST_TOKEN_PERIOD = timedelta(minutes=2)
 """Longer than a person's token lasts, with the request that it began."""
@@ -56,7 +54,7 @@ class KeyRevocations(Service):
     @subscribe("access.keys_revoked.v1")
     def revoke_keys(self, session: Session, events: list[Event[RevokedKeys]]) -> None:
         revocations = [event.data for event in events]
-        advisory_lock(session, REVOCATIONS_LOCK)
+        advisory_lock(session, AdvisoryLock.KEY_REVOCATIONS)
         is_old = TokenRevocation.issued_before < clock.now() - LAST_TOKEN_PERIOD
         session.execute(delete(TokenRevocation).where(is_old))
         for each in revocations:
@@ -70,7 +68,7 @@ class KeyRevocations(Service):
 
 def check_may_create_key(session: Session, caller: Caller) -> None:
     """Check the token again under a lock, so that a concurrent revocation cannot miss the key."""
-    advisory_lock(session, REVOCATIONS_LOCK, shared=True)
+    advisory_lock(session, AdvisoryLock.KEY_REVOCATIONS, shared=True)
     if caller.person is not None:
         _check_token(session, caller)
 

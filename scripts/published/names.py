@@ -1,4 +1,7 @@
-"""Lists the names that callers, subscribers and operators rely on. scripts/release records them."""
+"""Lists the names that callers, subscribers, operators and older replicas rely on.
+
+scripts/release records them.
+"""
 
 from collections.abc import Iterator
 from typing import Any
@@ -6,6 +9,7 @@ from typing import Any
 import click
 
 from infra.config import SERVICES
+from infra.database import AdvisoryLock
 from infra.http import openapi
 from samtal.main import cli
 from samtal.run import service_class
@@ -19,6 +23,7 @@ def published_names() -> Iterator[str]:
     for event_type, schema in documents.schemas().items():
         yield from (f"event {event_type} {field}" for field in schema["properties"])
     yield from (f"metric {metric.name}" for metric in metric_names.metrics())
+    yield from (f"lock {lock.name} {lock.value}" for lock in AdvisoryLock)
     yield from _command_names("samtal", cli)
 
 

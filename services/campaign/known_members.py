@@ -12,7 +12,7 @@ from sqlalchemy import ColumnElement, String, delete, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant, advisory_lock, insert_ignore, upsert_all
+from infra.database import AdvisoryLock, Base, Instant, advisory_lock, insert_ignore, upsert_all
 from infra.errors import Conflict, Forbidden, Invalid
 from infra.events.event import Event
 from infra.organisation.departures import (
@@ -29,7 +29,6 @@ from infra.organisation.merges import UNDO_PERIOD, ChainEnd, follow_merges
 from infra.organisation.tree import Tree
 from infra.security.caller import Caller
 
-MERGES_LOCK_ID = 20190906
 Data = TypeVar("Data", bound=MemberData)
 
 
@@ -81,7 +80,7 @@ def store_joins_and_leaves(
     session: Session, events: Sequence[Event[JoinedData | LeftData]]
 ) -> Changes:
     if any(map(affects_departures, events)):
-        advisory_lock(session, MERGES_LOCK_ID)
+        advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     return store_departures(session, MemberDeparture, events)
 
 
@@ -96,7 +95,7 @@ def has_left(session: Session, member_id: UUID) -> bool:
 
 def store_erased(session: Session, member_ids: Collection[UUID]) -> None:
     """Mark these members as erased. Members merged into them count as erased too."""
-    advisory_lock(session, MERGES_LOCK_ID)
+    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     rows = [{"member_id": member_id, "into_id": None} for member_id in member_ids]
     upsert_all(session, FormerMember, rows, "into_id")
 
@@ -107,7 +106,7 @@ def store_merge(session: Session, member_id: UUID, into_id: UUID, revision: int 
     Events can arrive out of order, so the surviving member may already be merged or erased. Returns
     None if that member was erased.
     """
-    advisory_lock(session, MERGES_LOCK_ID)
+    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     row = {
         "member_id": member_id,
         "into_id": into_id,
@@ -123,7 +122,7 @@ def is_erased(session: Session, member_id: UUID) -> bool:
 
     Takes a lock that blocks erasures until this transaction ends.
     """
-    advisory_lock(session, MERGES_LOCK_ID)
+    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     return resolve_member_ids(session, [member_id])[member_id] is None
 
 
@@ -132,7 +131,7 @@ def is_merge_void(session: Session, member_id: UUID, revision: int) -> bool:
 
     Takes the merge lock, so the result stays valid until this transaction ends.
     """
-    advisory_lock(session, MERGES_LOCK_ID)
+    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     member = session.get(FormerMember, member_id, populate_existing=True)
     return member is not None and member.revision > revision
 
@@ -143,7 +142,7 @@ def void_merge(session: Session, member_id: UUID, revision: int) -> bool:
     Records that were moved to the surviving member are not moved back. Answers to consultations
     and proposals are secret, so they never moved. Returns False if the event is outdated.
     """
-    advisory_lock(session, MERGES_LOCK_ID)
+    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     member = session.get(FormerMember, member_id, populate_existing=True)
     if member is not None and (member.into_id is None or member.revision >= revision):
         return False
@@ -157,7 +156,7 @@ def lock_merges(session: Session) -> None:
 
     Call this before locking any rows.
     """
-    advisory_lock(session, MERGES_LOCK_ID, shared=True)
+    advisory_lock(session, AdvisoryLock.MEMBER_MERGES, shared=True)
 
 
 def resolve_member_ids(session: Session, ids: Collection[UUID]) -> dict[UUID, UUID | None]:

@@ -4,7 +4,7 @@ from uuid import uuid4
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import advisory_lock
+from infra.database import AdvisoryLock, advisory_lock
 from infra.errors import Conflict, Forbidden, NotFound
 from infra.events import outbox
 from infra.organisation.tree import ROOT
@@ -14,8 +14,6 @@ from infra.security.url_keys import digest
 from services.access.connections.models import Change, Connection, ConnectionChanged
 from services.access.connections.schemas import ConnectionPatch, ConnectionRequest
 from services.access.sessions.use_cases import check_caller
-
-CONNECTIONS_LOCK = 20266701
 
 
 def check_manager(session: Session, caller: Caller) -> None:
@@ -92,7 +90,7 @@ def check_may_change(session: Session, caller: Caller, scopes: Iterable[str]) ->
     check_manager(session, caller)
     _check_may_grant(caller, scopes)
     caller.require_confirmation()
-    advisory_lock(session, CONNECTIONS_LOCK)
+    advisory_lock(session, AdvisoryLock.CONNECTIONS)
 
 
 def _check_may_grant(caller: Caller, scopes: Iterable[str]) -> None:

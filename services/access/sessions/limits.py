@@ -10,7 +10,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock, context
 from infra.config import Config
-from infra.database import Base, BigKey, Database, Instant, advisory_lock
+from infra.database import Base, BigKey, Database, Instant, advisory_lock_by_hash
 from infra.errors import TooManyRequests
 
 
@@ -36,7 +36,7 @@ class Limit:
     def count(self, session: Session, settings: Config, client_key: str) -> None:
         """Count an attempt. Raises TooManyRequests, with `Retry-After`, if none is left."""
         digest, now = keyed_hash(settings, self.name, client_key), clock.now()
-        advisory_lock(session, int.from_bytes(digest[:7]))
+        advisory_lock_by_hash(session, digest[:7])
         query = select(func.count(), func.min(Attempt.expires_at))
         used, free_at = session.execute(
             query.where(Attempt.digest == digest, Attempt.expires_at > now)

@@ -8,7 +8,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from infra import clock
 from infra.config import Config
-from infra.database import advisory_lock
+from infra.database import advisory_lock_by_hash
 from infra.errors import Forbidden, Unauthorized
 from infra.events.feed_table import FeedHead
 from infra.organisation.tree import Tree
@@ -37,7 +37,7 @@ class Proof:
 
 def lock_member(session: Session, member_id: UUID) -> None:
     """Take an advisory lock, so that a new passkey or session cannot race with a reset."""
-    advisory_lock(session, int.from_bytes(member_id.bytes[-7:]))
+    advisory_lock_by_hash(session, member_id.bytes[-7:])
 
 
 def after_restore(created_at: InstrumentedAttribute[datetime]) -> ColumnElement[bool]:

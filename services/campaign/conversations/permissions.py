@@ -6,7 +6,7 @@ from hashlib import sha256
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import advisory_lock
+from infra.database import advisory_lock_by_hash
 from infra.errors import Forbidden, invalid
 from infra.security.caller import Caller, LinkSession
 
@@ -50,4 +50,4 @@ def is_volunteer(caller: Caller) -> bool:
 
 def lock_phone(session: Session, subject: str) -> None:
     """Serialise one phone's requests until the commit. Take this lock before any other."""
-    advisory_lock(session, int.from_bytes(sha256(subject.encode()).digest()[:8], signed=True))
+    advisory_lock_by_hash(session, sha256(subject.encode()).digest()[:8])

@@ -7,7 +7,7 @@ from typing import Annotated
 from sqlalchemy import String, exists, func, select
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
-from infra.database import Base, advisory_lock, upsert_all
+from infra.database import AdvisoryLock, Base, advisory_lock, upsert_all
 from infra.events import outbox
 from infra.organisation.units import Unit
 from infra.validation.fields import Count, UnitCode, Version
@@ -15,7 +15,6 @@ from services.campaign.conversations.models import Conversation
 from services.campaign.events import CampaignFact
 
 COUNTED_KINDS = ("party", "district", "branch")
-YEAR_COUNTS_LOCK_ID = 20180909
 
 
 class YearCount(Base):
@@ -58,7 +57,7 @@ def years_to_count(session: Session, today: date) -> list[int]:
 
 def count_year(session: Session, year: int) -> int:
     """Recount a year, publish the changed counts and return how many changed."""
-    advisory_lock(session, YEAR_COUNTS_LOCK_ID)
+    advisory_lock(session, AdvisoryLock.YEARLY_COUNTS)
     published_rows = session.scalars(select(YearCount).where(YearCount.year == year))
     published = {row.unit: row for row in published_rows}
     volunteers = _count_distinct(session, Conversation.logged_by, year)

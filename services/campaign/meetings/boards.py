@@ -9,14 +9,14 @@ from sqlalchemy import ColumnElement, String, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, advisory_lock
+from infra.database import AdvisoryLock, Base, advisory_lock
 from infra.database.queries import rows_by_id
 from infra.events.event import Event
 from infra.organisation import assignments
 from infra.organisation.posts import BOARD_POSTS
 from infra.programme.vocabulary import ELECTED_POST, TASK_ROLES
 from infra.validation.fields import Text
-from services.campaign.known_members import MERGES_LOCK_ID, resolve_member_ids, with_merged_ids
+from services.campaign.known_members import resolve_member_ids, with_merged_ids
 from services.campaign.meetings.models import Activity
 
 
@@ -56,7 +56,7 @@ def store_seats(session: Session, events: Sequence[Event[SeatData]]) -> None:
     if not events:
         return
     # The lock keeps out an erasure, and another batch about the same assignments.
-    advisory_lock(session, MERGES_LOCK_ID)
+    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     current_ids = resolve_member_ids(session, {event.data.member_id for event in events})
     seats = rows_by_id(session, BoardSeat, {event.data.assignment_id for event in events})
     for event in events:

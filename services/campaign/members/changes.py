@@ -7,7 +7,7 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra.database import advisory_lock
+from infra.database import AdvisoryLock, advisory_lock
 from infra.events.event import Event
 from infra.organisation.departures import JoinedData, LeftData, MemberData
 from infra.validation.fields import UnitCode
@@ -18,7 +18,6 @@ from services.campaign.conversations.use_cases import (
     reassign_conversations,
 )
 from services.campaign.known_members import (
-    MERGES_LOCK_ID,
     delete_known_members,
     has_left,
     is_merge_void,
@@ -111,7 +110,7 @@ def follow_prospect(session: Session, prospect_id: UUID, member_id: UUID) -> Non
     anonymised instead. If the member has left, they are cancelled.
     """
     # Exclusive, so that attendance that is recorded meanwhile is not missed.
-    advisory_lock(session, MERGES_LOCK_ID)
+    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     current_id = resolve_member_ids(session, [member_id])[member_id]
     if current_id is None:
         erase_signups(session, {prospect_id})

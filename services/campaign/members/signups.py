@@ -7,9 +7,9 @@ from sqlalchemy import ColumnElement, func, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import advisory_lock
+from infra.database import AdvisoryLock, advisory_lock
 from infra.events.event import Event
-from services.campaign.known_members import MERGES_LOCK_ID, resolve_member_ids
+from services.campaign.known_members import resolve_member_ids
 from services.campaign.meetings.announcements import one_change
 from services.campaign.meetings.boards import SeatData, store_seats
 from services.campaign.meetings.models import Activity, Signup
@@ -109,7 +109,7 @@ def announce_unmerged(session: Session, member_id: UUID) -> None:
 
 def follow_boards(session: Session, events: Sequence[Event[SeatData]]) -> None:
     """Store the boards' changes, and publish who lost or got back a seat in a board meeting."""
-    advisory_lock(session, MERGES_LOCK_ID)
+    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     member_ids = resolve_member_ids(session, {event.data.member_id for event in events}).values()
     is_for_board = Signup.activity_id.in_(select(Activity.id).where(Activity.board_only))
     is_theirs = Signup.member_id.in_(member_ids) & HAS_SEAT & is_for_board

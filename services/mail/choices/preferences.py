@@ -9,7 +9,7 @@ from sqlalchemy import String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant, advisory_lock
+from infra.database import AdvisoryLock, Base, Instant, advisory_lock
 from infra.events import outbox
 from infra.organisation.merges import Merge
 from infra.validation.fields import Version
@@ -84,12 +84,9 @@ def unsubscribed(session: Session, name: str | None, person_ids: Collection[UUID
     return set(session.scalars(query.where(Choice.person_id.in_(person_ids))))
 
 
-CHOICES_LOCK = 20190907
-
-
 def lock_choices(session: Session) -> None:
     """Serialise changes, merges and erasures. Call this before you look up whose choices change."""
-    advisory_lock(session, CHOICES_LOCK)
+    advisory_lock(session, AdvisoryLock.MAIL_CHOICES)
 
 
 def read_choices(session: Session, person_id: UUID) -> dict[str, bool]:

@@ -14,7 +14,7 @@ from sqlalchemy import JSON, ColumnElement, String, case, func, select, true, up
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant, advisory_lock
+from infra.database import AdvisoryLock, Base, Instant, advisory_lock
 from infra.mail_settings import Quota
 from infra.observability import outages
 from services.mail.messages import deliveries
@@ -23,8 +23,6 @@ from services.mail.messages.kinds import CODE, INVITATION
 from services.mail.messages.returns import reason_of, record_return
 from services.mail.sending.quota import count_remaining, find_renewal
 from services.mail.sending.refusals import MAX_REPLY_LENGTH, Refusal
-
-LOCK_ID = 0x6D61696C
 
 SUSPICIOUS_RUN = 5
 """So many recipients in a row point at the relay."""
@@ -99,7 +97,7 @@ def read_relay(session: Session) -> Relay | None:
 
 def lock_relay(session: Session) -> Relay | None:
     """Lock the run and the quota. Take this lock before any delivery's."""
-    advisory_lock(session, LOCK_ID)
+    advisory_lock(session, AdvisoryLock.MAIL_RELAY)
     return read_relay(session)
 
 

@@ -15,7 +15,7 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import advisory_lock
+from infra.database import AdvisoryLock, advisory_lock
 from infra.database.queries import get_row
 from infra.errors import Conflict, TooManyRequests
 from infra.events import outbox
@@ -36,7 +36,7 @@ from services.membership.joining.prospects.models import (
 )
 from services.membership.joining.prospects.retention import withdraw_prospect
 from services.membership.joining.prospects.schemas import ProspectRequest, Wish
-from services.membership.joining.prospects.use_cases import REGISTRATIONS_LOCK, register_prospect
+from services.membership.joining.prospects.use_cases import register_prospect
 from services.membership.member_details.attempts import mailbox_of, use_attempt
 from services.membership.member_details.events import Source
 from services.membership.member_details.formats import Email, Phone, fold_name
@@ -171,7 +171,7 @@ def register_interest(
     details = (request.unit, fold_name(request.name), request.phone, email)
     person_mark = vault.index("interest", "/".join(detail or "" for detail in details))
     # Serialise registrations, because concurrent requests would not see each other's new prospect.
-    advisory_lock(session, REGISTRATIONS_LOCK)
+    advisory_lock(session, AdvisoryLock.PROSPECT_REGISTRATIONS)
     if _is_replay(session, request, person_mark):
         return
     # Check before looking up the person, so that known and unknown people get the same errors.

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column, undefer
 
 from infra import clock, context
 from infra.chunks import in_chunks
-from infra.database import Base, advisory_lock, insert_all, insert_ignore
+from infra.database import AdvisoryLock, Base, advisory_lock, insert_all, insert_ignore
 from infra.database.queries import get_row, is_among
 from infra.errors import Conflict
 from infra.organisation.tree import ROOT, Tree
@@ -48,8 +48,6 @@ ERROR_TEXTS = {
 }
 """Maps each index to its request field and the phrase used in the error message."""
 
-
-IDENTITIES_LOCK = 20261226
 
 Indexes = Mapping[str, bytes | None]
 """A person's blind indexes, keyed by column name."""
@@ -178,7 +176,7 @@ def lock_identities(session: Session) -> None:
 
     Call this before locking any rows.
     """
-    advisory_lock(session, IDENTITIES_LOCK)
+    advisory_lock(session, AdvisoryLock.IDENTITIES)
 
 
 def identity_indexes_of(vault: Vault, person: PersonalData) -> dict[str, bytes | None]:

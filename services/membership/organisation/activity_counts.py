@@ -12,7 +12,7 @@ from typing import Annotated
 from sqlalchemy import ScalarSelect, String, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, advisory_lock, increment_all
+from infra.database import AdvisoryLock, Base, advisory_lock, increment_all
 from infra.events.event import Event
 from infra.organisation.tree import ROOT
 from infra.organisation.units import Unit
@@ -35,9 +35,6 @@ DIVIDED_GOALS = [
 
 A district can have a limit on leavers without that, from its own baseline.
 """
-
-
-FACTS_LOCK = 20191109
 
 
 class FactCount(Base):
@@ -94,7 +91,7 @@ def count_facts(session: Session, facts: Iterable[Fact], change: int = 1) -> Non
         for (unit, fact, day), count in counts.items()
     ]
     # Without this lock, two batches that change the same units could deadlock.
-    advisory_lock(session, FACTS_LOCK)
+    advisory_lock(session, AdvisoryLock.ACTIVITY_COUNTS)
     changed = _without_repeats(session, set(counts)) if counts and change > 0 else counts
     increment_all(session, FactCount, rows, "count")
     note_changes(session, {(unit, year) for unit, _, day in changed for year in (day.year, EVER)})

@@ -10,7 +10,7 @@ from marshmallow import fields, validate
 from sqlalchemy import ScalarSelect, String, delete, extract, func, or_, select, tuple_
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, advisory_lock, insert_ignore
+from infra.database import AdvisoryLock, Base, advisory_lock, insert_ignore
 from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.organisation.commitments import (
@@ -45,9 +45,6 @@ CommitmentKey = Annotated[
     validate.Regexp(COMMITMENT_KEY),
 ]
 
-FULFILMENTS_LOCK = 20191231
-"""Keeps a fulfilment from being voided while another request records or replays it."""
-
 
 ROLES_OF_FACT = {
     **{f"post.{post}": (post,) for post in PROGRAMME.posts},
@@ -59,7 +56,6 @@ These commitments are checked against assignments instead of event counts.
 """
 
 
-PUBLICATION_LOCK = 20191110
 MAX_CHANGES = 100
 
 
@@ -166,7 +162,7 @@ def fulfil_commitment(session: Session, tree: Tree, unit: str, key: str, day: da
     """
     kind = get_commitment_kind(key)
     year = day.year if kind.yearly else NOT_YEARLY
-    advisory_lock(session, FULFILMENTS_LOCK, shared=True)
+    advisory_lock(session, AdvisoryLock.COMMITMENT_FULFILMENTS, shared=True)
     if session.get(Commitment, (unit, key, year)) is None:
         _check_fulfilment(tree, kind, unit, day)
         commitment = Commitment(unit=unit, key=key, year=year, fulfilled_on=day)
@@ -184,7 +180,7 @@ def void_fulfilment(session: Session, unit: str, key: str, day: date) -> None:
     """Undo the fulfilment that a unit recorded for `day`. Does nothing if there is no record."""
     check_not_future("fulfilled_on", day)
     year = day.year if get_commitment_kind(key).yearly else NOT_YEARLY
-    advisory_lock(session, FULFILMENTS_LOCK)
+    advisory_lock(session, AdvisoryLock.COMMITMENT_FULFILMENTS)
     stored = session.get(Commitment, (unit, key, year))
     if stored is None:
         return
@@ -323,7 +319,7 @@ def has_changes(session: Session) -> bool:
 
 def publish_commitments(session: Session) -> bool:
     """Publish one batch of commitment changes. Returns False if there were none."""
-    advisory_lock(session, PUBLICATION_LOCK)
+    advisory_lock(session, AdvisoryLock.COMMITMENT_PUBLICATION)
     changed = (FactChange.unit, FactChange.year)
     oldest = session.execute(select(*changed).order_by(*changed).limit(MAX_CHANGES)).all()
     if not oldest:

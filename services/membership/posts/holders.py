@@ -14,7 +14,7 @@ from sqlalchemy import exists, literal, or_, select, union
 from sqlalchemy.orm import Session, aliased
 
 from infra import context
-from infra.database import advisory_lock
+from infra.database import AdvisoryLock, advisory_lock
 from infra.errors import Conflict, Forbidden
 from infra.organisation.posts import LEADERS, POSTS
 from infra.organisation.tree import ROOT
@@ -25,7 +25,6 @@ from services.membership.posts.models import Assignment
 from services.membership.posts.report_recipients import receives_reports
 
 APPOINT_SCOPE = "membership:appoint"
-PARTY_CHAIRS_LOCK = 20261227
 
 IS_HELD = Assignment.role.in_(POSTS) & Assignment.ended_on.is_(None)
 
@@ -76,7 +75,7 @@ def check_chair_remains(session: Session, removed: Collection[Assignment]) -> No
     ]
     if ids and context.current().person is not None:
         # Otherwise two chairs who step down at once would each see the other remain.
-        advisory_lock(session, PARTY_CHAIRS_LOCK)
+        advisory_lock(session, AdvisoryLock.PARTY_CHAIRS)
         others = exists().where(
             IS_HELD,
             Assignment.role.in_(LEADERS),

@@ -10,14 +10,12 @@ from datetime import MAXYEAR, date
 from sqlalchemy import String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, advisory_lock, increment_all
+from infra.database import AdvisoryLock, Base, advisory_lock, increment_all
 from infra.events.event import Event
 from infra.organisation.commitments import CATALOGUE, LEVELS, applies_to
 from services.metrics.counting.counters import DayCounter, Increment, reversed_increments
 from services.metrics.counting.intervals import Interval, UnitStates, interval_steps, unit_states
 from services.metrics.counting.schemas import CommitmentData, ReopenedData
-
-COMMITMENTS_LOCK = 20190830
 
 
 class CountedCommitment(Base):
@@ -50,7 +48,7 @@ def apply_commitments(
             counts[data.unit, data.key, data.reopened_on] -= 1
     if not counts:
         return []
-    advisory_lock(session, COMMITMENTS_LOCK)
+    advisory_lock(session, AdvisoryLock.COMMITMENT_COUNTS)
     units = unit_states(session, {unit for unit, _, _ in counts})
     before = fulfilled_commitments(session, units)
     rows = [
@@ -66,7 +64,7 @@ def recount_commitments(session: Session) -> list[Increment]:
 
     The caller must have locked the units.
     """
-    advisory_lock(session, COMMITMENTS_LOCK)
+    advisory_lock(session, AdvisoryLock.COMMITMENT_COUNTS)
     units = unit_states(session, session.scalars(select(CountedCommitment.unit).distinct()).all())
     counted = select(DayCounter.unit, DayCounter.measure, DayCounter.day, DayCounter.own).where(
         DayCounter.unit.in_(units),

@@ -7,15 +7,13 @@ from uuid import UUID
 from sqlalchemy import Index, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, advisory_lock
+from infra.database import AdvisoryLock, Base, advisory_lock
 from infra.database.queries import rows_by_id
 from infra.events.event import Event
 from infra.organisation.assignments import AssignmentData, AssignmentTerm
 from infra.programme.vocabulary import BUILT_IN_ROLES
 from services.metrics.counting.counters import POSTS, Increment, reversed_increments
 from services.metrics.counting.intervals import Interval, UnitStates, interval_steps, unit_states
-
-ASSIGNMENTS_LOCK = 20181231
 
 
 class Assignment(AssignmentTerm, Base):
@@ -37,7 +35,7 @@ class Assignment(AssignmentTerm, Base):
 
 def lock_assignments(session: Session) -> None:
     """Take the advisory lock that serialises assignment changes until commit."""
-    advisory_lock(session, ASSIGNMENTS_LOCK)
+    advisory_lock(session, AdvisoryLock.OFFICER_COUNTS)
 
 
 def store_assignments(

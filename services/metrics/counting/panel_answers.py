@@ -8,14 +8,13 @@ from uuid import UUID
 from sqlalchemy import Select, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, advisory_lock, increment_all, update_all
+from infra.database import AdvisoryLock, Base, advisory_lock, increment_all, update_all
 from infra.events.event import Event
 from infra.organisation.tree import ROOT
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS, Numbers, parts_to_show
 from services.metrics.counting.queries import ratio
 from services.metrics.counting.schemas import PanelData
 
-PANEL_LOCK = 20181201
 MIN_GOOD_GRADE = 4  # on a scale of 1 to 5
 
 
@@ -58,7 +57,7 @@ def apply_answers(session: Session, events: Sequence[Event[PanelData]]) -> None:
         }
         for (unit, goal, wave_id, closed_on), grades in answers.items()
     ]
-    advisory_lock(session, PANEL_LOCK)
+    advisory_lock(session, AdvisoryLock.PANEL_COUNTS)
     increment_all(session, PanelCount, rows, "answers", "good")
     _suppress_small_counts(session, {event.data.wave_id for event in events})
 

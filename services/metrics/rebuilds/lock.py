@@ -11,9 +11,7 @@ from functools import partial
 
 from sqlalchemy import Connection, func, select
 
-from infra.database import DATABASE_ERRORS, Database
-
-LOCK_ID = 20_210_322
+from infra.database import DATABASE_ERRORS, AdvisoryLock, Database
 
 Release = Callable[[], None]
 
@@ -34,7 +32,7 @@ def _lock_connection(database: Database) -> Release | None:
     connection = database.engine.connect()
     # Detach from the pool, because a pooled connection would keep the lock after closing.
     connection.detach()
-    is_acquired = connection.scalar(select(func.pg_try_advisory_lock(LOCK_ID)))
+    is_acquired = connection.scalar(select(func.pg_try_advisory_lock(AdvisoryLock.REBUILD.value)))
     connection.commit()
     if not is_acquired:
         connection.close()
@@ -46,7 +44,7 @@ def _unlock(connection: Connection) -> None:
     # Unlock explicitly. Closing releases the lock slightly later, which could block the next
     # rebuild.
     with connection, suppress(*DATABASE_ERRORS):
-        connection.execute(select(func.pg_advisory_unlock(LOCK_ID)))
+        connection.execute(select(func.pg_advisory_unlock(AdvisoryLock.REBUILD.value)))
 
 
 def _lock_file(database: Database) -> Release | None:

@@ -12,7 +12,7 @@ from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import advisory_lock, insert_ignore
+from infra.database import AdvisoryLock, advisory_lock, insert_ignore
 from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
 from infra.database.queries import is_related, matches
@@ -130,9 +130,6 @@ def list_courses(session: Session, tree: Tree, query: CoursesQuery) -> Page[Cour
 MAX_REQUIRED_IN_TOTAL = 500
 """The maximum number of direct and indirect prerequisites of a course."""
 
-REQUIREMENTS_LOCK = 20191103
-"""The key of the advisory lock that serialises changes to prerequisites."""
-
 
 values = attrgetter("kind", "title", "unit", "description", "partners", "always_open", "link")
 
@@ -205,7 +202,7 @@ def change_course(session: Session, course: Course, change: CourseChange) -> Non
 def require_courses(session: Session, course: Course, required: list[UUID]) -> None:
     """Replace a course's prerequisites."""
     # Without the lock, two concurrent requests could create a cycle of prerequisites.
-    advisory_lock(session, REQUIREMENTS_LOCK)
+    advisory_lock(session, AdvisoryLock.COURSE_PREREQUISITES)
     if set(required_courses(session, [course.id])[course.id]) == set(required):
         return
     _check_required(session, course.id, required)

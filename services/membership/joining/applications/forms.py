@@ -7,7 +7,7 @@ from sqlalchemy import ColumnElement, delete, false, func, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import advisory_lock
+from infra.database import AdvisoryLock, advisory_lock
 from infra.database.queries import is_within
 from infra.errors import Conflict, NotFound, TooManyRequests, invalid
 from infra.events import outbox
@@ -38,8 +38,6 @@ from services.membership.member_details.identities import (
 )
 from services.membership.member_details.member import HOME_KINDS, Member
 from services.membership.member_details.vault import Vault
-
-FORMS_LOCK = 20261249
 
 MAX_DAILY_MAILS = 6
 MAX_DAILY_MAILS_PER_CLIENT = 3
@@ -85,7 +83,7 @@ def submit_form(
         interest_key=digest(request.interest_key).hex() if request.interest_key else None,
         via=request.via,
     )
-    advisory_lock(session, FORMS_LOCK)
+    advisory_lock(session, AdvisoryLock.APPLICATION_FORMS)
     if stored := lock_by_key(session, request.key):
         if stored.unit != request.unit or details_of(vault, stored) not in (details, {}):
             message = "The key belongs to another form. Send a new key."

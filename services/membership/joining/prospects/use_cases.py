@@ -10,7 +10,7 @@ from sqlalchemy import delete, exists, or_, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import advisory_lock
+from infra.database import AdvisoryLock, advisory_lock
 from infra.database.idempotent_create import create_one
 from infra.errors import Conflict, invalid
 from infra.events import outbox
@@ -35,8 +35,6 @@ from services.membership.member_details.permissions import Reaches
 from services.membership.member_details.schemas import changed_fields, union_data
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import check_words
-
-REGISTRATIONS_LOCK = 20191114
 
 ClaimedProspects = dict[UUID, UUID | None]
 """Maps each prospect id to its member id, or None if the prospect has not joined."""
@@ -144,7 +142,7 @@ def find_same_person(session: Session, vault: Vault, requested: Prospect) -> Pro
     if not same:
         return None
     # Serialise registrations, because concurrent requests would not see each other's new prospect.
-    advisory_lock(session, REGISTRATIONS_LOCK)
+    advisory_lock(session, AdvisoryLock.PROSPECT_REGISTRATIONS)
     query = select(Prospect).where(
         Prospect.unit == requested.unit, Prospect.status.in_(OPEN_STATUSES), or_(*same)
     )

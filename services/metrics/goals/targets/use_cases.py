@@ -6,7 +6,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import advisory_lock
+from infra.database import AdvisoryLock, advisory_lock
 from infra.errors import invalid
 from infra.programme.checks import MAX_TARGET
 from services.metrics.goals.pace import as_number
@@ -14,11 +14,9 @@ from services.metrics.goals.programme import SHARES, Goal
 from services.metrics.goals.targets.models import Baseline, Target, TargetChange
 from services.metrics.goals.targets.schemas import BaselineRequest, BaselineResponse, TargetResponse
 
-TARGETS_LOCK = 20190831
-
 
 def lock_targets(session: Session) -> None:
-    advisory_lock(session, TARGETS_LOCK)
+    advisory_lock(session, AdvisoryLock.TARGETS)
 
 
 def set_target(

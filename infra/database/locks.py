@@ -1,0 +1,67 @@
+"""The registry of PostgreSQL advisory locks, and the functions that take them."""
+
+from enum import Enum, unique
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+
+@unique
+class AdvisoryLock(Enum):
+    """The number of each advisory lock. Two locks with the same number fail at import.
+
+    Give a new lock any unused number. Never change a number, because old and new replicas run side
+    by side during an upgrade and must wait for each other. `scripts/release` records the numbers.
+    """
+
+    # All services
+    MIGRATIONS = 20210321
+    KEY_REVOCATIONS = 20261363
+    # Access
+    CONNECTIONS = 20266701
+    # Campaign
+    MEMBER_MERGES = 20190906
+    YEARLY_COUNTS = 20180909
+    # Mail
+    MAIL_CHOICES = 20190907
+    MAIL_RELAY = 1835100524
+    # Membership
+    ACTIVITY_COUNTS = 20191109
+    APPLICATION_FORMS = 20261249
+    COMMITMENT_FULFILMENTS = 20191231
+    """Keeps a fulfilment from being voided while another request records or replays it."""
+    COMMITMENT_PUBLICATION = 20191110
+    IDENTITIES = 20261226
+    PARTY_CHAIRS = 20261227
+    PROSPECT_REGISTRATIONS = 20191114
+    # Metrics
+    COMMITMENT_COUNTS = 20190830
+    OFFICER_COUNTS = 20181231
+    PANEL_COUNTS = 20181201
+    REBUILD = 20210322
+    TARGETS = 20190831
+    # Training
+    COURSE_PREREQUISITES = 20191103
+
+
+def advisory_lock(session: Session, lock: AdvisoryLock, *, shared: bool = False) -> None:
+    """Take an advisory lock until the transaction ends.
+
+    This does nothing on SQLite, which has a single writer.
+    """
+    _take_lock(session, lock.value, shared=shared)
+
+
+def advisory_lock_by_hash(session: Session, digest: bytes) -> None:
+    """Take an advisory lock on one of many things, such as one member, until the transaction ends.
+
+    `digest` is seven or eight bytes of a hash or of a random id. With so many possible values, a
+    collision with a registered lock is too unlikely to matter.
+    """
+    _take_lock(session, int.from_bytes(digest.rjust(8, b"\0"), signed=True), shared=False)
+
+
+def _take_lock(session: Session, number: int, *, shared: bool) -> None:
+    if session.get_bind().dialect.name == "postgresql":
+        lock = func.pg_advisory_xact_lock_shared if shared else func.pg_advisory_xact_lock
+        session.execute(select(lock(number)))

@@ -30,7 +30,7 @@ from infra.database.bulk import insert_all
 from infra.security.encryption import Cipher
 from services.membership.member_details.identities import index_names
 from services.membership.member_details.member import Member
-from services.membership.member_details.vault import Vault, Vaults
+from services.membership.member_details.vault import PersonalData, Vault, Vaults
 from services.membership.posts.willingness import TaskConsent
 from services.membership.welcome.onboarding import Journey
 from tests.support import browser, process
@@ -98,7 +98,8 @@ def insert_members(session: Session, vault: Vault, random: Random, numbers: list
 def member_row(vault: Vault, random: Random, number: int, name: str) -> dict[str, Any]:
     unit = random.choice(BRANCHES) if number % 10 else LARGEST_BRANCH
     email, phone = f"medlem.{number}@example.se", f"+4670{number:07}"
-    address = {"street": f"Storgatan {number % 99}", "postal_code": "111 22", "city": "Stockholm"}
+    personal = PersonalData(name=name, email=email, phone=phone)
+    personal |= {"street": f"Storgatan {number % 99}", "postal_code": "111 22", "city": "Stockholm"}
     return {
         "id": uuid4(),
         "unit": unit,
@@ -110,7 +111,7 @@ def member_row(vault: Vault, random: Random, number: int, name: str) -> dict[str
         "paid_until": clock.today() + timedelta(days=random.randrange(-30, 365)),
         "interests": random.sample(("skola", "vård"), random.randrange(3)),
         "competences": [],
-        "personal": vault.encrypt({"name": name, "email": email, "phone": phone, **address}),
+        "personal": vault.encrypt(personal),
         "email_mark": vault.index("email", email),
         "phone_mark": vault.index("phone", phone),
     }

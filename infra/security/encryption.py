@@ -1,10 +1,25 @@
 """Encrypts personal data for storage."""
 
 from collections.abc import Iterable
-from typing import Any
+from typing import ClassVar, Protocol, TypedDict, TypeVar, cast
 
 import orjson
 from cryptography.fernet import Fernet, InvalidToken, MultiFernet
+
+
+class Record(Protocol):
+    """Any TypedDict. mypy refuses a plain dict here, because it cannot check that dict's keys."""
+
+    __required_keys__: ClassVar[frozenset[str]]
+
+
+Kind = TypeVar("Kind", bound=Record)
+
+
+class KeyData(TypedDict):
+    """A key that is stored encrypted with the data key."""
+
+    key: str
 
 
 class Cipher:
@@ -15,18 +30,21 @@ class Cipher:
         self._fernet = MultiFernet(fernets)
         self._first = fernets[0]
 
-    def encrypt(self, data: dict[str, Any]) -> bytes:
-        """Encrypt a JSON object."""
+    def encrypt(self, data: Record) -> bytes:
+        """Encrypt a record as a JSON object."""
         return self._fernet.encrypt(orjson.dumps(data))
 
-    def encrypt_undated(self, data: dict[str, Any]) -> bytes:
+    def encrypt_undated(self, data: Record) -> bytes:
         """As `encrypt`, but without the time, which Fernet stores in the clear."""
         return self._fernet.encrypt_at_time(orjson.dumps(data), 0)
 
-    def decrypt(self, encrypted: bytes) -> dict[str, Any]:
+    def decrypt(self, encrypted: bytes) -> object:
         """Decrypt a JSON object. Raises InvalidToken if no key can decrypt it."""
-        data: dict[str, Any] = orjson.loads(self._fernet.decrypt(encrypted))
-        return data
+        return orjson.loads(self._fernet.decrypt(encrypted))
+
+    def decrypt_as(self, kind: type[Kind], encrypted: bytes) -> Kind:
+        """Decrypt a record that was encrypted as a `kind`. The fields are not validated."""
+        return cast("Kind", self.decrypt(encrypted))
 
     def rotate(self, encrypted: bytes) -> bytes:
         """Re-encrypt the data with the newest key, if it uses an older one.

@@ -13,7 +13,7 @@ from infra.security import secrets
 from infra.security.encryption import Cipher
 from samtal.backup.encryption import Header
 from samtal.data_key import is_configured
-from services.membership.member_details.vault import BlindKey
+from services.membership.member_details.vault import BlindKey, PersonalData
 
 
 def read_samples(settings: Config, membership: Connection) -> list[str]:
@@ -21,7 +21,7 @@ def read_samples(settings: Config, membership: Connection) -> list[str]:
     samples = list(membership.scalars(select(BlindKey.sealed)))
     if not samples:
         # There are no members yet, but webhooks use the same key.
-        samples = [Cipher(settings.secrets.data_keys).encrypt({})]
+        samples = [Cipher(settings.secrets.data_keys).encrypt(PersonalData())]
     return [sample.decode() for sample in samples]
 
 

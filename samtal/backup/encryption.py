@@ -18,7 +18,7 @@ from cryptography.cobblestone import Cobblestone128Decryptor, Cobblestone128Encr
 from cryptography.exceptions import InvalidTag
 
 from infra import clock
-from infra.security.encryption import Cipher
+from infra.security.encryption import Cipher, KeyData
 
 MAX_HEADER_BYTES = 2**16
 READ_BYTES = 2**20
@@ -60,7 +60,7 @@ def encrypt(target: IO[bytes], cipher: Cipher, key_location: str) -> Iterator[IO
     header = Header(
         taken_on=str(clock.today()),
         key_location=key_location,
-        encrypted_key=cipher.encrypt({"key": key.hex()}).decode(),
+        encrypted_key=cipher.encrypt(KeyData(key=key.hex())).decode(),
     )
     encryptor = Cobblestone128Encryptor(key, context=bytes(header))
     target.write(bytes(header))
@@ -85,7 +85,7 @@ def read_header(path: Path) -> Header:
 def decrypt(path: Path, cipher: Cipher, target: IO[bytes]) -> None:
     """Raises InvalidToken for a wrong key, and Damaged if any byte is changed or missing."""
     header = read_header(path)
-    key = bytes.fromhex(cipher.decrypt(header.encrypted_key.encode())["key"])
+    key = bytes.fromhex(cipher.decrypt_as(KeyData, header.encrypted_key.encode())["key"])
     decryptor = Cobblestone128Decryptor(key, context=bytes(header))
     with path.open("rb") as source:
         source.seek(len(bytes(header)))

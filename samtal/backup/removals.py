@@ -5,7 +5,7 @@ They wait in an encrypted file in the data folder, so they survive a restore tha
 
 import os
 from datetime import date, datetime
-from typing import TypedDict, cast
+from typing import TypedDict
 from uuid import UUID
 
 import click
@@ -72,7 +72,7 @@ def save(settings: Config) -> None:
         ) from error
     draft = settings.home / f"{FILE}.new"
     with draft.open("wb") as file:
-        file.write(Cipher(settings.secrets.data_keys).encrypt(dict(removals)))
+        file.write(Cipher(settings.secrets.data_keys).encrypt(removals))
         file.flush()
         os.fsync(file.fileno())
     move(draft, settings.home / FILE)
@@ -147,7 +147,7 @@ def repeat(settings: Config, taken_at: datetime) -> str:
 def _load(settings: Config) -> Removals | None:
     path = settings.home / FILE
     try:
-        return cast("Removals", Cipher(settings.secrets.data_keys).decrypt(path.read_bytes()))
+        return Cipher(settings.secrets.data_keys).decrypt_as(Removals, path.read_bytes())
     except FileNotFoundError:
         return None
     except InvalidToken as error:

@@ -5,7 +5,7 @@ from cryptography.fernet import InvalidToken
 
 from infra.config import Config
 from infra.security import secrets
-from infra.security.encryption import Cipher
+from infra.security.encryption import Cipher, KeyData
 
 
 def export(settings: Config) -> str | None:
@@ -13,14 +13,14 @@ def export(settings: Config) -> str | None:
     key = secrets.stored_token_key(settings.home) if settings.embedded else None
     if key is None:
         return None
-    return Cipher(settings.secrets.data_keys).encrypt({"key": key}).decode()
+    return Cipher(settings.secrets.data_keys).encrypt(KeyData(key=key)).decode()
 
 
 def restore(settings: Config, encrypted: str | None) -> None:
     if encrypted is None:
         return
     try:
-        key = Cipher(settings.secrets.data_keys).decrypt(encrypted.encode())["key"]
+        key = Cipher(settings.secrets.data_keys).decrypt_as(KeyData, encrypted.encode())["key"]
     except InvalidToken:
         click.echo("The backup's token key needs another data key: issue new tokens and links.")
     else:

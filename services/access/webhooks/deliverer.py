@@ -139,9 +139,10 @@ class Deliverer:
 
     def _secrets(self, webhook: Webhook) -> list[str]:
         try:
-            return signing_secrets.valid_at(self.cipher.decrypt(webhook.secret), clock.now())
+            stored = self.cipher.decrypt_as(signing_secrets.SigningSecrets, webhook.secret)
         except InvalidToken as error:
             raise SendFailed("no data key decrypts its secret") from error
+        return signing_secrets.valid_at(stored, clock.now())
 
 
 def _is_due() -> ColumnElement[bool]:

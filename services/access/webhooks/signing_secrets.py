@@ -1,23 +1,28 @@
-"""Creates and rotates a webhook's signing secrets.
-
-They are stored as one encrypted object: `secret` is the newest, and `expiring` maps earlier ones to
-the Unix time at which they stop signing.
-"""
+"""Creates and rotates a webhook's signing secrets."""
 
 import secrets
 from base64 import b64encode
-from collections.abc import Mapping
 from datetime import datetime
-from typing import Any
+from typing import NotRequired, TypedDict
 
 PREFIX = "whsec_"
 
 
-def generate() -> dict[str, Any]:
+class SigningSecrets(TypedDict):
+    """A webhook's secrets, stored as one encrypted record.
+
+    `secret` is the newest. `expiring` maps earlier ones to the Unix time when they stop signing.
+    """
+
+    secret: str
+    expiring: NotRequired[dict[str, float]]
+
+
+def generate() -> SigningSecrets:
     return {"secret": f"{PREFIX}{b64encode(secrets.token_bytes(32)).decode()}"}
 
 
-def rotate(stored: Mapping[str, Any], now: datetime, overlap_seconds: int) -> dict[str, Any]:
+def rotate(stored: SigningSecrets, now: datetime, overlap_seconds: int) -> SigningSecrets:
     """Add a new secret. Each earlier one signs for at most `overlap_seconds` more.
 
     A second rotation keeps the first secret too, because the receiver may still use it.
@@ -28,7 +33,7 @@ def rotate(stored: Mapping[str, Any], now: datetime, overlap_seconds: int) -> di
     return {**generate(), "expiring": expiring}
 
 
-def valid_at(stored: Mapping[str, Any], now: datetime) -> list[str]:
+def valid_at(stored: SigningSecrets, now: datetime) -> list[str]:
     """Return the secrets that sign a request, newest first."""
     earlier = [old for old, end in stored.get("expiring", {}).items() if end > now.timestamp()]
     return [stored["secret"], *earlier]

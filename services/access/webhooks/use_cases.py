@@ -86,7 +86,7 @@ def rotate_secret(
     webhook = lock(session, caller, name)
     check_may_follow(caller, webhook.events)
     try:
-        stored = cipher.decrypt(webhook.secret)
+        stored = cipher.decrypt_as(signing_secrets.SigningSecrets, webhook.secret)
     except InvalidToken as error:
         raise Unavailable(
             "No key decrypts the webhook's secret. Add its key to SAMTAL_DATA_KEY."
@@ -94,7 +94,7 @@ def rotate_secret(
     stored = signing_secrets.rotate(stored, clock.now(), overlap_seconds)
     webhook.secret = cipher.encrypt(stored)
     record_change(session, caller, name, "secret_replaced")
-    return str(stored["secret"])
+    return stored["secret"]
 
 
 def replay(session: Session, webhook: Webhook, request: schemas.ReplayRequest) -> None:

@@ -4,6 +4,7 @@ Both are deleted when the consultation closes or is withdrawn.
 """
 
 from collections.abc import Collection
+from typing import TypedDict
 from uuid import UUID
 
 from cryptography.fernet import InvalidToken
@@ -24,6 +25,10 @@ class Respondent(Base):
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
 
 
+class BallotSums(TypedDict):
+    sums: list[str]
+
+
 class BallotBox(Base):
     """The number of `answers` from a unit's own members, and the encrypted `sums` by option."""
 
@@ -36,7 +41,7 @@ class BallotBox(Base):
 
     def read(self, cipher: Cipher) -> list[int]:
         try:
-            return [int(each) for each in cipher.decrypt(self.sums)["sums"]]
+            return [int(each) for each in cipher.decrypt_as(BallotSums, self.sums)["sums"]]
         except InvalidToken:
             raise Unavailable(
                 "No data key decrypts the consultation's sums. Add its key to SAMTAL_DATA_KEY."
@@ -44,7 +49,7 @@ class BallotBox(Base):
 
     def write(self, cipher: Cipher, sums: list[int]) -> None:
         # With a fixed width, the length of the ciphertext says nothing about the sums.
-        self.sums = cipher.encrypt_undated({"sums": [f"{each:09}" for each in sums]})
+        self.sums = cipher.encrypt_undated(BallotSums(sums=[f"{each:09}" for each in sums]))
         self.answers = sum(sums)
 
 

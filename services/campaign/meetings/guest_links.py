@@ -5,7 +5,7 @@ Its key is the sign-up's id, encrypted. So nothing is stored, and every message'
 
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Annotated
+from typing import Annotated, TypedDict
 from uuid import UUID
 
 from cryptography.fernet import InvalidToken
@@ -50,6 +50,12 @@ class GuestSignup:
     later_dates: int
 
 
+class GuestToken(TypedDict):
+    """The encrypted content of a guest's link: the id of the sign-up."""
+
+    signup: str
+
+
 def create_guest_paths(session: Session, cipher: Cipher, activity: Activity) -> dict[str, str]:
     """Return the path of each guest's link, by their prospect id."""
     query = select(Signup.prospect_id, Signup.id).where(
@@ -59,7 +65,7 @@ def create_guest_paths(session: Session, cipher: Cipher, activity: Activity) -> 
     )
     page = f"{ADDRESSES['meet']}/{activity.unit}"
     return {
-        str(prospect_id): f"{page}#s={cipher.encrypt({'signup': signup_id.hex}).decode()}"
+        str(prospect_id): f"{page}#s={cipher.encrypt(GuestToken(signup=signup_id.hex)).decode()}"
         for prospect_id, signup_id in session.execute(query)
     }
 
@@ -108,7 +114,7 @@ def _later_signups(
 
 def _find_signup(session: Session, cipher: Cipher, key: str) -> Signup:
     try:
-        signup = session.get(Signup, UUID(cipher.decrypt(key.encode())["signup"]))
+        signup = session.get(Signup, UUID(cipher.decrypt_as(GuestToken, key.encode())["signup"]))
     except (InvalidToken, KeyError):
         signup = None
     if signup is None or not (signup.prospect_id or signup.member_id):

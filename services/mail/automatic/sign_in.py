@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 from infra.correspondence.sign_in import AddressOwner, SecretMessage
 from infra.database import insert_ignore
 from infra.security.encryption import Cipher
-from services.mail.messages.deliveries import add_deliveries
+from services.mail.messages.deliveries import StoredSecret, add_deliveries
 from services.mail.messages.models import Message, new_message
 
 
@@ -17,8 +17,13 @@ def queue_secret(session: Session, cipher: Cipher, request: SecretMessage) -> No
     A code goes to an invented id, so that it is in no member's log or export.
     """
     owner = request.owner or AddressOwner(member_id=uuid4(), address_id=uuid4())
-    to = {"address_id": str(owner.address_id), "email": request.email, "language": request.language}
-    secret = cipher.encrypt({"secret": request.secret, **to})
+    stored = StoredSecret(
+        secret=request.secret,
+        address_id=str(owner.address_id),
+        email=request.email,
+        language=request.language,
+    )
+    secret = cipher.encrypt(stored)
     message = new_message(
         id=request.id, kind=request.kind, unit=request.unit, subject=request.post, is_prepared=True
     )

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
-from typing import Any
+from typing import Any, TypedDict
 from uuid import UUID, uuid4, uuid5
 
 from prometheus_client import Counter, Gauge
@@ -34,6 +34,15 @@ REASONS = {
     "failed": ("refused", "expired", "unsupported_address", "error"),
 }
 """Why a delivery is in each state. A waiting or sent delivery usually has no reason."""
+
+
+class StoredSecret(TypedDict):
+    """A sign-in code or an invitation's link, encrypted in its delivery until it is sent."""
+
+    secret: str
+    address_id: str
+    email: str | None
+    language: str
 
 
 class Delivery(Base):

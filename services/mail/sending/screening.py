@@ -4,7 +4,6 @@ from collections import defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
-from typing import Any
 from uuid import UUID
 
 import structlog
@@ -18,6 +17,7 @@ from infra.organisation.tree import ROOT
 from infra.security.encryption import Cipher
 from infra.texts import ADDRESSES
 from services.mail.lookups import Lookups
+from services.mail.messages.deliveries import StoredSecret
 from services.mail.messages.kinds import (
     CANCELLATIONS,
     KINDS,
@@ -110,7 +110,7 @@ def screen_secret(
 ) -> Screening:
     """As `screen`, for a sign-in code or an invitation."""
     try:
-        stored = cipher.decrypt(encrypted)
+        stored = cipher.decrypt_as(StoredSecret, encrypted)
     except InvalidToken:
         log.error("secret_unreadable")
         return Screening(dropped={Outcome("failed", "error"): [person_id]})
@@ -127,7 +127,7 @@ def screen_secret(
     return screening
 
 
-def _screen_code(reader: ContentReader, person_id: UUID, stored: dict[str, Any]) -> Screening:
+def _screen_code(reader: ContentReader, person_id: UUID, stored: StoredSecret) -> Screening:
     if stored["email"] is None:
         return Screening(dropped={Outcome("suppressed", "not_member"): [person_id]})
     recipient = Recipient(

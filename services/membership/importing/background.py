@@ -19,7 +19,7 @@ from services.membership.importing.chunks import Chunk
 from services.membership.importing.files.reader import NO_TABLE, Task
 from services.membership.importing.files.reader_process import run_reader
 from services.membership.importing.memory import recall
-from services.membership.importing.models import Import, ImportPiece
+from services.membership.importing.models import Import, ImportPiece, PieceContent
 from services.membership.importing.queries import chosen_columns
 from services.membership.importing.use_cases import delete_leftovers, fail_import, replace_file
 from services.membership.member_details.identities import lock_identities
@@ -137,7 +137,7 @@ class ImportRunner:
                 piece = session.scalar(pieces.where(ImportPiece.start > start).limit(1))
             if piece is None:
                 return
-            yield b64decode(vault.decrypt(piece.content)["base64"])
+            yield b64decode(vault.decrypt_as(PieceContent, piece.content)["base64"])
             start = piece.start
 
     def _open_vault(self, upload: Import) -> Vault:

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from hashlib import sha256
-from typing import Any, cast
+from typing import Any
 from uuid import UUID
 
 from sqlalchemy import or_, select, update
@@ -36,10 +36,15 @@ def index_row(
     """
     if known and any(known[name] for name in IDENTIFYING_INDEXES):
         return {name: known.get(name) for name in ROW_INDEXES}
-    person = {name: values.get(name, "") for name in ("name", "email", "phone", "member_number")}
+    person = PersonalData(
+        name=values.get("name", ""),
+        email=values.get("email"),
+        phone=values.get("phone"),
+        member_number=values.get("member_number"),
+    )
     with suppress(ValueError):
         person["personal_number"] = normalise_personal_number(values.get("personal_number", ""))
-    indexes = identity_indexes_of(vault, cast("PersonalData", person))
+    indexes = identity_indexes_of(vault, person)
     indexes["name_mark"] = _combine(marks_of_name(vault, person["name"]))
     return {name: indexes[name] for name in ROW_INDEXES}
 

@@ -31,7 +31,7 @@ class ImportMemory(Base):
 
 def recall(session: Session, vault: Vault, unit: str | None) -> Memory:
     stored = session.get(ImportMemory, uuid5(NAMESPACE_URL, unit or ""))
-    return vault.decrypt(stored.content) if stored else Memory(columns={}, answers={})
+    return vault.decrypt_as(Memory, stored.content) if stored else Memory(columns={}, answers={})
 
 
 def remember(

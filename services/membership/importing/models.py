@@ -1,6 +1,6 @@
 from collections.abc import Mapping
 from datetime import datetime, timedelta
-from typing import Any, NotRequired, TypedDict
+from typing import Any, NotRequired, TypedDict, Unpack
 from uuid import UUID
 
 from sqlalchemy import JSON, ColumnElement, ForeignKey, LargeBinary, String, Text, literal
@@ -42,7 +42,7 @@ REMEDIES = {
 }
 
 
-class Details(TypedDict):
+class Details(TypedDict, total=False):
     """An import's encrypted details. Even a file's name can name a person.
 
     `layout` and `choices` are the uploader's requests, and `table` is the reader's result.
@@ -52,14 +52,14 @@ class Details(TypedDict):
     """
 
     name: str
-    is_screened: NotRequired[bool]
-    is_final: NotRequired[bool]
-    layout: NotRequired[dict[str, Any]]
-    table: NotRequired[dict[str, Any]]
-    choices: NotRequired[dict[str, Any] | None]
-    problem: NotRequired[dict[str, Any] | None]
-    findings: NotRequired[Totals]
-    new_units: NotRequired[dict[str, dict[str, str]]]
+    is_screened: bool
+    is_final: bool
+    layout: dict[str, Any]
+    table: dict[str, Any]
+    choices: dict[str, Any] | None
+    problem: dict[str, Any] | None
+    findings: Totals
+    new_units: dict[str, dict[str, str]]
 
 
 class RowContent(TypedDict):
@@ -201,11 +201,10 @@ class Import(Acted, Replayable):
         self.counts = {each: self.counts.get(each, 0) + changes.get(each, 0) for each in statuses}
 
     def read_details(self, vault: Vault) -> Details:
-        details: Details = vault.decrypt(self.details)
-        return details
+        return vault.decrypt_as(Details, self.details)
 
-    def update_details(self, vault: Vault, **changes: object) -> None:
-        self.details = vault.encrypt({**self.read_details(vault), **changes})
+    def update_details(self, vault: Vault, **changes: Unpack[Details]) -> None:
+        self.details = vault.encrypt(self.read_details(vault) | changes)
 
     def has_row(self) -> ColumnElement[bool]:
         """Build a filter for the rows of the present attempt."""
@@ -213,6 +212,10 @@ class Import(Acted, Replayable):
 
     def lists_row(self) -> ColumnElement[bool]:
         return self.has_row() & (ImportRow.position <= self.rows_listed)
+
+
+class PieceContent(TypedDict):
+    base64: str
 
 
 class ImportPiece(Base):
@@ -253,8 +256,7 @@ class ImportRow(Base):
 
     def read_content(self, vault: Vault) -> RowContent:
         if self.content:
-            content: RowContent = vault.decrypt(self.content)
-            return content
+            return vault.decrypt_as(RowContent, self.content)
         return RowContent(
             texts=[],
             values={},

@@ -21,9 +21,11 @@ from services.membership.importing.findings import without_cells
 from services.membership.importing.memory import recall, remember
 from services.membership.importing.models import (
     RETENTION,
+    Details,
     Import,
     ImportPiece,
     ImportRow,
+    PieceContent,
     rights_of,
 )
 from services.membership.importing.queries import chosen_columns
@@ -55,7 +57,7 @@ def create_import(
         size=request.size,
         is_fees_only=request.is_fees_only,
         is_complete=False,
-        details=vault.encrypt({"name": request.name}),
+        details=vault.encrypt(Details(name=request.name)),
         rights=rights_of(caller),
         status="uploading",
         counts={},
@@ -102,7 +104,7 @@ def _store_pieces(session: Session, vault: Vault, upload: Import, offset: int, b
     pieces = []
     for index in range(0, len(base64), length):
         start = offset + index * 3 // 4
-        content = vault.encrypt({"base64": base64[index : index + length]})
+        content = vault.encrypt(PieceContent(base64=base64[index : index + length]))
         piece_id = uuid5(upload.id, str(start))
         pieces.append(ImportPiece(id=piece_id, import_id=upload.id, start=start, content=content))
     insert_ignore(session, ImportPiece, pieces)

@@ -31,7 +31,7 @@ from services.membership.joining.applications.schemas import (
     JoiningResponse,
 )
 from services.membership.joining.interest_form import wishes_of
-from services.membership.joining.prospects import queries, retention, schemas, use_cases
+from services.membership.joining.prospects import retention, schemas, use_cases
 from services.membership.joining.prospects.asks import (
     RecruitmentContact,
     contact_prospect,
@@ -110,7 +110,7 @@ class JoiningEntrypoints(EntrypointsBase):
         for prospect in page.items:
             contact = UNSET
             if view.vault is not None:
-                contact = contact_of(queries.decrypt_prospect(view.vault, prospect))
+                contact = contact_of(view.vault.decrypt(prospect.personal or b""))
             items.append(
                 from_attributes(
                     schemas.ListedProspect,

@@ -361,6 +361,11 @@ def scope_to_update(name: str) -> str:
     return (COLUMNS[name].update if name in COLUMNS else None) or WRITE
 
 
+def personal_values(personal: Mapping[str, object]) -> dict[str, Any]:
+    """Return the value of every encrypted field, with None for the fields that are not stored."""
+    return {name: personal.get(name) for name in PERSONAL_FIELDS}
+
+
 def mergeable_values(member: Member) -> dict[str, Any]:
     return {name: getattr(member, name) for name, rule in COLUMNS.items() if rule.merge}
 

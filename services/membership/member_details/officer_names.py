@@ -11,7 +11,7 @@ from infra import clock
 from infra.database import Base, upsert_all
 from services.membership.member_details.audit_log import AuditEntry
 from services.membership.member_details.member import Member
-from services.membership.member_details.vault import Vault
+from services.membership.member_details.vault import PersonalData, Vault
 
 RETENTION = timedelta(days=365)
 
@@ -32,7 +32,7 @@ def keep_officer_name(session: Session, vault: Vault, member: Member) -> None:
         AuditEntry.member_id == member.id, AuditEntry.kind.in_(("post_started", "recipient_named"))
     )
     if member.personal and session.scalar(select(was_appointed)):
-        name = vault.encrypt({"name": vault.decrypt(member.personal)["name"]})
+        name = vault.encrypt(PersonalData(name=vault.decrypt(member.personal)["name"]))
         row = {"id": member.id, "name": name, "kept_until": clock.today() + RETENTION}
         upsert_all(session, OfficerName, [row], "kept_until")
 

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import Annotated, Any, TypeVar
+from typing import Annotated, TypeVar
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Select, String, cast, select
@@ -17,9 +17,13 @@ from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_before, check_not_future
 from infra.validation.fields import QueryFlag, Word
 from infra.validation.query_strings import Paging, UnitPageQuery
-from services.membership.member_details.member import PERSONAL_FIELDS, STATUSES, Member
+from services.membership.member_details.member import (
+    STATUSES,
+    Member,
+    personal_values,
+)
 from services.membership.member_details.permissions import CONTACTS_SCOPE, PERSONAL_SCOPE
-from services.membership.member_details.vault import Vault
+from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.member_details.vocabulary import WordsQuery, has_word
 
 MAX_ROWS_PER_READ = 500
@@ -83,7 +87,7 @@ def list_in_union(
             query = replace(query, cursor=page.next, limit=min(2 * query.limit, MAX_ROWS_PER_READ))
 
 
-def _is_in_union(personal: Mapping[str, Any], query: UnionQuery) -> bool:
+def _is_in_union(personal: PersonalData, query: UnionQuery) -> bool:
     union = personal.get("union")
     return (
         union is not None
@@ -130,8 +134,7 @@ def lock_eligible_member(
 
 def decrypt_member(vault: Vault, member: Member) -> Mapping[str, object]:
     """Return a member's personal data by field. All values are None after erasure."""
-    personal = vault.decrypt(member.personal)
-    return {name: personal.get(name) for name in PERSONAL_FIELDS}
+    return personal_values(vault.decrypt(member.personal))
 
 
 def list_members(session: Session, tree: Tree, query: MembersQuery) -> Page[Member]:

@@ -2,7 +2,7 @@
 
 import secrets
 from collections.abc import Mapping
-from typing import Any, TypedDict
+from typing import TypedDict, cast
 
 import orjson
 from cryptography.fernet import InvalidToken
@@ -13,7 +13,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, Database, insert_ignore
 from infra.errors import Unavailable
-from infra.security.encryption import Cipher
+from infra.security.encryption import Cipher, KeyData, Kind, Record
 
 
 class BlindIndex:
@@ -83,6 +83,12 @@ class PersonalData(TypedDict, total=False):
     gender: str | None
 
 
+class EmailData(TypedDict):
+    """An e-mail address that is encrypted on its own."""
+
+    email: str
+
+
 class Vault:
     """Encrypts, decrypts and indexes personal data on behalf of one caller.
 
@@ -98,15 +104,23 @@ class Vault:
         self._blind_index = blind_index
         self._sender = sender
 
-    def encrypt(self, data: Mapping[str, object]) -> bytes:
-        return self._cipher.encrypt(dict(data))
+    def encrypt(self, data: Record) -> bytes:
+        return self._cipher.encrypt(data)
 
-    def decrypt(self, encrypted: bytes) -> Any:
-        """Decrypt the data, or return an empty dict if it was erased.
+    def decrypt(self, encrypted: bytes) -> PersonalData:
+        """Decrypt a member's personal data, as `decrypt_as` does.
+
+        Code that handles members and prospects alike can use this for both, because a prospect's
+        record also has `name`, `email`, `phone` and `union`. A prospect's name may be None.
+        """
+        return self.decrypt_as(PersonalData, encrypted)
+
+    def decrypt_as(self, kind: type[Kind], encrypted: bytes) -> Kind:
+        """Decrypt a record that was encrypted as a `kind`. An erased record is an empty dict.
 
         Raises WrongDataKey if no configured key can decrypt it.
         """
-        return _decrypt(self._cipher, encrypted) if encrypted else {}
+        return _decrypt(self._cipher, kind, encrypted) if encrypted else cast("Kind", {})
 
     def index(self, kind: str, value: str) -> bytes:
         """Return the value's blind index, which allows lookups without decrypting."""
@@ -145,10 +159,11 @@ class Vaults:
         while True:
             with database.read_only() as session:
                 rows = session.execute(select(BlindKey.id, BlindKey.sealed)).all()
-            copies = [_decrypt(self._cipher, row.sealed) for row in rows]
+            copies = [_decrypt(self._cipher, KeyData, row.sealed) for row in rows]
             if any(self._cipher.is_current(row.sealed) for row in rows):
                 return bytes.fromhex(copies[0]["key"])
-            sealed = self._cipher.encrypt(copies[0] if copies else {"key": secrets.token_hex(32)})
+            key = copies[0] if copies else KeyData(key=secrets.token_hex(32))
+            sealed = self._cipher.encrypt(key)
             row_id = max((row.id for row in rows), default=0) + 1
             # Another process may insert this id first, so the next iteration re-reads the keys.
             with database.transaction() as session:
@@ -161,11 +176,11 @@ def check_key(session: Session, cipher: Cipher) -> None:
     The check always passes if nothing has been encrypted yet.
     """
     for encrypted in session.scalars(select(BlindKey.sealed)).all():
-        _decrypt(cipher, encrypted)
+        _decrypt(cipher, KeyData, encrypted)
 
 
-def _decrypt(cipher: Cipher, encrypted: bytes) -> dict[str, Any]:
+def _decrypt(cipher: Cipher, kind: type[Kind], encrypted: bytes) -> Kind:
     try:
-        return cipher.decrypt(encrypted)
+        return cipher.decrypt_as(kind, encrypted)
     except InvalidToken as error:
         raise WrongDataKey from error

@@ -1,9 +1,9 @@
 """Shows personal data to a caller who states a purpose, and names the officers who acted."""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, fields
+from dataclasses import dataclass
 from datetime import datetime
-from typing import Annotated, Any
+from typing import Annotated
 from uuid import UUID
 
 from sqlalchemy import select
@@ -21,7 +21,7 @@ from services.membership.member_details.officer_names import OfficerName
 from services.membership.member_details.permissions import Reaches
 from services.membership.member_details.queries import decrypt_member
 from services.membership.member_details.schemas import MemberResponse, describe_member
-from services.membership.member_details.vault import Vault
+from services.membership.member_details.vault import PersonalData, Vault
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -86,9 +86,9 @@ class ShownMemberResponse(MemberResponse):
     """Personal data. It needs `X-Purpose` and the scope `membership:personal`."""
 
 
-def contact_of(personal: Mapping[str, Any]) -> ContactResponse:
+def contact_of(personal: PersonalData) -> ContactResponse:
     return ContactResponse(
-        **{each.name: personal.get(each.name) for each in fields(ContactResponse)}
+        name=personal.get("name"), phone=personal.get("phone"), email=personal.get("email")
     )
 
 
@@ -183,13 +183,12 @@ class Names:
         member = self._members.get(member_id) if member_id else None
         if member is None:
             return None
-        name: str | None = self._vault.decrypt(member.personal).get("name")
-        return name
+        return self._vault.decrypt(member.personal).get("name")
 
     def of_actor(self, member_id: UUID | None) -> str | None:
         """Return the name, with an officer's earlier one in brackets or in its place."""
         name = self.of(member_id)
-        kept: str | None = self._vault.decrypt(self._kept.get(member_id, b"")).get("name")
+        kept = self._vault.decrypt(self._kept.get(member_id, b"")).get("name")
         return f"{name} ({kept})" if name and kept and name != kept else name or kept
 
     def officer(self, tree: Tree, row: Acted) -> OfficerResponse | None:

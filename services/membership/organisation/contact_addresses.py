@@ -16,7 +16,7 @@ from infra.validation.fields import UnitCode
 from services.membership.member_details.formats import Email
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import Reaches
-from services.membership.member_details.vault import Vault
+from services.membership.member_details.vault import EmailData, Vault
 
 
 class ContactAddress(Base):
@@ -60,7 +60,8 @@ def find_contact_address(
     nearest = min(rows, key=lambda row: path.index(row.id), default=None)
     if nearest is None:
         return ContactAddressResponse()
-    email, name = vault.decrypt(nearest.content)["email"], tree.check_known(nearest.id).name
+    email = vault.decrypt_as(EmailData, nearest.content)["email"]
+    name = tree.check_known(nearest.id).name
     return ContactAddressResponse(email=email, unit=nearest.id, unit_name=name)
 
 
@@ -82,9 +83,9 @@ def set_contact_address(
         delete_contact_address(session, unit)
         return
     stored = session.get(ContactAddress, unit)
-    if stored and vault.decrypt(stored.content)["email"] == email:
+    if stored and vault.decrypt_as(EmailData, stored.content)["email"] == email:
         return
-    content, mark = vault.encrypt({"email": email}), vault.index("email", email.casefold())
+    content, mark = vault.encrypt(EmailData(email=email)), vault.index("email", email.casefold())
     row = {"id": unit, "content": content, "email_mark": mark}
     upsert_all(session, ContactAddress, [row], "content", "email_mark")
 

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
 from datetime import date, timedelta
-from typing import Annotated, Any
+from typing import Annotated, Any, TypedDict
 from uuid import UUID
 
 from sqlalchemy import (
@@ -59,6 +59,10 @@ The period is long because a small branch often has months without a new member.
 
 
 NO_DAY = cast(null(), Date)
+
+
+class FollowUpText(TypedDict):
+    text: str
 
 
 class FollowUp(Base):
@@ -185,7 +189,9 @@ def create_follow_up(
     """
     values = {name: value for name, value in vars(request).items() if name != "id"}
     follow_up = FollowUp(**vars(request), voided=False, digest=vault.digest("follow_up", values))
-    follow_up.text = None if request.text is None else vault.encrypt({"text": request.text})
+    follow_up.text = (
+        None if request.text is None else vault.encrypt(FollowUpText(text=request.text))
+    )
     unit = tree.get(request.unit)
     if unit and unit.parent is not None and reaches(unit.parent):
         follow_up.counted_for = unit.parent
@@ -216,7 +222,9 @@ def _count_follow_up(session: Session, follow_up: FollowUp, change: int) -> None
 
 
 def decrypt_follow_up(vault: Vault, follow_up: FollowUp) -> FollowUpResponse:
-    text = None if follow_up.text is None else vault.decrypt(follow_up.text)["text"]
+    text = (
+        None if follow_up.text is None else vault.decrypt_as(FollowUpText, follow_up.text)["text"]
+    )
     return from_attributes(FollowUpResponse, follow_up, text=text)
 
 

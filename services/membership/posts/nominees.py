@@ -8,7 +8,7 @@ nobody matches their own nomination. Otherwise one nomination would open the who
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date, timedelta
-from typing import Annotated
+from typing import Annotated, TypedDict
 from uuid import UUID
 
 from sqlalchemy import (
@@ -52,6 +52,14 @@ from services.membership.member_details.views import ContactResponse, MemberView
 NOMINATIONS_SCOPE = "membership:nominations"
 MAX_DAILY_NOMINATIONS = 20
 RETENTION = timedelta(days=365)
+
+
+class NominationContent(TypedDict):
+    """What the nominator wrote, stored as encrypted JSON."""
+
+    name: str
+    post: str
+    reason: str | None
 
 
 class Nomination(Base):
@@ -136,7 +144,7 @@ def nominate(
         nominator_id=member.id,
         nominee_id=None,
         content=vault.encrypt(
-            {"name": request.name, "post": request.post, "reason": request.reason}
+            NominationContent(name=request.name, post=request.post, reason=request.reason)
         ),
         digest=vault.digest("nomination", vars(request)),
         first_name_mark=mark_of_first_name(vault, first),
@@ -178,7 +186,7 @@ def list_nominations(
         from_attributes(
             ListedNomination,
             each,
-            **vault.decrypt(each.content),
+            **vault.decrypt_as(NominationContent, each.content),
             nominator_name=names[each.nominator_id],
             contact=contacts.get(each.nominee_id, UNSET) if each.nominee_id else UNSET,
         )
@@ -219,7 +227,7 @@ def export_nominations(
             "on": each.made_on,
             "unit": each.unit,
             "is_by_member": each.nominator_id == member_id,
-            **{name: vault.decrypt(each.content).get(name) for name in ("name", "post", "reason")},
+            **vault.decrypt_as(NominationContent, each.content),
         }
         for each in session.scalars(query.order_by(Nomination.made_on, Nomination.id))
         if member_id in (each.nominator_id, each.nominee_id)
@@ -240,7 +248,8 @@ def _may_name(session: Session, member_id: UUID) -> ColumnElement[bool]:
 
 def _names_only(session: Session, vault: Vault, nomination: Nomination, member: Member) -> bool:
     """Whether the name fits this member, and no other. Anybody can join under any name."""
-    tree, typed = load_tree(session), typed_words(vault.decrypt(nomination.content)["name"])
+    tree = load_tree(session)
+    typed = typed_words(vault.decrypt_as(NominationContent, nomination.content)["name"])
     if not (member.confirmed_at and is_trusted_in(tree, member.identified_by, nomination.unit)):
         return False
     query = select(Member.id, Member.personal).where(is_within(Member.unit, tree, nomination.unit))

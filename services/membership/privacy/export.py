@@ -30,12 +30,12 @@ from services.membership.member_details.audit_log import export_audit
 from services.membership.member_details.contact_marks import export_marks
 from services.membership.member_details.member import (
     COLUMNS,
-    PERSONAL_FIELDS,
     Member,
     PastMembership,
     Transfer,
 )
 from services.membership.member_details.officer_names import export_officer_name
+from services.membership.member_details.queries import decrypt_member
 from services.membership.member_details.vault import Vault
 from services.membership.panel.use_cases import export_panel
 from services.membership.posts.assignments import export_assignments
@@ -207,11 +207,10 @@ def _unit_codes(value: object, name: str = "") -> Iterator[str]:
 
 def _member_fields(vault: Vault, member: Member) -> Mapping[str, object]:
     names = [column.key for column in Member.__table__.columns if COLUMNS[column.key].exported]
-    personal = vault.decrypt(member.personal)
     return {
         **{name: getattr(member, name) for name in names},
         "joined_on": member.joined,
-        "personal": {name: personal.get(name) for name in PERSONAL_FIELDS},
+        "personal": decrypt_member(vault, member),
     }
 
 

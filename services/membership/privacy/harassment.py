@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Collection
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, time, timedelta
-from typing import Annotated
+from typing import Annotated, TypedDict
 from uuid import UUID, uuid4
 
 from marshmallow.validate import Length
@@ -87,6 +87,14 @@ class ReceiptResponse:
     id: UUID
 
 
+class StoredReport(TypedDict):
+    """The content of a harassment report, stored as encrypted JSON."""
+
+    unit: str
+    text: str
+    reported_on: str
+
+
 @dataclass(frozen=True, kw_only=True)
 class ReportContent:
     unit: UnitCode
@@ -165,9 +173,10 @@ def report_harassment(
     session: Session, vault: Vault, request: HarassmentReportRequest
 ) -> tuple[HarassmentReport, bool]:
     content = {"unit": request.unit, "text": request.text}
+    stored = StoredReport(unit=request.unit, text=request.text, reported_on=str(clock.today()))
     report = HarassmentReport(
         id=request.id,
-        content=vault.encrypt({**content, "reported_on": str(clock.today())}),
+        content=vault.encrypt(stored),
         digest=vault.digest("harassment_report", content),
         notice_due_at=_next_notice_time(),
     )
@@ -206,8 +215,13 @@ def describe_report(
 ) -> HarassmentReportResponse:
     content, waiting = None, None
     if report.closure_of(reader) is None:
-        stored = vault.decrypt(report.content)
-        content = ReportContent(unit_name=tree.check_known(stored["unit"]).name, **stored)
+        stored = vault.decrypt_as(StoredReport, report.content)
+        content = ReportContent(
+            unit=stored["unit"],
+            unit_name=tree.check_known(stored["unit"]).name,
+            text=stored["text"],
+            reported_on=date.fromisoformat(stored["reported_on"]),
+        )
     if other := report.waiting_for(reader):
         waiting = WaitingRecipient(member_id=other, name=Names(session, vault, [other]).of(other))
     return HarassmentReportResponse(id=report.id, content=content, waiting=waiting)

@@ -6,7 +6,7 @@ A merge and its undoing count as a change of both records' addresses. Nothing ca
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Annotated, Literal, get_args
+from typing import Annotated, Literal, TypedDict, get_args
 from uuid import UUID
 
 from sqlalchemy import ForeignKey, LargeBinary, String, Text, delete, select, update
@@ -26,7 +26,7 @@ from services.membership.member_details.access_log import log_access
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.contact_marks import is_marked
 from services.membership.member_details.member import Member
-from services.membership.member_details.vault import PersonalData, Vault
+from services.membership.member_details.vault import EmailData, PersonalData, Vault
 from services.membership.member_details.views import Names
 from services.membership.posts.holders import APPOINT_SCOPE, IS_HOLDER, is_shared
 from services.membership.posts.report_recipients import close_reports
@@ -57,6 +57,14 @@ RETENTION = timedelta(days=14)
 REQUEST_RETENTION = timedelta(days=1)
 
 APPOINTING = "Appointing to a post"
+
+
+class FormerAddressData(TypedDict):
+    """The e-mail address to notify of a change, with the member's language and unit then."""
+
+    email: str
+    language: str | None
+    unit: str
 
 
 class AddressChange(Base):
@@ -164,7 +172,7 @@ def record_change(
         record(session, AUDIT_KIND_OF_WAY.get(way, "address_changed"), member.unit, [member.id])
         close_reports(session, member.id, "address")
     if email := notified.get("email"):
-        former = {"email": email, "language": notified.get("language"), "unit": member.unit}
+        former = FormerAddressData(email=email, language=notified.get("language"), unit=member.unit)
         change.former = vault.encrypt(former)
     session.add(change)
     # A waiting request could take the account back for the former address's owner.
@@ -242,7 +250,7 @@ def export_address_changes(
             "at": each.at,
             "who": each.who,
             "way": each.way,
-            "former": vault.decrypt(each.former)["email"] if each.former else None,
+            "former": vault.decrypt_as(FormerAddressData, each.former or b"").get("email"),
         }
         for each in session.scalars(query.order_by(AddressChange.at, AddressChange.id))
     ]
@@ -253,7 +261,7 @@ def export_address_requests(
 ) -> list[Mapping[str, object]]:
     query = select(AddressRequest).where(AddressRequest.member_id == member_id)
     return [
-        {"at": each.sent_at, "email": vault.decrypt(each.wanted or b"").get("email")}
+        {"at": each.sent_at, "email": vault.decrypt_as(EmailData, each.wanted or b"").get("email")}
         for each in session.scalars(query.order_by(AddressRequest.sent_at, AddressRequest.id))
     ]
 

@@ -28,7 +28,7 @@ from services.membership.member_details.confirmation import (
 )
 from services.membership.member_details.events import LEAVE_REASONS
 from services.membership.member_details.formats import birth_date_of
-from services.membership.member_details.member import Member
+from services.membership.member_details.member import Member, personal_values
 from services.membership.member_details.permissions import CheckReach
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
@@ -159,6 +159,7 @@ def merge_match(
         request = RejoinRequest(unit=member.unit, joined_on=joined_on, source=member.source)
         rejoin_member(session, tree, earlier, request)
     merge_members(session, vault, member.id, earlier.id, must_reach, rejoined_after=left_on)
-    changes = MemberPatch(**{name: personal.get(name) for name in names})
+    values = personal_values(personal)
+    changes = MemberPatch(**{name: values[name] for name in names})
     update_member(session, earlier, changes, vault)
     return MatchDecision(member_id=earlier.id)

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import date
-from typing import Annotated, Any
+from typing import Annotated, Any, Final, TypedDict, cast
 from uuid import UUID
 
 from sqlalchemy import Date, LargeBinary, Uuid, delete, exists, or_, select
@@ -46,7 +46,7 @@ from services.membership.member_details.member import (
 from services.membership.member_details.officer_names import keep_officer_name
 from services.membership.member_details.permissions import CheckReach
 from services.membership.member_details.schemas import Revised, check_revision
-from services.membership.member_details.vault import Vault
+from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.posts.assignments import (
     corrected_assignment,
     mark_first,
@@ -103,7 +103,7 @@ REFERENCES = {
 
 
 MERGEABLE_STATUSES = ("member", "left")
-POSTAL_ADDRESS = ("street", "postal_code", "city")
+POSTAL_ADDRESS: Final = ("street", "postal_code", "city")
 
 REASSIGN_FUNCTIONS: tuple[Callable[[Session, UUID, UUID], None], ...] = (
     reassign_prospect,
@@ -117,6 +117,21 @@ REASSIGN_FUNCTIONS: tuple[Callable[[Session, UUID, UUID], None], ...] = (
     copy_matches,
 )
 """Each function moves one feature's rows from the merged member to the target."""
+
+
+class MemberSnapshot(TypedDict):
+    """A member before a merge. It also has a key for each column of `mergeable_values`."""
+
+    personal: PersonalData
+
+
+class MergeSnapshot(TypedDict):
+    """What undoing a merge needs. It also has the moved rows' ids, under the keys of REFERENCES."""
+
+    rejoined_after: str | None
+    courses: list[tuple[str, str, int]]
+    member: MemberSnapshot
+    target: MemberSnapshot
 
 
 class MergeDetails(Base):
@@ -216,14 +231,10 @@ def _check_mergeable(
 def _move_details(session: Session, vault: Vault, member: Member, target: Member) -> None:
     """Copy the details that `target` lacks from the duplicate, then clear the duplicate."""
     before, own = vault.decrypt(target.personal), vault.decrypt(member.personal)
-    personal = before.copy()
+    personal = _merged_personal(before, own)
     # The fee system has the details of the record that has its number.
     is_own_filed = own.get("member_number") and not before.get("member_number")
     filed = details_of(member, own) if is_own_filed else details_of(target, before)
-    # Parts of two postal addresses would make a third.
-    skipped = POSTAL_ADDRESS if any(before.get(name) for name in POSTAL_ADDRESS) else ()
-    for name in own.keys() - skipped:
-        personal[name] = _combined(name, personal.get(name), own[name])
     for each in (member, target):
         check_holder_keeps_number(session, vault, each, personal)
     record_number_change(session, vault, target, before, personal)
@@ -242,6 +253,16 @@ def _move_details(session: Session, vault: Vault, member: Member, target: Member
     )
     # Keep the digest, so that a replay of the original registration request is still recognised.
     erase_columns(member, keep="digest")
+
+
+def _merged_personal(target: Mapping[str, object], own: Mapping[str, object]) -> PersonalData:
+    """Return the target's personal data, completed from the duplicate's `own`."""
+    personal = dict(target)
+    # Parts of two postal addresses would make a third.
+    skipped = POSTAL_ADDRESS if any(target.get(name) for name in POSTAL_ADDRESS) else ()
+    for name in own.keys() - skipped:
+        personal[name] = _combined(name, personal.get(name), own[name])
+    return cast("PersonalData", personal)
 
 
 def _combined(name: str, kept: Any, other: Any) -> Any:
@@ -269,7 +290,7 @@ def void_merge(
         raise Conflict("The merge is older than 30 days. Register the person as a new member.")
     target = members[into_id]
     _check_voidable(session, tree, member, target, must_reach)
-    details = vault.decrypt(merge.details)
+    details = vault.decrypt_as(MergeSnapshot, merge.details)
     # The fee system may have got the duplicate's details, and its file must not bring them back.
     with note_update(session, vault, target):
         _restore_details(session, vault, member, target, details)
@@ -319,21 +340,14 @@ def _check_voidable(
 
 
 def _restore_details(
-    session: Session, vault: Vault, member: Member, target: Member, details: Mapping[str, Any]
+    session: Session, vault: Vault, member: Member, target: Member, details: MergeSnapshot
 ) -> None:
     """Restore both members' details, except values that changed after the merge."""
     before, own = details["target"], details["member"]
-    personal = vault.decrypt(target.personal)
-    address = [own["personal"].get(name) for name in POSTAL_ADDRESS]
-    if any(address) and address == [personal.get(name) for name in POSTAL_ADDRESS]:
-        personal |= {name: before["personal"].get(name) for name in POSTAL_ADDRESS}
-    for name, value in own["personal"].items():
-        # Deciding a likely match also gives the target the duplicate's newer contact details.
-        is_taken = value is not None and personal.get(name) == value
-        if is_taken or personal.get(name) == _combined(name, before["personal"].get(name), value):
-            personal[name] = before["personal"].get(name)
+    current = vault.decrypt(target.personal)
+    personal = _unmerged_personal(current, before["personal"], own["personal"])
     check_holder_keeps_number(session, vault, target, personal)
-    record_number_change(session, vault, target, vault.decrypt(target.personal), personal)
+    record_number_change(session, vault, target, current, personal)
     update_identity_indexes(session, vault, target.id, personal)
     # The person may have been registered again since the merge.
     erase_identity_indexes(session, member.id)
@@ -341,11 +355,27 @@ def _restore_details(
     index_names(session, vault, {member.id: own["personal"]["name"]})
     target.personal, member.personal = vault.encrypt(personal), vault.encrypt(own["personal"])
     record_merge(session, vault, member, target, "merge_void")
-    before, own = _with_types(before), _with_types(own)
-    for name, merged in merged_values(before, own).items():
+    target_values, own_values = _with_types(before), _with_types(own)
+    for name, merged in merged_values(target_values, own_values).items():
         if getattr(target, name) == merged:
-            setattr(target, name, before[name])
-        setattr(member, name, own[name])
+            setattr(target, name, target_values[name])
+        setattr(member, name, own_values[name])
+
+
+def _unmerged_personal(
+    current: Mapping[str, object], before: Mapping[str, object], own: Mapping[str, object]
+) -> PersonalData:
+    """Return the target's `current` personal data without what came from the duplicate's `own`."""
+    personal = dict(current)
+    address = [own.get(name) for name in POSTAL_ADDRESS]
+    if any(address) and address == [personal.get(name) for name in POSTAL_ADDRESS]:
+        personal |= {name: before.get(name) for name in POSTAL_ADDRESS}
+    for name, value in own.items():
+        # Deciding a likely match also gives the target the duplicate's newer contact details.
+        is_taken = value is not None and personal.get(name) == value
+        if is_taken or personal.get(name) == _combined(name, before.get(name), value):
+            personal[name] = before.get(name)
+    return cast("PersonalData", personal)
 
 
 def _with_types(details: Mapping[str, Any]) -> dict[str, Any]:
@@ -382,20 +412,21 @@ def _return_references(
 def store_details(
     session: Session, vault: Vault, member: Member, target: Member, rejoined_after: date | None
 ) -> None:
-    details: dict[str, object] = {
-        "rejoined_after": rejoined_after,
-        "courses": courses_of(session, member.id),
-        "member": _details_of(vault, member),
-        "target": _details_of(vault, target),
+    details = MergeSnapshot(
+        rejoined_after=str(rejoined_after) if rejoined_after else None,
+        courses=courses_of(session, member.id),
+        member=_details_of(vault, member),
+        target=_details_of(vault, target),
+    )
+    moved_ids = {
+        name: session.scalars(select(column.class_.id).where(column == member.id)).all()
+        for name, column in REFERENCES.items()
     }
-    for name, column in REFERENCES.items():
-        query = select(column.class_.id).where(column == member.id)
-        details[name] = session.scalars(query).all()
     row = MergeDetails(
         id=member.id,
         into_id=target.id,
         merged_on=clock.today(),
-        details=vault.encrypt(details),
+        details=vault.encrypt(cast("MergeSnapshot", details | moved_ids)),
     )
     session.add(row)
 
@@ -415,7 +446,9 @@ def export_details(session: Session, vault: Vault, member_id: UUID) -> list[Mapp
     merge = session.get(MergeDetails, member_id)
     if merge is None:
         return []
-    return [{"merged_on": merge.merged_on, **vault.decrypt(merge.details)["member"]}]
+    return [
+        {"merged_on": merge.merged_on, **vault.decrypt_as(MergeSnapshot, merge.details)["member"]}
+    ]
 
 
 def erase_details(session: Session, member_id: UUID) -> None:
@@ -423,5 +456,6 @@ def erase_details(session: Session, member_id: UUID) -> None:
     session.execute(delete(MergeDetails).where(of_member))
 
 
-def _details_of(vault: Vault, member: Member) -> dict[str, Any]:
-    return {"personal": vault.decrypt(member.personal), **mergeable_values(member)}
+def _details_of(vault: Vault, member: Member) -> MemberSnapshot:
+    snapshot = MemberSnapshot(personal=vault.decrypt(member.personal))
+    return cast("MemberSnapshot", snapshot | mergeable_values(member))

@@ -2,6 +2,7 @@
 
 from contextlib import nullcontext
 from dataclasses import replace
+from typing import Final
 
 from sqlalchemy.orm import Session
 
@@ -18,6 +19,7 @@ from services.membership.member_details.member import (
     UPDATABLE_COLUMNS,
     Member,
     PastMembership,
+    personal_values,
 )
 from services.membership.member_details.officer_names import keep_officer_name
 from services.membership.member_details.schemas import (
@@ -38,7 +40,7 @@ from services.membership.register.addresses import (
 from services.membership.register.fee_system.changes import note_update
 from services.membership.register.party_accounts import record_number_change
 
-GUARDED_FIELDS = ("email", "name", "personal_number", "member_number")
+GUARDED_FIELDS: Final = ("email", "name", "personal_number", "member_number")
 """The fields of a post holder that not every registrar may change.
 
 An import finds members by name and numbers. With somebody else's, a holder would get that person's
@@ -73,7 +75,7 @@ def _update(session: Session, member: Member, changes: MemberPatch, vault: Vault
     stored: PersonalData = vault.decrypt(member.personal) if changes_personal_data(changes) else {}
     changes = _keep_finer_dates(member, stored, changes)
     provided = provided_fields(changes)
-    if any(provided[name] != stored.get(name) for name in provided.keys() & GUARDED_FIELDS):
+    if any(provided[name] != stored.get(name) for name in GUARDED_FIELDS if name in provided):
         check_may_change(session, member)
     for name, value in provided.items():
         if name in UPDATABLE_COLUMNS:
@@ -90,7 +92,8 @@ def _update(session: Session, member: Member, changes: MemberPatch, vault: Vault
         if address_of(stored) != address_of(personal):
             record_change(session, vault, member, stored, way)
             record_unsharing(session, vault, member, address_of(stored))
-        changed = {name for name, value in personal.items() if value != stored.get(name)}
+        before = personal_values(stored)
+        changed = {name for name, value in personal.items() if value != before.get(name)}
         if "name" in changed or (
             changed - {"email"} and context.current().caller != str(member.id)
         ):

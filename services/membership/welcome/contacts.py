@@ -118,8 +118,11 @@ def officers_to_ask(
 def visible_details(session: Session, vault: Vault, member_id: UUID) -> dict[str, str | None]:
     personal = vault.decrypt(session.get_one(Member, member_id).personal)
     choice = get_visibility(session, member_id)
-    shows = {"name": choice.shows_name, "phone": choice.shows_phone, "email": choice.shows_email}
-    return {name: personal.get(name) if is_shown else None for name, is_shown in shows.items()}
+    return {
+        "name": personal.get("name") if choice.shows_name else None,
+        "phone": personal.get("phone") if choice.shows_phone else None,
+        "email": personal.get("email") if choice.shows_email else None,
+    }
 
 
 def export_visibility(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:

@@ -27,8 +27,8 @@ def test_every_member_column_has_a_field_rule() -> None:
     assert set(COLUMNS) == {column.key for column in Member.__table__.columns}
 
 
-def test_every_personal_data_field_is_declared_as_encrypted() -> None:
-    assert set(PersonalData.__annotations__) <= set(PERSONAL_FIELDS)
+def test_personal_data_type_has_exactly_the_encrypted_fields() -> None:
+    assert set(PersonalData.__annotations__) == set(PERSONAL_FIELDS)
 
 
 def test_patch_schema_contains_exactly_the_updatable_fields() -> None:

@@ -28,6 +28,7 @@ def test_release_records_names_and_reports_removed_ones(tmp_path: Path) -> None:
         "command samtal dead-letters list --json",
         "setting SAMTAL_HOME",
         "metric samtal_",
+        "lock MIGRATIONS 20210321",
         "migration campaign/0001_schema.py ",
     ):
         assert f"\n{line}" in text

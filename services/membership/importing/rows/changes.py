@@ -1,5 +1,6 @@
 """Compares an imported row with its member, and applies it with the same events as the API."""
 
+from collections.abc import Mapping
 from typing import Any
 
 from sqlalchemy.orm import Session
@@ -29,7 +30,7 @@ from services.membership.register.memberships import (
 from services.membership.register.updates import update_member
 
 
-def differences(member: Member, personal: PersonalData, row: RegisterRow) -> list[str]:
+def differences(member: Member, personal: Mapping[str, object], row: RegisterRow) -> list[str]:
     """Return the names of the fields in which the imported row differs from the member.
 
     The result includes "left_on" if the member has left the party but the row does not say so.

@@ -73,8 +73,10 @@ class StaleCells:
         if stale.isdisjoint(POSTAL_ADDRESS):
             return stale
         # Parts of two postal addresses would make a third.
-        others = (set(POSTAL_ADDRESS) & row.member_fields.keys()) - stale
-        has_moved = any(values[name] != personal.get(name) for name in others)
+        others = row.member_fields.keys() - stale
+        has_moved = any(
+            values[name] != personal.get(name) for name in POSTAL_ADDRESS if name in others
+        )
         return stale.difference(POSTAL_ADDRESS) if has_moved else stale
 
     def _current_membership(

@@ -160,4 +160,4 @@ def _is_part_of(name: str, full_name: str) -> bool:
 
 
 def _name(vault: Vault, personal: bytes | None) -> str:
-    return str(vault.decrypt(personal or b"").get("name") or "")
+    return vault.decrypt(personal or b"").get("name") or ""

@@ -78,8 +78,7 @@ class Application(MailedCode):
 
 
 def details_of(vault: Vault, application: Application) -> Details:
-    details: Details = vault.decrypt(application.personal or b"")
-    return details
+    return vault.decrypt_as(Details, application.personal or b"")
 
 
 def mark_of_email(vault: Vault, details: Details) -> bytes:

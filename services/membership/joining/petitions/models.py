@@ -1,6 +1,6 @@
 from dataclasses import dataclass
 from datetime import date, timedelta
-from typing import Annotated
+from typing import Annotated, NotRequired, TypedDict
 from uuid import UUID
 
 from sqlalchemy import LargeBinary, String, Text
@@ -55,6 +55,16 @@ class Petition(Replayable):
     def check_open(self, tree: Tree) -> None:
         if not self.is_open(tree):
             raise Conflict("The petition is closed.")
+
+
+class SignerData(TypedDict):
+    """What a signer sent, stored as encrypted JSON. `via` is removed at the confirmation."""
+
+    name: str
+    email: str
+    may_contact: bool
+    language: str
+    via: NotRequired[str | None]
 
 
 class Signature(MailedCode):

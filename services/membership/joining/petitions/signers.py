@@ -18,7 +18,13 @@ from infra.security.url_keys import digest
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.membership.joining.applications.forms import has_sender
-from services.membership.joining.petitions.models import IS_SIGNED, RETENTION, Petition, Signature
+from services.membership.joining.petitions.models import (
+    IS_SIGNED,
+    RETENTION,
+    Petition,
+    Signature,
+    SignerData,
+)
 from services.membership.joining.petitions.schemas import ListedSignature, OwnSignature
 from services.membership.joining.petitions.signing import count_signature
 from services.membership.joining.prospects.models import Prospect
@@ -37,7 +43,9 @@ def list_signers(
     signed = select(Signature).where(Signature.petition_id == petition.id, IS_SIGNED)
     rows = page(session, signed, (Signature.id,), query, ascending=True)
     items = [
-        from_attributes(ListedSignature, each, name=vault.decrypt(each.personal)["name"])
+        from_attributes(
+            ListedSignature, each, name=vault.decrypt_as(SignerData, each.personal)["name"]
+        )
         for each in rows.items
     ]
     return Page(items, rows.next)
@@ -52,7 +60,7 @@ def describe_own(session: Session, vault: Vault, signature: Signature | None) ->
         raise NotFound("There is no such signature. It is unconfirmed, withdrawn or deleted.")
     readings = session.scalars(select(Access.at).filter_by(member_id=signature.id))
     read_on = sorted({clock.day_of(each) for each in readings})
-    details = vault.decrypt(signature.personal)
+    details = vault.decrypt_as(SignerData, signature.personal)
     return from_attributes(OwnSignature, signature, **details, read_on=read_on)
 
 

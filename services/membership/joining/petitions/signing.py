@@ -24,6 +24,7 @@ from services.membership.joining.petitions.models import (
     Signature,
     SignaturesCounted,
     SignatureSubmitted,
+    SignerData,
 )
 from services.membership.joining.petitions.schemas import SignatureCodeRequest, SignatureRequest
 from services.membership.member_details.attempts import mailbox_of, use_attempt
@@ -37,17 +38,20 @@ MAX_DAILY_MAILS = 6
 MAX_DAILY_MAILS_PER_CLIENT = 4
 """For each mailbox, over all petitions. One client cannot use them up."""
 
-DETAILS = ("name", "email", "may_contact", "language")
-
 
 def submit_form(
     session: Session, tree: Tree, vault: Vault, request: SignatureRequest, client: str
 ) -> None:
     """Store a form, and have a code mailed within the mailbox's limits. The call is idempotent."""
     petition = get_row(session, Petition, request.petition_id, lock=True)
-    details = {name: getattr(request, name) for name in DETAILS}
+    details = SignerData(
+        name=request.name,
+        email=request.email,
+        may_contact=request.may_contact,
+        language=request.language,
+    )
     if stored := _find_form(session, request.key):
-        is_same = details.items() <= vault.decrypt(stored.personal).items()
+        is_same = details.items() <= vault.decrypt_as(SignerData, stored.personal).items()
         if not is_same or stored.petition_id != petition.id:
             message = "The key belongs to another form. Send a new key."
             raise Conflict(message, {"key": [message]})
@@ -116,7 +120,7 @@ def confirm_form(session: Session, tree: Tree, vault: Vault, key: str) -> None:
     if form.signed_on:
         return
     petition.check_open(tree)
-    details = vault.decrypt(form.personal)
+    details = vault.decrypt_as(SignerData, form.personal)
     via = details.pop("via")
     same_mailbox = Signature.mailbox_mark == form.mailbox_mark
     signature = session.scalar(select(Signature).where(same_mailbox, IS_SIGNED)) or form
@@ -149,7 +153,7 @@ def letters_to(session: Session, vault: Vault, ids: list[UUID]) -> list[SignerLe
     query = query.where(Signature.id.in_(ids), IS_SIGNED | Signature.is_open())
     letters = []
     for signature, petition in session.execute(query):
-        details = vault.decrypt(signature.personal)
+        details = vault.decrypt_as(SignerData, signature.personal)
         recipient = Recipient(
             person_id=signature.id,
             unit=petition.unit,

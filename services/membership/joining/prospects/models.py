@@ -1,4 +1,5 @@
 from datetime import date, datetime
+from typing import TypedDict
 from uuid import UUID
 
 from sqlalchemy import JSON, LargeBinary, String, false
@@ -7,6 +8,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra.database import Base, Instant
 from infra.errors import Conflict, NotFound
 from infra.validation.date_checks import check_not_before, check_not_future
+from services.membership.member_details.vault import UnionData
 
 STATUSES = ("registered", "asked", "joined", "declined")
 OPEN_STATUSES = ("registered", "asked")
@@ -30,7 +32,24 @@ WISHES = ("know_more", "come", "join")
 
 
 PUBLIC_FIELDS = ("unit", "source", "interests", "conversation_id", "activity_id")
-PERSONAL_FIELDS = ("name", "email", "phone", "union", "birth_year")
+
+
+class BirthYearData(TypedDict):
+    year: int
+    consent_at: str
+
+
+class ProspectData(TypedDict, total=False):
+    """A prospect's personal data, stored as encrypted JSON. It is empty once they have joined."""
+
+    name: str | None
+    email: str | None
+    phone: str | None
+    union: UnionData | None
+    birth_year: BirthYearData | None
+
+
+PERSONAL_FIELDS = tuple(ProspectData.__annotations__)
 
 
 class Prospect(Base):

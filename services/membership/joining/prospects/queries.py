@@ -1,6 +1,7 @@
 """Finds prospects, and lists those to contact. Members of the unit are left out of that list."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Sequence
+from typing import cast
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Select, exists, false, or_, select
@@ -15,6 +16,7 @@ from services.membership.joining.prospects.models import (
     OPEN_STATUSES,
     PERSONAL_FIELDS,
     Prospect,
+    ProspectData,
 )
 from services.membership.joining.prospects.schemas import ProspectsQuery
 from services.membership.member_details.member import Member
@@ -35,13 +37,13 @@ def check_prospect(caller: Caller, tree: Tree, prospect: Prospect) -> None:
     caller.must_reach(tree, prospect.unit)
 
 
-def decrypt_prospect(vault: Vault, prospect: Prospect) -> Mapping[str, object]:
+def decrypt_prospect(vault: Vault, prospect: Prospect) -> ProspectData:
     """Return a prospect's decrypted personal fields.
 
     Every field is None if the prospect has joined the party.
     """
-    personal = vault.decrypt(prospect.personal or b"")
-    return {name: personal.get(name) for name in PERSONAL_FIELDS}
+    empty = cast("ProspectData", dict.fromkeys(PERSONAL_FIELDS))
+    return empty | vault.decrypt_as(ProspectData, prospect.personal or b"")
 
 
 def prospect_ids_of(session: Session, member_ids: Collection[UUID]) -> list[UUID]:

@@ -3,6 +3,7 @@
 from collections.abc import Collection
 from datetime import UTC, date
 from hashlib import sha256
+from typing import cast
 from uuid import UUID
 
 import orjson
@@ -24,6 +25,7 @@ from services.membership.joining.prospects.models import (
     WITHDRAWN,
     InterestKey,
     Prospect,
+    ProspectData,
 )
 from services.membership.joining.prospects.schemas import ProspectPatch, ProspectRequest
 from services.membership.member_details.attempts import mailbox_of
@@ -119,16 +121,17 @@ def mark_of_mailbox(vault: Vault, email: str | None) -> bytes | None:
     return vault.index("mailbox", mailbox_of(email)) if email else None
 
 
-def _personal_part(request: ProspectRequest) -> dict[str, object]:
+def _personal_part(request: ProspectRequest) -> ProspectData:
     """Return the request fields that are stored encrypted, as a JSON-serialisable dict."""
     birth_year = request.birth_year
     return {
         "name": request.name,
         "email": request.email,
         "phone": request.phone,
-        "union": request.union and union_data(request.union),
-        "birth_year": birth_year
-        and {"year": birth_year.year, "consent_at": clock.rfc3339(birth_year.consent_at)},
+        "union": union_data(request.union) if request.union else None,
+        "birth_year": {"year": birth_year.year, "consent_at": clock.rfc3339(birth_year.consent_at)}
+        if birth_year
+        else None,
     }
 
 
@@ -156,7 +159,7 @@ def find_same_person(session: Session, vault: Vault, requested: Prospect) -> Pro
 def renew_registration(vault: Vault, prospect: Prospect, requested: Prospect) -> None:
     """Merge a repeat registration into the existing prospect. New details replace old ones."""
     new = {name: value for name, value in _personal(vault, requested).items() if value is not None}
-    prospect.personal = vault.encrypt(_personal(vault, prospect) | new)
+    prospect.personal = vault.encrypt(_personal(vault, prospect) | cast("ProspectData", new))
     prospect.confirmed |= prospect.wish is not None
     prospect.email_mark = requested.email_mark or prospect.email_mark
     prospect.phone_mark = requested.phone_mark or prospect.phone_mark
@@ -167,14 +170,13 @@ def renew_registration(vault: Vault, prospect: Prospect, requested: Prospect) ->
     prospect.heard_on = max(prospect.heard_on, requested.heard_on)
 
 
-def _personal(vault: Vault, prospect: Prospect) -> dict[str, object]:
-    personal: dict[str, object] = vault.decrypt(prospect.personal or b"")
-    return personal
+def _personal(vault: Vault, prospect: Prospect) -> ProspectData:
+    return vault.decrypt_as(ProspectData, prospect.personal or b"")
 
 
 def _first_name(vault: Vault, prospect: Prospect) -> str | None:
     name = _personal(vault, prospect).get("name")
-    return fold_name(str(name)).split()[0] if name else None
+    return fold_name(name).split()[0] if name else None
 
 
 def prospect_revision(prospect: Prospect) -> str:
@@ -201,13 +203,13 @@ def change_prospect(
     check_words(session, changes, prospect)
     provided = changed_fields(changes)
     prospect.interests = provided.pop("interests", prospect.interests)
-    stored = vault.decrypt(prospect.personal or b"")
-    if (personal := stored | provided) == stored:
+    stored = _personal(vault, prospect)
+    if (personal := stored | cast("ProspectData", provided)) == stored:
         return
     prospect.personal = vault.encrypt(personal)
     email, phone = personal.get("email"), personal.get("phone")
-    prospect.email_mark = email and vault.index("email", email.casefold())
-    prospect.phone_mark = phone and vault.index("phone", phone)
+    prospect.email_mark = vault.index("email", email.casefold()) if email else None
+    prospect.phone_mark = vault.index("phone", phone) if phone else None
     prospect.mailbox_mark = mark_of_mailbox(vault, email)
     replace_prospect_name(session, vault, prospect.id, personal.get("name") or "")
 

@@ -47,7 +47,7 @@ from services.membership.member_details.formats import normalise_email
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.posts.holders import find_sharing
-from services.membership.register.addresses import AddressChange
+from services.membership.register.addresses import AddressChange, FormerAddressData
 from services.membership.welcome.trials.lots import ways_of
 
 REPORTING = "Reporting a change of address"
@@ -193,7 +193,7 @@ def _reach(
         unit=person.unit,
         # Anyone can type a prospect's name into the public form, so no message repeats it.
         first_name=first_name(personal["name"]) if person.is_member else None,
-        email=personal["email"],
+        email=personal["email"] or "",
         address_id=address_id(person_id, person.email_mark),
         language=known_language(personal.get("language")),
         invitation_key=(
@@ -216,7 +216,7 @@ def get_former_address(session: Session, vault: Vault, change_id: UUID, who: str
     change = session.get(AddressChange, change_id)
     if change is None or change.former is None:
         raise NotFound("There is no such former address.")
-    former = vault.decrypt(change.former)
+    former = vault.decrypt_as(FormerAddressData, change.former)
     members = [change.member_id] if change.member_id else []
     log_access(session, who=who, members=members, purpose=REPORTING, what="mail")
     recipient = Recipient(

@@ -7,7 +7,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager
 from datetime import date
-from typing import Any, cast
+from typing import Any, TypedDict, cast
 from uuid import UUID
 
 import orjson
@@ -18,9 +18,9 @@ from infra import clock
 from infra.database import Base
 from services.membership.member_details.identities import identity_indexes_of
 from services.membership.member_details.member import (
-    PERSONAL_FIELDS,
     UPDATABLE_COLUMNS,
     Member,
+    personal_values,
 )
 from services.membership.member_details.vault import PersonalData, Vault
 
@@ -53,6 +53,10 @@ class UnsentChange(Base):
     status: Mapped[str] = mapped_column(String(10))
 
 
+class RetiredNumberContent(TypedDict):
+    member_number: str
+
+
 class RetiredNumber(Base):
     """The encrypted member number of a merged duplicate, if the remaining member has another."""
 
@@ -72,7 +76,7 @@ def mark_of(vault: Vault, member_id: UUID, field: str, value: object) -> str:
 def details_of(member: Member, personal: PersonalData) -> dict[str, Any]:
     """Return the values that `update_member` can change."""
     columns = {name: getattr(member, name) for name in UPDATABLE_COLUMNS}
-    return {name: personal.get(name) for name in PERSONAL_FIELDS} | columns
+    return personal_values(personal) | columns
 
 
 @contextmanager
@@ -124,7 +128,7 @@ def note_merge(
     """Note the duplicate's number, and those of the duplicates that were merged into it."""
     formers = _retired_ids(session, member_id)
     if retired_number:
-        content = vault.encrypt({"member_number": retired_number})
+        content = vault.encrypt(RetiredNumberContent(member_number=retired_number))
         session.add(RetiredNumber(id=member_id, content=content))
         formers.append(str(member_id))
     for former in formers:
@@ -146,7 +150,7 @@ def _retired_ids(session: Session, member_id: UUID) -> list[str]:
 def read_retired_numbers(session: Session, vault: Vault, member_id: UUID) -> list[str]:
     """Return the number that went out of use when this record was merged, if any."""
     contents = session.scalars(select(RetiredNumber.content).filter_by(id=member_id))
-    return [vault.decrypt(each)["member_number"] for each in contents]
+    return [vault.decrypt_as(RetiredNumberContent, each)["member_number"] for each in contents]
 
 
 def _store(session: Session, member_id: UUID, formers: Mapping[str, str]) -> None:

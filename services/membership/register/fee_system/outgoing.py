@@ -20,7 +20,7 @@ from infra.validation.fields import UnitCode, Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import Paging, UnitQuery
 from services.membership.member_details.events import LEAVE_REASONS
-from services.membership.member_details.member import Member
+from services.membership.member_details.member import Member, personal_values
 from services.membership.member_details.permissions import EXPORT_SCOPE, PERSONAL_SCOPE
 from services.membership.member_details.vault import Vault
 from services.membership.register.fee_system.changes import (
@@ -143,7 +143,8 @@ def send_changes(
     items = []
     for member in members.items:
         personal = vault.decrypt(member.personal)
-        values = {name: getattr(member, name, personal.get(name)) for name in fields}
+        stored = personal_values(personal)
+        values: dict[str, Any] = {name: getattr(member, name, stored.get(name)) for name in fields}
         change_of_member = FeeSystemChange(
             id=member.id,
             member_number=personal.get("member_number"),

@@ -6,7 +6,7 @@ Screens, exports and mail all select with these lists. An export has no personal
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import Annotated, Any, Literal, get_args
+from typing import Annotated, Any, Final, Literal, get_args
 from uuid import UUID
 
 from sqlalchemy import Case, ColumnElement, case, exists, func, null, select, true
@@ -53,7 +53,15 @@ MAX_EXPORTED_MEMBERS = 20_000
 """More would take longer than a browser waits."""
 
 
-PERSONAL_COLUMNS = ("name", "member_number", "email", "phone", "street", "postal_code", "city")
+PERSONAL_COLUMNS: Final = (
+    "name",
+    "member_number",
+    "email",
+    "phone",
+    "street",
+    "postal_code",
+    "city",
+)
 OTHER_COLUMNS = {
     "unit": Member.unit,
     "joined_on": Member.joined_text(),
@@ -307,6 +315,6 @@ def export_rows(
     for chunk in in_chunks(members, NAMES_PER_CHUNK):
         for member in chunk:
             personal, unit = vault.decrypt(member.personal), tree.check_known(member.unit)
-            row = [*map(personal.get, PERSONAL_COLUMNS), unit.name, *member[2:]]
+            row = [*(personal.get(name) for name in PERSONAL_COLUMNS), unit.name, *member[2:]]
             rows.append((name_key(personal["name"]), member.id, row))
     return {member_id: row for _, member_id, row in sorted(rows)}

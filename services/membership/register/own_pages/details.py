@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from datetime import date, datetime
-from typing import Annotated
+from typing import Annotated, Final
 from uuid import UUID
 
 from sqlalchemy.orm import Session
@@ -23,7 +23,7 @@ from services.membership.member_details.schemas import UnionRequest, check_any_f
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import UnionResponse
 
-OWN_FIELDS = (
+OWN_FIELDS: Final = (
     *("name", "email", "phone", "street", "postal_code", "city", "language"),
     *("birth_date", "gender", "union"),
 )
@@ -96,7 +96,7 @@ def acting_for_self(session: Session) -> Iterator[Member]:
 
 def describe_self(session: Session, vault: Vault, tree: Tree, member: Member) -> MeResponse:
     personal = vault.decrypt(member.personal)
-    details = {name: personal.get(name) for name in OWN_FIELDS}
+    details: dict[str, object] = {name: personal.get(name) for name in OWN_FIELDS}
     details["email_bounced"] = is_marked(session, member)
     unit_name = tree.check_known(member.unit).name
     return from_attributes(

@@ -22,7 +22,7 @@ from services.membership.member_details.contact_marks import is_marked, remove_b
 from services.membership.member_details.formats import PastedEmail
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch
-from services.membership.member_details.vault import Vault
+from services.membership.member_details.vault import EmailData, Vault
 from services.membership.posts.holders import check_may_change
 from services.membership.register.addresses import (
     REQUEST_RETENTION,
@@ -58,7 +58,7 @@ def request_address(session: Session, vault: Vault, member: Member, email: str) 
         raise TooManyRequests("You have asked for too many codes. Try again tomorrow.")
     if not use_attempt(session, vault, "address", mailbox_of(email), MAX_DAILY_CODES_PER_MAILBOX):
         raise TooManyRequests("The address has had too many codes. Try again tomorrow.")
-    wanted = vault.encrypt({"email": email})
+    wanted = vault.encrypt(EmailData(email=email))
     request = AddressRequest(id=new_id(), member_id=member.id, sent_at=clock.now(), wanted=wanted)
     session.add(request)
     outbox.append(session, AddressRequested(request_id=request.id, member_id=member.id))
@@ -70,7 +70,7 @@ def confirm_address(session: Session, vault: Vault, member: Member, code: str) -
     request = try_code(session, AddressRequest, code, vault.index, where=where, is_own=true())
     if request is None:
         return False
-    email, request.wanted = vault.decrypt(request.wanted or b"")["email"], None
+    email, request.wanted = vault.decrypt_as(EmailData, request.wanted or b"")["email"], None
     if not _is_present(vault, member, email):
         update_member(session, member, MemberPatch(email=email), vault)
     remove_bounces(session, email_mark=vault.index("email", email.casefold()))
@@ -93,7 +93,7 @@ def get_address_code(session: Session, vault: Vault, request_id: UUID) -> Addres
         unit=member.unit,
         # The address may be mistyped, so the message tells nothing about the member.
         first_name=None,
-        email=vault.decrypt(request.wanted)["email"],
+        email=vault.decrypt_as(EmailData, request.wanted)["email"],
         address_id=request.id,
         language=known_language(vault.decrypt(member.personal).get("language")),
     )

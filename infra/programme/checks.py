@@ -9,18 +9,15 @@ from zoneinfo import available_timezones
 from phonenumbers import SUPPORTED_REGIONS
 
 from infra.programme.content_checks import find_content_faults
+from infra.programme.counters import COUNTERS, SHARES, available_counts
 from infra.programme.faults import UNITS_FILE, Fault, unknown
 from infra.programme.model import Goal, Programme
 from infra.programme.vocabulary import (
-    ARENAS,
     BUILT_IN_ROLES,
-    COUNTERS_OF_UNITS,
     FIGURES,
     LEADERSHIP,
     LEVELS,
-    PANEL_MEASURES,
     PARENT_LEVEL,
-    SOURCES,
     TRAINING_OBLIGATIONS,
     WELCOME_CALL,
 )
@@ -46,24 +43,6 @@ def find_faults(programme: Programme) -> list[Fault]:
         find_content_faults,
     )
     return [fault for check in checks for fault in check(programme)]
-
-
-def counters_of(programme: Programme) -> list[str]:
-    """Return what the programme's goals can count."""
-    activities = [key for key, kind in programme.meeting_kinds.items() if not kind.board_only]
-    sources = [each for each in SOURCES if each != "union" or programme.features.trade_unions]
-    return [
-        *("members", "left", "prospects", "participants", "guests", "mentorships", "signatures"),
-        *("recruited", *(f"recruited.{source}" for source in sources)),
-        *("conversations", *(f"conversations.{arena}" for arena in ARENAS)),
-        *("activities", *(f"activities.{kind}" for kind in activities)),
-        *("courses", *(f"courses.{kind}" for kind in programme.course_kinds)),
-        *(f"posts.{post}" for post in programme.posts),
-        *(f"obligations.{obligation}" for obligation in programme.obligations),
-        *(f"panel.{measure}" for measure in PANEL_MEASURES),
-        *(["commitments"] if programme.commitments else []),
-        *(["conference"] if programme.features.conference else []),
-    ]
 
 
 def available_languages() -> list[str]:
@@ -204,7 +183,7 @@ def _obligations(programme: Programme) -> Iterator[Fault]:
 
 
 def _goals(programme: Programme) -> Iterator[Fault]:
-    counters = counters_of(programme)
+    counters = available_counts(programme)
     for key, goal in programme.goals.items():
         if key in FIGURES:
             message = f'The goal board has a figure with this key. Use another: "{key}_goal".'
@@ -230,20 +209,22 @@ def _goal_levels(programme: Programme, goal: Goal) -> Iterator[tuple[str, str]]:
 
 
 def _goal_target(goal: Goal) -> Iterator[tuple[str, str]]:
+    counter = COUNTERS[goal.counter]
+    is_share = counter.kind in SHARES
     for name, value in (("target", goal.target), ("baseline", goal.baseline)):
         if value is None:
             continue
-        if goal.is_share and not 0 <= value <= 1:
+        if is_share and not 0 <= value <= 1:
             yield name, "The goal is a share. Write a number from 0 to 1, such as 0.9."
-        elif not goal.is_share and not (0 <= value <= MAX_TARGET and value % 1 == 0):
+        elif not is_share and not (0 <= value <= MAX_TARGET and value % 1 == 0):
             yield name, f"The goal is a count. Write a whole number from 0 to {MAX_TARGET}."
-    if goal.counter in COUNTERS_OF_UNITS:
+    if counter.counts_units:
         message = "Does not apply, since the number of units gives the target. Remove it."
         is_set = {"target": goal.target is not None, "must_exceed": goal.must_exceed}
         yield from ((name, message) for name in is_set if is_set[name])
     elif goal.must_exceed and goal.counter in ("left", "obligations"):
         yield "must_exceed", "Does not apply to this counter. Remove it."
-    if goal.must_grow and (goal.is_share or goal.counter in (*COUNTERS_OF_UNITS, "left")):
+    if goal.must_grow and (is_share or counter.counts_units or goal.counter == "left"):
         yield "must_grow", "Does not apply to this counter. Remove it."
     elif goal.must_grow and goal.target is not None:
         yield "target", "With must_grow, the year before gives the target. Remove one of them."

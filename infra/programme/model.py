@@ -8,15 +8,7 @@ from typing import Annotated, Any
 from marshmallow import ValidationError, fields, validate
 from marshmallow.experimental.context import Context
 
-from infra.programme.vocabulary import (
-    AREAS,
-    COUNTERS_OF_UNITS,
-    KIND_OF_COUNTER,
-    LEADERSHIP,
-    LEVELS,
-    TRAINING_OBLIGATIONS,
-    WELCOME_CALL,
-)
+from infra.programme.vocabulary import AREAS, LEADERSHIP, LEVELS, TRAINING_OBLIGATIONS, WELCOME_CALL
 from infra.validation.fields import Count, Text, UnitCode
 
 Languages = Context[Sequence[str]]
@@ -175,15 +167,6 @@ class Goal:
     def counter(self) -> str:
         """`counts` without its part, such as `conversations`."""
         return self.counts.partition(".")[0]
-
-    @property
-    def is_share(self) -> bool:
-        return KIND_OF_COUNTER[self.counter] in ("share", "panel")
-
-    @property
-    def is_divisible(self) -> bool:
-        """Whether a unit can divide its target among the units below it."""
-        return not (self.is_share or self.must_grow or self.counter in COUNTERS_OF_UNITS)
 
     def applies_in(self, year: int) -> bool:
         return (self.first_year or year) <= year <= (self.last_year or year)

@@ -56,29 +56,6 @@ ARENAS = ("door", "workplace", "neighbourhood", "online", "member_activity", "ow
 SOURCES = ("digital", "recruiter", "conversation", "activity", "union", "import")
 """How a member came to join."""
 
-KIND_OF_COUNTER = {
-    "members": "stock",
-    "recruited": "flow",
-    "left": "ceiling",
-    "prospects": "flow",
-    "mentorships": "stock",
-    "conversations": "flow",
-    "activities": "flow",
-    "participants": "flow",
-    "guests": "flow",
-    "signatures": "flow",
-    "conference": "flow",
-    "courses": "flow",
-    "obligations": "share",
-    "posts": "stock",
-    "commitments": "stock",
-    "panel": "panel",
-}
-"""The counters that a goal can count, each with the kind of goal that it gives."""
-
-COUNTERS_OF_UNITS = ("posts", "conference", "commitments")
-"""The counters of something that every unit should have. The number of units is the target."""
-
 FIGURES = (
     *("participants", "guests", "decision_meetings", "courses_completed", "mentorships"),
     *("prospects", "prospects_asked", "prospects_joined", "days_to_first_task", "signatures"),

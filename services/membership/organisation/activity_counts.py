@@ -16,6 +16,7 @@ from infra.database import Base, advisory_lock, increment_all
 from infra.events.event import Event
 from infra.organisation.tree import ROOT
 from infra.organisation.units import Unit
+from infra.programme.counters import is_divisible
 from infra.programme.current import PROGRAMME
 from infra.validation.fields import Count, Text, UnitCode
 from services.membership.commitment_queue import EVER, note_changes
@@ -29,7 +30,7 @@ SIGNS_OF_LIFE = ("conversation", "activity", "course")
 BOARD_KINDS = [key for key, kind in PROGRAMME.meeting_kinds.items() if kind.board_only]
 
 DIVIDED_GOALS = [
-    key for key, goal in PROGRAMME.goals.items() if goal.is_divisible and goal.counter != "left"
+    key for key, goal in PROGRAMME.goals.items() if is_divisible(goal) and goal.counter != "left"
 ]
 """Goals for which the party splits its overall target into one target per district.
 

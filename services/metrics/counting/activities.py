@@ -10,7 +10,12 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra.events.event import Event
 from services.metrics.counting.counters import Increment
 from services.metrics.counting.latest_state import LatestState
+from services.metrics.counting.measures import MeasureFamily
 from services.metrics.counting.schemas import ActivityData
+
+ACTIVITIES = MeasureFamily("activities.")
+PARTICIPANTS = MeasureFamily("participants.")
+GUESTS = MeasureFamily("guests.")
 
 
 class CountedActivity(LatestState):
@@ -40,6 +45,6 @@ class CountedActivity(LatestState):
     def increments(self, sign: int) -> Iterator[Increment]:
         """Count by kind. The reader decides which kinds are decision meetings."""
         if self.held:
-            amounts = {"activities": 1, "participants": self.members, "guests": self.guests}
-            for name, amount in amounts.items():
-                yield Increment(self.unit, f"{name}.{self.kind}", self.held_on, sign * amount)
+            amounts = {ACTIVITIES: 1, PARTICIPANTS: self.members, GUESTS: self.guests}
+            for family, amount in amounts.items():
+                yield Increment(self.unit, family.of(self.kind), self.held_on, sign * amount)

@@ -15,9 +15,12 @@ from infra.events.event import Event
 from infra.organisation.commitments import CATALOGUE, LEVELS, applies_to
 from services.metrics.counting.counters import DayCounter, Increment, reversed_increments
 from services.metrics.counting.intervals import Interval, UnitStates, interval_steps, unit_states
+from services.metrics.counting.measures import MeasureFamily
 from services.metrics.counting.schemas import CommitmentData, ReopenedData
 
 COMMITMENTS_LOCK = 20190830
+
+COMMITMENTS = MeasureFamily("commitments.")
 
 
 class CountedCommitment(Base):
@@ -70,9 +73,9 @@ def recount_commitments(session: Session) -> list[Increment]:
     units = unit_states(session, session.scalars(select(CountedCommitment.unit).distinct()).all())
     counted = select(DayCounter.unit, DayCounter.measure, DayCounter.day, DayCounter.own).where(
         DayCounter.unit.in_(units),
-        DayCounter.measure.in_({f"commitments.{level}" for level in LEVELS}),
+        DayCounter.measure.in_({COMMITMENTS.of(level) for level in LEVELS}),
     )
-    before = [Increment(*row) for row in session.execute(counted)]
+    before = [Increment._make(row) for row in session.execute(counted)]
     return [*reversed_increments(before), *fulfilled_commitments(session, units)]
 
 
@@ -88,7 +91,7 @@ def fulfilled_commitments(session: Session, units: UnitStates) -> list[Increment
         if applies_to(key, units[unit].kind):
             counts[unit, key, units[unit].kind][day] = count
     return [
-        Increment(unit, f"commitments.{level}", day, amount)
+        Increment(unit, COMMITMENTS.of(level), day, amount)
         for (unit, key, level), by_day in counts.items()
         for day, amount in interval_steps(
             (first, units[unit].until(end)) for first, end in _intervals(key, by_day)

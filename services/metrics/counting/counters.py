@@ -15,26 +15,20 @@ from infra.database import Base, increment_all, insert_ignore
 from infra.events.event import Event
 from infra.organisation.unit_history import Place, resolve_places
 from infra.organisation.units import UnitData
+from infra.programme.counters import COUNTERS, Kind
+from services.metrics.counting.measures import Measure
+
+POSTS = "posts."
+"""Prefix of the measures `posts.<post>.<level>`, which count the units that have a holder."""
 
 STOCKS = frozenset(
-    {
-        "members",
-        "commitments.party",
-        "commitments.district",
-        "commitments.branch",
-        "leader_education.due",
-        "leader_education.on_time",
-        "leader_education.took_part",
-        "mentorships",
-    }
-)
+    {name for each in COUNTERS.values() if each.kind is Kind.STOCK for name in each.measures}
+    | {"leader_education.due", "leader_education.on_time", "leader_education.took_part"}
+) - {POSTS}
 """Measures that are running totals (stocks), such as the number of members.
 
 The measures of posts are stocks too. All others are flows, which start from zero each year.
 """
-
-POSTS = "posts."
-"""Prefix of the measures `posts.<post>.<level>`, which count the units that have a holder."""
 
 FIRST_TASK = "first_task."
 """Prefix of the measures that form a histogram of days from joining to a first task."""
@@ -70,7 +64,7 @@ class Increment(NamedTuple):
     """A positive or negative change to one measure, for one unit on one day."""
 
     unit: str
-    measure: str
+    measure: Measure
     day: date
     amount: int
 

@@ -30,11 +30,15 @@ from services.metrics.counting.figure_rules import increments_of
 from services.metrics.counting.intervals import unit_states
 from services.metrics.counting.latest_state import apply_latest
 from services.metrics.counting.leader_education import apply_merges, apply_offers, apply_posts
+from services.metrics.counting.measures import check_all_claimed
 from services.metrics.counting.obligations import LEADER_EDUCATION, CountedObligation
 from services.metrics.counting.officers import apply_officers, units_with_officers
 from services.metrics.counting.panel_answers import apply_answers
 from services.metrics.counting.prospects_asked import apply_asks
 from services.metrics.counting.reported_totals import store_segments, store_years
+
+# The imports above have loaded every rule.
+check_all_claimed()
 
 Method = TypeVar("Method")
 

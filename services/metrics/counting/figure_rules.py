@@ -6,6 +6,7 @@ from typing import Any
 from infra.events.event import Event
 from services.metrics.counting import prospects_asked
 from services.metrics.counting.counters import FIRST_TASK, Increment, reversed_increments
+from services.metrics.counting.measures import MeasureFamily, claim_measure
 from services.metrics.counting.schemas import (
     CourseData,
     MentorshipEndedData,
@@ -19,11 +20,19 @@ from services.metrics.counting.schemas import (
     WithdrawnProspectData,
 )
 
+PROSPECTS = MeasureFamily("prospects.")
+SIGNATURES = claim_measure("signatures")
+MENTORSHIPS = claim_measure("mentorships")
+COURSES = MeasureFamily("courses.")
+POLICY_INPUTS = MeasureFamily("policy_inputs.")
+POLICY_ANSWERS = MeasureFamily("policy_inputs_answered.")
+FIRST_TASKS = MeasureFamily(FIRST_TASK)
+
 
 def prospect_registered(event: Event[ProspectData]) -> Iterator[Increment]:
     data = event.data
     day = data.registered_on
-    yield Increment(data.unit, f"prospects.{data.source}", day, 1)
+    yield Increment(data.unit, PROSPECTS.of(data.source), day, 1)
 
 
 def prospect_withdrawn(event: Event[WithdrawnProspectData]) -> Iterator[Increment]:
@@ -33,15 +42,15 @@ def prospect_withdrawn(event: Event[WithdrawnProspectData]) -> Iterator[Incremen
 
 
 def signatures_counted(event: Event[SignaturesData]) -> Iterator[Increment]:
-    yield Increment(event.data.unit, "signatures", event.data.counted_on, event.data.change)
+    yield Increment(event.data.unit, SIGNATURES, event.data.counted_on, event.data.change)
 
 
 def mentorship_started(event: Event[MentorshipStartedData]) -> Iterator[Increment]:
-    yield Increment(event.data.unit, "mentorships", event.data.started_on, 1)
+    yield Increment(event.data.unit, MENTORSHIPS, event.data.started_on, 1)
 
 
 def mentorship_ended(event: Event[MentorshipEndedData]) -> Iterator[Increment]:
-    yield Increment(event.data.unit, "mentorships", event.data.ended_on, -1)
+    yield Increment(event.data.unit, MENTORSHIPS, event.data.ended_on, -1)
 
 
 def mentorship_voided(event: Event[VoidedMentorshipData]) -> Iterator[Increment]:
@@ -50,7 +59,7 @@ def mentorship_voided(event: Event[VoidedMentorshipData]) -> Iterator[Increment]
 
 def course_completed(event: Event[CourseData]) -> Iterator[Increment]:
     data = event.data
-    yield Increment(data.unit, f"courses.{data.kind}", data.completed_on, 1)
+    yield Increment(data.unit, COURSES.of(data.kind), data.completed_on, 1)
 
 
 def course_completion_voided(event: Event[CourseData]) -> Iterator[Increment]:
@@ -59,20 +68,20 @@ def course_completion_voided(event: Event[CourseData]) -> Iterator[Increment]:
 
 
 def policy_input_received(event: Event[PolicyInputData]) -> Iterator[Increment]:
-    yield Increment(event.data.unit, f"policy_inputs.{event.data.origin}", event.day, 1)
+    yield Increment(event.data.unit, POLICY_INPUTS.of(event.data.origin), event.day, 1)
 
 
 def policy_input_answered(event: Event[PolicyAnswerData]) -> Iterator[Increment]:
     data = event.data
     day = data.answered_on
-    yield Increment(data.unit, f"policy_inputs_answered.{data.origin}", day, 1)
+    yield Increment(data.unit, POLICY_ANSWERS.of(data.origin), day, 1)
 
 
 def task_started(event: Event[TaskData]) -> Iterator[Increment]:
     """Add a member's first task to the histogram of days since joining."""
     data = event.data
     if data.first and data.days_since_joined is not None:
-        measure = f"{FIRST_TASK}{data.days_since_joined}"
+        measure = FIRST_TASKS.of(str(data.days_since_joined))
         yield Increment(data.unit, measure, data.started_on, 1)
 
 

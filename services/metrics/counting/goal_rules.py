@@ -4,8 +4,11 @@ from collections.abc import Callable, Iterator
 from datetime import date
 from typing import Any
 
+from infra.programme.vocabulary import WELCOME_CALL
 from infra.validation.partial_dates import first_day
 from services.metrics.counting.counters import Increment, reversed_increments
+from services.metrics.counting.measures import MeasureFamily, claim_measure
+from services.metrics.counting.obligations import DUE, ON_TIME
 from services.metrics.counting.schemas import (
     ConferenceData,
     ConversationData,
@@ -19,21 +22,29 @@ from services.metrics.counting.schemas import (
     WholeMembershipData,
 )
 
+MEMBERS = claim_measure("members")
+RECRUITED = MeasureFamily("recruited.")
+LEFT = MeasureFamily("left.")
+PROSPECTS_JOINED = claim_measure("prospects_joined")
+CALLS_DUE, CALLS_ON_TIME = DUE.of(WELCOME_CALL), ON_TIME.of(WELCOME_CALL)
+CONVERSATIONS = MeasureFamily("conversations.")
+CONFERENCE = claim_measure("conference")
+
 
 def member_joined(data: JoinedData) -> Iterator[Increment]:
     yield from _membership_began(data)
     if data.was_prospect and data.joined_on:
-        yield Increment(data.unit, "prospects_joined", first_day(data.joined_on), 1)
+        yield Increment(data.unit, PROSPECTS_JOINED, first_day(data.joined_on), 1)
 
 
 def member_left(data: LeftData) -> Iterator[Increment]:
-    yield Increment(data.unit, "members", data.left_on, -1)
-    yield Increment(data.unit, f"left.{data.reason}", data.left_on, 1)
+    yield Increment(data.unit, MEMBERS, data.left_on, -1)
+    yield Increment(data.unit, LEFT.of(data.reason), data.left_on, 1)
 
 
 def member_transferred(data: TransferredData) -> Iterator[Increment]:
-    yield Increment(data.from_unit, "members", data.on, -1)
-    yield Increment(data.to_unit, "members", data.on, 1)
+    yield Increment(data.from_unit, MEMBERS, data.on, -1)
+    yield Increment(data.to_unit, MEMBERS, data.on, 1)
 
 
 def member_merged(data: MergedData) -> Iterator[Increment]:
@@ -54,7 +65,7 @@ def membership_voided(data: VoidedMembershipData) -> Iterator[Increment]:
 
 def member_welcomed(data: WelcomeData) -> Iterator[Increment]:
     """Count the call with its join, so that both are in the same unit and year."""
-    yield Increment(data.unit, "welcome_call.on_time", data.joined_on, 1)
+    yield Increment(data.unit, CALLS_ON_TIME, data.joined_on, 1)
 
 
 def welcome_voided(data: WelcomeData) -> Iterator[Increment]:
@@ -62,7 +73,7 @@ def welcome_voided(data: WelcomeData) -> Iterator[Increment]:
 
 
 def conversation_logged(data: ConversationData) -> Iterator[Increment]:
-    yield Increment(data.unit, f"conversations.{data.arena}", data.held_on, data.count)
+    yield Increment(data.unit, CONVERSATIONS.of(data.arena), data.held_on, data.count)
 
 
 def conversation_voided(data: ConversationData) -> Iterator[Increment]:
@@ -70,7 +81,7 @@ def conversation_voided(data: ConversationData) -> Iterator[Increment]:
 
 
 def conference_attended(data: ConferenceData) -> Iterator[Increment]:
-    yield Increment(data.unit, "conference", data.held_on, 1)
+    yield Increment(data.unit, CONFERENCE, data.held_on, 1)
 
 
 RULES: dict[str, Callable[[Any], Iterator[Increment]]] = {
@@ -94,11 +105,11 @@ def _membership_began(data: MembershipData) -> Iterator[Increment]:
     another register does not say who was called.
     """
     unit, day, left_on = data.unit, first_day(data.joined_on), data.previous_left_on
-    yield Increment(unit, "members", day, 1)
+    yield Increment(unit, MEMBERS, day, 1)
     if data.joined_on and (left_on is None or left_on.year != day.year):
-        yield Increment(unit, f"recruited.{data.source}", day, 1)
+        yield Increment(unit, RECRUITED.of(data.source), day, 1)
     if data.source != "import" and not data.imported_on and isinstance(data.joined_on, date):
-        yield Increment(unit, "welcome_call.due", day, 1)
+        yield Increment(unit, CALLS_DUE, day, 1)
 
 
 def _membership_changed(data: WholeMembershipData) -> Iterator[Increment]:

@@ -13,8 +13,10 @@ from infra.database import Base
 from infra.events.event import Event
 from infra.organisation.assignments import AssignmentData, may_owe_training
 from infra.organisation.merges import Merge, MergeData, follow_merges, store_merges
+from services.metrics.counting import obligations
 from services.metrics.counting.counters import Increment, reversed_increments
 from services.metrics.counting.latest_state import LatestState, store_latest
+from services.metrics.counting.measures import Measure
 from services.metrics.counting.obligations import CANCELLED_EVENT, LEADER_EDUCATION
 from services.metrics.counting.officers import Assignment, lock_assignments, store_assignments
 from services.metrics.counting.schemas import ObligationData
@@ -33,7 +35,9 @@ def resolve_merged_ids(session: Session, members: Collection[UUID]) -> dict[UUID
     return {member_id: min(end.cycle, default=end.last_id) for member_id, end in ends.items()}
 
 
-DUE, OFFERED, TOOK_PART = (f"{LEADER_EDUCATION}.{name}" for name in ("due", "on_time", "took_part"))
+DUE = obligations.DUE.of(LEADER_EDUCATION)
+OFFERED = obligations.ON_TIME.of(LEADER_EDUCATION)
+TOOK_PART = obligations.TOOK_PART.of(LEADER_EDUCATION)
 
 
 class CountedOffer(LatestState):
@@ -115,7 +119,7 @@ def apply_merges(session: Session, merges: Sequence[Event[MergeData]]) -> list[I
 
 
 def counted_leaders(session: Session, members: Collection[UUID]) -> list[Increment]:
-    first_days: dict[UUID, dict[str, date]] = defaultdict(dict)
+    first_days: dict[UUID, dict[Measure, date]] = defaultdict(dict)
     query = select(CountedOffer.member_id, CountedOffer.offered_on, CountedOffer.completed_on)
     for member_id, *days in session.execute(query.where(CountedOffer.member_id.in_(members))):
         first = first_days[member_id]
@@ -129,13 +133,15 @@ def counted_leaders(session: Session, members: Collection[UUID]) -> list[Increme
     ]
 
 
-def _increments(posts: Sequence[ElectedPost], first_days: dict[str, date]) -> Iterator[Increment]:
+def _increments(
+    posts: Sequence[ElectedPost], first_days: dict[Measure, date]
+) -> Iterator[Increment]:
     """Yield increments that count a member once while they hold any elected post.
 
     A member with several posts is counted in the unit of the post that started first.
     """
 
-    def measures_on(day: date) -> set[tuple[str, str]]:
+    def measures_on(day: date) -> set[tuple[str, Measure]]:
         unit = next((post.unit for post in posts if post.is_held(day)), None)
         if unit is None:
             return set()
@@ -144,7 +150,7 @@ def _increments(posts: Sequence[ElectedPost], first_days: dict[str, date]) -> It
 
     days = {day for post in posts for day in (post.started_on, post.ended_on)}
     days.update(first_days.values())
-    before: set[tuple[str, str]] = set()
+    before: set[tuple[str, Measure]] = set()
     for day in sorted(day for day in days if day is not None):
         after = measures_on(day)
         yield from (Increment(unit, measure, day, -1) for unit, measure in before - after)

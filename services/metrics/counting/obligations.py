@@ -10,10 +10,13 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra.events.event import Event
 from services.metrics.counting.counters import Increment
 from services.metrics.counting.latest_state import LatestState
+from services.metrics.counting.measures import MeasureFamily
 from services.metrics.counting.schemas import ObligationData
 
 LEADER_EDUCATION = "leader_education"
 CANCELLED_EVENT = "training.obligation_cancelled.v1"
+
+DUE, ON_TIME, TOOK_PART = map(MeasureFamily, (".due", ".on_time", ".took_part"))
 
 
 class CountedObligation(LatestState):
@@ -44,8 +47,8 @@ class CountedObligation(LatestState):
 
     def increments(self, sign: int) -> Iterator[Increment]:
         if self.counted and self.due_on is not None:
-            yield Increment(self.unit, f"{self.kind}.due", self.due_on, sign)
+            yield Increment(self.unit, DUE.of(self.kind), self.due_on, sign)
             if self.on_time:
-                yield Increment(self.unit, f"{self.kind}.on_time", self.due_on, sign)
+                yield Increment(self.unit, ON_TIME.of(self.kind), self.due_on, sign)
             if self.took_part:
-                yield Increment(self.unit, f"{self.kind}.took_part", self.due_on, sign)
+                yield Increment(self.unit, TOOK_PART.of(self.kind), self.due_on, sign)

@@ -14,8 +14,11 @@ from infra.organisation.assignments import AssignmentData, AssignmentTerm
 from infra.programme.vocabulary import BUILT_IN_ROLES
 from services.metrics.counting.counters import POSTS, Increment, reversed_increments
 from services.metrics.counting.intervals import Interval, UnitStates, interval_steps, unit_states
+from services.metrics.counting.measures import MeasureFamily
 
 ASSIGNMENTS_LOCK = 20181231
+
+FILLED_POSTS = MeasureFamily(POSTS)
 
 
 class Assignment(AssignmentTerm, Base):
@@ -96,7 +99,7 @@ def units_with_officers(
         if started_on is not None:
             intervals[unit, post].append((started_on, units[unit].until(ended_on)))
     return [
-        Increment(unit, f"{POSTS}{post}.{units[unit].kind}", day, amount)
+        Increment(unit, FILLED_POSTS.of(f"{post}.{units[unit].kind}"), day, amount)
         for (unit, post), held in intervals.items()
         for day, amount in interval_steps(held)
     ]

@@ -12,11 +12,13 @@ from infra.database import Base, advisory_lock, increment_all, update_all
 from infra.events.event import Event
 from infra.organisation.tree import ROOT
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS, Numbers, parts_to_show
+from services.metrics.counting.measures import MeasureFamily
 from services.metrics.counting.queries import ratio
 from services.metrics.counting.schemas import PanelData
 
 PANEL_LOCK = 20181201
 MIN_GOOD_GRADE = 4  # on a scale of 1 to 5
+ANSWERS, GOOD = MeasureFamily(".answers"), MeasureFamily(".good")
 
 
 class PanelCount(Base):
@@ -75,7 +77,7 @@ def latest_answers(
     counts = _published_counts(units).where(PanelCount.wave_id == last_wave.scalar_subquery())
     measures: dict[str, dict[str, int]] = defaultdict(dict)
     for unit, goal, answers, good in session.execute(counts):
-        measures[unit] |= {f"{goal}.answers": answers, f"{goal}.good": good}
+        measures[unit] |= {ANSWERS.of(goal): answers, GOOD.of(goal): good}
     return measures
 
 

@@ -12,9 +12,10 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base, insert_ignore
 from infra.events.event import Event
 from services.metrics.counting.counters import Increment
+from services.metrics.counting.measures import claim_measure
 from services.metrics.counting.schemas import AskData
 
-MEASURE = "prospects_asked"
+MEASURE = claim_measure("prospects_asked")
 VOIDED = "membership.prospect_ask_voided.v1"
 
 

@@ -10,6 +10,7 @@ from typing import NamedTuple
 from sqlalchemy.orm import Session
 
 from infra.organisation.tree import Node, Tree
+from infra.programme.counters import SHARES, Kind
 from infra.validation.schema import from_attributes
 from services.metrics.counting.counters import FIRST_TASK, STOCKS
 from services.metrics.counting.panel_answers import latest_answers
@@ -24,15 +25,7 @@ from services.metrics.counting.queries import (
 from services.metrics.counting.reported_totals import segment_totals, year_totals
 from services.metrics.goals import schemas
 from services.metrics.goals.pace import Period, as_number, pace_of_goal
-from services.metrics.goals.programme import (
-    GOALS,
-    MEMBERS,
-    PANEL_UNITS,
-    SHARES,
-    Goal,
-    Kind,
-    goals_of,
-)
+from services.metrics.goals.programme import GOALS, MEMBERS, PANEL_UNITS, Goal, goals_of
 from services.metrics.goals.targets.models import EffectiveTargets, effective_targets
 from services.metrics.goals.waiting_calls import WAITING, count_waiting
 

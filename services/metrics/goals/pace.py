@@ -7,7 +7,8 @@ from typing import NamedTuple
 
 from infra import clock
 from infra.errors import invalid
-from services.metrics.goals.programme import FROM_BASELINE, SUMS, Goal, Kind
+from infra.programme.counters import Kind
+from services.metrics.goals.programme import FROM_BASELINE, SUMS, Goal
 
 
 class Period(NamedTuple):

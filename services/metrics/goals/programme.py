@@ -2,30 +2,16 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from enum import Enum
 from functools import cached_property
 
 from infra.errors import NotFound, invalid
 from infra.organisation.commitments import COMMITMENTS_OF_KIND
 from infra.programme import model
+from infra.programme.counters import COUNTERS, SHARES, Chapter, Kind, is_divisible
 from infra.programme.current import PROGRAMME
-from infra.programme.vocabulary import KIND_OF_COUNTER, TRAINING_OBLIGATIONS
+from infra.programme.vocabulary import TRAINING_OBLIGATIONS
 from services.metrics.counting.counters import STOCKS, is_stock
 from services.metrics.counting.queries import matches, ratio
-
-
-class Kind(Enum):
-    """How a goal's value is calculated, which also determines how its status is judged."""
-
-    FLOW = "flow"
-    STOCK = "stock"
-    SHARE = "share"
-    CEILING = "ceiling"
-    PANEL = "panel"
-
-
-SHARES = frozenset({Kind.SHARE, Kind.PANEL})
-"""Goal kinds whose value is a fraction from 0 to 1."""
 
 SUMS = frozenset({Kind.FLOW, Kind.CEILING})
 """Goal kinds whose value is summed over the year."""
@@ -40,16 +26,6 @@ In smaller units, this data could identify a member.
 """
 
 
-MEASURES_OF_COUNTER = {
-    "members": ("members",),
-    "mentorships": ("mentorships",),
-    "conference": ("conference",),
-    "signatures": ("signatures",),
-    "left": ("left.own_request", "left.unpaid"),
-}
-"""The other counters are the prefix of their measures."""
-
-
 @dataclass(frozen=True, kw_only=True)
 class Goal(model.Goal):
     """One of the programme's goals, with what follows from its counter."""
@@ -58,7 +34,16 @@ class Goal(model.Goal):
 
     @cached_property
     def kind(self) -> Kind:
-        return Kind(KIND_OF_COUNTER[self.counter])
+        return COUNTERS[self.counter].kind
+
+    @cached_property
+    def chapter(self) -> Chapter:
+        counter = COUNTERS[self.counter]
+        return counter.chapter_of_part.get(self.part, counter.chapter)
+
+    @property
+    def is_divisible(self) -> bool:
+        return is_divisible(self)
 
     @cached_property
     def part(self) -> str:
@@ -70,11 +55,11 @@ class Goal(model.Goal):
         """The names of the goal's measures. A name that ends with a dot is a prefix."""
         if self.counter == "posts":
             return tuple(f"{self.counts}.{level}" for level in self.levels)
-        if self.is_share:
+        if self.kind in SHARES:
             return (f"{self.part}.",)
         if self.part:
             return (self.counts,)
-        return MEASURES_OF_COUNTER.get(self.counter, (f"{self.counter}.",))
+        return COUNTERS[self.counter].measures
 
     @cached_property
     def stocks(self) -> frozenset[str]:
@@ -93,7 +78,7 @@ class Goal(model.Goal):
     @property
     def unit_target(self) -> float | None:
         """A share's target, which holds for every unit."""
-        if not self.is_share:
+        if self.kind not in SHARES:
             return None
         return 1 if self.target is None and self.part in TRAINING_OBLIGATIONS else self.target
 

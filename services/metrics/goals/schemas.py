@@ -7,10 +7,11 @@ from typing import Annotated, Any
 from marshmallow import fields
 
 from infra.organisation.tree import ROOT
+from infra.programme.counters import Kind
 from infra.programme.texts import Texts
 from infra.validation.fields import Day, QueryCount, UnitCode, Word
 from services.metrics.goals.pace import STATUSES
-from services.metrics.goals.programme import GOALS, Kind
+from services.metrics.goals.programme import GOALS
 
 FIRST_YEAR, LAST_YEAR = 2000, 2100
 

@@ -11,6 +11,7 @@ from infra import clock
 from infra.errors import invalid
 from infra.events.feed_table import FeedHead
 from infra.organisation.tree import ROOT, Tree
+from infra.programme.counters import COUNTERS, Kind
 from infra.programme.current import PROGRAMME
 from infra.programme.vocabulary import WELCOME_CALL
 from infra.validation.schema import from_attributes
@@ -18,7 +19,7 @@ from services.metrics.counting.counters import load_history
 from services.metrics.counting.queries import first_year_with, matches, values_in_year
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
-from services.metrics.goals.programme import GOALS, Goal, Kind, goals_of
+from services.metrics.goals.programme import GOALS, Goal, goals_of
 from services.metrics.goals.schemas import FIRST_YEAR, GoalResponse
 from services.metrics.goals.targets.models import Target
 from services.metrics.reports import schemas, subtree
@@ -26,25 +27,6 @@ from services.metrics.trends.panel_waves import panel_waves
 from services.metrics.trends.series import StepReader, cut_into_steps
 
 EARLIER_YEARS = 3
-
-FROM_REGISTER = ("members", "recruited", "left")
-"""Counters in which zero is a fact. In the others, it only says that nobody reported anything."""
-
-COUNTERS_OF_CHAPTER = {
-    "members": (*FROM_REGISTER, "prospects", "mentorships", f"obligations.{WELCOME_CALL}"),
-    "activities": (
-        "conversations",
-        "activities",
-        "participants",
-        "guests",
-        "signatures",
-        "conference",
-    ),
-    "education": ("courses", "obligations"),
-    "panel": ("panel",),
-    "organisation": ("posts", "commitments"),
-}
-"""A goal is in the first chapter that has its counter."""
 
 
 def write_report(
@@ -115,7 +97,7 @@ def _has_data(reader: GoalReader, unit: str) -> bool:
 
 
 def _reported(goal: Goal, value: float | None) -> float | None:
-    return value if value or goal.counter in FROM_REGISTER else None
+    return value if value or COUNTERS[goal.counter].from_register else None
 
 
 def _figure(key: str, value: float | None) -> float | None:
@@ -133,7 +115,7 @@ def _goal(
         year=reader.period.year,
         name=goal.name,
         meaning=goal.meaning or {},
-        chapter=_chapter(goal),
+        chapter=goal.chapter,
         split=split,
         part_names={key: name for key, name in _part_names(goal).items() if key in split},
         wave=None,
@@ -164,11 +146,6 @@ def _earlier_goals(
                 _goal(of_year, unit, each, has_data=True) for each in of_year.board(unit).goals
             ]
     return goals
-
-
-def _chapter(goal: Goal) -> str:
-    names = {goal.counts, goal.counter}
-    return next(key for key, counters in COUNTERS_OF_CHAPTER.items() if names & set(counters))
 
 
 def _part_names(goal: Goal) -> Mapping[str, Mapping[str, str]]:

@@ -10,12 +10,12 @@ from marshmallow import fields
 
 from infra.ids import new_id
 from infra.organisation.tree import ROOT
+from infra.programme.counters import Chapter, Kind
 from infra.programme.texts import Texts
 from infra.validation.fields import Count, NewId, QueryCount, UnitCode, Word
 from infra.validation.query_strings import Paging
 from infra.validation.schema import schema_of
 from services.metrics.goals.pace import STATUSES
-from services.metrics.goals.programme import Kind
 from services.metrics.goals.schemas import (
     FIRST_YEAR,
     LAST_YEAR,
@@ -28,7 +28,6 @@ from services.metrics.reports.lessons import Lessons
 from services.metrics.trends.schemas import WaveResponse
 
 NOT_REPORTED = "not_reported"
-CHAPTERS = ("members", "activities", "education", "panel", "organisation")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -68,7 +67,7 @@ class ReportGoal:
     meaning: Texts
     counts: str
     main: bool
-    chapter: Annotated[str, Word(*CHAPTERS)]
+    chapter: Chapter
     kind: Annotated[str, Word(*(kind.value for kind in Kind))]
     value: Number
     target: Number

@@ -8,8 +8,9 @@ from sqlalchemy.orm import Session, aliased
 
 from infra.errors import invalid
 from infra.organisation.tree import ROOT, Tree
+from infra.programme.counters import Kind
 from services.metrics.counting.panel_answers import PanelCount
-from services.metrics.goals.programme import Goal, Kind
+from services.metrics.goals.programme import Goal
 from services.metrics.trends.forecasts import DEVIATIONS_95
 from services.metrics.trends.schemas import WaveResponse, WavesResponse
 

@@ -10,11 +10,12 @@ from sqlalchemy.orm import Session
 
 from infra.errors import invalid
 from infra.organisation.tree import Tree
+from infra.programme.counters import Kind
 from infra.programme.vocabulary import WELCOME_CALL
 from services.metrics.counting.counters import DayCounter, YearCounter
 from services.metrics.counting.queries import matches, ratio
 from services.metrics.goals.pace import expected_value
-from services.metrics.goals.programme import Goal, Kind
+from services.metrics.goals.programme import Goal
 from services.metrics.goals.targets.models import effective_targets
 from services.metrics.goals.waiting_calls import DUE, count_waiting
 from services.metrics.trends.schemas import PointResponse, SeriesResponse

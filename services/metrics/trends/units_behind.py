@@ -4,9 +4,10 @@ from dataclasses import dataclass
 from statistics import median
 
 from infra.organisation.tree import Node
+from infra.programme.counters import Kind
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import as_number
-from services.metrics.goals.programme import SUMS, Goal, Kind
+from services.metrics.goals.programme import SUMS, Goal
 from services.metrics.goals.schemas import GoalResponse
 from services.metrics.trends import schemas
 from services.metrics.trends.series import check_counted

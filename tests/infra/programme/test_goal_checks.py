@@ -3,7 +3,8 @@ from typing import Any
 
 import pytest
 
-from infra.programme.checks import counters_of, find_faults
+from infra.programme.checks import find_faults
+from infra.programme.counters import available_counts
 from infra.programme.current import PROGRAMME
 from infra.programme.model import Features, Goal
 
@@ -58,5 +59,5 @@ def test_programme_needs_a_main_goal() -> None:
 
 def test_left_out_parts_have_no_counters() -> None:
     plain = replace(PROGRAMME, features=Features(), commitments={})
-    missing = set(counters_of(PROGRAMME)) - set(counters_of(plain))
+    missing = set(available_counts(PROGRAMME)) - set(available_counts(plain))
     assert missing == {"recruited.union", "conference", "commitments"}

@@ -6,7 +6,8 @@ from uuid import uuid4
 
 import pytest
 
-from services.metrics.goals.programme import GOALS, Kind
+from infra.programme.counters import Kind
+from services.metrics.goals.programme import GOALS
 from tests.conftest import System
 from tests.metrics.factories import fetch_goal
 from tests.support.course_sessions import plan_session

@@ -10,13 +10,13 @@ import pytest
 from infra import clock
 from infra.errors import Invalid
 from infra.organisation.units import load_tree
-from infra.programme.checks import counters_of
+from infra.programme.counters import Kind, available_counts
 from infra.programme.current import PROGRAMME
 from services.metrics.counting.panel_answers import PanelCount
 from services.metrics.goals import statuses
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
-from services.metrics.goals.programme import GOALS, Kind
+from services.metrics.goals.programme import GOALS
 from services.metrics.goals.targets.queries import list_changes, list_targets
 from services.metrics.goals.targets.schemas import ChangesQuery
 from services.metrics.goals.targets.use_cases import set_target
@@ -100,7 +100,7 @@ def test_every_counter_has_board_series_and_report(metrics: Metrics) -> None:
     count(metrics, {"members": 3}, TODAY)
     goals = [
         new_goal(each, main=True, levels=["branch"] if each.startswith("posts.") else [])
-        for each in counters_of(PROGRAMME)
+        for each in available_counts(PROGRAMME)
     ]
     with added_goals(*goals), metrics.database.read_only() as session:
         tree = load_tree(session)
@@ -108,7 +108,7 @@ def test_every_counter_has_board_series_and_report(metrics: Metrics) -> None:
         for goal in goals:
             if goal.kind is not Kind.PANEL:
                 goal_series(session, tree, goal, "SE", (TODAY, TODAY, "day"), TODAY)
-    assert {goal.key for goal in report.goals} >= set(counters_of(PROGRAMME))
+    assert {goal.key for goal in report.goals} >= set(available_counts(PROGRAMME))
     assert "left" not in report.key_figures
 
 

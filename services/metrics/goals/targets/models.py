@@ -9,6 +9,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, BigKey, Instant
 from infra.organisation.tree import ROOT, Tree
+from infra.programme.counters import SHARES, Kind
 from services.metrics.counting.panel_answers import first_shares
 from services.metrics.counting.queries import year_sums
 from services.metrics.goals.pace import as_number
@@ -17,9 +18,7 @@ from services.metrics.goals.programme import (
     GOALS,
     MEMBERS,
     PANEL_UNITS,
-    SHARES,
     Goal,
-    Kind,
     leaving_ceiling,
 )
 
@@ -124,7 +123,7 @@ class EffectiveTargets:
         assigned = self.assigned(goal, unit)
         if assigned is not None or self._year in goal.years_without_target:
             return assigned, "set"
-        decided = goal.target if unit == ROOT and not goal.is_share else goal.unit_target
+        decided = goal.target if unit == ROOT and goal.kind not in SHARES else goal.unit_target
         if decided is not None:
             return as_number(decided), PROGRAMME
         if goal.kind in FROM_BASELINE:

@@ -8,9 +8,10 @@ from marshmallow import ValidationError, fields
 from marshmallow.validate import Length
 
 from infra.organisation.tree import ROOT
+from infra.programme.counters import Kind
 from infra.validation.fields import QueryCount, QueryFlag, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
-from services.metrics.goals.programme import GOALS, Kind
+from services.metrics.goals.programme import GOALS
 from services.metrics.goals.schemas import FIRST_YEAR, LAST_YEAR, Number, UnitResponse
 from services.metrics.goals.targets.models import ORIGINS
 

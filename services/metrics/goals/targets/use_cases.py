@@ -9,8 +9,9 @@ from infra import clock
 from infra.database import advisory_lock
 from infra.errors import invalid
 from infra.programme.checks import MAX_TARGET
+from infra.programme.counters import SHARES
 from services.metrics.goals.pace import as_number
-from services.metrics.goals.programme import SHARES, Goal
+from services.metrics.goals.programme import Goal
 from services.metrics.goals.targets.models import Baseline, Target, TargetChange
 from services.metrics.goals.targets.schemas import BaselineRequest, BaselineResponse, TargetResponse
 

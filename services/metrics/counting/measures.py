@@ -1,0 +1,50 @@
+"""Gives rules the names of their measures, and checks the names against the declared counters.
+
+A rule's module claims its measures as constants, so a mismatch stops the service at import.
+"""
+
+from typing import NewType
+
+from infra.programme.counters import COUNTERS, FIGURE_MEASURES
+
+Measure = NewType("Measure", str)
+"""A checked name of a measure. mypy refuses a plain string in its place."""
+
+DECLARED = {name for each in COUNTERS.values() for name in each.measures} | {*FIGURE_MEASURES}
+_claimed: set[str] = set()
+
+
+def claim_measure(name: str) -> Measure:
+    """Record that a rule writes this measure, and return it. Raises LookupError if undeclared."""
+    _claim(name, {name} & DECLARED if name == name.strip(".") else set())
+    return Measure(name)
+
+
+class MeasureFamily:
+    """Claims the measures that differ in one part, such as `conversations.` or `.due`."""
+
+    def __init__(self, name: str) -> None:
+        if name.endswith("."):
+            self._prefix, self._suffix = name, ""
+            _claim(name, {each for each in DECLARED if each.startswith(name)})
+        else:
+            self._prefix, self._suffix = "", name
+            _claim(name, {name} & DECLARED if name.startswith(".") else set())
+
+    def of(self, part: str) -> Measure:
+        return Measure(f"{self._prefix}{part}{self._suffix}")
+
+
+def check_all_claimed() -> None:
+    """Raise LookupError if no rule writes a declared measure, whose goals would always show 0."""
+    if unclaimed := sorted(DECLARED - _claimed):
+        raise LookupError(f"No rule writes {unclaimed}. Add one in services/metrics/counting/.")
+
+
+def _claim(name: str, declared: set[str]) -> None:
+    if not declared:
+        raise LookupError(
+            f'The measure "{name}" is unknown. Declare it in infra/programme/counters.py. Use '
+            "MeasureFamily for a name with a dot at either end, and claim_measure for any other."
+        )
+    _claimed.update(declared)

@@ -82,8 +82,9 @@ def targets(plan: Plan) -> Iterator[Fact]:
     for (key, figure), unit in product(BASELINES.items(), plan.demo.path):
         members = sum(branch.size for branch in plan.branches if unit in branch.path)
         value = max(1, round(figure * members / MEMBERS))
-        baseline = {"unit": unit, "value": value, "source": "Programmet, i demons skala"}
-        yield Fact(plan.first_day, [Request("metrics", f"/baselines/{key}", baseline, "PUT")])
+        baseline = {"value": value, "source": "Programmet, i demons skala"}
+        path, body = f"/targets/{plan.first_day.year}/{unit}", {"key": key, "baseline": baseline}
+        yield Fact(plan.first_day, [Request("metrics", path, {"goals": [body]}, "PATCH")])
     for year in (*plan.years, plan.today.year + 1):
         steps = [_target(key, year, ROOT, n) for key, n in party_targets(plan, year).items()]
         steps += [_target("members_welcomed", year, u, WELCOMED_TARGET) for u in plan.demo.path]

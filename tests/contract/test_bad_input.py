@@ -70,7 +70,6 @@ OF_THE_PAST = {
     "membership POST /member-list/search",
     "membership POST /names/search",
     "membership POST /call-list/search",
-    "metrics PUT /baselines/{key}",
     "metrics POST /snapshots",
 }
 """Routes that accept the code of a unit that has been closed down."""

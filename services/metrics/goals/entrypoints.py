@@ -1,4 +1,3 @@
-from datetime import date
 from typing import Any
 
 from prometheus_client import Gauge
@@ -15,7 +14,7 @@ from infra.organisation.tree import ROOT, Tree
 from infra.rpc.internal import internal
 from infra.service import Provider
 from infra.service.job import job
-from infra.validation.schema import from_attributes
+from infra.validation.schema import UNSET, from_attributes
 from services.metrics.counting.commitments import open_commitments
 from services.metrics.dependencies import WithLag
 from services.metrics.goals import leavers, statuses
@@ -38,10 +37,8 @@ from services.metrics.goals.schemas import (
     OpenCommitment,
     OpenCommitmentsResponse,
 )
-from services.metrics.goals.targets import breakdown, queries, use_cases
+from services.metrics.goals.targets import breakdown, queries
 from services.metrics.goals.targets.schemas import (
-    BaselineRequest,
-    BaselineResponse,
     BreakDownRequest,
     BreakDownResponse,
     ChangesQuery,
@@ -49,6 +46,7 @@ from services.metrics.goals.targets.schemas import (
     PartsRequest,
     TargetRequest,
     TargetResponse,
+    TargetsChange,
     TargetsResponse,
     WithdrawalQuery,
 )
@@ -175,6 +173,20 @@ class GoalEntrypoints(WithLag):
             next=None,
         )
 
+    @route("PATCH", "/targets/<int:year>/<unit>", "metrics:targets")
+    def change_targets(
+        self, session: Session, tree: Tree, year: int, unit: str, body: TargetsChange
+    ) -> TargetsResponse:
+        """Change several targets and baselines of a unit. If one is refused, none is stored.
+
+        A baseline is a goal's value before the programme began, so it applies to every year.
+        """
+        reader = _year_reader(session, tree, year)
+        if any(each.target is not UNSET or each.baseline is not UNSET for each in body.goals):
+            self._check_above(tree, unit)
+        breakdown.change_targets(reader, unit, body, by=self._author())
+        return self.list_targets(session, tree, GoalsQuery(unit=unit, year=year))
+
     @route("PUT", TARGET_URL, "metrics:targets", public=True)
     def set_target(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, body: TargetRequest
@@ -187,11 +199,7 @@ class GoalEntrypoints(WithLag):
         reader = _year_reader(session, tree, year)
         if not body.local:
             self._check_above(tree, unit)
-        tree.check_active_on(unit, date(year, 1, 1))
-        goal.check_followed(tree.check_known(unit).kind, year)
-        if body.local:
-            return use_cases.set_target(session, goal, year, unit, body.target, local=True, by=by)
-        return breakdown.give_target(reader, goal, unit, body.target, force=body.force, by=by)
+        return breakdown.give_target(reader, goal, unit, body, by=by)
 
     @route("DELETE", TARGET_URL, "metrics:targets", public=True)
     def withdraw_target(
@@ -236,28 +244,6 @@ class GoalEntrypoints(WithLag):
         """The changes of a unit's baselines and of its targets for one year, newest first."""
         year = requested_period(query.year).year
         return queries.list_changes(_year_reader(session, tree, year), query)
-
-    @route("PUT", "/baselines/<key>", "metrics:targets")
-    def set_baseline(
-        self, session: Session, tree: Tree, key: str, body: BaselineRequest
-    ) -> BaselineResponse:
-        """Set a goal's baseline (its value before the programme) and the baseline's source."""
-        goal = get_goal(key)
-        self._check_above(tree, body.unit)
-        return use_cases.set_baseline(session, goal, body, by=self._author())
-
-    @route("DELETE", "/baselines/<key>/<unit>", "metrics:targets")
-    def withdraw_baseline(
-        self, session: Session, tree: Tree, key: str, unit: str
-    ) -> BaselineResponse:
-        """Withdraw a baseline. The programme's or the first panel wave's, if any, then applies."""
-        goal = get_goal(key)
-        self._check_above(tree, unit)
-        use_cases.withdraw_baseline(session, goal, unit, by=self._author())
-        session.flush()
-        targets = _year_reader(session, tree, clock.today().year).targets([unit], goal)
-        value, source = targets.baseline(goal, unit), targets.source(goal, unit)
-        return BaselineResponse(key=goal.key, unit=unit, value=value, source=source)
 
     @internal("metrics:mail")
     def internal_get_week(self, body: WeekRequest) -> GoalPaces:

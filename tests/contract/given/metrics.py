@@ -16,7 +16,7 @@ class MetricsFactory(Factory):
     service = "metrics"
 
     def set_up(self) -> None:
-        self.wait_for_home("PUT /baselines/{key}")
+        self.wait_for_home("PATCH /targets/{year}/{unit}")
 
     def aim(self) -> None:
         """Set a conversation target for the branch, so that tests can split the target."""
@@ -48,16 +48,19 @@ IN_PATHS: PathValues = {
 }
 
 EXAMPLES = {
-    "metrics PUT /baselines/{key}": Example(
-        lambda given: {
-            "value": 5,
-            "source": "Verksamhetsberättelsen",
-            "unit": given.home,
+    "metrics PATCH /targets/{year}/{unit}": Example(
+        lambda _: {
+            "goals": [
+                {
+                    "key": "conversations",
+                    "target": None,
+                    "local_target": None,
+                    "baseline": {"value": 5, "source": "Verksamhetsberättelsen"},
+                }
+            ],
+            "force": False,
         },
         replay="harmless",
-    ),
-    "metrics DELETE /baselines/{key}/{unit}": Example(
-        path={"key": lambda _: "members_total"}, replay="harmless"
     ),
     "metrics GET /goals/{key}/waves": Example(
         path={"key": lambda _: "voice_matters"}, query={"unit": "SE"}

@@ -121,8 +121,8 @@ def test_target_for_leavers_is_derived_from_baseline(system: System) -> None:
     assert system.call("POST", "membership", "/members", member).ok
     system.settle()
     assert fetch_goal(system, "members_left", "0114", 2024)["status"] == "no_baseline"
-    body = {"value": 50, "source": "the branch's own count", "unit": "0114"}
-    assert system.call("PUT", "metrics", "/baselines/members_left", body).status_code == 200
+    goal = {"key": "members_left", "baseline": {"value": 50, "source": "the branch's own count"}}
+    assert system.call("PATCH", "metrics", "/targets/2024/0114", {"goals": [goal]}).ok
     result = fetch_goal(system, "members_left", "0114", 2024)
     assert (result["baseline"], result["target"], result["status"]) == (50, 40, "met")
 
@@ -159,11 +159,9 @@ def test_default_party_targets_are_taken_from_programme(system: System) -> None:
         ("/targets/conversations/2027/SE", {"target": True}, "target"),
         ("/targets/conversations/1899/SE", {"target": 1}, "year"),
         ("/targets/conversations/3000/SE", {"target": 1}, "year"),
-        ("/baselines/members_left", {"value": 1}, "source"),
-        ("/baselines/members_left", {"value": "many", "source": "x"}, "value"),
     ],
 )
-def test_invalid_target_or_baseline_returns_422_with_field_name(
+def test_invalid_target_returns_422_with_field_name(
     system: System, path: str, body: dict[str, Any], field: str
 ) -> None:
     response = system.call("PUT", "metrics", path, body)

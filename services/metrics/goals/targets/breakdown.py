@@ -2,15 +2,17 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from datetime import date
 
 from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.organisation.apportion import apportion
 from infra.validation.fields import UnitCode
+from infra.validation.schema import UNSET
 from services.metrics.events import GoalKey, MetricsFact, Year
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import as_number
-from services.metrics.goals.programme import Goal
+from services.metrics.goals.programme import GOALS, Goal
 from services.metrics.goals.targets import queries, schemas, use_cases
 
 
@@ -24,19 +26,40 @@ class TargetBrokenDown(MetricsFact, subject="goal/{goal}/{unit}/{year}"):
 
 
 def give_target(
-    reader: GoalReader, goal: Goal, unit: str, value: float, *, force: bool, by: str
+    reader: GoalReader, goal: Goal, unit: str, request: schemas.TargetRequest, *, by: str
 ) -> schemas.TargetResponse:
-    """Assign a target to a unit.
+    """Assign a target to a unit, or set the unit's local target.
 
     Raises Conflict if the child units' targets would add up to more than the parent's target. This
     check is skipped if `force` is true or if the target is being lowered.
     """
+    year, value, local = reader.period.year, request.target, request.local
+    reader.tree.check_active_on(unit, date(year, 1, 1))
+    goal.check_followed(reader.tree.check_known(unit).kind, year)
     use_cases.check_value(goal, value, "target")
     use_cases.lock_targets(reader.session)
-    if goal.is_divisible and not force:
+    if goal.is_divisible and not (local or request.force):
         _check_remainder(reader, goal, unit, value)
-    year = reader.period.year
-    return use_cases.set_target(reader.session, goal, year, unit, value, local=False, by=by)
+    return use_cases.set_target(reader.session, goal, year, unit, value, local=local, by=by)
+
+
+def change_targets(reader: GoalReader, unit: str, body: schemas.TargetsChange, *, by: str) -> None:
+    """Set or withdraw a unit's targets, local targets and baselines for several goals."""
+    for index, change in enumerate(body.goals):
+        goal = GOALS[change.key]
+        for name, value in (("target", change.target), ("local_target", change.local_target)):
+            local = name == "local_target"
+            if value is None:
+                withdraw_target(reader, goal, unit, local=local, by=by)
+            elif value is not UNSET:
+                use_cases.check_value(goal, value, f"goals.{index}.{name}")
+                request = schemas.TargetRequest(target=value, local=local, force=body.force)
+                give_target(reader, goal, unit, request, by=by)
+        if change.baseline:
+            use_cases.check_value(goal, change.baseline.value, f"goals.{index}.baseline.value")
+        if change.baseline is not UNSET:
+            use_cases.set_baseline(reader.session, goal, unit, change.baseline, by=by)
+        reader.session.flush()
 
 
 def withdraw_target(

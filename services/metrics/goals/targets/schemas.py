@@ -7,10 +7,10 @@ from typing import Annotated
 from marshmallow import ValidationError, fields
 from marshmallow.validate import Length
 
-from infra.organisation.tree import ROOT
 from infra.programme.counters import Kind
 from infra.validation.fields import QueryCount, QueryFlag, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import UNSET
 from services.metrics.goals.programme import GOALS
 from services.metrics.goals.schemas import FIRST_YEAR, LAST_YEAR, Number, UnitResponse
 from services.metrics.goals.targets.models import ORIGINS
@@ -90,7 +90,23 @@ class ChangesQuery(UnitPageQuery):
 class BaselineRequest:
     value: Amount
     source: str
-    unit: UnitCode = ROOT
+
+
+@dataclass(frozen=True, kw_only=True)
+class GoalChange:
+    """New values for one goal. Null withdraws a value, and a field that is left out keeps it."""
+
+    key: Annotated[str, Word(*GOALS)]
+    target: Amount | None = UNSET
+    local_target: Amount | None = UNSET
+    baseline: BaselineRequest | None = UNSET
+
+
+@dataclass(frozen=True, kw_only=True)
+class TargetsChange:
+    goals: Annotated[list[GoalChange], Length(max=len(GOALS))]
+    force: bool = False
+    """Allow targets that exceed the unassigned part of the parent's targets."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -197,11 +213,3 @@ class TargetsResponse:
     """One item for each of the unit's goals."""
     next: str | None
     """Always null, because all goals fit on one page."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class BaselineResponse:
-    key: str
-    unit: UnitCode
-    value: Number
-    source: str | None

@@ -13,7 +13,7 @@ from infra.programme.counters import SHARES
 from services.metrics.goals.pace import as_number
 from services.metrics.goals.programme import Goal
 from services.metrics.goals.targets.models import Baseline, Target, TargetChange
-from services.metrics.goals.targets.schemas import BaselineRequest, BaselineResponse, TargetResponse
+from services.metrics.goals.targets.schemas import BaselineRequest, TargetResponse
 
 TARGETS_LOCK = 20190831
 
@@ -72,48 +72,29 @@ def set_targets(
 
 
 def set_baseline(
-    session: Session, goal: Goal, request: BaselineRequest, *, by: str
-) -> BaselineResponse:
-    check_value(goal, request.value, "value")
+    session: Session, goal: Goal, unit: str, request: BaselineRequest | None, *, by: str
+) -> None:
+    """Set a unit's baseline for a goal. None withdraws it, so that the default applies."""
     lock_targets(session)
-    baseline = session.get(Baseline, (goal.key, request.unit))
-    before = None if baseline is None else baseline.value
-    if baseline is None:
-        baseline = Baseline(goal=goal.key, unit=request.unit)
-        session.add(baseline)
-    if (before, baseline.source) != (request.value, request.source):
-        baseline.value, baseline.source = request.value, request.source
-        baseline.set_by, baseline.set_at = by, clock.now()
-        change = TargetChange(
-            goal=goal.key,
-            unit=request.unit,
-            what="baseline",
-            how="set",
-            previous=before,
-            value=request.value,
-            source=request.source,
-            changed_by=by,
-            changed_at=baseline.set_at,
-        )
-        session.add(change)
-    value = as_number(request.value)
-    return BaselineResponse(key=goal.key, unit=request.unit, value=value, source=request.source)
-
-
-def withdraw_baseline(session: Session, goal: Goal, unit: str, *, by: str) -> None:
-    lock_targets(session)
-    baseline = session.get(Baseline, (goal.key, unit))
-    if baseline is None:
+    now, stored = clock.now(), session.get(Baseline, (goal.key, unit))
+    previous, previous_source = (stored.value, stored.source) if stored else (None, None)
+    value, source = (request.value, request.source) if request else (None, None)
+    if (value, source) == (previous, previous_source):
         return
-    session.delete(baseline)
+    if request is None:
+        session.delete(stored)
+    else:
+        session.merge(Baseline(goal=goal.key, unit=unit, set_by=by, set_at=now, **vars(request)))
     change = TargetChange(
         goal=goal.key,
         unit=unit,
         what="baseline",
-        how="withdrawn",
-        previous=baseline.value,
+        how="set" if request else "withdrawn",
+        previous=previous,
+        value=value,
+        source=source,
         changed_by=by,
-        changed_at=clock.now(),
+        changed_at=now,
     )
     session.add(change)
 

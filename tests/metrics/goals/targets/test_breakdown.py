@@ -16,6 +16,7 @@ from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS, Goal
 from services.metrics.goals.targets.breakdown import (
     break_target_down,
+    change_targets,
     give_target,
     set_parts,
     withdraw_target,
@@ -25,10 +26,13 @@ from services.metrics.goals.targets.schemas import (
     BaselineRequest,
     BreakDownRequest,
     ChangesQuery,
+    GoalChange,
     PartRequest,
     PartsRequest,
+    TargetRequest,
+    TargetsChange,
 )
-from services.metrics.goals.targets.use_cases import set_baseline, set_target, withdraw_baseline
+from services.metrics.goals.targets.use_cases import set_baseline, set_target
 from tests.metrics.factories import increment
 from tests.support.concurrency import during
 
@@ -63,7 +67,9 @@ def assign_target(
     database: Database, unit: str, value: float, *, force: bool = False, by: str = "anna"
 ) -> None:
     with database.transaction() as session:
-        give_target(reader(session), RECRUITED, unit, value, force=force, by=by)
+        give_target(
+            reader(session), RECRUITED, unit, TargetRequest(target=value, force=force), by=by
+        )
 
 
 def break_down(
@@ -113,7 +119,8 @@ def test_target_can_be_divided_evenly_or_by_population_or_membership(
 def test_previewing_breakdown_does_not_replace_child_targets(
     any_database: Database,
 ) -> None:
-    assign_target(any_database, "closed", 5)
+    with any_database.transaction() as session:
+        set_target(session, RECRUITED, YEAR, "closed", 5, local=False, by="anna")
     assert remainder(any_database, "SE") == 9995
     assert break_down(any_database, "SE", "even", preview=True)["north"] == 3334
     assert remainder(any_database, "SE") == 9995
@@ -183,10 +190,12 @@ def test_register_counts_branches_without_members(session: Session) -> None:
 
 def test_withdrawing_baseline_restores_programme_figure(database: Database) -> None:
     with database.transaction() as session:
-        set_baseline(session, RECRUITED, BaselineRequest(value=90, source="årsmötet"), by="dan")
+        set_baseline(
+            session, RECRUITED, "SE", BaselineRequest(value=90, source="årsmötet"), by="dan"
+        )
     for _ in range(2):
         with database.transaction() as session:
-            withdraw_baseline(session, RECRUITED, "SE", by="eva")
+            set_baseline(session, RECRUITED, "SE", None, by="eva")
     with database.read_only() as session:
         assert list_targets(reader(session), "SE")[0].baseline == 9_237
     assert history(database, "SE")[:-1] == [("baseline", "withdrawn", 90, None, "eva")]
@@ -223,7 +232,7 @@ def test_target_can_be_lowered_when_parent_is_overallocated(any_database: Databa
 def test_concurrent_targets_cannot_overallocate_parent(empty_postgresql: Database) -> None:
     def giving(unit: str) -> Any:
         return lambda session: give_target(
-            reader(session), RECRUITED, unit, 6_000, force=False, by="a"
+            reader(session), RECRUITED, unit, TargetRequest(target=6_000), by="a"
         )
 
     later = during(empty_postgresql, giving("north"), giving("south"))
@@ -263,8 +272,8 @@ def test_history_includes_author_and_values_of_each_change(any_database: Databas
     assign_target(any_database, "north", 120, by="bo")
     with any_database.transaction() as session:
         set_target(session, RECRUITED, YEAR, "north", 150, local=True, by="cia")
-        baseline = BaselineRequest(unit="north", value=90, source="årsmötet")
-        set_baseline(session, RECRUITED, baseline, by="dan")
+        baseline = BaselineRequest(value=90, source="årsmötet")
+        set_baseline(session, RECRUITED, "north", baseline, by="dan")
         left = withdraw_target(reader(session), RECRUITED, "north", local=False, by="eva")
     assert left.target is None
     assert history(any_database, "north") == [
@@ -274,6 +283,17 @@ def test_history_includes_author_and_values_of_each_change(any_database: Databas
         ("target", "set", 100, 120, "bo"),
         ("target", "set", None, 100, "anna"),
     ]
+
+
+def test_change_sets_withdraws_or_keeps_each_value(database: Database) -> None:
+    key, baseline = RECRUITED.key, BaselineRequest(value=90, source="årsmötet")
+    first = GoalChange(key=key, target=20_000, local_target=150, baseline=baseline)
+    second = GoalChange(key=key, local_target=None, baseline=BaselineRequest(value=9, source="x"))
+    with database.transaction() as session:
+        request = TargetsChange(goals=[first, second], force=True)
+        change_targets(reader(session), "north", request, by="anna")
+        listed = list_targets(reader(session), "north")[0]
+    assert (listed.target, listed.local_target, listed.baseline) == (20_000, None, 9)
 
 
 def test_withdrawing_target_restores_programme_default(any_database: Database) -> None:

@@ -23,12 +23,44 @@ def test_unit_can_set_only_its_local_target(client: Client) -> None:
     assert put_target(client, "SE", assigned, token_unit="skane") == 403
 
 
-def test_only_parent_unit_can_set_baseline(client: Client) -> None:
-    body = {"unit": "1280", "value": 100, "source": "Årsmötet"}
+@pytest.mark.parametrize(
+    ("change", "own_status"),
+    [
+        ({"baseline": {"value": 100, "source": "Årsmötet"}}, 403),
+        ({"baseline": None}, 403),
+        ({"target": 5}, 403),
+        ({"target": None}, 403),
+        ({"local_target": 5}, 200),
+    ],
+)
+def test_only_parent_unit_can_change_baseline_or_assigned_target(
+    client: Client, change: dict[str, Any], own_status: int
+) -> None:
+    body = {"goals": [{"key": "members_left", **change}]}
     responses = [
-        client.request("PUT", "/baselines/members_left", body, unit=of) for of in ("1280", "skane")
+        client.request("PATCH", "/targets/2033/1280", body, of) for of in ("1280", "skane")
     ]
-    assert [response.status_code for response in responses] == [403, 200]
+    assert [response.status_code for response in responses] == [own_status, 200]
+
+
+@pytest.mark.parametrize(
+    ("refused", "status", "field"),
+    [
+        ({"target": 10_001}, 409, "target"),
+        ({"local_target": 1.5}, 422, "goals.1.local_target"),
+        ({"baseline": {"value": 1.5, "source": "x"}}, 422, "goals.1.baseline.value"),
+        ({"baseline": {"value": "many", "source": "x"}}, 422, "goals.1.baseline.value"),
+        ({"baseline": {"value": 1}}, 422, "goals.1.baseline.source"),
+    ],
+)
+def test_refused_change_stores_none_of_the_others(
+    client: Client, refused: dict[str, Any], status: int, field: str
+) -> None:
+    valid = {"key": "conversations", "target": 7, "baseline": {"value": 5, "source": "Årsmötet"}}
+    body = {"goals": [valid, {"key": "members_recruited", **refused}]}
+    response = client.request("PATCH", "/targets/2035/gotland", body)
+    assert (response.status_code, list(response.json()["errors"])) == (status, [field])
+    assert client.get("/target-changes?unit=gotland&year=2035").json()["items"] == []
 
 
 def test_party_target_is_divided_among_districts(client: Client) -> None:

@@ -2,9 +2,9 @@
 
 /** @import { Fields, Values } from "../../../parts/fields.js" */
 /** @import { View } from "../../../subjects/goals/target_links.js" */
-import { put, remove } from "../../../api/client.js";
+import { patch } from "../../../api/client.js";
 import { Invalid } from "../../../parts/errors.js";
-import { openForm } from "../../../parts/form.js";
+import { difference, openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { formatValue, isShare, meaningOf, nameOf } from "../../../subjects/goals/goal_card.js";
 import { t } from "../../../texts/app/index.js";
@@ -13,16 +13,13 @@ import { programme } from "../../../texts/programme.js";
 
 /** @typedef {Metrics["ListedTarget"]} Target */
 /** @typedef {{canEdit: boolean, canAssign: boolean, hasLocal: boolean, isOwn: boolean}} Rights */
-/** @typedef {{apply: () => Promise<unknown>, undo: () => Promise<unknown>}} Change */
+/** @typedef {Omit<Metrics["GoalChange"], "key">} Settings */
 
 export const MAX_TARGET = 1_000_000_000;
 
 /** Whether a goal's target is decided each year. @param {Target} goal */
 export const isYearly = ({ key, divisible }) =>
   divisible || programme.goals[key]?.must_grow || programme.goals[key]?.main;
-
-/** @param {Target} goal */
-const hasOwnBaseline = ({ baseline_source }) => ![null, "programme", "first_wave"].includes(baseline_source);
 
 /** Where a goal's baseline comes from. @param {Target} goal */
 export function sourceOf({ baseline_source: source }) {
@@ -65,59 +62,40 @@ function amountField(fields, goal, { name, label, value, hint }) {
   return fields.input(name, isShare(goal) ? t("targets.in_per_cent", { label }) : label, options);
 }
 
-/**
- * @param {View} view
- * @param {Target} goal
- * @param {number | null} value
- * @param {boolean} local
- * @returns {Change[]}
- */
-function changeTarget(view, goal, value, local) {
-  const [address, path] = /** @type {const} */ (["/metrics/targets/{key}/{year}/{unit}", { ...view, key: goal.key }]);
-  const store = (/** @type {number | null} */ target, force = false) =>
-    target === null
-      ? remove(address, { path, query: { local } })
-      : put(address, { path, body: { target, local, force } });
-  const before = local ? goal.local_target : assigned(goal);
-  return value === before ? [] : [{ apply: () => store(value), undo: () => store(before, true) }];
+/** The baseline that somebody has set, and not a default. @param {Target} goal */
+function ownBaseline({ baseline: value, baseline_source: source }) {
+  return value === null || source === null || ["programme", "first_wave"].includes(source) ? null : { value, source };
 }
 
 /**
- * @param {View} view
  * @param {Target} goal
  * @param {Values} values
- * @returns {Change[]}
  */
-function changeBaseline({ unit }, goal, values) {
-  const path = { key: goal.key };
-  const store = (/** @type {number | null} */ value, /** @type {string} */ source) =>
-    value === null
-      ? remove("/metrics/baselines/{key}/{unit}", { path: { ...path, unit } })
-      : put("/metrics/baselines/{key}", { path, body: { value, source, unit } });
-  const [before, earlierSource] = [hasOwnBaseline(goal) ? goal.baseline : null, goal.baseline_source ?? ""];
-  const [value, source] = [fromField(values, "baseline", goal, before), values.text("source")];
+function enteredBaseline(goal, values) {
+  const value = fromField(values, "baseline", goal, ownBaseline(goal)?.value ?? null);
+  const source = values.text("source");
   if (value !== null && !source) throw new Invalid({ source: t("targets.source_missing") });
-  if (value === before && (value === null || source === earlierSource)) return [];
-  return [{ apply: () => store(value, source), undo: () => store(before, earlierSource) }];
+  return value === null ? null : { value, source };
 }
 
-/** Makes the changes. If one is refused, those before it are taken back. @param {Change[]} changes */
-async function applyAll(changes) {
-  /** @type {Change[]} */
-  const applied = [];
-  const undo = async () => {
-    for (const change of applied) await change.undo();
+/**
+ * Saves the values that differ from the stored ones in one request, so that either all are stored or none.
+ * @param {View} path
+ * @param {[Target, Settings][]} entered
+ */
+async function saveGoals(path, entered) {
+  const edits = entered.map(([goal, settings]) => {
+    /** @type {Settings} */
+    const stored = { target: assigned(goal), local_target: goal.local_target, baseline: ownBaseline(goal) };
+    return { key: /** @type {Metrics["GoalChange"]["key"]} */ (goal.key), ...difference(stored, settings) };
+  });
+  /** @param {"changes" | "earlier"} side */
+  const send = (side, force = false) => {
+    const goals = edits.map((edit) => ({ key: edit.key, ...edit[side] }));
+    return patch("/metrics/targets/{year}/{unit}", { path, body: { goals, force } });
   };
-  try {
-    for (const change of changes) {
-      await change.apply();
-      applied.push(change);
-    }
-  } catch (error) {
-    await undo();
-    throw error;
-  }
-  return { done: t("targets.saved"), undo };
+  await send("changes");
+  return { done: t("targets.saved"), undo: () => send("earlier", true) };
 }
 
 /** Says what applies besides the unit's own target. @param {Target} goal */
@@ -159,10 +137,12 @@ export function editYear(view, all, local) {
     title: t(local ? "targets.set_local" : "targets.set", view),
     fields: (fields) => goals.map((goal) => amountField(fields, goal, fieldOf(goal))),
     save: (values) =>
-      applyAll(
-        goals.flatMap((goal) =>
-          changeTarget(view, goal, fromField(values, goal.key, goal, fieldOf(goal).value), local),
-        ),
+      saveGoals(
+        view,
+        goals.map((goal) => {
+          const value = fromField(values, goal.key, goal, fieldOf(goal).value);
+          return [goal, local ? { local_target: value } : { target: value }];
+        }),
       ),
   });
 }
@@ -172,11 +152,11 @@ export function editYear(view, all, local) {
  * @param {Target} goal
  */
 function baselineFields(fields, goal) {
-  const isOwn = hasOwnBaseline(goal);
+  const own = ownBaseline(goal);
   const hint = t(goal.kind === "ceiling" ? "targets.baseline_ceiling" : "targets.baseline_about");
-  const source = { value: isOwn ? goal.baseline_source : null, maxLength: 200, isOptional: true };
+  const source = { value: own?.source ?? null, maxLength: 200, isOptional: true };
   return html`
-    ${amountField(fields, goal, { name: "baseline", label: t("targets.baseline"), value: isOwn ? goal.baseline : null, hint })}
+    ${amountField(fields, goal, { name: "baseline", label: t("targets.baseline"), value: own?.value ?? null, hint })}
     ${fields.input("source", t("targets.source"), source)}`;
 }
 
@@ -195,12 +175,16 @@ export function editGoal(view, goal, { canAssign, hasLocal }) {
       ${canAssign ? amountField(fields, goal, target) : nothing}
       ${hasLocal ? amountField(fields, goal, local) : nothing}
       ${canAssign ? baselineFields(fields, goal) : nothing}`,
-    save: (values) =>
-      applyAll([
-        ...(canAssign ? changeTarget(view, goal, fromField(values, "target", goal, target.value), false) : []),
-        ...(hasLocal ? changeTarget(view, goal, fromField(values, "local", goal, local.value), true) : []),
-        ...(canAssign ? changeBaseline(view, goal, values) : []),
-      ]),
+    save(values) {
+      /** @type {Settings} */
+      const settings = {};
+      if (hasLocal) settings.local_target = fromField(values, "local", goal, local.value);
+      if (canAssign) {
+        settings.target = fromField(values, "target", goal, target.value);
+        settings.baseline = enteredBaseline(goal, values);
+      }
+      return saveGoals(view, [[goal, settings]]);
+    },
     explain: ({ more: { left } }) =>
       typeof left === "number" ? t("targets.too_large", { rest: formatNumber(left) }) : undefined,
   });

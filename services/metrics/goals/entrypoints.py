@@ -160,18 +160,8 @@ class GoalEntrypoints(WithLag):
     @route("GET", "/targets", "metrics:read", checks_itself=ANY_UNIT, public=True)
     def list_targets(self, session: Session, tree: Tree, query: GoalsQuery) -> TargetsResponse:
         """Every goal's targets and baseline, for a unit and year."""
-        period = requested_period(query.year)
-        reader = GoalReader(session, tree, period)
-        tree.check_known(query.unit)
-        children = map(tree.check_known, tree.children(query.unit))
-        return TargetsResponse(
-            unit=query.unit,
-            year=period.year,
-            register=queries.describe_register(reader, query.unit),
-            child_units=sum(child.open for child in children),
-            items=queries.list_targets(reader, query.unit),
-            next=None,
-        )
+        reader = GoalReader(session, tree, requested_period(query.year))
+        return queries.describe_targets(reader, query.unit)
 
     @route("PATCH", "/targets/<int:year>/<unit>", "metrics:targets")
     def change_targets(
@@ -185,7 +175,7 @@ class GoalEntrypoints(WithLag):
         if any(each.target is not UNSET or each.baseline is not UNSET for each in body.goals):
             self._check_above(tree, unit)
         breakdown.change_targets(reader, unit, body, by=self._author())
-        return self.list_targets(session, tree, GoalsQuery(unit=unit, year=year))
+        return queries.describe_targets(reader, unit)
 
     @route("PUT", TARGET_URL, "metrics:targets", public=True)
     def set_target(

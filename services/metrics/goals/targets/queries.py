@@ -15,6 +15,19 @@ from services.metrics.goals.targets import schemas
 from services.metrics.goals.targets.models import Target, TargetChange
 
 
+def describe_targets(reader: GoalReader, unit: str) -> schemas.TargetsResponse:
+    reader.tree.check_known(unit)
+    children = map(reader.tree.check_known, reader.tree.children(unit))
+    return schemas.TargetsResponse(
+        unit=unit,
+        year=reader.period.year,
+        register=describe_register(reader, unit),
+        child_units=sum(child.open for child in children),
+        items=list_targets(reader, unit),
+        next=None,
+    )
+
+
 def list_targets(reader: GoalReader, unit: str) -> list[schemas.ListedTarget]:
     below = reader.tree.children(unit)
     targets = reader.targets([unit, *below])

@@ -9,6 +9,7 @@ from infra.programme.model import Goal, Programme
 from infra.programme.vocabulary import ARENAS, PANEL_MEASURES, SOURCES, WELCOME_CALL
 
 Chapter = Literal["members", "activities", "education", "panel", "organisation"]
+TOTAL = ""
 
 
 class Kind(Enum):
@@ -36,10 +37,8 @@ class Counter:
     chapter: Chapter
     """The chapter of the follow-up report that shows its goals."""
     _: KW_ONLY
-    parts: Callable[[Programme], Iterable[str]] = lambda _: ()
-    """The parts that a goal can count separately, such as `door`."""
-    has_total: Callable[[Programme], bool] = lambda _: True
-    """Whether a goal can count the whole counter, without naming a part."""
+    parts: Callable[[Programme], Iterable[str]] = lambda _: [TOTAL]
+    """What a goal can count: the whole counter (`TOTAL`), and parts of it, such as `door`."""
     chapter_of_part: Mapping[str, Chapter] = field(default_factory=dict)
     counts_units: bool = False
     """Whether every unit should have what is counted, so that the number of units is the target."""
@@ -53,7 +52,7 @@ COUNTERS = {
         Kind.FLOW,
         ("recruited.",),
         "members",
-        parts=lambda p: [each for each in SOURCES if each != "union" or p.features.trade_unions],
+        parts=lambda p: [s for s in (TOTAL, *SOURCES) if s != "union" or p.features.trade_unions],
         from_register=True,
     ),
     "left": Counter(
@@ -61,12 +60,14 @@ COUNTERS = {
     ),
     "prospects": Counter(Kind.FLOW, ("prospects.",), "members"),
     "mentorships": Counter(Kind.STOCK, ("mentorships",), "members"),
-    "conversations": Counter(Kind.FLOW, ("conversations.",), "activities", parts=lambda _: ARENAS),
+    "conversations": Counter(
+        Kind.FLOW, ("conversations.",), "activities", parts=lambda _: [TOTAL, *ARENAS]
+    ),
     "activities": Counter(
         Kind.FLOW,
         ("activities.",),
         "activities",
-        parts=lambda p: [key for key, kind in p.meeting_kinds.items() if not kind.board_only],
+        parts=lambda p: [TOTAL, *(k for k, kind in p.meeting_kinds.items() if not kind.board_only)],
     ),
     "participants": Counter(Kind.FLOW, ("participants.",), "activities"),
     "guests": Counter(Kind.FLOW, ("guests.",), "activities"),
@@ -75,38 +76,28 @@ COUNTERS = {
         Kind.FLOW,
         ("conference",),
         "activities",
-        has_total=lambda p: p.features.conference,
+        parts=lambda p: [TOTAL] if p.features.conference else [],
         counts_units=True,
     ),
-    "courses": Counter(Kind.FLOW, ("courses.",), "education", parts=lambda p: p.course_kinds),
+    "courses": Counter(
+        Kind.FLOW, ("courses.",), "education", parts=lambda p: [TOTAL, *p.course_kinds]
+    ),
     "obligations": Counter(
         Kind.SHARE,
         (".due", ".on_time", ".took_part"),
         "education",
         parts=lambda p: p.obligations,
-        has_total=lambda _: False,
         chapter_of_part={WELCOME_CALL: "members"},
     ),
-    "panel": Counter(
-        Kind.PANEL,
-        (".answers", ".good"),
-        "panel",
-        parts=lambda _: PANEL_MEASURES,
-        has_total=lambda _: False,
-    ),
+    "panel": Counter(Kind.PANEL, (".answers", ".good"), "panel", parts=lambda _: PANEL_MEASURES),
     "posts": Counter(
-        Kind.STOCK,
-        ("posts.",),
-        "organisation",
-        parts=lambda p: p.posts,
-        has_total=lambda _: False,
-        counts_units=True,
+        Kind.STOCK, ("posts.",), "organisation", parts=lambda p: p.posts, counts_units=True
     ),
     "commitments": Counter(
         Kind.STOCK,
         ("commitments.party", "commitments.district", "commitments.branch"),
         "organisation",
-        has_total=lambda p: bool(p.commitments),
+        parts=lambda p: [TOTAL] if p.commitments else [],
         counts_units=True,
     ),
 }
@@ -120,9 +111,8 @@ FIGURE_MEASURES = (
 
 def available_counts(programme: Programme) -> list[str]:
     """Return the values that a goal of this programme can have in `counts`."""
-    totals = [name for name, counter in COUNTERS.items() if counter.has_total(programme)]
-    parts = [f"{name}.{part}" for name, each in COUNTERS.items() for part in each.parts(programme)]
-    return totals + parts
+    pairs = [(name, part) for name, each in COUNTERS.items() for part in each.parts(programme)]
+    return [name if part == TOTAL else f"{name}.{part}" for name, part in pairs]
 
 
 def is_divisible(goal: Goal) -> bool:

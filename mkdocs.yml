@@ -49,6 +49,7 @@ nav:
       - contributing/tests.md
       - contributing/add-a-route.md
       - contributing/add-an-event.md
+      - contributing/add-a-counter-and-a-goal.md
       - contributing/add-a-screen.md
       - contributing/add-a-message.md
       - contributing/add-a-request-field.md

@@ -4,6 +4,7 @@ import re
 
 import pytest
 
+from infra.programme.counters import COUNTERS
 from infra.programme.vocabulary import FIGURES
 from services.metrics.counting.reported_totals import SEGMENTS, UNION_SEGMENTS, YEARLY_TOTALS
 from services.metrics.goals.board import SUMMED_MEASURES
@@ -22,6 +23,12 @@ def texts(language: str, kind: str) -> dict[str, str]:
 def test_every_figure_has_name_and_definition(language: str) -> None:
     assert set(texts(language, "meaning")) == KEYS == set(FIGURES)
     assert set(texts(language, "name")) >= KEYS
+
+
+def test_every_counter_is_in_the_documented_table() -> None:
+    page = (PROJECT / "docs/goals.md").read_text(encoding="utf-8")
+    first_cells = " ".join(re.findall(r"^\| ([^|]+)", page, re.MULTILINE))
+    assert set(COUNTERS) - set(re.findall(r"`(\w+)", first_cells)) == set()
 
 
 def test_every_definition_on_board_appears_in_documentation() -> None:

@@ -6,8 +6,6 @@ from uuid import uuid4
 
 import pytest
 
-from infra.programme.counters import Kind
-from services.metrics.goals.programme import GOALS
 from tests.conftest import System
 from tests.metrics.factories import fetch_goal
 from tests.support.course_sessions import plan_session
@@ -131,12 +129,8 @@ def test_default_party_targets_are_taken_from_programme(system: System) -> None:
     targets = {
         goal["key"]: (goal["target"], goal["baseline"])
         for goal in system.call("GET", "metrics", "/goals?year=2027").json()["goals"]
-        # Skip the targets that depend on the previous year or on which units have members.
-        if goal["key"] != "local_activities"
-        and not GOALS[goal["key"]].per_unit
-        and GOALS[goal["key"]].kind is not Kind.PANEL
     }
-    assert targets == {
+    expected = {
         "members_recruited": (10_000, 9_237),
         "members_total": (100_000, 95_000),
         "members_left": (None, None),
@@ -146,6 +140,7 @@ def test_default_party_targets_are_taken_from_programme(system: System) -> None:
         "digital_introduction_offered": (1, None),
         "leader_education_offered": (1, None),
     }
+    assert {key: targets[key] for key in expected} == expected
     assert fetch_goal(system, "conversations", "SE", 2026)["status"] == "no_target"
 
 

@@ -3,6 +3,7 @@
 A rule's module claims its measures as constants, so a mismatch stops the service at import.
 """
 
+from functools import lru_cache
 from typing import NewType
 
 from infra.programme.counters import COUNTERS, FIGURE_MEASURES
@@ -25,14 +26,13 @@ class MeasureFamily:
 
     def __init__(self, name: str) -> None:
         if name.endswith("."):
-            self._prefix, self._suffix = name, ""
+            prefix, suffix = name, ""
             _claim(name, {each for each in DECLARED if each.startswith(name)})
         else:
-            self._prefix, self._suffix = "", name
+            prefix, suffix = "", name
             _claim(name, {name} & DECLARED if name.startswith(".") else set())
-
-    def of(self, part: str) -> Measure:
-        return Measure(f"{self._prefix}{part}{self._suffix}")
+        # Rules call this for every event, and the cache is faster than building the name.
+        self.of = lru_cache(maxsize=1024)(lambda part: Measure(f"{prefix}{part}{suffix}"))
 
 
 def check_all_claimed() -> None:

@@ -12,10 +12,12 @@ from infra.database import AdvisoryLock, Base, advisory_lock, increment_all, upd
 from infra.events.event import Event
 from infra.organisation.tree import ROOT
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS, Numbers, parts_to_show
+from services.metrics.counting.measures import MeasureFamily
 from services.metrics.counting.queries import ratio
 from services.metrics.counting.schemas import PanelData
 
 MIN_GOOD_GRADE = 4  # on a scale of 1 to 5
+ANSWERS, GOOD = MeasureFamily(".answers"), MeasureFamily(".good")
 
 
 class PanelCount(Base):
@@ -74,7 +76,7 @@ def latest_answers(
     counts = _published_counts(units).where(PanelCount.wave_id == last_wave.scalar_subquery())
     measures: dict[str, dict[str, int]] = defaultdict(dict)
     for unit, goal, answers, good in session.execute(counts):
-        measures[unit] |= {f"{goal}.answers": answers, f"{goal}.good": good}
+        measures[unit] |= {ANSWERS.of(goal): answers, GOOD.of(goal): good}
     return measures
 
 

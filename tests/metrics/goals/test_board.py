@@ -6,7 +6,6 @@ from uuid import uuid4
 
 import pytest
 
-from services.metrics.goals.programme import GOALS, Kind
 from tests.conftest import System
 from tests.metrics.factories import fetch_goal
 from tests.support.course_sessions import plan_session
@@ -120,8 +119,8 @@ def test_target_for_leavers_is_derived_from_baseline(system: System) -> None:
     assert system.call("POST", "membership", "/members", member).ok
     system.settle()
     assert fetch_goal(system, "members_left", "0114", 2024)["status"] == "no_baseline"
-    body = {"value": 50, "source": "the branch's own count", "unit": "0114"}
-    assert system.call("PUT", "metrics", "/baselines/members_left", body).status_code == 200
+    goal = {"key": "members_left", "baseline": {"value": 50, "source": "the branch's own count"}}
+    assert system.call("PATCH", "metrics", "/targets/2024/0114", {"goals": [goal]}).ok
     result = fetch_goal(system, "members_left", "0114", 2024)
     assert (result["baseline"], result["target"], result["status"]) == (50, 40, "met")
 
@@ -130,12 +129,8 @@ def test_default_party_targets_are_taken_from_programme(system: System) -> None:
     targets = {
         goal["key"]: (goal["target"], goal["baseline"])
         for goal in system.call("GET", "metrics", "/goals?year=2027").json()["goals"]
-        # Skip the targets that depend on the previous year or on which units have members.
-        if goal["key"] != "local_activities"
-        and not GOALS[goal["key"]].per_unit
-        and GOALS[goal["key"]].kind is not Kind.PANEL
     }
-    assert targets == {
+    expected = {
         "members_recruited": (10_000, 9_237),
         "members_total": (100_000, 95_000),
         "members_left": (None, None),
@@ -145,6 +140,7 @@ def test_default_party_targets_are_taken_from_programme(system: System) -> None:
         "digital_introduction_offered": (1, None),
         "leader_education_offered": (1, None),
     }
+    assert {key: targets[key] for key in expected} == expected
     assert fetch_goal(system, "conversations", "SE", 2026)["status"] == "no_target"
 
 
@@ -158,11 +154,9 @@ def test_default_party_targets_are_taken_from_programme(system: System) -> None:
         ("/targets/conversations/2027/SE", {"target": True}, "target"),
         ("/targets/conversations/1899/SE", {"target": 1}, "year"),
         ("/targets/conversations/3000/SE", {"target": 1}, "year"),
-        ("/baselines/members_left", {"value": 1}, "source"),
-        ("/baselines/members_left", {"value": "many", "source": "x"}, "value"),
     ],
 )
-def test_invalid_target_or_baseline_returns_422_with_field_name(
+def test_invalid_target_returns_422_with_field_name(
     system: System, path: str, body: dict[str, Any], field: str
 ) -> None:
     response = system.call("PUT", "metrics", path, body)

@@ -1,10 +1,14 @@
-"""Errors. The type of a Problem decides the HTTP status."""
+"""Errors. The class of a Problem decides the HTTP status, and its code names the cause."""
 
 from collections.abc import Mapping, Sequence
+
+from infra.error_codes import ConflictCode, ErrorCode, ForbiddenCode
 
 
 class Problem(Exception):
     """An error that the caller receives as an RFC 9457 problem document.
+
+    `code` is the document's `type`. Callers and pages rely on it, and never on the messages.
 
     `errors` maps field names to messages, such as `{"unit": ["unknown unit"]}`. Nested fields have
     dotted names. Messages never repeat the caller's input, because it may be personal data.
@@ -15,6 +19,7 @@ class Problem(Exception):
 
     status = 500
     title = "Internal error"
+    code: ErrorCode = "internal_error"
 
     def __init__(self, detail: str = "", errors: dict[str, list[str]] | None = None) -> None:
         super().__init__(detail or self.title)
@@ -25,51 +30,61 @@ class Problem(Exception):
 
     def document(self) -> dict[str, object]:
         """Return the RFC 9457 problem document."""
-        document = {"type": "about:blank", "title": self.title, "status": self.status}
+        document = {"type": self.code, "title": self.title, "status": self.status}
         optional = {"detail": self.detail, "errors": self.errors}
         return document | {key: value for key, value in optional.items() if value} | self.more
 
 
 class Malformed(Problem):
-    status, title = 400, "Malformed request"
+    status, title, code = 400, "Malformed request", "malformed"
 
 
 class Unauthorized(Problem):
-    status, title = 401, "A valid token is needed"
+    status, title, code = 401, "A valid token is needed", "unauthorized"
 
 
 class Forbidden(Problem):
-    """The scopes or the unit of the token do not cover the request."""
+    """The caller may not do this. The default code means that the token lacks a scope or a unit."""
 
     status, title = 403, "Not allowed"
 
+    def __init__(self, detail: str = "", *, code: ForbiddenCode = "forbidden") -> None:
+        super().__init__(detail)
+        self.code = code
+
 
 class NotFound(Problem):
-    status, title = 404, "Not found"
+    status, title, code = 404, "Not found", "not_found"
 
 
 class NotAllowed(Problem):
-    status, title = 405, "Method not allowed"
+    status, title, code = 405, "Method not allowed", "method_not_allowed"
 
 
 class Conflict(Problem):
-    """The request conflicts with stored state, such as an id that is already in use."""
+    """The request conflicts with stored state. There is no default code, since causes differ."""
 
     status, title = 409, "Conflict"
 
+    def __init__(
+        self, code: ConflictCode, detail: str, errors: dict[str, list[str]] | None = None
+    ) -> None:
+        super().__init__(detail, errors)
+        self.code = code
+
 
 class TooLarge(Problem):
-    status, title = 413, "Too large"
+    status, title, code = 413, "Too large", "too_large"
 
 
 class Unsupported(Problem):
-    status, title = 415, "Unsupported media type"
+    status, title, code = 415, "Unsupported media type", "unsupported_media_type"
 
 
 class Invalid(Problem):
     """The request has invalid fields, which are listed in `errors`."""
 
-    status, title = 422, "Invalid"
+    status, title, code = 422, "Invalid", "invalid"
 
 
 def invalid(field: str, message: str) -> Invalid:
@@ -85,13 +100,13 @@ def describe_errors(detail: str, errors: Mapping[str, Sequence[str]]) -> str:
 
 
 class TooManyRequests(Problem):
-    status, title = 429, "Too many requests"
+    status, title, code = 429, "Too many requests", "too_many_requests"
 
 
 class Unavailable(Problem):
     """The database is down or the service is overloaded. The caller should retry."""
 
-    status, title = 503, "Try again in a moment"
+    status, title, code = 503, "Try again in a moment", "unavailable"
 
 
 PROBLEMS = {each.status: each for each in Problem.__subclasses__()}

@@ -81,7 +81,7 @@ class Outcome(Generic[Item]):
     def result(self) -> tuple[Item, bool]:
         """Return the stored object and whether it is new, or raise the problem."""
         if self.thing is None:
-            raise self.problem or Conflict(ID_IN_USE)
+            raise self.problem or Conflict("id_in_use", ID_IN_USE)
         return self.thing, self.created
 
 
@@ -125,7 +125,7 @@ def create_one(
         # Another transaction inserted it first, and has committed by now.
         stored = session.get(model, key)
     if stored is None or not is_of_caller(stored) or not is_replay(stored):
-        raise Conflict(ID_IN_USE)
+        raise Conflict("id_in_use", ID_IN_USE)
     return stored, False
 
 
@@ -173,7 +173,7 @@ def create_all(
             outcomes.append(Outcome(key, thing))
         else:
             reason = problem or (refused.get(key) if request == valid[key] else None)
-            outcomes.append(Outcome(key, problem=reason or Conflict(ID_IN_USE)))
+            outcomes.append(Outcome(key, problem=reason or Conflict("id_in_use", ID_IN_USE)))
     return outcomes
 
 

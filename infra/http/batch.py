@@ -11,7 +11,7 @@ from marshmallow.validate import Length
 
 from infra.chunks import in_chunks
 from infra.database.idempotent_create import Outcome
-from infra.errors import Problem
+from infra.errors import Invalid, Problem
 from infra.validation.batch_results import BatchResponse, Result
 from infra.validation.fields import HEX_ID
 from infra.validation.schema import MAX_ERRORS, first_errors, schema_of
@@ -48,12 +48,12 @@ class Batch:
 class LoadedItems(Generic[Item]):
     """One chunk of a batch after validation.
 
-    The valid items and the errors are both keyed by the item's index in the chunk.
+    The valid items and the problems are both keyed by the item's index in the chunk.
     """
 
     items: Sequence[Any]
     valid: dict[int, Item]
-    errors: dict[int, dict[str, list[str]]]
+    problems: dict[int, Problem]
 
     @property
     def good(self) -> list[Item]:
@@ -67,7 +67,8 @@ class LoadedItems(Generic[Item]):
                 check_item(item)
             except Problem as problem:
                 del self.valid[index]
-                self.errors[index] = _errors(problem)
+                # The traceback would keep this batch in memory, in a reference cycle.
+                self.problems[index] = problem.with_traceback(None)
 
     def results(self, outcomes: Sequence[Outcome[Any]], start: int) -> Iterator[Result]:
         """Yield a Result for each item, numbered from `start`.
@@ -77,14 +78,15 @@ class LoadedItems(Generic[Item]):
         stored = dict(zip(self.valid, outcomes, strict=True))
         for index, outcome in stored.items():
             if outcome.problem is not None:
-                self.errors[index] = _errors(outcome.problem)
+                self.problems[index] = outcome.problem
         for index, item in enumerate(self.items):
-            if index in self.errors:
+            if problem := self.problems.get(index):
                 yield Result(
                     index=start + index,
                     id=_id_of(item),
                     status="rejected",
-                    errors=self.errors[index],
+                    type=problem.code,
+                    errors=_errors(problem),
                 )
             else:
                 outcome = stored[index]
@@ -126,8 +128,9 @@ def load_items(cls: type[Item], items: Sequence[Any], max_errors: int) -> Loaded
             try:
                 loaded.valid[index] = schema.load(item)
             except ValidationError as error:
-                loaded.errors[index] = first_errors(error.messages, max(1, max_errors))
-                max_errors -= len(loaded.errors[index])
+                errors = first_errors(error.messages, max(1, max_errors))
+                loaded.problems[index] = Invalid(errors=errors)
+                max_errors -= len(errors)
     return loaded
 
 

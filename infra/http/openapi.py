@@ -14,6 +14,7 @@ from eventlet.semaphore import Semaphore
 from nameko.extensions import ENTRYPOINT_EXTENSIONS_ATTR
 
 from infra.api.declaration import PATH_VARIABLE, Route
+from infra.error_codes import ERROR_CODES
 from infra.errors import NotFound
 from infra.http.exports import WORKBOOK_CONTENT_TYPE
 from infra.http.openapi_examples import add_example
@@ -58,11 +59,20 @@ FILE_CONTENT = {
 }
 """The content of a route that returns a file, by the suffix of its URL."""
 
+ERROR_CODE = {
+    "type": "string",
+    "description": "The cause of an error. All services share this list, which can grow.",
+    "enum": list(ERROR_CODES),
+}
 PROBLEM = {
     "type": "object",
     "description": "An error, as in RFC 9457.",
     "properties": {
-        "type": {"type": "string", "description": "A URI for the kind of error."},
+        "type": {
+            "description": "The error's stable code. A later version can send new codes.",
+            # With the enum alone, a generated client would fail on a new code.
+            "anyOf": [{"$ref": "#/components/schemas/ErrorCode"}, {"type": "string"}],
+        },
         "title": {"type": "string", "description": "The name of the HTTP status."},
         "status": {"type": "integer", "description": "The HTTP status."},
         "detail": {"type": "string", "description": "What is wrong, and what to do."},
@@ -108,6 +118,7 @@ def _build_document(service_cls: type, public: bool) -> dict[str, Any]:
     )
     bearer = {"type": "http", "scheme": "bearer", "bearerFormat": "JWT"}
     spec.components.security_scheme("token", bearer)
+    spec.components.schema("ErrorCode", ERROR_CODE)
     spec.components.schema("Problem", PROBLEM)
     schemas = plugin.converter
     schemas.describes = public

@@ -11,7 +11,7 @@ import eventlet
 from nameko.exceptions import deserialize
 from nameko.extensions import DependencyProvider
 
-from infra.errors import PROBLEMS, Problem, Unauthorized, Unavailable
+from infra.errors import PROBLEMS, Conflict, Problem, Unauthorized, Unavailable
 from infra.formats import json
 from infra.observability import outages
 from infra.rabbitmq.connections import AMQP_ERRORS, ChannelPool
@@ -115,8 +115,9 @@ def _error_of(error: Mapping[str, Any]) -> Exception:
     if "problem" not in error:
         return deserialize(error)  # type: ignore[no-any-return]
     more = dict(error["problem"])
-    problem = PROBLEMS.get(more.pop("status"), Problem)(
-        more.pop("detail", ""), more.pop("errors", None)
-    )
-    problem.more = {name: value for name, value in more.items() if name not in ("type", "title")}
+    kind = PROBLEMS.get(more.pop("status"), Problem)
+    code, detail = more.pop("type"), more.pop("detail", "")
+    problem = Conflict(code, detail) if kind is Conflict else kind(detail)
+    problem.code, problem.errors = code, more.pop("errors", {})
+    problem.more = {name: value for name, value in more.items() if name != "title"}
     return problem

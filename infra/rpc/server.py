@@ -201,9 +201,11 @@ def json_message(body: bytes, **properties: Any) -> amqp.Message:
 def _serialise(error: Exception) -> Any:
     if not isinstance(error, Problem):
         return serialize(error)
-    # nameko's clients show only the type and the text, so the text names the fields too.
+    # nameko's clients show only the type and the text, so the text has the code and the fields.
     fields = [f"{name}: {' '.join(texts)}" for name, texts in error.errors.items()]
     more = [f"{name}: {value}" for name, value in error.more.items()]
+    text = "\n".join([f"{error.code}: {error}", *fields, *more])
     # The name of a subclass, such as Erased, could say more than the HTTP response does.
-    shown = PROBLEMS.get(error.status, Problem)("\n".join([str(error), *fields, *more]))
-    return serialize(shown) | {"problem": error.document()}
+    kind = PROBLEMS.get(error.status, Problem)
+    names = {"exc_type": kind.__name__, "exc_path": f"{kind.__module__}.{kind.__name__}"}
+    return serialize(Exception(text)) | names | {"problem": error.document()}

@@ -52,14 +52,10 @@ class Person:
     verified_at: datetime | None = None
 
     def require_confirmation(self) -> None:
-        """Raise Forbidden unless the person has just used a passkey or a party account.
-
-        The problem has `"needs": "confirmation"`.
-        """
+        """Raise Forbidden unless the person has just used a passkey or a party account."""
         if self.verified_at is None or self.verified_at + CONFIRMATION_PERIOD < clock.now():
-            refusal = Forbidden("Confirm who you are with your passkey, and try again.")
-            refusal.more["needs"] = "confirmation"
-            raise refusal
+            text = "Confirm who you are with your passkey, and try again."
+            raise Forbidden(text, code="confirmation_needed")
 
     def as_claim(self) -> dict[str, Any]:
         return {

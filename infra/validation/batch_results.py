@@ -21,6 +21,8 @@ class Result:
     """The record's id, or null if a rejected item has no valid id."""
     status: Annotated[str, Word("created", "exists", "rejected")]
     """What became of the item. `exists` means that it was already stored."""
+    type: str = UNSET
+    """The error code of a rejected item, as in a problem document. See `ErrorCode`."""
     errors: Annotated[
         dict[str, list[str]], fields.Dict(keys=fields.String(), values=fields.List(Text()))
     ] = UNSET

@@ -6,6 +6,7 @@ from typing import Any
 import click
 
 from infra.config import SERVICES
+from infra.error_codes import ERROR_CODES
 from infra.http import openapi
 from samtal.main import cli
 from samtal.run import service_class
@@ -18,6 +19,7 @@ def published_names() -> Iterator[str]:
         yield from _api_names(service, openapi.document(service_class(service), public=True))
     for event_type, schema in documents.schemas().items():
         yield from (f"event {event_type} {field}" for field in schema["properties"])
+    yield from (f"error {code}" for code in ERROR_CODES)
     yield from (f"metric {metric.name}" for metric in metric_names.metrics())
     yield from _command_names("samtal", cli)
 

@@ -262,13 +262,19 @@ class SignedInMember(NamedTuple):
 
     def require_unit(self) -> str:
         if self.unit is None:
-            raise Conflict("Your membership is not known here yet. Try again in a few seconds.")
+            raise Conflict(
+                "membership_pending",
+                "Your membership is not known here yet. Try again in a few seconds.",
+            )
         return self.unit
 
     def require_confirmed_unit(self) -> str:
         unit = self.require_unit()
         if self.confirmed_at is None:
-            raise Forbidden("Your membership is not confirmed yet. Ask your branch to confirm it.")
+            raise Forbidden(
+                "Your membership is not confirmed yet. Ask your branch to confirm it.",
+                code="membership_unconfirmed",
+            )
         return unit
 
     def confirmed_path(self, tree: Tree) -> tuple[str, ...]:
@@ -281,6 +287,8 @@ def signed_in_member(session: Session, caller: Caller) -> SignedInMember:
     member_id = caller.require_person().member_id
     current_id = resolve_member_ids(session, [member_id])[member_id]
     if current_id is None or has_left(session, current_id):
-        raise Forbidden("You have left the party. Join again to use these pages.")
+        raise Forbidden(
+            "You have left the party. Join again to use these pages.", code="membership_ended"
+        )
     unit = units_of_members(session, [current_id]).get(current_id)
     return SignedInMember(current_id, unit, confirmation_time(session, current_id))

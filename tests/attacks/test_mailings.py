@@ -85,7 +85,7 @@ def test_letters_are_an_audited_export_of_the_unreachable(officer: Officers) -> 
     verified_at = clock.now() - timedelta(hours=1)
     stale = Person(UUID(secretary.member_id), uuid4(), ("secretary",), BRANCH, verified_at)
     token = system.token("membership:letters", BRANCH, subject=str(stale.member_id), person=stale)
-    assert send(system, token, request).json()["needs"] == "confirmation"
+    assert send(system, token, request).json()["type"] == "confirmation_needed"
 
     missed = ok(ask(secretary, f"mail GET /messages/{message_id}/missed"))["items"]
     assert missed == [{"id": offline.member_id, "state": "suppressed", "reason": "no_address"}]

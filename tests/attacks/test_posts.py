@@ -162,7 +162,7 @@ def test_reader_of_a_chairs_mailbox_gets_no_post(system: System, officer: Office
     assert reader.session(BRANCH)["unit"] is None
     (passkey,) = ok(reader.call("GET", "access", "/me/passkeys"))["items"]
     for path in ("/me/passkeys/options", f"/me/passkeys/{passkey['id']}/remove"):
-        assert reader.call("POST", "access", path, {}).json()["needs"] == "confirmation"
+        assert reader.call("POST", "access", path, {}).json()["type"] == "confirmation_needed"
 
 
 def test_own_code_signs_nobody_else_in(system: System) -> None:

@@ -11,6 +11,7 @@ from uuid import uuid4
 import pytest
 
 from infra.config import SERVICES
+from infra.error_codes import ERROR_CODES
 from tests.contract.api import Api, Operation
 from tests.contract.client import Answer
 from tests.contract.conftest import Unchanged
@@ -96,6 +97,8 @@ def problem_of(answer: Answer, statuses: tuple[int, ...]) -> str:
     problem = answer.json()
     if problem["status"] != answer.status_code or not problem["title"]:
         return f"is no whole problem: {answer.text[:200]}"
+    if problem["type"] not in ERROR_CODES:
+        return f"has no code: {answer.text[:200]}"
     return ""
 
 

@@ -77,6 +77,7 @@ class Batch:
         }
         for result in results:
             assert (result["status"] == "rejected") == bool(result.get("errors")), result
+            assert (result["status"] == "rejected") == ("type" in result), result
         return results
 
     def status_alone(self, item: Any) -> str:

@@ -12,13 +12,21 @@ import requests
 from werkzeug.wrappers import Request, Response
 
 from infra.config import SERVICES
+from infra.error_codes import ERROR_CODES
 from services.mail.mailings.schemas import MAX_BODY
 from tests.samtal.doctor.test_cli import serve
 from tests.servers import free_ports
 from tests.servers.pebble import self_signed
-from tests.support.gateway import gateway
+from tests.support.gateway import GATEWAY, gateway
 from tests.support.process import PROJECT, eventually
 from tests.support.slow_clients import crowd
+
+
+def test_problem_documents_of_gateway_have_declared_codes() -> None:
+    configuration = "".join(path.read_text("utf-8") for path in GATEWAY.glob("*.conf"))
+    codes = set(re.findall(r'"type":"([^"]*)"', configuration))
+    assert "unavailable" in codes
+    assert codes <= set(ERROR_CODES)
 
 
 def test_only_messages_with_files_may_be_larger(tmp_path: Path) -> None:
@@ -133,7 +141,7 @@ def test_port_80_redirects_people_but_not_programs(tmp_path: Path) -> None:
         escape = f"http://localhost:{port}/.well-known/acme-challenge/..%2f..%2f{key.name}"
         assert "KEY" not in requests.get(escape, allow_redirects=False, timeout=60).text
     assert person.headers["Location"] == "https://localhost/join?unit=1280"
-    assert [each.status_code for each in programs] == [400, 400]
+    assert {(each.status_code, each.json()["type"]) for each in programs} == {(400, "tls_required")}
 
 
 def test_responses_generated_by_gateway_have_security_headers(tmp_path: Path) -> None:

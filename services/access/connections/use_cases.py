@@ -42,7 +42,7 @@ def create_connection(
     if stored := session.get(Connection, request.name):
         if any(getattr(stored, column) != value for column, value in values.items()):
             text = "A connection has this name already. Use another name."
-            raise Conflict(text, {"name": [text]})
+            raise Conflict("connection_name_in_use", text, {"name": [text]})
         return stored, False
     connection = Connection(name=request.name, created_at=clock.now(), **values)
     session.add(connection)

@@ -58,7 +58,7 @@ class InvitationEntrypoints(AccessBase):
             self.caller.require_confirmation()
             if is_shared:
                 text = "Another member could use the invitation. Enter an address of their own."
-                raise Conflict(text, {"member_id": [text]})
+                raise Conflict("email_address_shared", text, {"member_id": [text]})
             use_cases.reset_access(session, tree, body.member_id)
             sender = self.caller.person
             invitation = use_cases.invite(session, posts[0], "reset", sender and sender.member_id)

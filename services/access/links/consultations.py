@@ -77,7 +77,10 @@ def find_link(session: Session, key: str) -> tuple[ConsultationLink, UUID]:
     if link is None or link.created_at + LIFETIME <= clock.now():
         raise NotFound("The link is incomplete, or older than a year. Copy all of it.")
     if link.member_id is None:
-        raise Forbidden("The link ended with its address or membership. Sign in to answer.")
+        raise Forbidden(
+            "The link ended with its address or membership. Sign in to answer.",
+            code="access_ended",
+        )
     return link, link.member_id
 
 

@@ -91,7 +91,10 @@ class LinkEntrypoints(AccessBase):
         """
         member = self._identify_caller()
         if not member.is_confirmed:
-            raise Forbidden("Your membership is not confirmed yet. Ask your branch to confirm it.")
+            raise Forbidden(
+                "Your membership is not confirmed yet. Ask your branch to confirm it.",
+                code="membership_unconfirmed",
+            )
         with self.database.transaction() as session:
             check_caller(session, self.caller)
             tree = self.units.tree(session)
@@ -227,7 +230,9 @@ class LinkEntrypoints(AccessBase):
     def _identify_caller(self) -> Identity:
         identities = self.get_identities([self.caller.require_person().member_id])
         if not identities:
-            raise Forbidden("You have left the party. Join again to use these pages.")
+            raise Forbidden(
+                "You have left the party. Join again to use these pages.", code="membership_ended"
+            )
         return identities[0]
 
     def _phone_secret(self, headers: BrowserHeaders) -> str:

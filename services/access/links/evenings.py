@@ -14,6 +14,7 @@ from infra.database import Instant
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.paging import Page, page
 from infra.database.queries import agrees, is_within, matches
+from infra.error_codes import ConflictCode
 from infra.errors import Conflict, NotFound, invalid
 from infra.ids import new_id
 from infra.organisation.tree import Tree
@@ -22,10 +23,10 @@ from infra.validation.fields import Count, NewId, QueryFlag, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.text_fields import Label
 
-REFUSALS = {
-    "used": "The link was used on another device. Ask for a new one.",
-    "ended": "The link has ended. Ask for a new one.",
-    "revoked": "The link was withdrawn. Ask for a new one.",
+REFUSALS: dict[str, tuple[ConflictCode, str]] = {
+    "used": ("canvass_link_full", "The link was used on another device. Ask for a new one."),
+    "ended": ("canvass_link_ended", "The link has ended. Ask for a new one."),
+    "revoked": ("canvass_link_revoked", "The link was withdrawn. Ask for a new one."),
 }
 
 
@@ -63,12 +64,12 @@ class Link(Replayable):
     def check_valid(self) -> None:
         """Raise Conflict if the link has expired or been revoked."""
         if self.state in ("ended", "revoked"):
-            raise Conflict(REFUSALS[self.state])
+            raise Conflict(*REFUSALS[self.state])
 
     def open(self) -> None:
         """Count one more device as using the link. Raises Conflict unless the link is open."""
         if self.state != "open":
-            raise Conflict(REFUSALS[self.state])
+            raise Conflict(*REFUSALS[self.state])
         self.opened += 1
 
 

@@ -185,9 +185,11 @@ def _check_browsers(session: Session, link: Link, subject: str) -> None:
     query = select(DeviceSession).filter_by(link_id=link.id, subject=subject)
     browsers = session.scalars(query).all()
     if any(browser.revoked_at for browser in browsers):
-        raise Conflict(WITHDRAWN)
+        raise Conflict("canvass_link_revoked", WITHDRAWN)
     if len(browsers) >= MAX_BROWSERS:
-        raise Conflict("The link is open in too many browsers. Ask for a new one.")
+        raise Conflict(
+            "canvass_link_full", "The link is open in too many browsers. Ask for a new one."
+        )
 
 
 def _subject_of(session: Session, device_id: UUID) -> str:
@@ -221,7 +223,7 @@ def get_session(session: Session, secret: str) -> tuple[DeviceSession, Link]:
         raise Unauthorized("This device is not signed in. Open a new link.")
     device, link = row
     if device.revoked_at is not None or link.revoked_at is not None:
-        refusal = Forbidden(WITHDRAWN)
+        refusal = Forbidden(WITHDRAWN, code="access_ended")
         refusal.headers["Clear-Site-Data"] = '"storage"'
         raise refusal
     return row

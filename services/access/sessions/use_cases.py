@@ -98,4 +98,4 @@ def check_caller(session: Session, caller: Caller) -> None:
     roles = select(Post.role).filter_by(member_id=person.member_id, unit=caller.unit)
     is_holder = set(person.posts) <= set(session.scalars(roles.where(Post.is_held())))
     if not is_holder or not session.scalar(select(exists().where(is_own, is_open()))):
-        raise Forbidden("Your session or your post has ended. Sign in again.")
+        raise Forbidden("Your session or your post has ended. Sign in again.", code="access_ended")

@@ -190,7 +190,10 @@ class SignInEntrypoints(AccessBase):
         if passkey is None or passkey.member_id != person.member_id:
             raise NotFound("You have no such passkey. It may have been removed already.")
         if not opens(tree, person.reach, passkey.reach):
-            raise Forbidden("That passkey opens higher posts. Sign in with one that does too.")
+            raise Forbidden(
+                "That passkey opens higher posts. Sign in with one that does too.",
+                code="higher_passkey_needed",
+            )
         passkeys.remove_passkeys(session, Passkey.id == passkey_id)
         return body
 
@@ -273,7 +276,9 @@ class SignInEntrypoints(AccessBase):
             return with_cookie(demo_roles.DemoSignInResponse(key=key), {})
         member_id = self._find_demo_member(body.role, body.unit)
         if member_id is None:
-            raise Conflict("That post is vacant. Sign in as a chair, and appoint a member.")
+            raise Conflict(
+                "role_vacant", "That post is vacant. Sign in as a chair, and appoint a member."
+            )
         proof = Proof(member_id, "demo", ROOT, is_own_device=True)
         with self.database.transaction() as session:
             phones.close_session(session, phone_secret)

@@ -120,7 +120,7 @@ def add_passkey(
 ) -> Passkey:
     """Store a verified credential. The caller must hold `lock_member`."""
     if len(list_passkeys(session, member_id)) >= MAX_PASSKEYS:
-        raise Conflict(f"You have {MAX_PASSKEYS} passkeys. Remove one first.")
+        raise Conflict("too_many_passkeys", f"You have {MAX_PASSKEYS} passkeys. Remove one first.")
     passkey = Passkey(
         id=uuid4(),
         member_id=member_id,
@@ -133,7 +133,7 @@ def add_passkey(
         used_at=clock.now(),
     )
     if not insert_ignore(session, Passkey, [passkey]):
-        raise Conflict("The passkey is registered already. Create a new one.")
+        raise Conflict("passkey_in_use", "The passkey is registered already. Create a new one.")
     event = PasskeyRegistered(passkey_id=passkey.id, member_id=member_id, unit=reach)
     outbox.append(session, event)
     return passkey

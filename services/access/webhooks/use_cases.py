@@ -31,7 +31,10 @@ def check_may_follow(caller: Caller, events: Iterable[str]) -> None:
 
 def check_party_wide(connection: Connection) -> None:
     if connection.unit != ROOT:
-        raise Conflict("A webhook gets all units' events. Give its connection the whole party.")
+        raise Conflict(
+            "webhook_needs_whole_party",
+            "A webhook gets all units' events. Give its connection the whole party.",
+        )
 
 
 def create(session: Session, caller: Caller, cipher: Cipher, name: str) -> tuple[Webhook, str]:
@@ -39,7 +42,9 @@ def create(session: Session, caller: Caller, cipher: Cipher, name: str) -> tuple
     check_may_change(session, caller, ())
     check_party_wide(get_connection(session, name))
     if session.get(Webhook, name) is not None:
-        raise Conflict("The webhook exists already. Change it, or rotate its secret.")
+        raise Conflict(
+            "webhook_exists", "The webhook exists already. Change it, or rotate its secret."
+        )
     stored = signing_secrets.generate()
     return Webhook(name=name, secret=cipher.encrypt(stored)), stored["secret"]
 

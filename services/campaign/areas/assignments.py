@@ -146,10 +146,14 @@ def release_area(
         return assignment, True
     if assignment.end_reason != "released":
         raise Conflict(
-            "The assignment has expired, and the area is free. There is nothing to release."
+            "area_not_assigned",
+            "The assignment has expired, and the area is free. There is nothing to release.",
         )
     if assignment.release_reason != request.reason:
-        raise Conflict("The area was released before, for another reason. The first reason stays.")
+        raise Conflict(
+            "already_recorded",
+            "The area was released before, for another reason. The first reason stays.",
+        )
     return assignment, False
 
 
@@ -162,7 +166,9 @@ def _find_assignment(session: Session, area_id: UUID, assignment_id: UUID | None
     if assignment is not None:
         return assignment
     if assignment_id is None:
-        raise Conflict("The area was never assigned. There is nothing to release.")
+        raise Conflict(
+            "area_not_assigned", "The area was never assigned. There is nothing to release."
+        )
     raise invalid("assignment_id", "The area has no such assignment.")
 
 

@@ -245,5 +245,5 @@ def _remove_doors(session: Session, area: Area) -> None:
     visits = select(Visit.id).where(Visit.household_id.in_(select(Household.id).where(doors)))
     is_visited = session.scalar(visits.limit(1)) is not None
     if is_visited or current_assignment(session, area.id) is not None:
-        raise Conflict(DOORS_IN_USE, {"entrances": [DOORS_IN_USE]})
+        raise Conflict("doors_in_use", DOORS_IN_USE, {"entrances": [DOORS_IN_USE]})
     session.execute(delete(Household).where(doors))

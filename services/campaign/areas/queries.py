@@ -73,7 +73,9 @@ def current_assignment(session: Session, area_id: UUID) -> AreaAssignment | None
 
 def assigned_conflict(assignment: AreaAssignment) -> Conflict:
     """Build the Conflict error for an assigned area, without revealing the assignee."""
-    return Conflict(f"The area is assigned until {clock.rfc3339(assignment.until)}.")
+    return Conflict(
+        "area_assigned", f"The area is assigned until {clock.rfc3339(assignment.until)}."
+    )
 
 
 def is_active(now: datetime) -> ColumnElement[bool]:

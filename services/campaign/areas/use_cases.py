@@ -147,7 +147,9 @@ def delete_area(session: Session, area: Area) -> None:
     Raises Conflict if the area was ever assigned, because reports refer to its assignments.
     """
     if session.scalar(select(exists().where(AreaAssignment.area_id == area.id))):
-        raise Conflict("The area has been assigned, so it cannot be deleted. Change it instead.")
+        raise Conflict(
+            "area_in_use", "The area has been assigned, so it cannot be deleted. Change it instead."
+        )
     session.execute(delete(Household).where(Household.area_id == area.id))
     session.delete(area)
 
@@ -168,7 +170,9 @@ def begin_round(session: Session, area: Area, number: int) -> None:
     if area.round == number:
         return
     if area.round != number - 1:
-        raise Conflict(f"The area is in round {area.round}. The next round is {area.round + 1}.")
+        raise Conflict(
+            "wrong_round", f"The area is in round {area.round}. The next round is {area.round + 1}."
+        )
     assignment = current_assignment(session, area.id)
     if assignment is not None:
         raise assigned_conflict(assignment)

@@ -79,7 +79,10 @@ class Campaign(Replayable):
         if self.ended_on == last_day:
             return
         if self.ended_on is not None:
-            raise Conflict("The campaign was ended before, on another day. The first day stays.")
+            raise Conflict(
+                "already_ended",
+                "The campaign was ended before, on another day. The first day stays.",
+            )
         check_not_future("ended_on", last_day)
         if not self.is_open(last_day):
             raise invalid(
@@ -180,7 +183,7 @@ def change_campaign(
     if all(getattr(campaign, name) == value for name, value in changes.items()):
         return
     if campaign.ended_on is not None:
-        raise Conflict("The campaign has ended. Create a new one.")
+        raise Conflict("already_ended", "The campaign has ended. Create a new one.")
     check_topics(session, changes.get("topics", []), kept=campaign.topics)
     ends_on = changes.get("ends_on", campaign.ends_on)
     _check_period(tree, campaign.unit, campaign.starts_on, ends_on)

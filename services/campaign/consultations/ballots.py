@@ -53,7 +53,9 @@ def add_respondent(session: Session, consultation_id: UUID, member_id: UUID) -> 
     row = Respondent(consultation_id=consultation_id, member_id=member_id)
     is_repeat = has_answered(session, consultation_id, member_id)
     if is_repeat or not insert_ignore(session, Respondent, [row], "member_id"):
-        raise Conflict("The member has already answered. The first answer counts.")
+        raise Conflict(
+            "already_answered", "The member has already answered. The first answer counts."
+        )
 
 
 def add_ballot(

@@ -65,10 +65,13 @@ class Consultation(Replayable):
     def withdraw(self, reason: str) -> bool:
         """Withdraw the consultation. Return False if this repeats an earlier withdrawal."""
         if self.status == "closed":
-            raise Conflict("The consultation is closed. Its results are published.")
+            raise Conflict(
+                "consultation_not_open", "The consultation is closed. Its results are published."
+            )
         if self.withdrawal_reason not in (None, reason):
             raise Conflict(
-                "The consultation was withdrawn for another reason. The first reason stays."
+                "already_recorded",
+                "The consultation was withdrawn for another reason. The first reason stays.",
             )
         is_new, self.withdrawal_reason = self.withdrawal_reason is None, reason
         return is_new

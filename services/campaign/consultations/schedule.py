@@ -30,7 +30,10 @@ def close_early(session: Session, tree: Tree, cipher: Cipher, consultation: Cons
     The caller must hold the consultation's row lock.
     """
     if consultation.status in ("planned", "withdrawn"):
-        raise Conflict(f"The consultation is {consultation.status}. Only an open one can close.")
+        raise Conflict(
+            "consultation_not_open",
+            f"The consultation is {consultation.status}. Only an open one can close.",
+        )
     if consultation.status == "open":
         publish_opened(session, consultation)
         consultation.closes_at = clock.now()

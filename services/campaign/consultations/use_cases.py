@@ -127,13 +127,18 @@ def answer_consultation(
     session.scalars(query.execution_options(populate_existing=True)).one()
     current_id = resolve_respondent(session, member_id)
     if consultation.status != "open":
-        raise Conflict(f"The consultation is {consultation.status}, and accepts no answers.")
+        raise Conflict(
+            "consultation_not_open",
+            f"The consultation is {consultation.status}, and accepts no answers.",
+        )
     if not consultation.admits(confirmation_time(session, current_id)):
-        raise Forbidden("The consultation asks only those who were confirmed when it opened.")
+        raise Forbidden(
+            "The consultation asks only those who were confirmed when it opened.", code="not_asked"
+        )
     unit = units_of_members(session, [current_id]).get(current_id, ROOT)
     tree.check_active_on(unit, clock.today())
     if not consultation.asks(tree, unit):
-        raise Forbidden("The consultation does not ask the members of your unit.")
+        raise Forbidden("The consultation does not ask the members of your unit.", code="not_asked")
     if option >= len(consultation.options):
         raise invalid("option", "There is no such option.")
     add_respondent(session, consultation.id, current_id)
@@ -144,5 +149,5 @@ def resolve_respondent(session: Session, member_id: UUID) -> UUID:
     """Return the member's id after merges. Raises Forbidden for a former member."""
     current_id = resolve_known_members(session, {"member_id": member_id})[member_id]
     if current_id is None or has_left(session, current_id):
-        raise Forbidden(FORMER_MEMBER)
+        raise Forbidden(FORMER_MEMBER, code="membership_ended")
     return current_id

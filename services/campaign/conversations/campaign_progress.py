@@ -198,6 +198,9 @@ def delete_unused_campaign(session: Session, campaign: Campaign) -> None:
     models = (Participation, Area, AreaAssignment, Activity)
     is_used = or_(*(exists().where(model.campaign_id == campaign.id) for model in models))
     if session.scalar(select(is_used)):
-        raise Conflict("The campaign has conversations, areas or activities. End it instead.")
+        raise Conflict(
+            "campaign_in_use",
+            "The campaign has conversations, areas or activities. End it instead.",
+        )
     session.execute(delete(CampaignGoal).filter_by(campaign_id=campaign.id))
     session.delete(campaign)

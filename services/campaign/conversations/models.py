@@ -74,7 +74,8 @@ class Conversation(Replayable):
             return True
         if self.void_reason != reason:
             raise Conflict(
-                "The conversation was voided before, for another reason. The first reason stays."
+                "already_recorded",
+                "The conversation was voided before, for another reason. The first reason stays.",
             )
         return False
 

@@ -102,7 +102,10 @@ def get_voidable_report(
     if conversation is None or conversation.logged_by != str(member.id):
         raise NotFound("You have no such report. Choose one from your list.")
     if conversation.voided_at is None and not _is_recent(conversation.held_on):
-        raise Conflict(f"The report is older than {OPEN_DAYS} days. Ask an officer to void it.")
+        raise Conflict(
+            "conversation_too_old",
+            f"The report is older than {OPEN_DAYS} days. Ask an officer to void it.",
+        )
     return conversation
 
 

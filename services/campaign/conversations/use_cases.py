@@ -250,10 +250,12 @@ def correct_conversation(
     stored = session.get(Conversation, report.id)
     if stored is not None:
         if stored.corrects != conversation_id:
-            raise Conflict(ID_IN_USE)
+            raise Conflict("id_in_use", ID_IN_USE)
         return log_conversation(session, tree, report, conversation_id)
     if mistake.voided_at is not None:
-        raise Conflict("The conversation was voided or corrected before. Log a new one.")
+        raise Conflict(
+            "conversation_voided", "The conversation was voided or corrected before. Log a new one."
+        )
     if mistake.area_id is not None and report.topics:
         message = "Topics in an area are tied to no report, so none can change. Leave them out."
         raise invalid("topics", message)
@@ -262,7 +264,7 @@ def correct_conversation(
         report = from_attributes(DoorConversations, mistake, **vars(report))
     correction, is_new = log_conversation(session, tree, report, conversation_id)
     if not is_new:
-        raise Conflict(ID_IN_USE)
+        raise Conflict("id_in_use", ID_IN_USE)
     return correction, True
 
 

@@ -103,8 +103,9 @@ def add_workplace(
 def check_name_is_free(session: Session, name: str) -> None:
     if unit := session.scalar(select(Workplace.unit).where(Workplace.name == name)):
         raise Conflict(
+            "workplace_name_in_use",
             f"The unit {unit} has a workplace of that name. If it is the same one, name it in "
-            "your reports. Otherwise add the town to the name."
+            "your reports. Otherwise add the town to the name.",
         )
 
 
@@ -140,7 +141,9 @@ def rename_workplace(session: Session, tree: Tree, workplace: Workplace, name: s
     try:
         session.flush()
     except IntegrityError as error:
-        raise Conflict("Another workplace has just got that name. Add the town to it.") from error
+        raise Conflict(
+            "workplace_name_in_use", "Another workplace has just got that name. Add the town to it."
+        ) from error
 
 
 def delete_workplace(session: Session, workplace: Workplace) -> None:
@@ -149,7 +152,10 @@ def delete_workplace(session: Session, workplace: Workplace) -> None:
         Conversation.workplace == workplace.name, Conversation.voided_at.is_(None)
     )
     if session.scalar(select(has_reports)):
-        raise Conflict("The workplace has reports of conversations. Void them first, or keep it.")
+        raise Conflict(
+            "workplace_in_use",
+            "The workplace has reports of conversations. Void them first, or keep it.",
+        )
     session.delete(workplace)
 
 

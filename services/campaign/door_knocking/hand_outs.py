@@ -150,7 +150,7 @@ def hand_out_area_of_activity(
     if not activity.areas:
         raise invalid("activity_id", "The activity has no areas. Add some to it first.")
     if activity.status == "cancelled":
-        raise Conflict("The activity was cancelled. Restore it first.")
+        raise Conflict("activity_cancelled", "The activity was cancelled. Restore it first.")
     check_assignment(tree, activity.unit, request.assigned_at, request.until)
     is_of_activity = Area.id.in_([UUID(area_id) for area_id in activity.areas])
     area = _lock_next_area(session, is_of_activity, request)
@@ -162,7 +162,7 @@ def hand_out_area_of_activity(
 def _check_replay(stored: AreaAssignment, request: HandOutRequest) -> None:
     same_place = stored.activity_id == request.activity_id and request.unit in (None, stored.unit)
     if not (is_of_caller(stored) and same_place and is_replay(stored, request)):
-        raise Conflict(ID_IN_USE)
+        raise Conflict("id_in_use", ID_IN_USE)
 
 
 def _lock_next_area(
@@ -188,7 +188,7 @@ def _lock_next_area(
         # Another request may have taken the area while this one waited for the lock.
         if current_assignment(session, area.id) is None:
             return area
-    raise Conflict("No area is free. Every area is assigned or done.")
+    raise Conflict("no_free_area", "No area is free. Every area is assigned or done.")
 
 
 def list_held_areas(

@@ -156,7 +156,7 @@ def check_hand_out(session: Session, caller: Caller, request: HandOutRequest) ->
     if link is None:
         return
     if link.until <= now:
-        raise Forbidden("Your access has ended. Ask for a new link.")
+        raise Forbidden("Your access has ended. Ask for a new link.", code="access_ended")
     if request.until > link.until:
         raise invalid("until", f"Your link ends at {clock.rfc3339(link.until)}. End by then.")
     if request.until > now + timedelta(hours=MAX_HOURS_HELD):
@@ -178,10 +178,10 @@ def _check_area_count(session: Session, subject: str) -> None:
     held, recent = session.execute(query).one()
     if held >= MAX_AREAS_HELD:
         message = f"A phone can have {MAX_AREAS_HELD} areas at a time. Release one first."
-        raise Conflict(message, {"assignee": [message]})
+        raise Conflict("too_many_areas", message, {"assignee": [message]})
     if recent >= MAX_AREAS_PER_DAY:
         message = f"A phone gets {MAX_AREAS_PER_DAY} areas in 24 hours. Ask an officer for more."
-        raise Conflict(message, {"assignee": [message]})
+        raise Conflict("too_many_areas", message, {"assignee": [message]})
 
 
 def check_done(session: Session, caller: Caller, assignment: AreaAssignment) -> None:

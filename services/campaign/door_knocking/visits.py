@@ -86,7 +86,7 @@ class Doors:
         spoken = [each.round for each in self._visits[key] if each.outcome == "conversation"]
         if visit.outcome == "conversation" and round_number in spoken:
             message = "The household had a conversation in this round before. It counts once."
-            raise Conflict(message, {"household": [message]})
+            raise Conflict("household_counted", message, {"household": [message]})
         household = self._households.get(key) or self._add_household(request)
         return self._change(household, [*self._visits[key], visit], round_number)
 
@@ -285,7 +285,7 @@ class _VisitBatch:
                 reports.append(door_report(assignment, request.id, day, 1, request.topics))
         if len(insert_ignore(self._session, Visit, list(visits.values()))) < len(visits):
             # A concurrent request used the id in another area.
-            raise Conflict(ID_IN_USE)
+            raise Conflict("id_in_use", ID_IN_USE)
         for outcome in log_conversations(self._session, self._tree, reports):
             outcome.result()
         outbox.append(self._session, *self._events(requests))

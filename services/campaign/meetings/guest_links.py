@@ -80,7 +80,9 @@ def withdraw_guest_signup(
     dates = _later_signups(session, activity, signup) if series else []
     if signup.status != "cancelled":
         if activity.ends_at <= clock.now():
-            raise Conflict("The meeting is over. There is nothing to withdraw from.")
+            raise Conflict(
+                "activity_over", "The meeting is over. There is nothing to withdraw from."
+            )
         dates.insert(0, (activity, signup))
     with one_change(session):
         for each, own in dates:

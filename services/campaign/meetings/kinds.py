@@ -33,7 +33,8 @@ def add_kind(session: Session, request: ActivityKindRequest) -> tuple[ActivityKi
         kind = session.get_one(ActivityKind, request.word)
     if kind.label != request.label:
         raise Conflict(
-            "The list has this kind with another label. Use that label, or add another kind."
+            "word_in_use",
+            "The list has this kind with another label. Use that label, or add another kind.",
         )
     return kind, is_new
 

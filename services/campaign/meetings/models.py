@@ -118,7 +118,8 @@ class Activity(Replayable):
     def check_planned(self) -> None:
         if self.status != "planned":
             raise Conflict(
-                "The activity was held or cancelled. Only planned activities can be changed."
+                "activity_not_planned",
+                "The activity was held or cancelled. Only planned activities can be changed.",
             )
 
     def hold(self, held_on: date | None) -> bool:
@@ -128,11 +129,11 @@ class Activity(Replayable):
         """
         day = held_on or self.held_on
         if self.status == "cancelled":
-            raise Conflict("The activity was cancelled. Restore it first.")
+            raise Conflict("activity_cancelled", "The activity was cancelled. Restore it first.")
         check_not_future("held_on", day)
         if self.status == "held":
             if day != self.held_on:
-                raise Conflict(f"The activity was held on {self.held_on}.")
+                raise Conflict("already_recorded", f"The activity was held on {self.held_on}.")
             return False
         if not clock.day_of(self.starts_at) <= day <= clock.day_of(self.ends_at):
             raise invalid("held_on", "The activity was not planned for that day.")
@@ -141,7 +142,9 @@ class Activity(Replayable):
 
     def evaluate(self, grade: int | None, worked: str | None, improve: str | None) -> None:
         if self.status != "held":
-            raise Conflict("The activity was not held. Record its attendance first.")
+            raise Conflict(
+                "activity_not_held", "The activity was not held. Record its attendance first."
+            )
         self.grade, self.worked, self.improve = grade, worked, improve
 
     def reopen(self) -> None:

@@ -137,7 +137,9 @@ def cancel_signup(
         raise NotFound("You have no such sign-up. Choose one from your list.")
     first, *later = _lock_dates(session, activity_id, series=series)
     if first.ends_at <= clock.now():
-        raise Conflict("The meeting is over. Ask its organiser to correct the participants.")
+        raise Conflict(
+            "activity_over", "The meeting is over. Ask its organiser to correct the participants."
+        )
     with one_change(session):
         cancelled = signups.cancel_signup(session, first, signup_id)
         for activity in later:

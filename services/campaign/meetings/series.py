@@ -80,7 +80,7 @@ def plan_series(session: Session, tree: Tree, request: SeriesRequest) -> tuple[A
     stored, is_new = plan_activity(session, tree, first, request.id, request.every)
     dates = select(func.count()).where(Activity.series_id == request.id)
     if not is_new and session.scalar(dates) != request.count:
-        raise Conflict(ID_IN_USE)
+        raise Conflict("id_in_use", ID_IN_USE)
     hours, first_day = Hours.between(first.starts_at, first.ends_at), clock.day_of(first.starts_at)
     for number in range(1, request.count):
         times: dict[str, Any] = hours.on(nth_day(first_day, request.every, number))

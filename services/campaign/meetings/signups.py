@@ -233,7 +233,7 @@ def _next_number(session: Session, activity: Activity) -> int:
 def _check_signup(session: Session, activity: Activity, signup: Signup) -> None:
     activity.check_planned()
     if activity.ends_at <= clock.now():
-        raise Conflict("The activity is over. Choose a later one.")
+        raise Conflict("activity_over", "The activity is over. Choose a later one.")
     if signup.prospect_id is not None and not activity.open:
         raise invalid("prospect_id", "The activity is for members only.")
     if signup.member_id is not None and has_left(session, signup.member_id):
@@ -244,7 +244,7 @@ def _check_signup(session: Session, activity: Activity, signup: Signup) -> None:
     if signup.member_id is None:
         is_same_person = Signup.prospect_id == signup.prospect_id
     if session.scalars(_active_signups(activity).where(is_same_person)).first() is not None:
-        raise Conflict("The person has signed up before.")
+        raise Conflict("already_signed_up", "The person has signed up before.")
 
 
 def _active_signups(activity: Activity) -> Select[Signup]:

@@ -268,7 +268,9 @@ def unlist_area(session: Session, area_id: UUID) -> None:
     for activity in session.scalars(query.order_by(Activity.id).with_for_update()).all():
         activity.areas = [each for each in activity.areas if each != str(area_id)]
     if session.scalar(select(exists().where(lists_area, Activity.status == "planned"))):
-        raise Conflict("An activity lists the area. Remove the area from the activity first.")
+        raise Conflict(
+            "area_in_use", "An activity lists the area. Remove the area from the activity first."
+        )
 
 
 def reserve_conference_year(session: Session, activity_id: UUID, held_on: date | None) -> None:
@@ -286,4 +288,7 @@ def reserve_conference_year(session: Session, activity_id: UUID, held_on: date |
         session.execute(delete(ConferenceYear).where(ConferenceYear.activity_id == activity_id))
     row = {"year": year, "activity_id": activity_id}
     if year is not None and not insert_ignore(session, ConferenceYear, [row], "year"):
-        raise Conflict(f"There is another conference in {year}. Change or cancel that one.")
+        raise Conflict(
+            "conference_exists",
+            f"There is another conference in {year}. Change or cancel that one.",
+        )

@@ -82,7 +82,10 @@ def set_audience(tree: Tree, caller: Caller, proposal: PolicyInput, unit: str | 
         caller.must_reach(tree, proposal.shown_to)
     if unit is not None:
         if not proposal.may_show:
-            raise Conflict("The author has not agreed to show the proposal. Only they can agree.")
+            raise Conflict(
+                "proposal_lacks_consent",
+                "The author has not agreed to show the proposal. Only they can agree.",
+            )
         if not tree.within(proposal.unit, unit):
             raise invalid("unit", "Choose the unit that the input comes from, or one above it.")
     if unit != proposal.shown_to:

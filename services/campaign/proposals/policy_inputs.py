@@ -76,7 +76,9 @@ class PolicyInput(Replayable):
     def pass_to(self, unit: str) -> None:
         """Let another unit answer. It has not taken the input up yet."""
         if self.answered_on is not None:
-            raise Conflict("The input is answered. Submit a new one to the other unit.")
+            raise Conflict(
+                "proposal_answered", "The input is answered. Submit a new one to the other unit."
+            )
         self.to_unit, self.taken_up_at = unit, None
 
     def set_answer(self, answer: str, answered_on: date) -> bool:
@@ -87,7 +89,8 @@ class PolicyInput(Replayable):
         if self.answered_on is not None:
             if (self.answer, self.answered_on) != (answer, answered_on):
                 raise Conflict(
-                    "The input was answered before, with another answer. The first answer stays."
+                    "proposal_answered",
+                    "The input was answered before, with another answer. The first answer stays.",
                 )
             return False
         check_not_future("answered_on", answered_on)

@@ -37,9 +37,11 @@ def adapt_entry(
     """Create or replace a unit's own version of an entry in a yearly plan."""
     entry = get_entry(session, wheel.id, entry_id, lock=True)
     if wheel.published_at is None:
-        raise Conflict("The wheel is not published yet. Adapt it when it is.")
+        raise Conflict(
+            "annual_plan_unpublished", "The wheel is not published yet. Adapt it when it is."
+        )
     if entry.withdrawn_at is not None:
-        raise Conflict("The entry was withdrawn.")
+        raise Conflict("annual_plan_entry_withdrawn", "The entry was withdrawn.")
     tree.check_active_on(unit, clock.today())
     if not entry.applies_to(tree, unit):
         raise invalid("unit", "The entry does not apply to the unit.")

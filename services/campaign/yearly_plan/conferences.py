@@ -83,11 +83,16 @@ def attend_conference(
     if not activity.rules.conference:
         raise NotFound("There is no such conference.")
     if activity.status == "cancelled":
-        raise Conflict("The conference was cancelled.")
+        raise Conflict("activity_cancelled", "The conference was cancelled.")
     if activity.held_on > clock.today():
-        raise Conflict("The conference is in the future. Record attendance when it has begun.")
+        raise Conflict(
+            "activity_not_begun",
+            "The conference is in the future. Record attendance when it has begun.",
+        )
     if not by_party and activity.starts_at > clock.now():
-        raise Conflict("The conference has not begun. Record attendance when it has.")
+        raise Conflict(
+            "activity_not_begun", "The conference has not begun. Record attendance when it has."
+        )
     for index, unit in enumerate(units):
         field = f"units.{index}"
         if tree.check_known(unit, field).kind not in INVITED_KINDS:

@@ -247,7 +247,7 @@ def add_template(session: Session, tree: Tree, request: TemplateRequest) -> tupl
     stored, is_new = create_one(session, template, check=check, is_replay=is_replay)
     if is_new and not insert_ignore(session, TemplateVersion, [first_version]):
         # The id belongs to a version of another template.
-        raise Conflict(ID_IN_USE)
+        raise Conflict("id_in_use", ID_IN_USE)
     return stored, is_new
 
 
@@ -260,7 +260,8 @@ def add_version(
     def check() -> None:
         if template.version >= MAX_VERSIONS:
             raise Conflict(
-                f"A template has at most {MAX_VERSIONS} versions. Create a new template."
+                "too_many_template_versions",
+                f"A template has at most {MAX_VERSIONS} versions. Create a new template.",
             )
 
     stored, is_new = create_one(

@@ -102,7 +102,7 @@ def publish_wheel(session: Session, wheel: Wheel) -> Wheel:
     if wheel.published_at is not None:
         return wheel
     if not active_entries(session, wheel.id):
-        raise Conflict("The wheel has no entries. Add one first.")
+        raise Conflict("annual_plan_empty", "The wheel has no entries. Add one first.")
     lacks_material = exists().where(
         WheelEntry.wheel_id == wheel.id,
         WheelEntry.withdrawn_at.is_(None),
@@ -111,7 +111,10 @@ def publish_wheel(session: Session, wheel: Wheel) -> Wheel:
         ~TemplateVersion.has_material,
     )
     if session.scalar(select(lacks_material)):
-        raise Conflict("The wheel has an entry without material. Withdraw it first.")
+        raise Conflict(
+            "annual_plan_lacks_material",
+            "The wheel has an entry without material. Withdraw it first.",
+        )
     wheel.published_at = clock.now()
     return wheel
 
@@ -171,7 +174,7 @@ def _check_new_entry(session: Session, tree: Tree, wheel: Wheel, entry: WheelEnt
             )
     count = session.scalar(select(func.count()).where(WheelEntry.wheel_id == wheel.id)) or 0
     if count >= MAX_ENTRIES:
-        raise Conflict(f"A wheel has at most {MAX_ENTRIES} entries.")
+        raise Conflict("annual_plan_full", f"A wheel has at most {MAX_ENTRIES} entries.")
 
 
 def change_entry(

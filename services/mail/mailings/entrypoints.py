@@ -57,7 +57,7 @@ class MailingEntrypoints(MailBase):
             .recipients
         )
         if not own:
-            raise Conflict(use_cases.UNREACHABLE)
+            raise Conflict("email_address_unreachable", use_cases.UNREACHABLE)
         language, party = own[0].language, self.lookups().party_name(self.settings.mail.party)
         unit_name = PHRASES[language].format_unit(party, tree.get(body.unit))
         use_cases.send_test_mail(self.settings, templates[language], body, unit_name, own[0])

@@ -79,7 +79,9 @@ def _check_occasion(
     if not occasion.open:
         caller.must_reach(tree, occasion.unit)
     if occasion.is_over or occasion.is_cancelled:
-        raise Conflict(f"The {request.kind} is over or cancelled. Choose another one.")
+        raise Conflict(
+            "occasion_over", f"The {request.kind} is over or cancelled. Choose another one."
+        )
     is_for_all = occasion.open or request.kind == "course"
     start = occasion.starts_at or (morning_of(occasion.starts_on) if occasion.starts_on else None)
     return Topic(occasion.title, [request.unit], start, only_confirmed=not is_for_all)
@@ -91,7 +93,7 @@ def _check_consultation(
     question = lookups.question("campaign", request.about_id)
     caller.must_reach(tree, question.unit)
     if question.is_over:
-        raise Conflict("The consultation is over. Choose another one.")
+        raise Conflict("occasion_over", "The consultation is over. Choose another one.")
     units = [unit for unit in question.units if tree.within(unit, request.unit)]
     if any(tree.within(request.unit, unit) for unit in question.units):
         units = [request.unit]

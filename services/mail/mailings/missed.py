@@ -59,7 +59,9 @@ def list_missed(
 ) -> Page[MissedMember]:
     """Leave out those who have left or moved, since the unit's officers no longer see them."""
     if message.kind in QUESTIONS:
-        raise Conflict("It is secret who was asked a question. Use the message's counts.")
+        raise Conflict(
+            "recipients_secret", "It is secret who was asked a question. Use the message's counts."
+        )
     query = select(Delivery).where(
         Delivery.message_id == message.id,
         Delivery.state.in_((*MISSED, "unknown")),
@@ -80,7 +82,10 @@ def list_missed(
 def resend(database: Database, lookups: Lookups, message: Message) -> int:
     """Queue the message for those whom it missed and can reach now. Returns their number."""
     if _is_outdated(lookups, message):
-        raise Conflict("What the message invites to is over or cancelled. Write a new message.")
+        raise Conflict(
+            "occasion_over",
+            "What the message invites to is over or cancelled. Write a new message.",
+        )
     is_missed = (Delivery.message_id == message.id) & Delivery.state.in_(MISSED)
     with database.read_only() as session:
         ids = _person_ids(session, is_missed)

@@ -74,7 +74,8 @@ def new_mailing(lookups: Lookups, request: MailingRequest) -> Message:
 def create_message(session: Session, tree: Tree, message: Message) -> tuple[Message, bool]:
     if is_automatic_id(message.id):
         raise Conflict(
-            "An id of version 3 is reserved for automatic mail. Use a random UUID as `id`."
+            "id_reserved",
+            "An id of version 3 is reserved for automatic mail. Use a random UUID as `id`.",
         )
     return create_one(
         session,
@@ -121,20 +122,20 @@ def send_test_mail(
     try:
         envelope = composer.compose(uuid4(), recipient.email, "test", content)
     except UnicodeError:
-        raise Conflict(UNREACHABLE) from None
+        raise Conflict("email_address_unreachable", UNREACHABLE) from None
     try:
         with open_transport(settings, TEST_TIMEOUT_SECONDS) as transport:
             outcome = transport.send(envelope, lambda: True)
     except ServerDown:
         outcome = None
     if isinstance(outcome, Refusal) and outcome.blames_address:
-        raise Conflict(UNREACHABLE)
+        raise Conflict("email_address_unreachable", UNREACHABLE)
     if outcome is None or isinstance(outcome, Refusal) or outcome.state == "unknown":
         raise Unavailable(
             "The mail server does not take mail now. Try later, or tell the operator."
         )
     if outcome.state != "sent":
-        raise Conflict(UNREACHABLE)
+        raise Conflict("email_address_unreachable", UNREACHABLE)
 
 
 def list_messages(

@@ -170,14 +170,20 @@ class Import(Acted, Replayable):
     def require(self, *statuses: str) -> None:
         if self.status not in statuses:
             remedy = REMEDIES.get(self.status, "Upload the file again.")
-            raise Conflict(f"The import's status is {self.status}. {remedy}")
+            raise Conflict("wrong_import_status", f"The import's status is {self.status}. {remedy}")
 
     def restart(self, status: str) -> None:
         """Discard any preview, and start a new attempt with this status."""
         if self.applied_at is not None:
-            raise Conflict("The import has begun to change the register. Upload the file again.")
+            raise Conflict(
+                "import_applied",
+                "The import has begun to change the register. Upload the file again.",
+            )
         if not self.needs_file and status in ("reading", "previewing"):
-            raise Conflict("The file was unreadable, or a member was erased. Upload a new file.")
+            raise Conflict(
+                "import_file_unusable",
+                "The file was unreadable, or a member was erased. Upload a new file.",
+            )
         self.status, self.attempt, self.has_leftovers = status, self.attempt + 1, True
         self.rows_done, self.rows_listed, self.counts = 0, 0, {}
         self.missing = self.wrong_fees = 0

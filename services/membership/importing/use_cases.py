@@ -177,13 +177,13 @@ def start_applying(
             f"The file ends {ended} of {upload.members} memberships. If that is right, send "
             f"{ended} as `ended`."
         )
-        raise Conflict(text, {"ended": [text]})
+        raise Conflict("import_ends_many_memberships", text, {"ended": [text]})
     if upload.is_wrong_year and not request.is_year_checked:
         text = (
             f"The file seems to be for another year: {upload.wrong_fees} fees are older than the "
             "register's, or years ahead. If it is the right file, send true as `is_year_checked`."
         )
-        raise Conflict(text, {"is_year_checked": [text]})
+        raise Conflict("import_year_unchecked", text, {"is_year_checked": [text]})
     seems_complete = not (upload.lacks_many or upload.is_wrong_year)
     upload.is_complete = seems_complete if request.is_complete is None else request.is_complete
     _remember_choices(session, vault, upload)
@@ -204,7 +204,10 @@ def _remember_choices(session: Session, vault: Vault, upload: Import) -> None:
 
 def cancel_import(session: Session, upload: Import) -> None:
     if upload.status == "applied":
-        raise Conflict("The import is already applied. Correct the members, or import a new file.")
+        raise Conflict(
+            "import_applied",
+            "The import is already applied. Correct the members, or import a new file.",
+        )
     stop_import(session, upload, "cancelled")
 
 

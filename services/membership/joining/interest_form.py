@@ -230,7 +230,7 @@ def _is_replay(session: Session, request: InterestRequest, person_mark: bytes) -
     sent = (person_mark, request.wish, request.activity_id, request.series)
     if (stored.person_mark, stored.wish, stored.activity_id, stored.series) != sent:
         message = "The key belongs to another request. Send a new key."
-        raise Conflict(message, {"key": [message]})
+        raise Conflict("token_in_use", message, {"key": [message]})
     return True
 
 
@@ -316,7 +316,10 @@ def discard_requests(session: Session, prospect: Prospect) -> None:
     if requests:
         _delete_requests(session, prospect, requests, requests)
     elif not (prospect.confirmed and prospect.status in OPEN_STATUSES):
-        raise Conflict("The prospect has no request from the public page. Decline them instead.")
+        raise Conflict(
+            "prospect_without_request",
+            "The prospect has no request from the public page. Decline them instead.",
+        )
 
 
 def _delete_requests(

@@ -54,11 +54,11 @@ class UndecidedMatch(Conflict):
 
     def __init__(self, member_ids: Collection[UUID]) -> None:
         super().__init__(
+            "undecided_match",
             "A registrar must first decide whether this person is already in the register. "
-            "If your unit's applications do not list them, ask a registrar higher up."
+            "If your unit's applications do not list them, ask a registrar higher up.",
         )
         self.member_ids = member_ids
-        self.more["undecided_match"] = True
 
 
 def undecided_matches(session: Session, member: Member) -> list[LikelyMatch]:

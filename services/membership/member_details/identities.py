@@ -91,7 +91,7 @@ class Duplicate(Conflict):
         index, first = matches[0]
         field, words = ERROR_TEXTS[index]
         text = f"A present or former member has {words}. Former members can rejoin."
-        super().__init__("This person is already registered.", {field: [text]})
+        super().__init__("person_registered", "This person is already registered.", {field: [text]})
         self.member_id = first.id
         self.member_ids = {member.id for _, member in matches}
 
@@ -279,12 +279,14 @@ class ErasedIndex(Base):
 
 
 class Erased(Conflict):
+    """Raised for an erased or a pseudonymised person. The caller must not learn which."""
+
     def __init__(self) -> None:
         text = (
             "This person was erased after that day. Remove them from your source. "
             "If they have joined again, use the day of the new join."
         )
-        super().__init__("This person has been erased.", {"joined_on": [text]})
+        super().__init__("person_erased", "This person has been erased.", {"joined_on": [text]})
 
 
 class ErasedPeople:

@@ -146,7 +146,10 @@ class Member(Joining, Base):
 
     def check_no_code_name(self) -> None:
         if self.has_code_name:
-            raise Conflict("The record has a code name. Keep all about the person outside Samtal.")
+            raise Conflict(
+                "member_pseudonymised",
+                "The record has a code name. Keep all about the person outside Samtal.",
+            )
 
     def is_published(self, left_on: date | None) -> bool:
         """Whether events were published for the membership that ended on `left_on`, or is open."""
@@ -172,7 +175,8 @@ class Member(Joining, Base):
         if self.status != "member":
             if (self.left_on, self.leave_reason) != (left_on, reason):
                 raise Conflict(
-                    "The member left on another day or for another reason. Send a correction."
+                    "departure_recorded",
+                    "The member left on another day or for another reason. Send a correction.",
                 )
             return False
         self.check_leave_day(left_on)
@@ -181,9 +185,9 @@ class Member(Joining, Base):
 
     def move(self, tree: Tree, unit: str, on: date) -> None:
         if self.status != "member":
-            raise Conflict("Former members cannot be transferred.")
+            raise Conflict("not_current_member", "Former members cannot be transferred.")
         if self.unit == unit:
-            raise Conflict("The member already belongs to this unit.")
+            raise Conflict("already_in_unit", "The member already belongs to this unit.")
         self._check_day("on", on)
         check_open_unit(tree, unit, HOME_KINDS)
         self.unit, self.moved_on = unit, on
@@ -194,7 +198,7 @@ class Member(Joining, Base):
         The reason for leaving is not checked, because readmission is a human decision.
         """
         if self.status != "left" or self.left_on is None:
-            raise Conflict("Only former members can rejoin.")
+            raise Conflict("not_former_member", "Only former members can rejoin.")
         check_not_future("joined_on", first_day(joined))
         check_not_before("joined_on", first_day(joined), self.left_on, "the member left")
         check_open_unit(tree, unit, HOME_KINDS)
@@ -208,7 +212,10 @@ class Member(Joining, Base):
     def check_home(self, tree: Tree) -> None:
         """Raise Conflict if the member's unit is closed. Call this before restoring a member."""
         if not tree.check_known(self.unit).open:
-            raise Conflict("The member's unit has closed. Let the person rejoin in an open unit.")
+            raise Conflict(
+                "unit_closed",
+                "The member's unit has closed. Let the person rejoin in an open unit.",
+            )
 
     def check_leave_day(self, left_on: date) -> None:
         self._check_day("left_on", left_on)

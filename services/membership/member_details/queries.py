@@ -105,7 +105,10 @@ def get_own_member(session: Session, *, lock: bool = False) -> Member:
         raise Forbidden("The token is not a person's. Sign in as a member.")
     member = session.get(Member, person.member_id, with_for_update=lock or None)
     if member is None or member.status != "member":
-        raise Forbidden("You are no longer a member. Contact your branch to join again.")
+        raise Forbidden(
+            "You are no longer a member. Contact your branch to join again.",
+            code="membership_ended",
+        )
     return member
 
 

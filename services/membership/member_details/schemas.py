@@ -257,12 +257,11 @@ def revision_of(member: Member) -> str:
 def check_revision(member: Member, revision: str | None) -> None:
     """Raise Conflict if a revision is given and is not the current one. Lock the member first."""
     if revision not in (None, revision_of(member)):
-        conflict = Conflict(
+        raise Conflict(
+            "stale_revision",
             "Somebody changed the member after you read it, so nothing was saved. "
-            "Read the member again, and repeat your change."
+            "Read the member again, and repeat your change.",
         )
-        conflict.more["stale"] = True
-        raise conflict
 
 
 Response = TypeVar("Response", bound=MemberResponse)

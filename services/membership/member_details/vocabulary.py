@@ -127,7 +127,8 @@ def add_word(session: Session, request: WordRequest) -> tuple[VocabularyWord, bo
     stored = _all_words(session)[request.kind, request.word]
     if stored.label != label:
         raise Conflict(
-            "The vocabulary has this word with another label. Use that label, or add another word."
+            "word_in_use",
+            "The vocabulary has this word with another label. Use that label, or add another word.",
         )
     return stored, new
 

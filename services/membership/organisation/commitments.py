@@ -175,7 +175,8 @@ def fulfil_commitment(session: Session, tree: Tree, unit: str, key: str, day: da
     stored = session.get_one(Commitment, (unit, key, year))
     if stored.fulfilled_on != day:
         raise Conflict(
-            "The unit has already fulfilled this commitment, on another day. The first day stays."
+            "already_recorded",
+            "The unit has already fulfilled this commitment, on another day. The first day stays.",
         )
     return stored
 
@@ -189,7 +190,10 @@ def void_fulfilment(session: Session, unit: str, key: str, day: date) -> None:
     if stored is None:
         return
     if stored.fulfilled_on != day:
-        raise Conflict("The unit recorded another day. Use the day that `GET /commitments` shows.")
+        raise Conflict(
+            "already_recorded",
+            "The unit recorded another day. Use the day that `GET /commitments` shows.",
+        )
     session.delete(stored)
     outbox.append(session, CommitmentReopened(unit=unit, key=key, reopened_on=day))
 

@@ -58,11 +58,11 @@ def merge_on_request(session: Session, tree: Tree, code: str, into: str) -> Unit
     """Merge a unit, and add its population to its successor's. The tree must be locked."""
     unit = get_unit(session, code)
     if unit.kind in ("party", "side_organisation"):
-        raise Conflict("A unit of this kind cannot be merged.")
+        raise Conflict("unit_not_mergeable", "A unit of this kind cannot be merged.")
     if session.get_one(UnitVersion, (code, unit.version)).merged_into == into:
         return unit
     if not unit.open:
-        raise Conflict("The unit is closed.")
+        raise Conflict("unit_closed", "The unit is closed.")
     if into == code:
         raise invalid("into", "This is the unit itself. Use another one.")
     check_open_unit(tree, into, [unit.kind], "into")

@@ -87,7 +87,10 @@ class FollowUp(Base):
     def end(self, ended_on: date) -> None:
         self._check_not_voided()
         if self.ended_on not in (None, ended_on):
-            raise Conflict("The follow-up has already ended, on another day. The first day stays.")
+            raise Conflict(
+                "already_ended",
+                "The follow-up has already ended, on another day. The first day stays.",
+            )
         check_not_future("ended_on", ended_on)
         check_not_before("ended_on", ended_on, self.agreed_on, "the follow-up was agreed")
         self.ended_on = ended_on
@@ -98,7 +101,7 @@ class FollowUp(Base):
 
     def _check_not_voided(self) -> None:
         if self.voided:
-            raise Conflict("The follow-up was voided. Record a new one.")
+            raise Conflict("follow_up_voided", "The follow-up was voided. Record a new one.")
 
 
 @dataclass(frozen=True, kw_only=True)

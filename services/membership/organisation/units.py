@@ -153,7 +153,7 @@ def register_unit(session: Session, tree: Tree, request: UnitRequest) -> tuple[U
     known = session.get(Unit, request.code)
     if known is not None:
         if _differs(known, request) or request.on not in (None, known.valid_from):
-            raise Conflict("Another unit has this code. Choose another.")
+            raise Conflict("unit_code_in_use", "Another unit has this code. Choose another.")
         return known, False
     if request.kind == "party":
         raise invalid("kind", "The party exists already. Use another kind.")
@@ -192,7 +192,7 @@ def change_unit(session: Session, tree: Tree, code: str, request: UnitPatch) -> 
     if name == unit.name and not closing and not moves:
         return unit, False
     if not unit.open:
-        raise Conflict("The unit is closed.")
+        raise Conflict("unit_closed", "The unit is closed.")
     check_not_future("on", on)
     check_not_before("on", on, history[0].valid_from, "the unit's first known day")
     if request.parent and moves:
@@ -200,7 +200,7 @@ def change_unit(session: Session, tree: Tree, code: str, request: UnitPatch) -> 
     if closing:
         check_not_before("on", on, history[-1].valid_from, "the unit's latest move")
         if unit.parent is None:
-            raise Conflict("The party cannot be closed.")
+            raise Conflict("party_not_closable", "The party cannot be closed.")
         _check_empty(session, tree, unit.code)
     latest = on if closing else max(on, unit.valid_from)
     for valid_from, parent in moves or [Place(latest, unit.parent)]:
@@ -240,8 +240,9 @@ def _check_empty(session: Session, tree: Tree, code: str) -> None:
     members = session.scalar(query) or 0
     if members or units:
         conflict = Conflict(
+            "unit_not_empty",
             f"Only an empty unit can close: {members} members, {units} open units. "
-            "Transfer the members, and move or close the units below."
+            "Transfer the members, and move or close the units below.",
         )
         conflict.more["members"] = members
         raise conflict

@@ -57,7 +57,9 @@ def invite_sample(
     earlier = session.get(Draw, (wave.id, request.seed))
     if earlier is not None:
         if earlier.size != request.size:
-            raise Conflict("The seed was used before with another size. Use another seed.")
+            raise Conflict(
+                "seed_in_use", "The seed was used before with another size. Use another seed."
+            )
         return earlier, False
     _check(session, wave, request.size)
     # With the caller's seed, the caller could search for one that picks certain members.
@@ -90,7 +92,7 @@ def draw_members(seed: int, size: int, members: MembersByDistrict) -> MembersByD
 
 def _check(session: Session, wave: Wave, size: int) -> None:
     if wave.is_over(clock.today()):
-        raise Conflict("The wave is over. Create a new one.")
+        raise Conflict("wave_over", "The wave is over. Create a new one.")
     query = select(func.sum(Tally.invited)).where(Tally.wave_id == wave.id)
     if wave.sample is not None and (session.scalar(query) or 0) + size > wave.sample:
         raise invalid(

@@ -76,7 +76,7 @@ def record_answer(session: Session, vault: Vault, request: PanelRequest) -> None
     if not is_open or not insert_ignore(session, UsedToken, [used], "digest"):
         # Use one message for both cases, so that the error does not reveal whether the member has
         # answered.
-        raise Conflict("The token has been used, or its wave is not open.")
+        raise Conflict("panel_token_unusable", "The token has been used, or its wave is not open.")
     tally.add(request)
 
 

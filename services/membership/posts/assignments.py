@@ -11,7 +11,7 @@ from sqlalchemy import Select, delete, exists, func, or_, select, update
 from sqlalchemy.orm import Session
 
 from infra import context
-from infra.database.idempotent_create import ID_IN_USE, create_one, matches_request
+from infra.database.idempotent_create import create_one, matches_request
 from infra.database.paging import Page, page
 from infra.database.queries import agrees, is_within, matches
 from infra.errors import Conflict, Invalid, Problem
@@ -238,7 +238,7 @@ def start_assignment(
     except Conflict as conflict:
         # A concurrent transaction may have given the position to another member. If so, raise that
         # more specific error.
-        if conflict.detail == ID_IN_USE:
+        if conflict.code == "id_in_use":
             check_post_is_free(session, requested)
         raise
     if new:
@@ -351,12 +351,16 @@ def check_post_is_free(session: Session, assignment: Assignment) -> None:
         ~Assignment.voided,
     )
     if assignment.role in PROGRAMME.posts and session.scalar(select(own)):
-        raise Conflict("The member already holds this post in the unit at that time.")
+        raise Conflict(
+            "role_already_held", "The member already holds this post in the unit at that time."
+        )
     # A post can have become `single` after its holder was appointed.
     is_rival = (Assignment.post == assignment.post) | (Assignment.role == assignment.post)
     rival = overlapping.where(is_rival, ~Assignment.voided)
     if assignment.post is not None and session.scalar(select(rival)):
-        raise Conflict("Another member holds this post at that time. End that assignment first.")
+        raise Conflict(
+            "role_taken", "Another member holds this post at that time. End that assignment first."
+        )
 
 
 def _ended(assignment: Assignment) -> AssignmentEnded:
@@ -401,7 +405,7 @@ def resume_assignments(
     for assignment in session.scalars(query.order_by(Assignment.id).with_for_update()).all():
         try:
             if not tree.within(home, assignment.unit):
-                raise Conflict("The member no longer belongs to the unit.")
+                raise Conflict("member_moved", "The member no longer belongs to the unit.")
             check_open_unit(tree, assignment.unit)
             if assignment.task_id is not None:
                 lock_task_of_unit(session, assignment.task_id, assignment.unit)
@@ -422,7 +426,10 @@ def reassign_assignments(session: Session, from_id: UUID, into_id: UUID) -> None
     check_chair_remains(session, moved)
     own_posts = {(each.unit, each.role) for each in own if each.role in POSTS}
     if any((each.unit, each.role) in own_posts for each in moved):
-        raise Conflict("Both members hold the same post. End or void one of the two first.")
+        raise Conflict(
+            "role_held_by_both",
+            "Both members hold the same post. End or void one of the two first.",
+        )
     record_posts(session, "post_ended", *moved)
     for post in (each for each in moved if each.role in POSTS):
         # With a new revision, access finds the holder in whatever order the events arrive.

@@ -54,7 +54,8 @@ def check_may_change(
     if not is_own and not (APPOINT_SCOPE in about.scopes and _covers(session, about.unit, units)):
         raise Forbidden(
             "The member holds a post, or did on leaving. Ask a chair who could appoint all their "
-            f"posts, or use a token with the scope {APPOINT_SCOPE} that reaches them."
+            f"posts, or use a token with the scope {APPOINT_SCOPE} that reaches them.",
+            code="member_holds_role",
         )
     if person is not None:
         person.require_confirmation()
@@ -64,7 +65,10 @@ def check_still_holder(session: Session, person: Person, unit: str) -> None:
     """Raise Forbidden if one of a token's posts has ended. A token outlives its post a little."""
     held = select(Assignment.role).filter_by(member_id=person.member_id, unit=unit).where(IS_HELD)
     if not set(person.posts) <= set(session.scalars(held)):
-        raise Forbidden("You no longer hold this post. Reload the page, or ask your chair.")
+        raise Forbidden(
+            "You no longer hold this post. Reload the page, or ask your chair.",
+            code="access_ended",
+        )
 
 
 def check_chair_remains(session: Session, removed: Collection[Assignment]) -> None:
@@ -84,7 +88,9 @@ def check_chair_remains(session: Session, removed: Collection[Assignment]) -> No
             Assignment.id.not_in(ids),
         )
         if not session.scalar(select(others)):
-            raise Conflict("This is the party's last chair. Appoint another chair first.")
+            raise Conflict(
+                "last_chair", "This is the party's last chair. Appoint another chair first."
+            )
 
 
 def has_posts(session: Session, member: Member) -> bool:

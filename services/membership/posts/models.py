@@ -34,7 +34,9 @@ class Term:
         if self.ended_on == on:
             return False
         if self.ended_on is not None:
-            raise Conflict("It has already ended, on another day. The first day stays.")
+            raise Conflict(
+                "already_ended", "It has already ended, on another day. The first day stays."
+            )
         check_not_future("ended_on", on)
         check_not_before("ended_on", on, self.started_on, "it started")
         self.ended_on = on

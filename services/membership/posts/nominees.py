@@ -125,7 +125,10 @@ def nominate(
 ) -> tuple[Nomination, bool]:
     """Store a nomination by a member, who must be locked. Nothing depends on whom it names."""
     if member.confirmed_at is None:
-        raise Forbidden("Your membership is not confirmed yet. Nominate once it is.")
+        raise Forbidden(
+            "Your membership is not confirmed yet. Nominate once it is.",
+            code="membership_unconfirmed",
+        )
     if request.unit not in tree.path(member.unit):
         raise invalid("unit", "You do not belong to this unit. Use your own, or one above it.")
     first, last = request.name.split()[0], request.name.split()[-1]
@@ -194,9 +197,15 @@ def match_nomination(
     if nomination.nominee_id == member_id:
         return
     if nomination.nominee_id is not None:
-        raise Conflict("The nomination is matched to another member. Discard it if that is wrong.")
+        raise Conflict(
+            "nomination_matched",
+            "The nomination is matched to another member. Discard it if that is wrong.",
+        )
     if caller.subject == str(nomination.nominator_id) and CONTACTS_SCOPE not in caller.scopes:
-        raise Forbidden("You made this nomination. Ask somebody else in the committee to match it.")
+        raise Forbidden(
+            "You made this nomination. Ask somebody else in the committee to match it.",
+            code="own_nomination",
+        )
     lock_eligible_member(session, tree, member_id, nomination.unit, "member_id", clock.today())
     nomination.nominee_id = member_id
 

@@ -159,10 +159,10 @@ def lock_task_of_unit(session: Session, task_id: UUID, unit: str) -> LocalTask:
 
 def _check_not_held(session: Session, task: LocalTask) -> None:
     if task.withdrawn:
-        raise Conflict("The task was withdrawn. Define a new one.")
+        raise Conflict("task_withdrawn", "The task was withdrawn. Define a new one.")
     is_held = exists().where(Assignment.task_id == task.id, Assignment.ended_on.is_(None))
     if session.scalar(select(is_held)):
-        raise Conflict("A member holds the task. End that assignment first.")
+        raise Conflict("task_taken", "A member holds the task. End that assignment first.")
 
 
 def select_open_tasks(tree: Tree, unit: str) -> Select[LocalTask]:

@@ -94,7 +94,7 @@ def set_consent(session: Session, member: Member, request: WillingnessRequest) -
     The member must be locked.
     """
     if member.status != "member":
-        raise Conflict("Only present members can agree to tasks and posts.")
+        raise Conflict("not_current_member", "Only present members can agree to tasks and posts.")
     member.check_no_code_name()
     if request.consent_at > clock.now():
         message = "The instant is in the future. Use the present one or an earlier one."

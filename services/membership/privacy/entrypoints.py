@@ -204,7 +204,9 @@ class PrivacyEntrypoints(EntrypointsBase):
         self.caller.require_confirmation()
         if member.merged_into and member.digest:
             # That would erase the undo and the warnings, and open the record's log to the other.
-            raise Conflict("The member has been merged. Erase the member who remains.")
+            raise Conflict(
+                "member_merged", "The member has been merged. Erase the member who remains."
+            )
         reaches = partial(self.caller.reaches, self.unit_tree(session))
         keep_officer_name(session, vault, member)
         erase_member(session, member, reaches)
@@ -301,7 +303,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         contacts = harassment.name_contacts(session, tree, code, body.members)
         if find_sharing(session, contacts.members, ROOT):
             text = "A recipient cannot share an e-mail address. Give each member their own first."
-            raise Conflict(text, {"members": [text]})
+            raise Conflict("email_address_shared", text, {"members": [text]})
         return contacts
 
     @route("GET", "/harassment-contacts", "membership:read", response=harassment.ContactsResponse)
@@ -447,7 +449,9 @@ class PrivacyEntrypoints(EntrypointsBase):
     def _get_reporter(self, session: Session) -> Member:
         member = session.get(Member, self.caller.require_person().member_id)
         if member is None or member.status != "member":
-            raise Forbidden("You are no longer a member. Contact the party's office.")
+            raise Forbidden(
+                "You are no longer a member. Contact the party's office.", code="membership_ended"
+            )
         return member
 
     def _check_recipient(self, session: Session) -> UUID:

@@ -95,7 +95,9 @@ def erase_member(session: Session, member: Member, reaches: Reaches) -> tuple[Me
     The caller must take `lock_identities`, and then lock the member.
     """
     if member.status == "member":
-        raise Conflict("The membership has not ended. End it before you erase the member.")
+        raise Conflict(
+            "not_former_member", "The membership has not ended. End it before you erase the member."
+        )
     check_may_change(session, member)
     if changed := erase_records(session, member, reaches):
         record(session, "member_erased", member.unit, [member.id])

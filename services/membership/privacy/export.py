@@ -132,9 +132,13 @@ EXPORTS: Mapping[str, ExportRows] = {
 def check_exportable(caller: Caller, tree: Tree, member: Member) -> None:
     caller.must_reach(tree, member.unit)
     if member.status == "erased" and member.left_on is None:
-        raise Conflict("The member was taken out of Samtal, and cannot be exported.")
+        raise Conflict(
+            "member_pseudonymised", "The member was taken out of Samtal, and cannot be exported."
+        )
     if member.merged_into is not None:
-        raise Conflict("The member has been merged. Export the member who remains.")
+        raise Conflict(
+            "member_merged", "The member has been merged. Export the member who remains."
+        )
 
 
 def all_ids_of(session: Session, member_id: UUID) -> list[UUID]:

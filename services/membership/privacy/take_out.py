@@ -48,7 +48,10 @@ class CodeNameResponse:
 def take_out(session: Session, tree: Tree, vault: Vault, member: Member) -> CodeNameResponse:
     """Erase a current member, locked as for `erase_member`. The audit gets neither id."""
     if member.status != "member":
-        raise Conflict("Only a current member can be taken out. Erase a former member instead.")
+        raise Conflict(
+            "not_current_member",
+            "Only a current member can be taken out. Erase a former member instead.",
+        )
     member.check_no_code_name()
     check_may_change(session, member, moves_posts=True)
     ids, top = merged_ids_of(session, member.id), caller_unit()
@@ -79,7 +82,10 @@ def _check_oversees(session: Session, tree: Tree, ids: list[UUID]) -> None:
     for unit, post in (*session.execute(held), *session.execute(recent)):
         is_peer = post in LEADERS and unit == about.unit != ROOT
         if is_peer or not (may_decide and tree.within(unit, about.unit)):
-            raise Forbidden("The member was an officer in the last year. Ask the chair above them.")
+            raise Forbidden(
+                "The member was an officer in the last year. Ask the chair above them.",
+                code="member_was_officer",
+            )
 
 
 def _count_in_branch(session: Session, tree: Tree, member: Member) -> str:

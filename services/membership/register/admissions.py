@@ -77,7 +77,9 @@ def approve(
     if application.status == "joined":
         return
     if application.status != "waiting":
-        raise Conflict("The application was declined. Ask the person to apply again.")
+        raise Conflict(
+            "application_declined", "The application was declined. Ask the person to apply again."
+        )
     known = find_member(session, tree, vault, application)
     if known is None or known.relation == "same_address":
         _admit(session, tree, vault, application, by_officer=by_officer)

@@ -190,7 +190,7 @@ def correct_membership(
 
 def _check_status(member: Member) -> None:
     if member.status not in ("member", "left"):
-        raise Conflict("The member has been erased or merged.")
+        raise Conflict("member_erased_or_merged", "The member has been erased or merged.")
 
 
 def _resume(session: Session, tree: Tree, member: Member, left_on: date) -> Refusals:
@@ -302,13 +302,19 @@ def _correct_unit(
 ) -> None:
     check_open_unit(tree, unit, HOME_KINDS)
     if (transfers[0].from_unit if transfers else member.unit) != member.joined_unit:
-        raise Conflict("The member left, rejoined and moved on one day. The unit must stay.")
+        raise Conflict(
+            "unit_not_correctable",
+            "The member left, rejoined and moved on one day. The unit must stay.",
+        )
     member.joined_unit = unit
     if not transfers:
         member.unit = unit
         assignments = lock_open_assignments(session, member.id)
         if not all(tree.within(unit, each.unit) for each in assignments):
-            raise Conflict("The member has assignments in the wrong unit. End or void them first.")
+            raise Conflict(
+                "member_has_roles_in_unit",
+                "The member has assignments in the wrong unit. End or void them first.",
+            )
     elif transfers[0].to_unit != unit:
         transfers[0].from_unit = unit
     else:

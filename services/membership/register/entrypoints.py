@@ -118,7 +118,9 @@ class RegisterEntrypoints(EntrypointsBase):
         if not self.caller.reaches(tree, member.unit):
             # Do not return the member for a replayed request. That would reveal their new unit
             # and membership status.
-            raise Conflict("The member was registered, and has moved to another unit.")
+            raise Conflict(
+                "member_moved", "The member was registered, and has moved to another unit."
+            )
         return Created(describe_member(MemberResponse, member), new)
 
     @route("POST", "/members/batch", "membership:write", public=True)
@@ -147,7 +149,7 @@ class RegisterEntrypoints(EntrypointsBase):
     ) -> MemberResponse:
         """Confirm a member who joined by themselves. A payment or a welcome call does the same.
 
-        While a likely match is undecided, the response is 409 with `undecided_match`.
+        While a likely match is undecided, the response is 409 with the code `undecided_match`.
         """
         check_matches_decided(session, member)
         if confirm_member(session, member):

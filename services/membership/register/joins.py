@@ -162,7 +162,7 @@ class JoinRules:
         if request.prospect_id is not None:
             claim_prospect(self._prospects, request.prospect_id, member.id)
         if earlier is not None:
-            raise Conflict(ID_IN_USE)
+            raise Conflict("id_in_use", ID_IN_USE)
         self._check_new_person(member)
         self._by_id[member.id] = member
         self._matches.add(member)

@@ -131,7 +131,7 @@ def dismiss_match(session: Session, match: LikelyMatch, must_reach: CheckReach) 
     """Record that they are two people. An earlier payment or call now confirms the new member."""
     member, earlier = _lock_pair(session, match, must_reach)
     if "merged" in (member.status, earlier.status):
-        raise Conflict("One of the records has been merged. Read the list again.")
+        raise Conflict("member_merged", "One of the records has been merged. Read the list again.")
     match.is_dismissed = True
     if release_confirmation(session, member):
         record(session, "member_confirmed", member.unit, [member.id])
@@ -149,7 +149,10 @@ def merge_match(
     if member.merged_into == earlier.id:
         return MatchDecision(member_id=earlier.id)
     if match.is_dismissed or member.status != "member" or earlier.status == "merged":
-        raise Conflict("The match is decided, or the new member has left. Read the list again.")
+        raise Conflict(
+            "match_outdated",
+            "The match is decided, or the new member has left. Read the list again.",
+        )
     personal = vault.decrypt(member.personal)
     names = [name for name in ("email", "phone", "language") if personal.get(name)]
     if any(personal.get(name) for name in POSTAL_ADDRESS):

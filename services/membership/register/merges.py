@@ -202,12 +202,15 @@ def _check_mergeable(
 ) -> Member:
     """Return the target, if the caller may merge the member into it."""
     if member.status not in MERGEABLE_STATUSES:
-        raise Conflict("The member has been erased or merged.")
+        raise Conflict("member_erased_or_merged", "The member has been erased or merged.")
     if target is None or target is member:
         raise invalid("into", "Use the id of another member.")
     must_reach(target.unit)
     if target.status not in MERGEABLE_STATUSES:
-        raise Conflict("The target member has been erased or merged. Choose another one.")
+        raise Conflict(
+            "member_erased_or_merged",
+            "The target member has been erased or merged. Choose another one.",
+        )
     for each in (member, target):
         check_may_change(session, each, moves_posts=True)
     return target
@@ -266,7 +269,9 @@ def void_merge(
         return member, False
     merge = session.get(MergeDetails, member_id)
     if into_id is None or merge is None:
-        raise Conflict("The merge is older than 30 days. Register the person as a new member.")
+        raise Conflict(
+            "merge_too_old", "The merge is older than 30 days. Register the person as a new member."
+        )
     target = members[into_id]
     _check_voidable(session, tree, member, target, must_reach)
     details = vault.decrypt(merge.details)
@@ -311,7 +316,9 @@ def _check_voidable(
 ) -> None:
     must_reach(target.unit)
     if target.status not in MERGEABLE_STATUSES:
-        raise Conflict("The other member was merged, too. Void that merge first.")
+        raise Conflict(
+            "later_merge_exists", "The other member was merged, too. Void that merge first."
+        )
     if member.left_on is None:
         member.check_home(tree)
     for each in (member, target):

@@ -95,7 +95,7 @@ def check_holder_keeps_number(
             "This would let another number sign in as a post holder. "
             "Remove the numbers from both records first, and enter the right one afterwards."
         )
-        raise Conflict(text, {vault.account_field: [text]})
+        raise Conflict("merge_changes_officer_number", text, {vault.account_field: [text]})
 
 
 def _number_of(vault: Vault, personal: Mapping[str, object]) -> object:

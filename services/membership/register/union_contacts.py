@@ -69,7 +69,7 @@ def set_union_consent(session: Session, member: Member, *, agreed: bool) -> None
     if not agreed:
         erase_union_consent(session, member.id)
     elif member.status != "member":
-        raise Conflict("Only present members can agree to be contacted.")
+        raise Conflict("not_current_member", "Only present members can agree to be contacted.")
     else:
         member.check_no_code_name()
         row = {"member_id": member.id, "consent_at": clock.now()}

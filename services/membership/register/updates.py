@@ -56,7 +56,7 @@ def update_member(
     The member must be locked.
     """
     if member.status not in ("member", "left"):
-        raise Conflict("The member has been erased or merged.")
+        raise Conflict("member_erased_or_merged", "The member has been erased or merged.")
     member.check_no_code_name()
     with nullcontext() if way == "import" else note_update(session, vault, member):
         _update(session, member, changes, vault, way)

@@ -145,7 +145,7 @@ def record_call(
 
     def check() -> None:
         if member.status != "member":
-            raise Conflict("The person is no longer a member.")
+            raise Conflict("not_current_member", "The person is no longer a member.")
         member.check_no_code_name()
         check_not_before("called_on", request.called_on, member.joined_on, "the member joined")
 
@@ -176,7 +176,9 @@ def void_call(session: Session, call_id: UUID, must_reach: CheckReach) -> Member
     must_reach(member.unit)
     call = get_row(session, MemberCall, call_id, lock=True)
     if call.member_id != member.id:
-        raise Conflict("A merge has just moved the call to another member. Try again.")
+        raise Conflict(
+            "member_merged", "A merge has just moved the call to another member. Try again."
+        )
     with publish_welcomes(session, member):
         call.voided = True
     return call

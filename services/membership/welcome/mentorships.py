@@ -274,7 +274,9 @@ def _check(session: Session, tree: Tree, request: MentorshipRequest) -> None:
     if not session.scalar(select(is_mentor)):
         raise invalid("mentor_id", "There is no such mentor in the unit on that day.")
     if _has_mentor(session, request):
-        raise Conflict("The mentee has a mentor at that time. End that mentorship first.")
+        raise Conflict(
+            "mentee_has_mentor", "The mentee has a mentor at that time. End that mentorship first."
+        )
 
 
 def _has_mentor(session: Session, mentorship: Mentorship | MentorshipRequest) -> bool:

@@ -47,7 +47,9 @@ class Rebuilds:
                 if rebuild := session.scalar(select(Rebuild).where(Rebuild.id == rebuild_id)):
                     return rebuild, False
                 if release is None:
-                    raise Conflict("Another rebuild is running. Wait until it has ended.")
+                    raise Conflict(
+                        "rebuild_running", "Another rebuild is running. Wait until it has ended."
+                    )
                 rebuild = models.begin(session, rebuild_id)
             is_started = True
             self._thread = self._spawn(partial(self.run, rebuild_id, release))

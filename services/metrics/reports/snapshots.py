@@ -42,7 +42,7 @@ def find_snapshot(session: Session, request: schemas.SnapshotRequest, by: str) -
         snapshot
         and (snapshot.unit, snapshot.first_year, snapshot.year, snapshot.taken_by) != replay
     ):
-        raise Conflict("Another snapshot has this `id`. Use a new one.")
+        raise Conflict("id_in_use", "Another snapshot has this `id`. Use a new one.")
     return snapshot
 
 

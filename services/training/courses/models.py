@@ -137,11 +137,17 @@ class CourseSession(Replayable):
 
     def check_has_day(self) -> None:
         if self.always_open:
-            raise Conflict("The course is always open. Change `always_open` of the course instead.")
+            raise Conflict(
+                "course_always_open",
+                "The course is always open. Change `always_open` of the course instead.",
+            )
 
     def check_planned(self) -> None:
         if self.status == "cancelled":
-            raise Conflict("The session was cancelled. Choose or create another one.")
+            raise Conflict(
+                "course_session_cancelled",
+                "The session was cancelled. Choose or create another one.",
+            )
 
     def planned_as(self, other: "CourseSession") -> bool:
         """Whether this course session was created with the same values as the given one.

@@ -212,7 +212,9 @@ def _check_number_of_courses(session: Session, planned: PlannedCourseResponse) -
         PlannedCourse.course_id != planned.course_id,
     )
     if (session.scalar(others) or 0) >= MAX_COURSES:
-        raise Conflict(f"A unit can plan {MAX_COURSES} courses. Remove one first.")
+        raise Conflict(
+            "study_plan_full", f"A unit can plan {MAX_COURSES} courses. Remove one first."
+        )
 
 
 def _count_sessions(

@@ -122,7 +122,7 @@ def complete_course(
         voided_at=None,
     )
     if not insert_ignore(session, Completion, [completion]):
-        raise Conflict("The id is taken by another completion. Use a new id.")
+        raise Conflict("id_in_use", "The id is taken by another completion. Use a new id.")
     outbox.append(session, from_attributes(CourseCompleted, completion, kind=course.kind))
     recompute_members(session, {member_id: None})
     return completion, True
@@ -227,7 +227,9 @@ def _check_replay(
     )
     same_request = request.id == earlier.id and is_of_caller(earlier)
     if not same_values or (request.id is not None and not same_request):
-        raise Conflict("The member has already completed this course in that year.")
+        raise Conflict(
+            "course_completed", "The member has already completed this course in that year."
+        )
 
 
 def _is_within_reach(session: Session, reaches: Reaches, member_id: UUID) -> bool:
@@ -261,10 +263,12 @@ def _check_participant(
         check_not_before("completed_on", request.completed_on, starts_on, "the session starts")
     course_session.check_planned()
     if not course_session.has_begun:
-        raise Conflict("The session has not begun. Record completions when it has.")
+        raise Conflict(
+            "course_session_not_begun", "The session has not begun. Record completions when it has."
+        )
     enrolment = enrolment_of(session, course_session, member_id)
     if is_own and (enrolment is None or course_session.always_open):
         for problem in find_obstacles(session, course_session, [member_id]).values():
-            raise invalid("member_id", problem)
+            raise invalid("member_id", problem.detail)
     elif enrolment is None or enrolment.state != "enrolled":
         raise invalid("member_id", "The member has no place in the session. Enrol them first.")

@@ -117,7 +117,10 @@ def replace_texts(session: Session, request: IntroductionRequest) -> None:
 def read_own(session: Session, member_id: UUID) -> OwnIntroduction:
     """Raises Forbidden for a member who has left."""
     if former_members(session, [member_id]):
-        raise Forbidden("You are no longer a member. Contact your branch to join again.")
+        raise Forbidden(
+            "You are no longer a member. Contact your branch to join again.",
+            code="membership_ended",
+        )
     course = session.get(Course, INTRODUCTION_ID)
     return OwnIntroduction(
         **vars(read_texts(session)),
@@ -139,7 +142,10 @@ def set_completed(session: Session, member_id: UUID, is_completed: bool) -> OwnI
             void_completion(session, _reaches_all, completion_id)
     elif own.completed_on is None:
         if not units_of_members(session, [member_id]):
-            raise Conflict("Your membership is still being registered. Try again in a minute.")
+            raise Conflict(
+                "membership_pending",
+                "Your membership is still being registered. Try again in a minute.",
+            )
         request = CompletionRequest(member_id=member_id, completed_on=clock.today())
         course_session = session.get_one(CourseSession, INTRODUCTION_ID, with_for_update=True)
         complete_course(session, _reaches_all, course_session, request)

@@ -169,7 +169,9 @@ def _completions(session: Session, member_id: UUID) -> list[OwnCompletion]:
 def unit_of_member(session: Session, member_id: UUID) -> str | None:
     """Return a member's unit, or None until their join has arrived. Refuses a former member."""
     if former_members(session, [member_id]):
-        raise Forbidden("The membership has ended. Join again to take courses.")
+        raise Forbidden(
+            "The membership has ended. Join again to take courses.", code="membership_ended"
+        )
     return units_of_members(session, [member_id]).get(member_id)
 
 
@@ -178,12 +180,14 @@ def enrol_self(session: Session, tree: Tree, member_id: UUID, session_id: UUID) 
     member_id, course_session = _lock(session, member_id, session_id)
     unit = unit_of_member(session, member_id)
     if unit is None:
-        raise Conflict("The membership is still being registered. Try again in a moment.")
+        raise Conflict(
+            "membership_pending", "The membership is still being registered. Try again in a moment."
+        )
     if not (course_session.open or tree.within(unit, course_session.unit)):
         raise NotFound("There is no such session.")
     _check_not_over(course_session)
     for problem in find_obstacles(session, course_session, [member_id]).values():
-        raise Conflict(problem)
+        raise problem
     return enrol_members(session, course_session, [member_id])[0]
 
 
@@ -217,4 +221,7 @@ def _lock_enrolled(
 
 def _check_not_over(course_session: CourseSession) -> None:
     if course_session.is_over:
-        raise Conflict("The session is over. Ask its organiser to correct the participants.")
+        raise Conflict(
+            "course_session_over",
+            "The session is over. Ask its organiser to correct the participants.",
+        )

@@ -45,13 +45,18 @@ def grade_session(
     review_id = uuid5(request.id, context.current().sender or "")
     course_session.check_planned()
     if not course_session.has_begun:
-        raise Conflict("The session has not begun. Review it when it has.")
+        raise Conflict(
+            "course_session_not_begun", "The session has not begun. Review it when it has."
+        )
     enrolment = queries.enrolment_of(session, course_session, member_id)
     if enrolment is None or enrolment.state != "enrolled":
         raise invalid("member_id", "Only participants can review a session.")
     if enrolment.grade is not None:
         if (enrolment.review_id, enrolment.grade) != (review_id, request.grade):
-            raise Conflict("The member has already reviewed the session. The first grade counts.")
+            raise Conflict(
+                "already_answered",
+                "The member has already reviewed the session. The first grade counts.",
+            )
         return enrolment, False
     enrolment.grade, enrolment.review_id = request.grade, review_id
     course_session.grades += 1

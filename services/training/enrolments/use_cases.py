@@ -83,7 +83,7 @@ def enrol_members(
         if member_id not in enrolments or enrolments[member_id].state == "withdrawn"
     ]
     for member_id, problem in find_obstacles(session, course_session, new).items():
-        raise invalid(f"member_ids.{members.index(member_id)}", problem)
+        raise invalid(f"member_ids.{members.index(member_id)}", problem.detail)
     free = _free_places(session, course_session)
     numbers = select(func.max(Enrolment.number)).where(Enrolment.session_id == course_session.id)
     last_number = session.scalar(numbers) or 0
@@ -135,7 +135,7 @@ def publish_release(
 
 def find_obstacles(
     session: Session, course_session: CourseSession, members: Collection[UUID]
-) -> dict[UUID, str]:
+) -> dict[UUID, Conflict]:
     """Map each member who cannot attend the course session to the reason."""
     ends = last_membership_ends(session, members)
     required = required_courses(session, [course_session.course_id])[course_session.course_id]
@@ -146,9 +146,11 @@ def find_obstacles(
     for member_id in members:
         missing = [course_id for course_id in required if course_id not in completed[member_id]]
         if ends.get(member_id, date.min) <= day:
-            obstacles[member_id] = "The id belongs to no member on the day of the session."
+            text = "The id belongs to no member on the day of the session."
+            obstacles[member_id] = Conflict("not_current_member", text)
         elif missing:
-            obstacles[member_id] = f"The member must complete the course {missing[0]} first."
+            text = f"The member must complete the course {missing[0]} first."
+            obstacles[member_id] = Conflict("prerequisite_missing", text)
     return obstacles
 
 
@@ -165,7 +167,9 @@ def withdraw_enrolment(
         raise NotFound("The member was not enrolled.")
     if enrolment.state != "withdrawn":
         if has_completions(session, course_session.id, member_id):
-            raise Conflict("The member has completed the course in this session.")
+            raise Conflict(
+                "course_completed", "The member has completed the course in this session."
+            )
         if enrolment.state == "enrolled":
             publish_release(session, course_session, enrolment, member_id)
         enrolment.state = "withdrawn"
@@ -209,10 +213,12 @@ def fit_capacity(session: Session, course_session: CourseSession) -> None:
     The caller must hold the row lock on the course session.
     """
     if not course_session.has_begun and has_completions(session, course_session.id):
-        raise Conflict(COMPLETED)
+        raise Conflict("course_session_completed", COMPLETED)
     capacity = course_session.capacity
     if capacity is not None and capacity < _count_enrolled(session, course_session):
-        raise Conflict("More members are enrolled. Withdraw some of them first.")
+        raise Conflict(
+            "too_many_enrolled", "More members are enrolled. Withdraw some of them first."
+        )
     fill_free_places(session, course_session)
 
 
@@ -225,7 +231,7 @@ def cancel_session(session: Session, course_session: CourseSession, reason: str)
     if not course_session.cancel(reason):
         return
     if has_completions(session, course_session.id):
-        raise Conflict(COMPLETED)
+        raise Conflict("course_session_completed", COMPLETED)
     enrolments = update(Enrolment).where(Enrolment.session_id == course_session.id)
     session.execute(enrolments.values(state="withdrawn", state_at_cancellation=Enrolment.state))
     outbox.append(

@@ -251,8 +251,8 @@ def _choose_obligation(
     ]
     if not current:
         if kind == LEADERS:
-            raise Conflict("The member no longer holds an elected post.")
-        raise Conflict("The member has left.")
+            raise Conflict("no_elected_role", "The member no longer holds an elected post.")
+        raise Conflict("not_current_member", "The member has left.")
     return current[-1]
 
 

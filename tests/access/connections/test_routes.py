@@ -51,7 +51,7 @@ def test_changes_need_a_passkey_and_reach_the_audit(embedded: System) -> None:
     ]
     for method, url, body in requests:
         age_sessions(embedded, chair)
-        assert chair.call(method, "access", url, body).json()["needs"] == "confirmation"
+        assert chair.call(method, "access", url, body).json()["type"] == "confirmation_needed"
         ok(chair.use_passkey())
         ok(chair.call(method, "access", url, body))
     embedded.settle()

@@ -79,4 +79,4 @@ def test_mailed_code_neither_adds_nor_removes_passkeys(chair: Member) -> None:
     new = {"credential": Authenticator(chair.authenticator.origin).create(options)}
     for path, body in (("/options", {}), ("", new), (f"/{passkey['id']}/remove", {})):
         response = chair.call("POST", "access", f"/me/passkeys{path}", body)
-        assert (response.status_code, response.json()["needs"]) == (403, "confirmation")
+        assert (response.status_code, response.json()["type"]) == (403, "confirmation_needed")

@@ -38,7 +38,7 @@ class Workplaces(Service):
         workplace.name = body.name
         session.flush()
         if not body.name:
-            raise Conflict("The name is empty.")
+            raise Conflict("word_in_use", "The name is empty.")
 
     @route("GET", "/workplaces/<uuid:workplace_id>", "campaign:read")
     def get_name(self, workplace: Annotated[Workplace, allow_everybody]) -> str:

@@ -48,7 +48,7 @@ class Shelf:
         new = [row for row in rows if row.id not in self.things]
         kept = {row.id: row for row in new if row.name not in self.unwanted}
         self.things.update(kept)
-        return {row.id: kept.get(row.id, Conflict("Unwanted")) for row in new}
+        return {row.id: kept.get(row.id, Conflict("already_ended", "Unwanted")) for row in new}
 
 
 def words(outcomes: list[Outcome[Thing]]) -> list[str]:

@@ -6,6 +6,7 @@ from typing import Any
 from uuid import UUID
 
 from infra.database.idempotent_create import Outcome
+from infra.errors import Conflict, Forbidden
 from infra.http.batch import PART_ITEMS, LoadedItems, store_items
 from infra.validation.batch_results import BatchResponse
 from infra.validation.schema import MAX_ERRORS
@@ -49,6 +50,20 @@ def test_errors_are_limited_to_one_per_item_after_first_100() -> None:
     counts = [len(result.errors) for result in response.results if result.errors]
     # Each bad item has nine errors: eight unknown fields and one missing field.
     assert counts == [9] * 11 + [MAX_ERRORS - 99, 1]
+
+
+def test_rejected_items_have_the_code_of_their_cause() -> None:
+    def check(item: Item) -> None:
+        if item.number == 1:
+            raise Forbidden("Use another token.")
+
+    def refuse(part: LoadedItems[Item]) -> list[Outcome[Item]]:
+        part.check(check)
+        return [Outcome(UUID(int=2), problem=Conflict("id_in_use", "Use a new id."))]
+
+    response = store_items(Item, [{}, {"number": 1}, {"number": 2}], refuse)
+
+    assert [result.type for result in response.results] == ["invalid", "forbidden", "id_in_use"]
 
 
 def test_item_that_is_not_an_object_is_rejected() -> None:

@@ -39,6 +39,13 @@ def test_schema_names_need_no_number_to_be_unique(service: str) -> None:
     assert [name for name in names if name[-1].isdigit()] == []
 
 
+def test_problem_type_lists_the_codes_and_admits_later_ones() -> None:
+    schemas = openapi.document(MembershipService, public=True)["components"]["schemas"]
+    assert {"not_found", "confirmation_needed", "id_in_use"} <= set(schemas["ErrorCode"]["enum"])
+    choices = schemas["Problem"]["properties"]["type"]["anyOf"]
+    assert choices == [{"$ref": "#/components/schemas/ErrorCode"}, {"type": "string"}]
+
+
 def test_operation_is_named_after_method_and_path() -> None:
     operation = membership()["paths"]["/members"]["post"]
     assert (operation["operationId"], operation["tags"]) == ("join", ["members"])

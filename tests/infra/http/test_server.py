@@ -49,7 +49,7 @@ class Porter:
         self.batches.append(weakref.ref(body))
         self.may_answer.wait()
         if not body.items:
-            raise Conflict("Nothing to deliver.")
+            raise Conflict("already_ended", "Nothing to deliver.")
         return {"valid": len(load_items(Parcel, body.items, 1).valid)}
 
 

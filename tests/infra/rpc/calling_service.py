@@ -48,7 +48,12 @@ class Calling:
             call = getattr(self, body.service)
             return {"result": call(body.method, body.token, **json.loads(body.arguments))}
         except Problem as problem:
-            return {"error": type(problem).__name__, "fields": problem.errors, **problem.more}
+            return {
+                "error": type(problem).__name__,
+                "code": problem.code,
+                "fields": problem.errors,
+                **problem.more,
+            }
         except Exception as error:
             return {"error": type(error).__name__}
 

@@ -103,6 +103,7 @@ def test_problems_keep_their_type_and_fields(access: Running) -> None:
     assert "result" in call(access, "membership.join", body=first)
     duplicate = call(access, "membership.join", body=second)
     assert (duplicate["error"], duplicate["member_id"]) == ("Conflict", first["id"])
+    assert (invalid["code"], duplicate["code"]) == ("invalid", "person_registered")
     assert call(access, "membership.join", "forged")["error"] == "Unauthorized"
     assert call(access, "membership.join", access.token("ops"))["error"] == "Forbidden"
     assert call(access, "membership.get_unit", code="0000")["error"] == "NotFound"

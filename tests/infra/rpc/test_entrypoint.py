@@ -106,6 +106,7 @@ def test_error_shows_only_the_type_that_http_shows(membership: Any) -> None:
     member = membership.join(body=joining(personal_number="19811218-9876"))
     error = refusal(membership.join, body=joining(personal_number="19811218-9876"))
     assert (error.exc_type, f"member_id: {member['id']}" in error.value) == ("Conflict", True)
+    assert error.value.startswith("person_registered: This person is already registered.")
 
 
 def test_wrong_arguments_and_methods_raise_errors_of_nameko(membership: Any) -> None:

@@ -85,7 +85,7 @@ def test_appointing_merging_erasing_and_bulk_reading_need_the_passkey(membership
         ("POST", "/assignments", appointment(member, "chair")),
         ("POST", f"/members/{former['id']}/erase", {}),
     ):
-        assert body_with_status(membership, stale, *request)["needs"] == "confirmation"
+        assert body_with_status(membership, stale, *request)["type"] == "confirmation_needed"
         assert body_with_status(membership, fresh, *request)["status"] in (200, 201)
 
 
@@ -93,7 +93,7 @@ def test_naming_recipients_needs_the_passkey_again(membership: Client) -> None:
     _, stale = sign_in(membership, "chair", "SE", minutes_ago=6)
     body = {"members": [membership.post_member()["id"] for _ in range(2)]}
     refusal = body_with_status(membership, stale, "PUT", "/units/SE/harassment-contacts", body)
-    assert refusal["needs"] == "confirmation"
+    assert refusal["type"] == "confirmation_needed"
 
 
 def test_handing_over_a_post_needs_the_passkey_again(membership: Client) -> None:
@@ -104,7 +104,7 @@ def test_handing_over_a_post_needs_the_passkey_again(membership: Client) -> None
         ("PATCH", path, {"email": f"{uuid4().hex}@example.se"}),
         ("POST", f"{path}/merge", {"into": friend["id"]}),
     ):
-        assert body_with_status(membership, stale, *request).get("needs") == "confirmation"
+        assert body_with_status(membership, stale, *request).get("type") == "confirmation_needed"
         assert "detail" not in body_with_status(membership, fresh, *request)
 
 
@@ -153,7 +153,7 @@ def test_ending_a_post_needs_the_passkey_again(membership: Client) -> None:
     post, _ = sign_in(membership, "registrar")
     for action, body in (("end", {"ended_on": DAY}), ("void", {})):
         request = ("POST", f"/assignments/{post['id']}/{action}", body)
-        assert body_with_status(membership, stale, *request)["needs"] == "confirmation"
+        assert body_with_status(membership, stale, *request)["type"] == "confirmation_needed"
         assert body_with_status(membership, fresh, *request)["status"] == 200
 
 

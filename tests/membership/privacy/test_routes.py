@@ -132,7 +132,7 @@ def test_exports_and_erasure_of_prospect_need_the_passkey_again(site: System) ->
         site.call("POST", "membership", f"{prospect}/erase", {}, stale),
         site.call("POST", "membership", f"/members/{new_member(site)['id']}/take-out", {}, stale),
     ):
-        assert response.json()["needs"] == "confirmation"
+        assert response.json()["type"] == "confirmation_needed"
 
 
 def test_history_follows_unit_and_scope(site: System) -> None:

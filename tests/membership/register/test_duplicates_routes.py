@@ -118,7 +118,7 @@ def test_merge_of_member_who_changed_is_refused(membership: Client, stale: str) 
 
     status, problem = membership.post(path, {**body, stale: "0" * 16})
 
-    assert (status, problem["stale"]) == (409, True)
+    assert (status, problem["type"]) == (409, "stale_revision")
     assert membership.post(path, body)[0] == 200
 
 

@@ -72,7 +72,11 @@ def test_second_of_two_concurrent_edits_is_refused(membership: Client) -> None:
     first = patch(membership, member, {"city": "Lund", **read})
     second = patch(membership, member, {"city": "Ystad", **read})
 
-    assert (first.status_code, second.status_code, second.json()["stale"]) == (200, 409, True)
+    assert (first.status_code, second.status_code, second.json()["type"]) == (
+        200,
+        409,
+        "stale_revision",
+    )
     stored = read_personal(membership, member)
     assert (stored["personal"]["city"], stored["revision"]) == ("Lund", first.json()["revision"])
     assert patch(membership, member, {"revision": stored["revision"]}).status_code == 422
@@ -93,7 +97,7 @@ def test_membership_changes_need_the_current_revision(membership: Client) -> Non
         ("rejoin", BACK),
     ):
         status, refusal = membership.post(f"{path}/{action}", {**body, "revision": stale})
-        assert (status, refusal["stale"]) == (409, True)
+        assert (status, refusal["type"]) == (409, "stale_revision")
         stale = current["revision"]
         status, current = membership.post(f"{path}/{action}", {**body, "revision": stale})
         assert status == 200, action

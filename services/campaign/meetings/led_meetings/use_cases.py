@@ -155,12 +155,18 @@ def report_sheet(
     """Record who on the sheet came. Members whom an officer has added stay."""
     activity = _get_led(session, member_id, activity_id)
     if not _has_sheet(activity) or activity.starts_at > clock.now():
-        raise Conflict("You can tick who came once you have accepted, and the meeting has begun.")
+        raise Conflict(
+            "attendance_not_open",
+            "You can tick who came once you have accepted, and the meeting has begun.",
+        )
     sheet = get_sheet(session, SheetRequest(activity_id=activity_id, leader_id=member_id))
     entries, present = sheet.entries, set(report.present)
     is_same = (present, report.guests) == ({each.id for each in entries if each.came}, sheet.guests)
     if activity.status == "held" and report.version != activity.version and not is_same:
-        raise Conflict("Somebody has recorded the attendance meanwhile. Read the sheet again.")
+        raise Conflict(
+            "attendance_changed",
+            "Somebody has recorded the attendance meanwhile. Read the sheet again.",
+        )
     if not present <= {each.id for each in entries}:
         raise invalid("present", "Somebody is not on the sheet. Count them among the guests.")
     prospects = [each.id for each in entries if each.id in present and not each.is_member]

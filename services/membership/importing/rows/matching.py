@@ -39,7 +39,7 @@ class Ambiguous(Conflict):
 
     def __init__(self, fields: Iterable[str], member_ids: set[UUID]) -> None:
         text = "The row may mean several people. Add a number to it, or merge the members."
-        super().__init__(text, {field: [text] for field in fields})
+        super().__init__("person_ambiguous", text, {field: [text] for field in fields})
         self.member_ids = member_ids
 
 

@@ -89,7 +89,7 @@ def submit_form(
     if stored := lock_by_key(session, request.key):
         if stored.unit != request.unit or details_of(vault, stored) not in (details, {}):
             message = "The key belongs to another form. Send a new key."
-            raise Conflict(message, {"key": [message]})
+            raise Conflict("token_in_use", message, {"key": [message]})
         return stored.mailbox_mark is not None
     check_open_unit(tree, request.unit, HOME_KINDS)
     client_mark = vault.index("client", client)
@@ -121,7 +121,7 @@ def check_application(caller: Caller, tree: Tree, application: Application) -> N
 
 def decline(session: Session, application: Application) -> None:
     if application.status == "joined":
-        raise Conflict("The applicant has joined. End the membership instead.")
+        raise Conflict("already_joined", "The applicant has joined. End the membership instead.")
     if application.status == "waiting":
         application.set_status("declined")
         outbox.append(session, ApplicationDeclined(application_id=application.id))

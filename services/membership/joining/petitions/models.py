@@ -54,7 +54,7 @@ class Petition(Replayable):
 
     def check_open(self, tree: Tree) -> None:
         if not self.is_open(tree):
-            raise Conflict("The petition is closed.")
+            raise Conflict("petition_closed", "The petition is closed.")
 
 
 class Signature(MailedCode):

@@ -50,12 +50,12 @@ def submit_form(
         is_same = details.items() <= vault.decrypt(stored.personal).items()
         if not is_same or stored.petition_id != petition.id:
             message = "The key belongs to another form. Send a new key."
-            raise Conflict(message, {"key": [message]})
+            raise Conflict("token_in_use", message, {"key": [message]})
         return
     petition.check_open(tree)
     if request.revision != petition.revision:
         message = "The petition has been reworded. Read it again before you sign."
-        raise Conflict(message, {"revision": [message]})
+        raise Conflict("petition_reworded", message, {"revision": [message]})
     sender, mailbox = f"{petition.id} {client}", mailbox_of(request.email)
     if not use_attempt(session, vault, "signer", sender, MAX_DAILY_FORMS_PER_CLIENT):
         error = TooManyRequests("Too many have signed from this network. Try again tomorrow.")

@@ -65,7 +65,7 @@ def change_petition(session: Session, tree: Tree, petition: Petition, patch: Pet
     if reworded := [name for name in WORDING if name in changes]:
         if petition.online or petition.paper:
             message = "People have signed this wording. Close the petition, and start a new one."
-            raise Conflict(message, {name: [message] for name in reworded})
+            raise Conflict("petition_signed", message, {name: [message] for name in reworded})
         petition.revision += 1
         # Those who wait for a code have read the old wording.
         session.execute(delete(Signature).filter_by(petition_id=petition.id))
@@ -88,9 +88,9 @@ def write_outcome(session: Session, tree: Tree, petition: Petition, outcome: str
     if petition.outcome == outcome:
         return
     if petition.is_open(tree):
-        raise Conflict("The petition is open. Close it first.")
+        raise Conflict("petition_open", "The petition is open. Close it first.")
     if petition.outcome is not None:
-        raise Conflict("The signers have already been told the outcome.")
+        raise Conflict("petition_outcome_sent", "The signers have already been told the outcome.")
     petition.outcome = outcome
     signatures = select(Signature.id).where(Signature.petition_id == petition.id, IS_SIGNED)
     for ids in in_chunks(session.scalars(signatures).all(), MAX_IDS):

@@ -79,7 +79,9 @@ def void_ask(session: Session, prospect: Prospect, ask: RecruitmentContact) -> N
     if ask.voided:
         return
     if prospect.status == "joined":
-        raise Conflict("The prospect has joined, so the asks can no longer be changed.")
+        raise Conflict(
+            "already_joined", "The prospect has joined, so the asks can no longer be changed."
+        )
     ask.voided = True
     session.flush()
     asks = _asks(session, [prospect.id])

@@ -86,7 +86,7 @@ class Prospect(Base):
         The stored answer is replaced, unless it has a later date than the new answer.
         """
         if self.status not in OPEN_STATUSES:
-            raise Conflict("The prospect has joined or declined.")
+            raise Conflict("prospect_joined_or_declined", "The prospect has joined or declined.")
         check_not_future("asked_on", asked_on)
         check_not_before("asked_on", asked_on, self.registered_on, "the consent")
         self.status, self.asks = "asked", self.asks + 1
@@ -99,7 +99,9 @@ class Prospect(Base):
 
     def check_not_joined(self) -> None:
         if self.status == "joined":
-            raise Conflict("The prospect has joined. Export or erase the member instead.")
+            raise Conflict(
+                "already_joined", "The prospect has joined. Export or erase the member instead."
+            )
 
     def check_not_deleted(self) -> None:
         if self.status in (DELETED, WITHDRAWN):
@@ -113,7 +115,10 @@ class Prospect(Base):
         if self.status == "declined" and self.declined_on == declined_on:
             return False
         if self.status not in OPEN_STATUSES:
-            raise Conflict("The prospect has joined, or declined on another day.")
+            raise Conflict(
+                "prospect_joined_or_declined",
+                "The prospect has joined, or declined on another day.",
+            )
         check_not_future("declined_on", declined_on)
         first_day = self.last_asked_on or self.registered_on
         check_not_before("declined_on", declined_on, first_day, "the consent or the latest ask")

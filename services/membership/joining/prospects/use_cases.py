@@ -192,14 +192,13 @@ def change_prospect(
     A correction is no new consent, so it does not extend the retention period.
     """
     if prospect.status == "joined":
-        raise Conflict("The prospect has joined. Change the member instead.")
+        raise Conflict("already_joined", "The prospect has joined. Change the member instead.")
     if changes.revision not in (None, prospect_revision(prospect)):
-        conflict = Conflict(
+        raise Conflict(
+            "stale_revision",
             "Somebody changed the prospect after you read it, so nothing was saved. "
-            "Read the prospect again, and repeat your change."
+            "Read the prospect again, and repeat your change.",
         )
-        conflict.more["stale"] = True
-        raise conflict
     check_words(session, changes, prospect)
     provided = changed_fields(changes)
     prospect.interests = provided.pop("interests", prospect.interests)

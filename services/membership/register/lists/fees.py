@@ -127,7 +127,9 @@ def _describe(session: Session, vault: Vault, ids: Sequence[UUID]) -> list[Liste
 def set_fee(session: Session, vault: Vault, member: Member, fee: Fee) -> None:
     """The member must be locked. A payment confirms them, and removing it does not undo that."""
     if member.status != "member":
-        raise Conflict("The membership has ended. The person must join again first.")
+        raise Conflict(
+            "not_current_member", "The membership has ended. The person must join again first."
+        )
     was_confirmed = member.confirmed_at is not None
     update_member(session, member, MemberPatch(paid_until=fee.paid_until), vault)
     if member.confirmed_at is not None and not was_confirmed:

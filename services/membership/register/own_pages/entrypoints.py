@@ -169,7 +169,10 @@ class OwnPageEntrypoints(EntrypointsBase):
         request = LeaveRequest(left_on=clock.today(), reason="own_request")
         with acting_for_self(session) as member:
             if member.previous_left_on == request.left_on:
-                raise Conflict("You left and joined again today. You can leave from tomorrow on.")
+                raise Conflict(
+                    "rejoined_today",
+                    "You left and joined again today. You can leave from tomorrow on.",
+                )
             end_membership(session, member, request)
         return details.LeftResponse(left_on=request.left_on)
 

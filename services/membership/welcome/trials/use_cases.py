@@ -30,7 +30,10 @@ def start_trial(session: Session, request: TrialRequest) -> tuple[Trial, bool]:
         if not WELCOME_WITHIN and any(way.instruction for way in request.ways):
             raise invalid("ways", "The programme has no welcome call. Leave out `instruction`.")
         if session.scalar(select(Trial.id).filter_by(status="drawing")):
-            raise Conflict("Another trial is drawing members. Wait until it is full, or stop it.")
+            raise Conflict(
+                "other_trial_enrolling",
+                "Another trial is drawing members. Wait until it is full, or stop it.",
+            )
 
     def is_replay(stored: Trial) -> bool:
         return all(getattr(stored, name) == value for name, value in plan.items())
@@ -47,7 +50,9 @@ def stop_trial(session: Session, trial_id: UUID) -> Trial:
     trial = get_row(session, Trial, trial_id, lock=True)
     if trial.status != "stopped":
         if trial.ends_on is not None and trial.ends_on <= clock.today():
-            raise Conflict("The trial has reached its end, and can no longer be stopped.")
+            raise Conflict(
+                "already_ended", "The trial has reached its end, and can no longer be stopped."
+            )
         trial.ends_on = clock.today()
         _freeze(session, trial, "stopped", count_groups(session, trial))
     return trial

@@ -52,7 +52,10 @@ def withdraw_target(
 def get_breakdown(reader: GoalReader, goal: Goal, unit: str) -> schemas.BreakDownResponse:
     """Return a unit's target and the parts that its child units have now."""
     if not goal.is_divisible:
-        raise Conflict("This goal's target cannot be divided: it holds for each unit by itself.")
+        raise Conflict(
+            "target_not_divisible",
+            "This goal's target cannot be divided: it holds for each unit by itself.",
+        )
     goal.check_followed(reader.tree.check_known(unit).kind, reader.period.year)
     below = reader.tree.children(unit)
     targets, members = reader.targets([unit, *below], goal), queries.count_members(reader, below)
@@ -88,7 +91,7 @@ def break_target_down(
     parts = _check_parts(goal, current, request.fixed, "fixed")
     rest = _check_sum(current, parts, "fixed")
     if not any(child.open for child in current.children):
-        raise Conflict("The unit has no open units one level down.")
+        raise Conflict("no_units_below", "The unit has no open units one level down.")
     others = [child for child in current.children if child.open and child.unit not in parts]
     if others:
         parts |= apportion(rest, _weights(others, request.by))
@@ -131,11 +134,13 @@ def _check_parts(
 def _check_sum(current: schemas.BreakDownResponse, parts: Mapping[str, float], field: str) -> int:
     """Return what the parts leave of the target. Raises Conflict if they add up to more."""
     if current.target is None:
-        raise Conflict("The unit has no target in that year. Set one first.")
+        raise Conflict("no_target", "The unit has no target in that year. Set one first.")
     rest = int(current.target - sum(parts.values()))
     if rest < 0:
         message = f"They add up to {-rest} more than the target. Lower them, or raise the target."
-        raise Conflict("The parts exceed the unit's target.", {field: [message]})
+        raise Conflict(
+            "parts_exceed_target", "The parts exceed the unit's target.", {field: [message]}
+        )
     return rest
 
 
@@ -166,7 +171,9 @@ def _check_remainder(reader: GoalReader, goal: Goal, unit: str, value: float) ->
     limit = max(left, targets.target(goal, unit) or 0)
     if value > limit:
         message = f"Must be at most {limit}, which is left of the target above. Or send `force`."
-        conflict = Conflict("The target above is too small.", {"target": [message]})
+        conflict = Conflict(
+            "target_above_exceeded", "The target above is too small.", {"target": [message]}
+        )
         conflict.more["left"] = limit
         raise conflict
 

@@ -153,4 +153,4 @@ def test_export_needs_the_passkey_again(membership: Client) -> None:
     address = membership.url("membership") + "/member-list.xlsx"
     refusal = membership.http.get(address, headers=headers, timeout=TIMEOUT_SECONDS)
 
-    assert refusal.json()["needs"] == "confirmation"
+    assert refusal.json()["type"] == "confirmation_needed"

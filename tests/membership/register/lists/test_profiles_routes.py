@@ -108,7 +108,7 @@ def test_stale_change_to_prospect_overwrites_nothing(membership: Client, first: 
 
     second = change(membership, prospect, revision=revision, phone=None, interests=[])
 
-    assert (second.status_code, second.json()["stale"]) == (409, True)
+    assert (second.status_code, second.json()["type"]) == (409, "stale_revision")
     assert (
         membership.get(path, token_of_role("welcome_officer"), PURPOSE)["revision"]
         == saved["revision"]

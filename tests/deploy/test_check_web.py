@@ -1,5 +1,6 @@
 """Tests that scripts/check-web finds each kind of mistake, in a web folder of a few files."""
 
+import json
 import os
 import re
 import shutil
@@ -7,6 +8,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+from infra.error_codes import ERROR_CODES
 from tests.support.process import PROJECT
 
 SWEDISH = """export default {
@@ -35,11 +37,19 @@ export const missing = t("a.missing");
 
 /** @param {import("../../build/api/membership").components["schemas"]["UnitResponse"]} unit */
 export const names = (unit) => [unit.name.length, unit.former_name];
+
+/** @param {import("../../build/api/access").components["schemas"]["ErrorCode"]} code */
+export const isTaken = (code) => code === "id_in_ues";
 """
+REFUSALS = {f"refusal.{code}": "No" for code in (*ERROR_CODES, "retired") if code != "last_chair"}
+COMMON = f"export default {json.dumps(REFUSALS, indent=2)};\n".replace('"\n}', '",\n}')
 FILES = {
     "texts/app/sv.js": SWEDISH,
     "texts/app/en.js": ENGLISH,
     "texts/app/index.js": 'export { default } from "./sv.js";\n',
+    "texts/common/sv.js": COMMON,
+    "texts/common/en.js": COMMON,
+    "texts/common/index.js": 'export const key = (code = "") => `refusal.${code}`;\n',
     "a/page.js": PAGE,
     "a/untidy.js": "export const a =  1\n",
     "screens/volunteer/worker.js": "export const title = document.title;\n",
@@ -54,6 +64,9 @@ FINDINGS = (
     "web/texts/app/sv.js: a.hello has other placeholders",
     'web/texts/app/en.js: a.goal.doors names "the branch"',
     "web/texts/app/sv.js: a.goal.doors has the unknown placeholder {branch.this}",
+    "web/texts/common/en.js: refusal.last_chair is missing",
+    "web/texts/common/en.js: refusal.retired has no code",
+    """'"id_in_ues"' have no overlap""",
     "Cannot find name 'document'",
     "web/lib/a/changed.js: differs from versions.json",
     "untidy.js",
@@ -81,7 +94,7 @@ def test_each_mistake_is_reported_and_nothing_else(tmp_path: Path) -> None:
     printed = result.stdout + result.stderr
     assert result.returncode == 1
     assert [finding for finding in FINDINGS if finding not in printed] == [], printed
-    assert len([line for line in printed.splitlines() if line.startswith("web/")]) == 9, printed
+    assert len([line for line in printed.splitlines() if line.startswith("web/")]) == 12, printed
 
 
 def test_import_rules_refuse_other_places_higher_layers_and_cycles(tmp_path: Path) -> None:

@@ -115,7 +115,7 @@ def test_second_choice_replaces_request_whose_response_was_lost(
     expect(page.get_by_role("alert")).to_contain_text("Inget svar från servern")
     page.get_by_role("button", name="Avbryt").click()
 
-    problem = {"type": "about:blank", "title": "Too many requests", "status": 429}
+    problem = {"type": "too_many_requests", "title": "Too many requests", "status": 429}
     page.route(
         "**/membership/interest", lambda route: route.fulfill(status=429, json=problem), times=1
     )

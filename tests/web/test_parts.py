@@ -74,7 +74,7 @@ def test_more_options_close_and_get_the_focus_back(screen: Page) -> None:
 
 def test_rejected_form_keeps_its_input_and_can_be_undone(screen: Page) -> None:
     name, save = screen.get_by_role("textbox"), screen.get_by_role("button", name="Spara")
-    rejection = {"status": 422, "errors": {"name": ["Taken."]}}
+    rejection = {"type": "invalid", "status": 422, "errors": {"name": ["Taken."]}}
     screen.route("/saved", lambda route: route.fulfill(status=422, json=rejection))
     screen.get_by_role("button", name="Ny").click()
     save.click()
@@ -87,7 +87,12 @@ def test_rejected_form_keeps_its_input_and_can_be_undone(screen: Page) -> None:
     save.click()
     expect(screen.get_by_role("alert")).to_contain_text("Inget svar från servern")
     expect(name).to_have_value("Åsa")
-    screen.route("/saved", lambda route: route.fulfill(status=409, json={"status": 409}))
+    # Only some conflicts suggest that the unanswered attempt was saved.
+    conflict = {"type": "person_erased", "status": 409, "errors": {"name": ["Erased."]}}
+    screen.route("/saved", lambda route: route.fulfill(status=409, json=conflict))
+    save.click()
+    expect(screen.get_by_role("alert")).to_contain_text("Personen raderades ur registret")
+    conflict = {"type": "id_in_use", "status": 409}
     save.click()
     expect(screen.get_by_role("alert")).to_contain_text("första försök verkar ha sparats")
     bodies: list[object] = []

@@ -223,7 +223,7 @@ def test_area_counts_doors_and_conversations_outlive_it(phone: Phone) -> None:
     (current,) = phone.system.call("GET", "campaign", path).json()["rounds"]
     assert (current["doors"], phone.moved()) == (2, 1)
     # A campaign that has ended, for example.
-    refusal = {"status": 422, "body": '{"title": "Invalid", "status": 422}'}
+    refusal = {"status": 422, "body": '{"type": "invalid", "status": 422}'}
     phone.page.route("**/tallies", lambda route: route.fulfill(**refusal))
     knock("Samtal", 3)
     phone.wait_until_sent()

@@ -7,7 +7,7 @@
 
 /** @import { Call, Extras, Item, Options, Path } from "./types.js" */
 import { toStored } from "./demo.js";
-import { ApiError, readAll, readJson, request, unreachable } from "./requests.js";
+import { hasCode, readAll, readJson, request, unreachable } from "./requests.js";
 import { requestAsPerson } from "./token.js";
 
 /** @typedef {Extras & { path?: object, query?: object, body?: unknown }} AnyOptions */
@@ -50,7 +50,7 @@ async function fetchResponse(method, address, { body, purpose, token, requestId 
   try {
     return await requestAsPerson(address, body, headers, method);
   } catch (error) {
-    if (!(error instanceof ApiError && error.more.needs === "confirmation" && (await confirmIdentity()))) throw error;
+    if (!(hasCode(error, "confirmation_needed") && (await confirmIdentity()))) throw error;
     return requestAsPerson(address, body, headers, method);
   }
 }

@@ -1,5 +1,6 @@
 /** Requests to the services, untyped, and the token of an evening's phone. Screens use `client.js`. */
 
+/** @import { ErrorCode } from "./types.js" */
 import { fillNames, language } from "../texts/language.js";
 import { programme } from "../texts/programme.js";
 import { toEnglish, toStored } from "./demo.js";
@@ -10,17 +11,20 @@ const UPLOAD_BYTES_PER_MS = 50;
 const PAGE_SIZE = 500;
 const TOKEN_LIFE_MS = 8 * 60_000;
 
-/** A service refused the request at `path`. `errors` has its messages by field, and `more` its other members. */
+/**
+ * A service refused the request at `path`, for the cause that `code` names. The status is left out, because it does not
+ * tell the cause. `errors` has the problem's English messages by field, and `more` its other members.
+ */
 export class ApiError extends Error {
   /**
    * @param {string} path
-   * @param {{status: number, title?: string, detail?: string, errors?: Record<string, string[]>}} problem
+   * @param {{type: ErrorCode, status: number, title?: string, detail?: string, errors?: Record<string, string[]>}} problem
    * @param {string | null} requestId
    */
-  constructor(path, { status, title, detail, errors = {}, ...more }, requestId) {
+  constructor(path, { type, status: _, title, detail, errors = {}, ...more }, requestId) {
     super(detail ?? title);
     this.path = path;
-    this.status = status;
+    this.code = type;
     this.errors = errors;
     /** @type {Record<string, unknown>} */
     this.more = more;
@@ -155,12 +159,19 @@ async function fetchToken() {
 }
 
 /**
- * Whether the error means that this device has no session (401), or has lost its access (403).
+ * Whether the error is a refusal with one of the codes.
  * @param {unknown} error
- * @param {401 | 403} status
+ * @param {ErrorCode[]} codes
  */
-export const isAboutSession = (error, status) =>
-  error instanceof ApiError && error.path.endsWith("/token") && error.status === status;
+export const hasCode = (error, ...codes) => error instanceof ApiError && codes.includes(error.code);
+
+/**
+ * Whether the error means that this device has no session, or has lost its access.
+ * @param {unknown} error
+ * @param {"unauthorized" | "access_ended"} code
+ */
+export const isAboutSession = (error, code) =>
+  error instanceof ApiError && error.path.endsWith("/token") && error.code === code;
 
 /**
  * As `send`, with the evening's token. `onSession` gets the session whenever the token is renewed.
@@ -173,7 +184,7 @@ export async function sendSigned(onSession, ...[path, body, headers, method]) {
     return await send(path, body, { Authorization: `Bearer ${token}`, ...headers }, method);
   } catch (error) {
     // The device's clock may have been set since the renewal.
-    if (error instanceof ApiError && error.status === 401) renewAt = 0;
+    if (hasCode(error, "unauthorized")) renewAt = 0;
     throw error;
   }
 }

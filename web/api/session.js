@@ -106,7 +106,7 @@ export async function openSession(route, code) {
     const first = await renewGrant(sessionStorage.getItem("post") ?? localStorage.getItem("post"));
     pinned = await chooseGrant(first, route, code);
   } catch (error) {
-    if (isAboutSession(error, 401)) return readerSession();
+    if (isAboutSession(error, "unauthorized")) return readerSession();
     throw error;
   }
   pinGrant(pinned);
@@ -157,7 +157,7 @@ export function leaveEndedSession() {
 async function watchSession() {
   if (!pinned) return;
   await getToken().catch((error) => {
-    if (isAboutSession(error, 401) || Date.now() > times.endsAt) leaveEndedSession();
+    if (isAboutSession(error, "unauthorized") || Date.now() > times.endsAt) leaveEndedSession();
   });
 }
 

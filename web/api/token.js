@@ -1,6 +1,6 @@
 /** The token of the person who has signed in. It lives 45 seconds, so rights end soon after their post. */
 
-import { ApiError, request, send } from "./requests.js";
+import { hasCode, request, send } from "./requests.js";
 
 const RENEW_MS = 30_000;
 
@@ -94,7 +94,7 @@ export async function requestAsPerson(...[path, body, headers, method]) {
   try {
     return await attempt(value);
   } catch (error) {
-    if (!(pinned && error instanceof ApiError && error.status === 401)) throw error;
+    if (!(pinned && hasCode(error, "unauthorized"))) throw error;
     if (used === token) renewAt = 0;
     return attempt(await getToken());
   }

@@ -31,7 +31,7 @@ const isVisit = (entry) => "body" in entry && "household" in entry.body;
 const isTally = (entry) => "area_id" in entry && !("household" in entry.body);
 
 /** @type {(error: unknown, path: string) => error is ApiError} */
-const isRefused = (error, path) => error instanceof ApiError && error.path === path && error.status !== 401;
+const isRefused = (error, path) => error instanceof ApiError && error.path === path && error.code !== "unauthorized";
 
 /**
  * @param {OnSession} onSession

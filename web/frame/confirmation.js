@@ -2,7 +2,7 @@
 
 /** @import { Content } from "../types.js" */
 import { signInWithPasskey } from "../api/passkeys.js";
-import { ApiError } from "../api/requests.js";
+import { hasCode } from "../api/requests.js";
 import { renewGrant } from "../api/token.js";
 import { openDialog } from "../parts/dialog.js";
 import { redraw } from "../parts/drawing.js";
@@ -42,7 +42,7 @@ function passkeyView(isOwnDevice) {
       await signInWithPasskey(isOwnDevice);
       await close(true);
     } catch (error) {
-      problem = error instanceof ApiError ? t("confirmation.refused") : describeError(error);
+      problem = hasCode(error, "not_found", "invalid") ? t("confirmation.refused") : describeError(error);
       redraw();
     }
   }

@@ -2,10 +2,10 @@
 
 import { PasskeyError } from "../api/passkeys.js";
 import { ApiError, isAboutSession, Unreachable } from "../api/requests.js";
-import { t } from "../texts/common/index.js";
+import { isTextKey, t } from "../texts/common/index.js";
 import { html } from "./html.js";
 
-/** @typedef {(error: ApiError) => string | undefined} Explain A screen's own sentence for an error, if it has one. */
+/** @typedef {(error: ApiError) => string | undefined} Explain A sentence that fits the screen better than the code's own text. */
 
 /** An error that the page finds itself. `fields` has a sentence for each field's name. */
 export class Invalid extends Error {
@@ -27,15 +27,13 @@ export function describeError(error) {
     reportError(error);
     return t("error.refused");
   }
-  if (isAboutSession(error, 401))
+  if (isAboutSession(error, "unauthorized"))
     return html`${t("error.signed_out")} <a href="/start" target="_blank">${t("error.sign_in")}</a>`;
-  if (error.more.needs === "confirmation") return t("error.unconfirmed");
-  if (error.more.undecided_match) return t("error.undecided_match");
-  if (error.status === 403) return t("error.forbidden");
-  if (error.status === 404) return t("error.gone");
-  // The service's English sentence often has the remedy.
+  const key = `refusal.${error.code}`;
+  if (error.code !== "invalid" && isTextKey(key)) return t(key);
+  // Only the English sentence says which value is invalid, or what a code means that is newer than this page.
   const detail = Object.values(error.errors).flat().join(" ") || error.message;
-  return html`${t(error.status === 409 ? "error.conflict" : "error.refused")}
+  return html`${t(isTextKey(key) ? key : "error.refused")}
     <small class="detail"><span lang="en">${detail}</span> ${t("error.request", { id: error.requestId ?? "–" })}</small>`;
 }
 

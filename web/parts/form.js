@@ -3,7 +3,7 @@
 /** @import { Content } from "../types.js" */
 /** @import { Explain } from "./errors.js" */
 /** @import { Outcome } from "./notice.js" */
-import { ApiError, Unreachable } from "../api/requests.js";
+import { ApiError, hasCode, Unreachable } from "../api/requests.js";
 import { t } from "../texts/common/index.js";
 import { openDialog } from "./dialog.js";
 import { redraw } from "./drawing.js";
@@ -22,9 +22,6 @@ import { report, reportFailure } from "./notice.js";
  * @property {Content} [secondary] Another button, beside the one that saves.
  * @property {Explain} [explain]
  */
-
-/** @param {unknown} error */
-const isConflict = (error) => error instanceof ApiError && error.status === 409;
 
 /** Create a form once for a screen, and call `view` each time that the screen is drawn. */
 export class Form {
@@ -92,7 +89,8 @@ export class Form {
       if (!form.isConnected) reportFailure(this.#problem ?? t("form.not_saved"));
       this.#wasUnanswered ||= error instanceof Unreachable;
       // The page behind the dialog may be out of date.
-      if (close && (error instanceof Unreachable || isConflict(error))) reloadAll();
+      const isRefused = error instanceof ApiError && error.code !== "invalid";
+      if (close && (error instanceof Unreachable || isRefused)) reloadAll();
     }
     this.#isBusy = false;
     redraw();
@@ -103,10 +101,12 @@ export class Form {
     const { errors } = this.#fields;
     errors.clear();
     let explained = error instanceof ApiError ? this.options.explain?.(error) : undefined;
-    if (this.#wasUnanswered && isConflict(error)) explained = t("form.already_saved");
+    if (this.#wasUnanswered && hasCode(error, "id_in_use", "token_in_use", "stale_revision"))
+      explained = t("form.already_saved");
     let isAtFields = error === null;
     if (error instanceof Invalid) isAtFields = this.#fields.setErrors(error.fields);
-    else if (error instanceof ApiError && !explained) isAtFields = this.#fields.setApiErrors(error.errors);
+    else if (error instanceof ApiError && error.code === "invalid" && !explained)
+      isAtFields = this.#fields.setApiErrors(error.errors);
     const own = error instanceof Invalid ? Object.values(error.fields).join(" ") : explained;
     this.#problem = isAtFields ? null : (own ?? describeFailedChange(error));
     redraw();

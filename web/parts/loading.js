@@ -49,7 +49,7 @@ export function load(read) {
     resource.error = result.status === "rejected" ? result.reason : null;
     if (resource.error instanceof Unreachable) retry = setTimeout(reload, RETRY_MS);
     else resource.value = result.status === "fulfilled" ? result.value : undefined;
-    if (isAboutSession(resource.error, 401)) leaveEndedSession();
+    if (isAboutSession(resource.error, "unauthorized")) leaveEndedSession();
     redraw();
   }
 

@@ -8,8 +8,12 @@ const respondWith = (context, body, options) =>
 
 test("refusal carries the errors of its fields", async (context) => {
   const errors = { name: ["Taken."] };
-  respondWith(context, { status: 422, errors, stale: true }, { status: 422, headers: { "X-Request-Id": "7" } });
-  await assert.rejects(send("/a"), { status: 422, errors, more: { stale: true }, requestId: "7" });
+  respondWith(
+    context,
+    { type: "invalid", status: 422, errors, left: 4 },
+    { status: 422, headers: { "X-Request-Id": "7" } },
+  );
+  await assert.rejects(send("/a"), { code: "invalid", errors, more: { left: 4 }, requestId: "7" });
 });
 
 test("rate limit says how long to wait", async (context) => {

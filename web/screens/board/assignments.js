@@ -52,9 +52,9 @@ export async function start(assignment, name) {
 export const give = (assignment, name) =>
   act(
     () => start(assignment, name),
-    ({ status, errors }) => {
+    ({ code, errors }) => {
       if (errors.member_id) return t("posts.refused.not_member");
-      return status === 409 || errors.task_id ? t("tasks.refused.taken") : undefined;
+      return code === "role_taken" || errors.task_id ? t("tasks.refused.taken") : undefined;
     },
   );
 
@@ -90,10 +90,7 @@ export function endMenu(assignment, name) {
   const isPost = assignment.role === "elected_post" || assignment.role in programme.posts;
   const title = t(isPost ? "posts.end_title" : "tasks.end_title");
   const action = t(isPost ? "posts.end_submit" : "tasks.end_submit");
-  const ask = () =>
-    askAndAct({ title, consequence, action }, end, ({ status }) =>
-      status === 409 ? t("posts.refused.ended") : undefined,
-    );
+  const ask = () => askAndAct({ title, consequence, action }, end);
   return moreMenu([button(t("posts.end"), ask, { isDestructive: true })], `${words.title}, ${words.name}`);
 }
 

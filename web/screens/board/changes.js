@@ -3,7 +3,6 @@
 /** @import { ApiError } from "../../api/requests.js" */
 /** @import { Holder, Place } from "../../subjects/posts/holders.js" */
 import { patch, post } from "../../api/client.js";
-import { PARTY } from "../../api/session.js";
 import { openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
 import { part } from "../../parts/loading.js";
@@ -12,13 +11,12 @@ import { addressFacts, readAddress } from "../../subjects/posts/address.js";
 import { nameOf, PURPOSE, placeName } from "../../subjects/posts/holders.js";
 import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
-import { isLeader, postName } from "../../texts/posts.js";
+import { postName } from "../../texts/posts.js";
 
 /** @param {ApiError} error */
-function explainNoInvitation({ status, more, errors }) {
-  if (more.needs || errors.email || status >= 500) return undefined;
-  if (status === 409) return t("posts.refused.shared");
-  return t(status === 403 ? "posts.refused.higher_post" : "posts.refused.no_invitation");
+function explainNoInvitation({ code, errors }) {
+  if (code === "forbidden" || code === "member_holds_role") return t("posts.refused.higher_post");
+  return code === "invalid" && errors.member_id ? t("posts.refused.no_invitation") : undefined;
 }
 
 /** @param {Holder} holder */
@@ -52,13 +50,10 @@ export function inviteAgain(holder) {
  */
 export function endPost(holder, unit, isOwn) {
   const words = { name: nameOf(holder), post: postName(holder.role), unit: placeName(unit) };
-  const isPartyChair = isLeader(holder.role) && unit.code === PARTY;
   return openForm({
     title: t("posts.end_title"),
     submit: t("posts.end_submit"),
     fields: () => html`<p>${t(isOwn ? "posts.end_own" : "posts.end_about", words)}</p><p>${t("posts.end_keys")}</p>`,
-    explain: ({ status }) =>
-      status === 409 ? t(isPartyChair ? "posts.refused.last_chair" : "posts.refused.ended") : undefined,
     save: async () => {
       const body = { ended_on: today() };
       await post("/membership/assignments/{assignment_id}/end", { path: { assignment_id: holder.id }, body });

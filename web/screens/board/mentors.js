@@ -82,10 +82,9 @@ const end = (mentorship_id, ended_on) =>
   post("/membership/mentorships/{mentorship_id}/end", { path: { mentorship_id }, body: { ended_on } });
 
 /** @param {ApiError} error */
-function explainRefusal({ status, errors }) {
+function explainRefusal({ errors }) {
   if (errors.mentor_id) return t("mentors.refused.mentor");
-  if (errors.mentee_id) return t("posts.refused.not_member");
-  return status === 409 ? t("mentors.refused.has_mentor") : undefined;
+  return errors.mentee_id ? t("posts.refused.not_member") : undefined;
 }
 
 /** @param {Mentor} mentor */

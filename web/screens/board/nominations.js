@@ -169,7 +169,7 @@ async function recordElection(unit) {
       ${f.input("started_on", t("nominations.from"), { type: "date", value: today(), min: firstDay(member.joined_on), max: today() })}
       ${f.input("mandate_until", t("nominations.until"), { type: "date", isOptional: true, invalid: t("nominations.until_invalid") })}
       <p class="soft">${t("nominations.no_rights")}</p>`,
-    explain: ({ status }) => (status === 409 ? t("nominations.refused.taken") : undefined),
+    explain: ({ code }) => (code === "role_taken" ? t("nominations.refused.taken") : undefined),
     save: (values) => {
       const sphere = SPHERES.find((each) => each === values.text("sphere")) ?? "party";
       const days = { started_on: values.text("started_on"), mandate_until: values.optional("mandate_until") };

@@ -24,7 +24,7 @@ import { give } from "./assignments.js";
 const purpose = PURPOSES.tasks;
 
 /** @param {ApiError} error */
-const explain = ({ status }) => (status === 409 ? t("tasks.refused.taken") : undefined);
+const explain = ({ code }) => (code === "role_taken" ? t("tasks.refused.taken") : undefined);
 
 /** @param {string} task_id */
 const withdraw = (task_id) => post("/membership/tasks/{task_id}/withdraw", { path: { task_id }, body: {} });

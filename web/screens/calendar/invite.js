@@ -64,6 +64,5 @@ export function inviteMembers({ id: about_id, unit, unit_name, board_only, open 
       await extras.invite({ id, unit, kind: "meeting", about_id, ...selection });
       return { done: extras.done(t("invite.done")), address: addressOf(`/mailings/${id}`) };
     },
-    explain: ({ status }) => (status === 409 ? t("invite.over") : undefined),
   });
 }

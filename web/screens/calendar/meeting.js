@@ -2,7 +2,7 @@
 
 /** @import { Content, Screen } from "../../types.js" */
 import { get, getAll } from "../../api/client.js";
-import { ApiError } from "../../api/requests.js";
+import { hasCode } from "../../api/requests.js";
 import { addressOf } from "../../parts/address.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card, facts, mailLink, page, phoneLink, rows, tag } from "../../parts/layout.js";
@@ -69,7 +69,7 @@ function loadRelated(id, canInvite) {
     if (!template_id) return null;
     return get("/campaign/templates/{template_id}", { path: { template_id }, query: {} }).catch((error) => {
       // Its owner may have stopped sharing it.
-      if (error instanceof ApiError && error.status === 403) return null;
+      if (hasCode(error, "forbidden")) return null;
       throw error;
     });
   });

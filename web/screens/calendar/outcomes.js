@@ -100,10 +100,7 @@ async function cancelSeries(meeting, reason) {
 
 /** @param {Meeting} meeting */
 export const restoreMeeting = (meeting) =>
-  act(
-    async () => {
-      await postRestore(meeting);
-      return { done: t("meetings.restored"), undo: () => postCancel(meeting, meeting.cancel_reason) };
-    },
-    ({ status }) => (status === 409 ? t("meetings.other_conference") : undefined),
-  );
+  act(async () => {
+    await postRestore(meeting);
+    return { done: t("meetings.restored"), undo: () => postCancel(meeting, meeting.cancel_reason) };
+  });

@@ -30,16 +30,13 @@ async function add(meeting) {
   });
   if (!member) return;
   const request = { path: { activity_id: meeting.id }, body: { member_id: member.id } };
-  await act(
-    async () => {
-      const signup = await post("/campaign/activities/{activity_id}/signups", request);
-      const done = t(signup.status === "waiting" ? "meetings.is_waiting" : "meetings.is_signed_up", {
-        name: member.name,
-      });
-      return { done, undo: () => postCancel(signup) };
-    },
-    ({ status }) => (status === 409 ? t("meetings.signup_refused") : undefined),
-  );
+  await act(async () => {
+    const signup = await post("/campaign/activities/{activity_id}/signups", request);
+    const done = t(signup.status === "waiting" ? "meetings.is_waiting" : "meetings.is_signed_up", {
+      name: member.name,
+    });
+    return { done, undo: () => postCancel(signup) };
+  });
 }
 
 /** @typedef {{name: string, isMember: boolean, signup: Campaign["SignupResponse"]}} Entry */

@@ -4,7 +4,7 @@
 /** @import { Table } from "../../parts/table.js" */
 /** @import { Person } from "../../subjects/calls/cells.js" */
 import { post } from "../../api/client.js";
-import { ApiError } from "../../api/requests.js";
+import { hasCode } from "../../api/requests.js";
 import { redraw } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, empty } from "../../parts/layout.js";
@@ -28,7 +28,7 @@ export class Search {
           purpose: PURPOSES.search,
         });
       } catch (error) {
-        if (error instanceof ApiError && error.status === 422) return null;
+        if (hasCode(error, "invalid")) return null;
         throw error;
       }
     });

@@ -3,7 +3,7 @@
 /** @import { Screen } from "../../types.js" */
 /** @import { Area } from "./status.js" */
 import { get, getAll, remove } from "../../api/client.js";
-import { ApiError } from "../../api/requests.js";
+import { hasCode } from "../../api/requests.js";
 import { outline } from "../../evening/outline.js";
 import { addressOf } from "../../parts/address.js";
 import { loadStyles } from "../../parts/drawing.js";
@@ -49,8 +49,12 @@ export default function areaPage({ path: { id = "" } }) {
 
   return () => {
     const { value: area, error } = resource;
-    if (error instanceof ApiError && [404, 422].includes(error.status)) {
-      return deadEnd(t("doors.not_found"), t("error.gone"), button(back.label, back.address, { variant: "primary" }));
+    if (hasCode(error, "not_found", "invalid")) {
+      return deadEnd(
+        t("doors.not_found"),
+        t("refusal.not_found"),
+        button(back.label, back.address, { variant: "primary" }),
+      );
     }
     const variant = area?.status === "free" ? "primary" : "secondary";
     const actions = area && button(t("doors.change"), () => openAreaForm(area.unit, area), { icon: "pencil", variant });
@@ -156,12 +160,8 @@ async function deleteArea({ id, name }) {
     consequence: t("doors.delete_about"),
     action: t("doors.delete"),
   };
-  await askAndAct(
-    question,
-    async () => {
-      await remove("/campaign/areas/{area_id}", { path: { area_id: id } });
-      await leaveFor(addressOf("/doors"), t("doors.deleted"));
-    },
-    ({ status }) => (status === 409 ? t("doors.in_use") : undefined),
-  );
+  await askAndAct(question, async () => {
+    await remove("/campaign/areas/{area_id}", { path: { area_id: id } });
+    await leaveFor(addressOf("/doors"), t("doors.deleted"));
+  });
 }

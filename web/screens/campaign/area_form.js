@@ -172,7 +172,7 @@ class Draft {
     if (!(error instanceof ApiError)) throw error;
     if (error.errors.entrances) {
       throw new Invalid({
-        "entrances.0.floors": t(error.status === 409 ? "doors.doors_in_use" : "doors.too_many_doors"),
+        "entrances.0.floors": t(error.code === "doors_in_use" ? "refusal.doors_in_use" : "doors.too_many_doors"),
       });
     }
     if (typeof error.more.area_id !== "string") throw error;

@@ -2,7 +2,7 @@
 
 /** @import { Subject } from "./detail.js" */
 import { get } from "../../api/client.js";
-import { ApiError, send } from "../../api/requests.js";
+import { hasCode, send } from "../../api/requests.js";
 import { PARTY } from "../../api/session.js";
 import { addressWith } from "../../parts/address.js";
 import { html, nothing, svg } from "../../parts/html.js";
@@ -29,7 +29,7 @@ async function readResults({ board, goal, request: { path, query } }) {
     try {
       return (await get("/metrics/goals/{key}/breakdown", { path, query: { ...query, unit, level } })).children;
     } catch (error) {
-      if (!(error instanceof ApiError && error.status === 403)) throw error;
+      if (!hasCode(error, "forbidden")) throw error;
     }
   }
   return [{ ...(await get("/metrics/goals/{key}", { path, query })) }];
@@ -40,7 +40,7 @@ async function readDistricts({ board, goal, request: { path, query } }) {
   try {
     return (await get("/metrics/goals/{key}/breakdown", { path, query: { ...query, unit: PARTY } })).children;
   } catch (error) {
-    if (!(error instanceof ApiError && error.status === 403)) throw error;
+    if (!hasCode(error, "forbidden")) throw error;
     return board.above.length === 1 ? [{ ...goal, unit: board.unit, name: board.name }] : [];
   }
 }

@@ -4,7 +4,7 @@
 /** @import { Fields } from "../../parts/fields.js" */
 /** @import { Selection } from "../../subjects/mail/selection.js" */
 import { post } from "../../api/client.js";
-import { ApiError } from "../../api/requests.js";
+import { hasCode } from "../../api/requests.js";
 import { addressOf, addressWith } from "../../parts/address.js";
 import { confirm } from "../../parts/dialog.js";
 import { redraw } from "../../parts/drawing.js";
@@ -126,7 +126,7 @@ class Composer {
         const sent = await post("/mail/mailings/test", { body: { ...content, files: this.extras.files } });
         return { done: t(sent.local_mailbox ? "mailings.test_local" : "mailings.test_done") };
       },
-      (error) => (error.status === 409 ? t("mailings.test_refused") : this.extras.explain(error)),
+      (error) => this.extras.explain(error),
     );
   }
 
@@ -149,7 +149,7 @@ class Composer {
         post("/mail/mailings", { body: { id, ...selection, ...extras, ...this.#content() } }),
       );
     } catch (error) {
-      if (!(error instanceof ApiError && error.status === 409)) throw error;
+      if (!hasCode(error, "id_in_use")) throw error;
       this.#change({ id: crypto.randomUUID() });
       throw new Invalid({ id: t("mailings.already_sent") });
     }

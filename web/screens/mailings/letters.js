@@ -110,7 +110,7 @@ export default function lettersPage({ path }) {
           contact,
         };
       },
-      ({ status }) => (status === 404 ? t("invite.over") : undefined),
+      ({ code }) => (code === "not_found" ? t("invite.over") : undefined),
     );
 
   /** @type {(message: Mailing) => Content} */

@@ -16,9 +16,9 @@ import { mailNotice, PASTED_ADDRESS } from "../../parts/mailed_code.js";
 import { t } from "../../texts/app/index.js";
 
 /** @type {Explain} */
-function explain({ status, message }) {
-  if (status === 409) return t("me.duplicate");
-  return status === 403 && message.includes("holds a post") ? t("me.needs_passkey") : undefined;
+function explain({ code }) {
+  if (code === "person_registered") return t("me.duplicate");
+  return code === "member_holds_role" ? t("me.needs_passkey") : undefined;
 }
 
 /** @param {unknown} error @returns {never} */

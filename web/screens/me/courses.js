@@ -34,14 +34,11 @@ const withdraw = (session_id) =>
 
 /** Enrols the member, and reports it with undo. @param {Pick<Session, "id" | "title">} session */
 export const enrol = ({ id, title }) =>
-  act(
-    async () => {
-      const { state } = await post("/training/me/enrolments/{session_id}", { path: { session_id: id }, body: {} });
-      const done = t(state === "waiting" ? "courses.own.now_waiting" : "courses.own.now_enrolled", { title });
-      return { done, undo: () => withdraw(id) };
-    },
-    ({ status }) => (status === 409 ? t("courses.own.closed") : undefined),
-  );
+  act(async () => {
+    const { state } = await post("/training/me/enrolments/{session_id}", { path: { session_id: id }, body: {} });
+    const done = t(state === "waiting" ? "courses.own.now_waiting" : "courses.own.now_enrolled", { title });
+    return { done, undo: () => withdraw(id) };
+  });
 
 /** Somebody else may get the seat, so this has no undo. @param {Session} session */
 function askToWithdraw({ id, title }) {

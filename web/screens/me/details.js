@@ -48,7 +48,7 @@ function change(me, vocabulary) {
       </div>
       ${languageField(fields, t("me.mail_language"), { value: language })}
       ${vocabulary.field(fields, "interests", interests)} ${vocabulary.field(fields, "competences", competences)}`,
-    explain: ({ status }) => (status === 409 ? t("me.duplicate") : undefined),
+    explain: ({ code }) => (code === "person_registered" ? t("me.duplicate") : undefined),
     save: async (values) => {
       const { changes, earlier } = difference(
         { phone, street, postal_code, city, language, interests, competences },

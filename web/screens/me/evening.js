@@ -1,5 +1,6 @@
 /** The evenings at the doors that go on in a member's branch. */
 
+/** @import { Explain } from "../../parts/errors.js" */
 /** @import { Card } from "./cards.js" */
 import { get, post } from "../../api/client.js";
 import { nothing } from "../../parts/html.js";
@@ -12,8 +13,8 @@ import { dayOf, formatInstant, formatTime, today } from "../../texts/formats.js"
 
 /** @typedef {Access["OwnEvening"]} Evening */
 
-/** @type {(error: {status: number}) => string | undefined} */
-const explain = ({ status }) => ({ 404: t("own_evening.ended"), 409: t("own_evening.full") })[status];
+/** @type {Explain} */
+const explain = ({ code }) => (code === "not_found" ? t("refusal.canvass_link_ended") : undefined);
 
 /** Opens the volunteer's page, unless the reports of an earlier evening are in the way. @param {Evening} evening */
 async function join({ link_id }) {

@@ -2,7 +2,7 @@
 
 /** @import { Screen } from "../../types.js" */
 import { getAll, post } from "../../api/client.js";
-import { ApiError } from "../../api/requests.js";
+import { hasCode } from "../../api/requests.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card, empty, page, tag } from "../../parts/layout.js";
 import { load, part, reloadAll } from "../../parts/loading.js";
@@ -15,7 +15,7 @@ async function readReports() {
   try {
     return await getAll("/membership/me/harassment-reports", {});
   } catch (error) {
-    if (error instanceof ApiError && error.status === 403) return null;
+    if (hasCode(error, "forbidden", "membership_ended")) return null;
     throw error;
   }
 }

@@ -26,7 +26,7 @@ function ending({ completed_on: day, is_open: isOpen }) {
   if (day)
     return html`<p class="ds-alert" data-color="success">${t("me.introduction_done", { day: formatDay(day) })}</p>
       <div class="main-action">${button(t("me.to_next_step"), "/me", { variant: "primary" })}</div>`;
-  const done = () => act(complete, ({ status }) => (status === 409 ? t("me.not_ready") : undefined));
+  const done = () => act(complete);
   const action = button(t("me.introduction_complete"), done, { variant: "primary", icon: "check" });
   return isOpen ? html`<div class="main-action">${action}</div>` : nothing;
 }

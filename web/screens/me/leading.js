@@ -1,5 +1,6 @@
 /** The meetings that a member is asked to lead, and an elected representative's offer to lead. */
 
+/** @import { Explain } from "../../parts/errors.js" */
 /** @import { Card } from "./cards.js" */
 import { get, getAll, post, put } from "../../api/client.js";
 import { openDialog } from "../../parts/dialog.js";
@@ -33,8 +34,8 @@ export const guideLink = () =>
 export const postAnswer = ({ id }, body) =>
   post("/campaign/me/led-meetings/{activity_id}/answer", { path: { activity_id: id }, body });
 
-/** @type {(error: {status: number}) => string | undefined} */
-export const explain = ({ status }) => ([404, 409].includes(status) ? t("leading.changed") : undefined);
+/** @type {Explain} */
+export const explain = ({ code }) => (code === "not_found" ? t("leading.changed") : undefined);
 
 /** @type {(meeting: Meeting, dates?: Meeting[]) => unknown} */
 export const meetingFacts = (meeting, dates = [meeting]) =>

@@ -92,7 +92,7 @@ export default function ledMeetingPage({ path }) {
   });
   const form = new Form({
     submit: t("leading.save"),
-    explain: (error) => (error.status === 409 ? t("leading.reported_meanwhile") : explain(error)),
+    explain,
     fields: (fields) => (led.value?.sheet ? sheetFields(fields, led.value.meeting, led.value.sheet) : nothing),
     async save(values) {
       const version = led.value?.meeting.version ?? 0;

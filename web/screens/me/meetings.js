@@ -1,5 +1,6 @@
 /** The meetings near a member, and their own sign-ups. */
 
+/** @import { Explain } from "../../parts/errors.js" */
 /** @import { Card } from "./cards.js" */
 import { get, getAll, post } from "../../api/client.js";
 import { openDialog } from "../../parts/dialog.js";
@@ -50,8 +51,8 @@ const nameOf = (meeting) => `${meeting.title}, ${formatLongDay(meeting.starts_at
 const postCancel = (id, series) =>
   post("/campaign/me/signups/{signup_id}/cancel", { path: { signup_id: id }, body: { series } });
 
-/** @type {(error: {status: number}) => string | undefined} */
-const explain = ({ status }) => ([404, 409].includes(status) ? t("own_meetings.closed") : undefined);
+/** @type {Explain} */
+const explain = ({ code }) => (code === "not_found" ? t("own_meetings.closed") : undefined);
 
 /** Returns undefined if the member closes the dialog. @param {Meeting} meeting @returns {Promise<boolean | undefined>} */
 const askIfRemote = (meeting) =>

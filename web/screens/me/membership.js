@@ -18,9 +18,9 @@ function leaveParty({ posts }) {
     await forgetSession().catch(() => {});
     return leaveFor(addresses.meet, t("me.left"));
   };
-  return askAndAct({ title: t("me.leave_title"), consequence, action: t("me.leave") }, leave, ({ status, message }) => {
-    if (status === 409 && message.includes("last chair")) return t("me.leave_last_chair");
-    return status === 403 && message.includes("holds a post") ? t("me.needs_passkey") : undefined;
+  return askAndAct({ title: t("me.leave_title"), consequence, action: t("me.leave") }, leave, ({ code }) => {
+    if (code === "last_chair") return t("me.leave_last_chair");
+    return code === "member_holds_role" ? t("me.needs_passkey") : undefined;
   });
 }
 

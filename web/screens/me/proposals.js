@@ -61,7 +61,7 @@ function shownExtras({ id, text, supporters, is_supported }) {
         const done = t(is_supported ? "proposals.support_taken_back" : "proposals.supported");
         return { done, rowId: id, undo: () => save(is_supported) };
       },
-      ({ status }) => (status === 404 ? t("inputs.hidden") : undefined),
+      ({ code }) => (code === "not_found" ? t("inputs.hidden") : undefined),
     );
   const about = text.slice(0, 60);
   return {

@@ -22,7 +22,6 @@ function answer({ id: consultation_id, question, options }) {
       <p>${t("answer.is_final")}</p>
       <details><summary>${t("answer.who_sees")}</summary>
         <p class="soft">${t("answer.privacy.numbers_only")} ${t("answer.privacy.stored")}</p></details>`,
-    explain: ({ status }) => (status === 409 ? t("questions.too_late") : undefined),
     save: async (values) => {
       await post("/campaign/me/consultation-answers", {
         body: { consultation_id, option: values.number("option") },

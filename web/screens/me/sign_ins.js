@@ -30,9 +30,7 @@ function removePasskey({ id }, isLast) {
     await renewGrant();
     return { done: t("me.passkey_removed") };
   };
-  return askAndAct({ title: t("me.remove_title"), consequence, action: t("me.remove") }, remove, (error) =>
-    error.status === 403 && !error.more.needs ? t("me.remove_higher") : undefined,
-  );
+  return askAndAct({ title: t("me.remove_title"), consequence, action: t("me.remove") }, remove);
 }
 
 /** Passkeys are for posts. Only a session that opens one can change them. @param {Session} session */

@@ -23,7 +23,9 @@ function take({ id, title }) {
     const own = held.find((each) => each.task_id === id);
     return { done: t("me.task_taken", { title }), ...(own && { undo: () => end(own.id) }) };
   };
-  return act(change, ({ status }) => ([404, 409, 422].includes(status) ? t("me.task_gone") : undefined));
+  return act(change, ({ code, errors }) =>
+    code === "not_found" || code === "role_taken" || errors.task_id ? t("me.task_gone") : undefined,
+  );
 }
 
 /** @param {Membership["OwnTask"]} task */

@@ -1,7 +1,7 @@
 /** What `/members` shows: one named list with its filters, or the hits of a search. */
 
 import { get, getAll, post } from "../../api/client.js";
-import { ApiError } from "../../api/requests.js";
+import { hasCode } from "../../api/requests.js";
 import { hasScope } from "../../api/session.js";
 import { addressWith } from "../../parts/address.js";
 import { redraw } from "../../parts/drawing.js";
@@ -135,7 +135,7 @@ export class MemberList {
       const { items, truncated } = await post("/membership/member-list/search", { body, purpose: PURPOSES.search });
       return { items: items.sort((a, b) => hasLeft(a) - hasLeft(b) || compareTexts(a.name, b.name)), truncated };
     } catch (error) {
-      if (error instanceof ApiError && error.status === 422) return null;
+      if (hasCode(error, "invalid")) return null;
       throw error;
     }
   }

@@ -55,6 +55,5 @@ export async function registerMember(list) {
       await post("/membership/members", { body });
       await leaveFor(addressOf(`/members/${id}`), t("members.new_done"));
     },
-    explain: ({ status }) => (status === 409 ? t("members.new_known") : undefined),
   });
 }

@@ -126,7 +126,6 @@ async function connect(party) {
       ${fields.input("name", t("connections.name"), { maxLength: 40, hint: t("connections.name_hint"), invalid: t("connections.name_invalid") })}
       ${fields.select("kind", t("connections.kind"), kinds, { value: kind, onChange: chooseKind })}
       ${keyed(kind, scopeField(fields, KINDS[kind]))} ${unitField(place, party)}`,
-    explain: ({ status }) => (status === 409 ? t("connections.name_in_use") : undefined),
     save: async (values) => {
       const scopes = SCOPES.filter((scope) => values.all("scopes").includes(scope));
       const body = { name: asClientId(values.text("name")), scopes, unit: place.code, secret };
@@ -148,7 +147,6 @@ function change({ name, scopes, unit, unit_name }, party) {
   return openForm({
     title: `${t("connections.change")}: ${name}`,
     fields: (fields) => html`${scopeField(fields, scopes)}${unitField(place, party)}`,
-    explain: ({ status }) => (status === 409 ? t("webhook.party_wide") : undefined),
     save: async (values) => {
       await store({ scopes: SCOPES.filter((scope) => values.all("scopes").includes(scope)), unit: place.code });
       return { done: t("connections.changed"), undo: () => store({ scopes, unit }) };

@@ -1,7 +1,7 @@
 /** The two members who receive harassment reports, for the party and for each district. */
 
 import { get, getAll, post, put } from "../../api/client.js";
-import { ApiError } from "../../api/requests.js";
+import { hasCode } from "../../api/requests.js";
 import { PARTY } from "../../api/session.js";
 import { redraw } from "../../parts/drawing.js";
 import { Invalid } from "../../parts/errors.js";
@@ -26,7 +26,7 @@ const PURPOSE = storedText("purpose.report_recipients");
 async function readRecipient(id) {
   const member = await get("/membership/members/{member_id}", { path: { member_id: id }, purpose: PURPOSE }).catch(
     (error) => {
-      if (!(error instanceof ApiError && [403, 404].includes(error.status))) throw error;
+      if (!hasCode(error, "forbidden", "not_found")) throw error;
     },
   );
   return { id, name: member?.personal?.name ?? t("posts.hidden_name") };
@@ -83,8 +83,8 @@ function nameRecipients({ code, name, recipients }) {
   return openForm({
     title: t("recipients.of", { unit: name }),
     fields: () => html`${seats()}<p class="letter">${t("recipients.consequence")} ${t("recipients.passkey")}</p>`,
-    explain: ({ status, errors }) =>
-      errors.members ? t(status === 409 ? "recipients.shared" : "recipients.two") : undefined,
+    explain: ({ code, errors }) =>
+      errors.members ? t(code === "email_address_shared" ? "recipients.shared" : "recipients.two") : undefined,
     save: async () => {
       const [first, second] = chosen;
       if (!first || !second || first.id === second.id) throw new Invalid({ members: t("recipients.two") });

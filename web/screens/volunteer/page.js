@@ -55,8 +55,9 @@ const ask = (request) => act(() => request().catch(explain));
 
 /** @param {unknown} error */
 function explain(error) {
-  if (error instanceof ApiError && error.errors.assignee) return t("area.limit");
-  return t(error instanceof ApiError && error.status === 409 ? "area.none_free" : "page.no_coverage");
+  if (!(error instanceof ApiError)) return t("page.no_coverage");
+  if (error.code === "too_many_areas") return t("area.limit");
+  return t(error.code === "no_free_area" ? "area.none_free" : "page.refused");
 }
 
 /**

@@ -76,8 +76,8 @@ export async function keepSession({ token, now, ...session }) {
 /** @param {unknown} error */
 async function handle(error) {
   status.isOnline = error instanceof ApiError;
-  if (isAboutSession(error, 401)) status.access = "closed";
-  if (isAboutSession(error, 403)) {
+  if (isAboutSession(error, "unauthorized")) status.access = "closed";
+  if (isAboutSession(error, "access_ended")) {
     status.access = "withdrawn";
     // The browser may be deleting the same: the server asks it to.
     await deleteAll().catch(() => {});

@@ -87,9 +87,8 @@ async function recordOffers(items) {
 }
 
 /** @param {ApiError} error */
-export function explainEnrolment({ status, errors }) {
-  if (Object.keys(errors).some((name) => name.startsWith("member_ids"))) return t("courses.cannot_enrol");
-  return status === 409 ? t("invite.over") : undefined;
+export function explainEnrolment({ errors }) {
+  return Object.keys(errors).some((name) => name.startsWith("member_ids")) ? t("courses.cannot_enrol") : undefined;
 }
 
 /**

@@ -12,7 +12,7 @@ import { loadOnce } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { addDays, dayOf, formatLongDay, instantOf, today } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
-import { FIRST_KIND, hasRule, kinds } from "./details.js";
+import { FIRST_KIND, kinds } from "./details.js";
 import { hostFields, hostsOf } from "./host_fields.js";
 import { kindField, meetingFields, repeatFields, templateField } from "./meeting_fields.js";
 import { reachField, readDates, readLaterDates } from "./series.js";
@@ -63,8 +63,6 @@ export function planMeeting(unit, { from = "", ...preset } = {}, times = new Tim
         undo: () => post("/campaign/activities/{activity_id}/series/cancel", mistake),
       };
     },
-    explain: ({ status }) =>
-      status === 409 && hasRule(draft.kind, "conference") ? t("meetings.other_conference") : undefined,
   });
 }
 

@@ -3,7 +3,7 @@
 /** @import { Unit } from "../../types.js" */
 /** @import { Selection } from "../mail/selection.js" */
 import { getAll } from "../../api/client.js";
-import { ApiError, newId } from "../../api/requests.js";
+import { hasCode, newId } from "../../api/requests.js";
 import { openDialog } from "../../parts/dialog.js";
 import { Form } from "../../parts/form.js";
 import { html } from "../../parts/html.js";
@@ -28,7 +28,7 @@ async function readMeetings(unit) {
   const query = /** @type {const} */ ({ unit, stage: "upcoming", own: true });
   const [own, open] = await Promise.all([
     getAll("/campaign/activities", { query }).catch((error) => {
-      if (error instanceof ApiError && error.status === 403) return [];
+      if (hasCode(error, "forbidden")) return [];
       throw error;
     }),
     getAll("/campaign/activities/open", { query: { unit }, token: null }),
@@ -99,10 +99,7 @@ function invite(kind, invited, within) {
       const rowId = selection.member_ids?.length === 1 ? selection.member_ids[0] : undefined;
       return { done: extras.done(t("invite.done")), rowId };
     },
-    explain: ({ status, errors }) => {
-      if (errors.member_ids) return t("invite.not_members");
-      return status === 409 ? t("invite.over") : undefined;
-    },
+    explain: ({ errors }) => (errors.member_ids ? t("invite.not_members") : undefined),
   });
   return openDialog(t(`invite.title.${kind}`), (close) =>
     part(occasions, (all) => (all.length ? form.view(() => close(isSent)) : empty(t(`invite.none.${kind}`)))),

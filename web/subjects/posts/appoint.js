@@ -15,7 +15,6 @@ import { pickMember } from "../../parts/pickers.js";
 import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
 import { areasOf, isLeader, POSTS, postName, postTitle } from "../../texts/posts.js";
-import { programme } from "../../texts/programme.js";
 import { addressFacts, readAddress } from "./address.js";
 import { nameOf, PURPOSE, placeName, readStates } from "./holders.js";
 import { Succession } from "./succession.js";
@@ -117,10 +116,9 @@ function describeRights(name, role, unit) {
  * @param {ApiError} error
  * @param {string | undefined} role
  */
-function explainRefusal({ status, errors }, role) {
+function explainRefusal({ code, errors }, role) {
   if (errors.member_id) return t("posts.refused.not_member");
-  if (status !== 409 || !role) return undefined;
-  return programme.posts[role]?.single ? t("posts.refused.taken", { post: postName(role) }) : t("posts.refused.held");
+  return code === "role_taken" && role ? t("posts.refused.taken", { post: postName(role) }) : undefined;
 }
 
 /**

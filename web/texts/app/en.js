@@ -303,7 +303,6 @@ export default {
   "campaigns.ended": "The campaign has ended.",
   "campaigns.delete_about": "The campaign and all its goals disappear.",
   "campaigns.deleted": "The campaign is deleted.",
-  "campaigns.in_use": "The campaign has conversations, areas or meetings. End it instead.",
 
   "conference.attendance": "Attendance",
   "conference.chosen": { one: "{count} selected", other: "{count} selected" },
@@ -524,7 +523,6 @@ export default {
   "courses.own.open": "Open the course",
   "courses.own.now_enrolled": "You are enrolled in {title}.",
   "courses.own.now_waiting": "{title} is full, so you are on the waiting list. You get an e-mail if you get a seat.",
-  "courses.own.closed": "You cannot enrol in this session now. Choose another one.",
   "courses.own.withdraw_title": "Withdraw from {title}?",
   "courses.own.withdraw_about": "Somebody else may get your place.",
   "courses.own.withdrawn": "You have withdrawn from {title}.",
@@ -644,7 +642,6 @@ export default {
   "doors.delete_title": "Delete {name}?",
   "doors.deleted": "The area is deleted.",
   "doors.doors": "Doors",
-  "doors.doors_in_use": "Floors and doors can change only while nobody has the area and nobody has been there.",
   "doors.doors_left": "Doors left",
   "doors.doors_left_count": { one: "{count} door is left", other: "{count} doors are left" },
   "doors.draw": "Draw on a map",
@@ -673,7 +670,6 @@ export default {
   "doors.households": "Number of doors",
   "doors.how_to_draw": "Click on the map at each corner. The border snaps to the areas beside it.",
   "doors.how_to_edit": "Drag the corners to change the border, or draw it again.",
-  "doors.in_use": "The area has been handed out or belongs to an activity, so it cannot be deleted.",
   "doors.invalid_border":
     "Draw a border with at least three corners that does not cross itself, or continue without a map.",
   "doors.invalid_text": "Write it without a phone number, e-mail address or personal number.",
@@ -776,8 +772,6 @@ export default {
   "duplicates.ends_membership":
     "The record that you keep has left {party.the}, so the person is not a member afterwards, and their posts end.",
   "duplicates.gone": "One of them has already been merged or erased.",
-  "duplicates.holders_number":
-    "The merge would let another number sign in as somebody with a post. Remove the numbers from both records first, and enter the right one afterwards.",
   "duplicates.joined_on": "Joined",
   "duplicates.keep": "Keep record {number}",
   "duplicates.left": "Left {day}",
@@ -1512,8 +1506,6 @@ export default {
   "leading.public": "Show my name on the public page",
   "leading.public_about": "Anybody can then see that you lead the meeting, and the invitation names you.",
   "leading.question": "Would you lead “{title}”?",
-  "leading.reported_meanwhile":
-    "Somebody has reported who came, or changed the meeting, since you opened the page. Reload it, and correct what is wrong.",
   "leading.save": "Save the attendance",
   "leading.saved": "The attendance is saved.",
   "leading.see": "See the meeting",
@@ -1696,7 +1688,6 @@ export default {
   "mailings.subject_invalid": "Write the subject on one line, with at most 200 characters.",
   "mailings.test": "Send me a test",
   "mailings.test_done": "The test has been sent to your e-mail address.",
-  "mailings.test_refused": "Mail cannot reach your address in the register. Ask the {post.register} to correct it.",
   "mailings.test_local": "The test is in the local mailbox.",
   "mailings.test_needs": "Write a subject and a text first.",
   "mailings.text": "Text",
@@ -1828,7 +1819,6 @@ export default {
   "me.no_passkeys": "You have no passkey. With one, you sign in with your fingerprint, face or screen lock.",
   "me.no_readers": "Nobody has read your details.",
   "me.no_tasks": "No task is open right now. Let us ask you, and we will get in touch when there is one.",
-  "me.not_ready": "That could not be saved just now. Try again in a minute.",
   "me.one_passkey": "With a passkey on another device, you still get in if you lose the first.",
   "me.open_tasks": { one: "One open task", other: "{count} open tasks" },
   "me.own_guides": "Guides for you",
@@ -1843,8 +1833,6 @@ export default {
   "me.readers": "Who has read my details?",
   "me.remove": "Remove",
   "me.remove_about": "The passkey stops working, and you are signed out where you signed in with it.",
-  "me.remove_higher":
-    "That passkey opens higher posts than the one that you signed in with. Sign in with one that does too.",
   "me.remove_last_about":
     "It is your only passkey. You are signed out where you used it, and need a new invitation to create another.",
   "me.remove_title": "Remove the passkey?",
@@ -1968,7 +1956,6 @@ export default {
   "meetings.kind": "Type of meeting",
   "meetings.kind_about": "The whole {party.one} gets this kind, and it cannot be removed.",
   "meetings.kind_added": "The kind is added.",
-  "meetings.kind_exists": "A kind with almost this name exists. Use it, or choose another name.",
   "meetings.link": "Link to the meeting",
   "meetings.material": "Material",
   "meetings.meeting": "Meeting",
@@ -1994,7 +1981,6 @@ export default {
   "meetings.only_this": "Only this one",
   "meetings.open": "Open to all",
   "meetings.organiser": "Organiser",
-  "meetings.other_conference": "That year already has a conference. Change or cancel it first.",
   "meetings.place": "Place",
   "meetings.plan": "Plan a meeting",
   "meetings.planned": "The meeting is planned for {day}.",
@@ -2032,7 +2018,6 @@ export default {
   "meetings.signatures_hint": "They count for goals once they are entered on the petition, under Campaign.",
   "meetings.signed_up": "Signed up",
   "meetings.signup_cancelled": "The sign-up is cancelled.",
-  "meetings.signup_refused": "The member has already signed up, or the meeting is over.",
   "meetings.signups": "Signed up ({count})",
   "meetings.stage.cancelled": "Cancelled",
   "meetings.stage.held": "Held",
@@ -2155,8 +2140,6 @@ export default {
   "members.new_about": "Somebody who joined in the last 30 days gets a welcome email. It cannot be taken back.",
   "members.new_save": "Add the member",
   "members.new_done": "The member is added.",
-  "members.new_known":
-    "The person is already in the register, or somebody with a post uses the email address. Search for the name or the address.",
   "members.personal_number": "Personal number",
   "members.invalid.email": "Write an address such as name@example.org.",
   "members.invalid.phone": "Write the number with its area code, such as {example}.",
@@ -2175,7 +2158,6 @@ export default {
   "mentors.ended": "{mentor} is no longer {mentee}'s mentor.",
   "mentors.mentee": "Mentee",
   "mentors.mentee_of": "New mentee for {name}",
-  "mentors.refused.has_mentor": "The member already has a mentor. End that mentorship first.",
   "mentors.refused.mentor": "This person cannot be that member's mentor. Choose another.",
   "mentors.started": "{mentor} is now {mentee}'s mentor.",
 
@@ -2288,8 +2270,6 @@ export default {
   "own_conversations.topic_hint": "The topic shows only in totals.",
   "own_conversations.where": "Where?",
 
-  "own_evening.ended": "The evening has ended.",
-  "own_evening.full": "The evening takes no more phones. Ask its leader for a new code.",
   "own_evening.join": "Join in",
   "own_evening.title": "Knock on doors",
   "own_evening.until": "Goes on until {time}",
@@ -2354,7 +2334,6 @@ export default {
   "panel.nobody": "Nobody is invited yet. Choose Draw and invite to pick members at random.",
   "panel.none": "No waves yet. Choose New wave to plan the first.",
   "panel.opens_on": "First day",
-  "panel.over": "The wave is over. Plan a new one.",
   "panel.plan": "Plan the wave",
   "panel.plan_about":
     "Nothing is mailed yet. On the next page you choose how many to invite. The name and days cannot be changed, but the wave can be closed.",
@@ -2574,11 +2553,7 @@ export default {
   "person.choose_interests": "Choose interests",
   "person.choose_competences": "Choose competences",
   "person.saved": "The change is saved.",
-  "person.stale":
-    "Somebody else has just changed this person, so nothing was saved. Close the form, see what applies now, and repeat your change.",
   "person.taken": "Another member already has these details. If it is the same person, merge them under Manage.",
-  "person.ask_above": "The person has held a post in the last year. Ask the {post.leadership} above them.",
-  "person.holds_post": "The person holds or held a post. Ask the {post.leadership} who can appoint to that post.",
   "person.since": "since {day}",
   "person.appoint": "Appoint",
   "person.no_assignments": "No assignments yet. The {post.leadership} appoints, and a call can give a first task.",
@@ -2800,16 +2775,12 @@ export default {
     "Ask for an address that nobody else reads. It is saved in the register, and the invitation goes there.",
   "posts.party": "the whole {party.one}",
   "posts.post": "Post",
-  "posts.refused.ended": "The post has already ended.",
   "posts.refused.held": "The member already holds that post.",
   "posts.refused.higher_post":
     "The person also holds a post outside your unit. Ask the {post.leadership} further up to send the invitation.",
-  "posts.refused.last_chair":
-    "{Party.the} cannot be without its {post.leadership}. Appoint a successor first, and then end this post.",
   "posts.refused.no_invitation":
     "The invitation could not be sent. The post may have ended, or is not known here yet. Try again in a while.",
   "posts.refused.not_member": "The person is no longer a member of that unit.",
-  "posts.refused.shared": "Another member has that address. Enter one that is theirs alone.",
   "posts.refused.taken": "The unit can have only one {post}, and has one already. End that post first.",
   "posts.rights.leadership":
     "{name} may do everything in {unit}: see, change, export and erase the members’ personal data, lead the activities, send mailings, set targets, and appoint and remove others.",
@@ -2875,7 +2846,6 @@ export default {
   "questions.answered": "Answered",
   "questions.none": "No questions right now. When {party.the} asks its members, you answer here.",
   "questions.result_after": "The result is shown after {day}",
-  "questions.too_late": "You have already answered, or the question has closed.",
   "questions.your_answer": "Your answer",
 
   "recipients.shared":
@@ -3093,7 +3063,6 @@ export default {
   "webhook.title": "Webhook",
   "webhook.add": "Send it events (webhook)",
   "webhook.of": "Webhook for {name}",
-  "webhook.party_wide": "A webhook gets events from all units. Remove it before you choose a unit.",
   "webhook.url": "Sent to",
   "webhook.url_hint": "The person who runs the system gives you the address. It begins with https://.",
   "webhook.url_invalid":
@@ -3147,7 +3116,6 @@ export default {
   "connections.name": "Name",
   "connections.name_hint": "Members see it in their log. For example: Fee system.",
   "connections.name_invalid": "Choose another name. It must begin with a letter, and cannot be one of Samtal's own.",
-  "connections.name_in_use": "A system has that name already. Choose another.",
   "connections.kind": "Kind of system",
   "connections.kind.fees": "The fee system",
   "connections.kind.website": "A website with its own form",
@@ -3497,7 +3465,6 @@ export default {
   "trials.no_rate":
     "Nobody has joined lately, so there is no telling how long it takes. Imported members are not drawn.",
   "trials.final": "None of this can be changed after the start.",
-  "trials.one_at_a_time": "Another trial is already drawing. Wait until it is full, or stop it.",
   "trials.choice.attended": "Came to a meeting",
   "trials.choice.did_introduction": "Did the introduction",
   "trials.choice.took_task": "Took a task or a post",
@@ -3739,7 +3706,6 @@ export default {
   "workplaces.new": "New workplace",
   "workplaces.rename": "Rename",
   "workplaces.name_hint": "Include the town, as in “The hospital, Newtown”.",
-  "workplaces.name_taken": "{Party.the} already has a workplace of that name. Add the town to the name.",
   "workplaces.saved": "The workplace is saved.",
   "workplaces.reached": "Reached this year",
   "workplaces.this_year": "Conversations this year",
@@ -3749,5 +3715,4 @@ export default {
   "workplaces.no_meetings": "No meetings yet. Meetings appear here if their place is the name of the workplace.",
   "workplaces.delete_about": "The workplace disappears from the list. Planned meetings stay.",
   "workplaces.deleted": "The workplace is deleted.",
-  "workplaces.in_use": "The workplace has reported conversations. Void them first, or keep it.",
 };

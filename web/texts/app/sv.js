@@ -302,7 +302,6 @@ export default {
   "campaigns.ended": "Kampanjen är avslutad.",
   "campaigns.delete_about": "Kampanjen och alla mål i den försvinner.",
   "campaigns.deleted": "Kampanjen är borttagen.",
-  "campaigns.in_use": "Kampanjen har samtal, områden eller möten. Avsluta den i stället.",
 
   "conference.attendance": "Närvaro",
   "conference.chosen": { one: "{count} vald", other: "{count} valda" },
@@ -522,7 +521,6 @@ export default {
   "courses.own.open": "Öppna kursen",
   "courses.own.now_enrolled": "Du är anmäld till {title}.",
   "courses.own.now_waiting": "{title} är fullt, så du står i kö. Du får ett mejl om du får en plats.",
-  "courses.own.closed": "Det går inte att anmäla sig till det här tillfället nu. Välj ett annat.",
   "courses.own.withdraw_title": "Avanmäla dig från {title}?",
   "courses.own.withdraw_about": "Din plats kan gå till någon annan.",
   "courses.own.withdrawn": "Du är avanmäld från {title}.",
@@ -635,7 +633,6 @@ export default {
   "doors.delete_title": "Ta bort {name}?",
   "doors.deleted": "Området är borttaget.",
   "doors.doors": "Dörrar",
-  "doors.doors_in_use": "Våningar och dörrar kan bara ändras när ingen har området och ingen har varit där.",
   "doors.doors_left": "Dörrar kvar",
   "doors.doors_left_count": { one: "{count} dörr är kvar", other: "{count} dörrar är kvar" },
   "doors.draw": "Rita på karta",
@@ -664,7 +661,6 @@ export default {
   "doors.households": "Antal dörrar",
   "doors.how_to_draw": "Klicka på kartan vid varje hörn. Gränsen fäster vid områdena intill.",
   "doors.how_to_edit": "Dra i hörnen för att ändra gränsen, eller rita om den.",
-  "doors.in_use": "Området har delats ut eller ingår i en aktivitet, så det kan inte tas bort.",
   "doors.invalid_border": "Rita en gräns med minst tre hörn, som inte korsar sig själv, eller fortsätt utan karta.",
   "doors.invalid_text": "Skriv det utan telefonnummer, e-post eller personnummer.",
   "doors.invalid_until": "Välj en tid inom ett dygn.",
@@ -767,8 +763,6 @@ export default {
   "duplicates.ends_membership":
     "Posten som du behåller har lämnat {party.the}, så personen är inte medlem efteråt, och uppdragen avslutas.",
   "duplicates.gone": "En av dem har redan slagits ihop eller raderats.",
-  "duplicates.holders_number":
-    "Efter sammanslagningen skulle ett annat nummer kunna logga in som någon med uppdrag. Ta först bort numren från båda posterna, och lägg sedan in det rätta.",
   "duplicates.joined_on": "Gick med",
   "duplicates.keep": "Behåll post {number}",
   "duplicates.left": "Lämnade {day}",
@@ -1501,8 +1495,6 @@ export default {
   "leading.public": "Visa mitt namn på den öppna sidan",
   "leading.public_about": "Då kan vem som helst se att du leder mötet, och namnet står i inbjudan.",
   "leading.question": "Vill du leda ”{title}”?",
-  "leading.reported_meanwhile":
-    "Någon har rapporterat närvaron eller ändrat mötet sedan du öppnade sidan. Ladda om den och rätta det som är fel.",
   "leading.save": "Spara närvaron",
   "leading.saved": "Närvaron är sparad.",
   "leading.see": "Se mötet",
@@ -1689,7 +1681,6 @@ export default {
   "mailings.subject_invalid": "Skriv ämnet på en rad, med högst 200 tecken.",
   "mailings.test": "Skicka ett prov till mig",
   "mailings.test_done": "Provet är skickat till din e-postadress.",
-  "mailings.test_refused": "Det går inte att mejla till din adress i registret. Be {post.register} att rätta den.",
   "mailings.test_local": "Provet ligger i den lokala brevlådan.",
   "mailings.test_needs": "Skriv ämne och text först.",
   "mailings.text": "Text",
@@ -1820,7 +1811,6 @@ export default {
   "me.no_passkeys": "Du har ingen nyckel. Med en nyckel loggar du in med fingeravtryck, ansikte eller skärmlås.",
   "me.no_readers": "Ingen har läst dina uppgifter.",
   "me.no_tasks": "Inga sysslor är lediga just nu. Låt oss fråga dig, så hör vi av oss när det finns en.",
-  "me.not_ready": "Det gick inte att spara just nu. Försök igen om en minut.",
   "me.one_passkey": "Med en nyckel på en enhet till kommer du in även om du tappar den första.",
   "me.open_tasks": { one: "En ledig syssla", other: "{count} lediga sysslor" },
   "me.own_guides": "Guider för dig",
@@ -1835,8 +1825,6 @@ export default {
   "me.readers": "Vem har läst mina uppgifter?",
   "me.remove": "Ta bort",
   "me.remove_about": "Nyckeln slutar gälla, och du loggas ut där du har loggat in med den.",
-  "me.remove_higher":
-    "Den nyckeln gäller för högre uppdrag än den som du loggade in med. Logga in med en som också gör det.",
   "me.remove_last_about":
     "Det är din enda nyckel. Du loggas ut där du har använt den, och behöver en ny inbjudan för att skapa en ny.",
   "me.remove_title": "Ta bort nyckeln?",
@@ -1960,7 +1948,6 @@ export default {
   "meetings.kind": "Typ av möte",
   "meetings.kind_about": "Hela {party.the} får typen, och den går inte att ta bort.",
   "meetings.kind_added": "Typen är tillagd.",
-  "meetings.kind_exists": "Det finns redan en typ med nästan samma namn. Använd den, eller välj ett annat namn.",
   "meetings.link": "Länk till mötet",
   "meetings.material": "Material",
   "meetings.meeting": "Möte",
@@ -1986,7 +1973,6 @@ export default {
   "meetings.only_this": "Bara det här",
   "meetings.open": "Öppet för alla",
   "meetings.organiser": "Arrangör",
-  "meetings.other_conference": "Det finns redan en verksamhetskonferens det året. Ändra eller ställ in den först.",
   "meetings.place": "Plats",
   "meetings.plan": "Planera ett möte",
   "meetings.planned": "Mötet är planerat till {day}.",
@@ -2024,7 +2010,6 @@ export default {
   "meetings.signatures_hint": "De räknas i målen när de förs in på uppropet, under Kampanj.",
   "meetings.signed_up": "Anmälda",
   "meetings.signup_cancelled": "Anmälan är borttagen.",
-  "meetings.signup_refused": "Medlemmen är redan anmäld, eller så är mötet slut.",
   "meetings.signups": "Anmälda ({count})",
   "meetings.stage.cancelled": "Inställda",
   "meetings.stage.held": "Genomförda",
@@ -2147,8 +2132,6 @@ export default {
   "members.new_about": "Den som har gått med de senaste 30 dagarna får ett välkomstmejl. Det går inte att ta tillbaka.",
   "members.new_save": "Lägg till medlemmen",
   "members.new_done": "Medlemmen är tillagd.",
-  "members.new_known":
-    "Personen finns redan i registret, eller så används e-postadressen av någon med ett uppdrag. Sök på namnet eller adressen.",
   "members.personal_number": "Personnummer",
   "members.invalid.email": "Skriv en adress som namn@example.org.",
   "members.invalid.phone": "Skriv numret med riktnummer, som {example}.",
@@ -2167,7 +2150,6 @@ export default {
   "mentors.ended": "{mentor} är inte längre mentor för {mentee}.",
   "mentors.mentee": "Adept",
   "mentors.mentee_of": "Ny adept till {name}",
-  "mentors.refused.has_mentor": "Medlemmen har redan en mentor. Avsluta det mentorskapet först.",
   "mentors.refused.mentor": "Personen kan inte vara mentor för den medlemmen. Välj en annan.",
   "mentors.started": "{mentor} är nu mentor för {mentee}.",
 
@@ -2275,8 +2257,6 @@ export default {
   "own_conversations.topic_hint": "Ämnet syns bara i summor.",
   "own_conversations.where": "Var?",
 
-  "own_evening.ended": "Kvällen är slut.",
-  "own_evening.full": "Kvällen tar inte emot fler telefoner. Be den som leder den om en ny kod.",
   "own_evening.join": "Var med",
   "own_evening.title": "Knacka dörr",
   "own_evening.until": "Pågår till {time}",
@@ -2340,7 +2320,6 @@ export default {
   "panel.nobody": "Ingen är inbjuden än. Välj Dra och bjud in för att slumpa fram medlemmar.",
   "panel.none": "Inga omgångar än. Välj Ny omgång för att planera den första.",
   "panel.opens_on": "Första dag",
-  "panel.over": "Omgången är avslutad. Planera en ny.",
   "panel.plan": "Planera omgången",
   "panel.plan_about":
     "Inget mejlas än. På nästa sida väljer du hur många som bjuds in. Namn och dagar kan inte ändras, men omgången kan avslutas.",
@@ -2557,13 +2536,7 @@ export default {
   "person.choose_interests": "Välj intressen",
   "person.choose_competences": "Välj kunskaper",
   "person.saved": "Ändringen är sparad.",
-  "person.stale":
-    "Någon annan har just ändrat den här personen, så inget sparades. Stäng formuläret, se vad som gäller nu och gör om din ändring.",
   "person.taken": "En annan medlem har redan de här uppgifterna. Är det samma person? Slå då ihop dem under Hantera.",
-  "person.ask_above":
-    "Personen har haft ett uppdrag det senaste året. Be den som är {post.leadership} närmast över personen.",
-  "person.holds_post":
-    "Personen har eller hade ett uppdrag med behörighet. Be en {post.leadership} som kan utse till det uppdraget.",
   "person.since": "sedan {day}",
   "person.appoint": "Utse",
   "person.no_assignments":
@@ -2783,16 +2756,12 @@ export default {
   "posts.own_address_hint": "Be om en adress som ingen annan läser. Den sparas i registret, och inbjudan går dit.",
   "posts.party": "hela {party.the}",
   "posts.post": "Uppdrag",
-  "posts.refused.ended": "Uppdraget är redan avslutat.",
   "posts.refused.held": "Medlemmen har redan det uppdraget.",
   "posts.refused.higher_post":
     "Personen har också ett uppdrag utanför din enhet. Be en {post.leadership} högre upp att skicka inbjudan.",
-  "posts.refused.last_chair":
-    "{Party.the} måste ha en {post.leadership}. Utse en efterträdare först, och avsluta sedan det här uppdraget.",
   "posts.refused.no_invitation":
     "Inbjudan gick inte att skicka. Uppdraget kan ha slutat, eller inte ha nått fram än. Försök igen om en stund.",
   "posts.refused.not_member": "Personen är inte längre medlem i den enheten.",
-  "posts.refused.shared": "En annan medlem har den adressen. Ange en som bara är hens.",
   "posts.refused.taken": "Enheten kan bara ha en {post}, och har redan en. Avsluta det uppdraget först.",
   "posts.rights.leadership":
     "{name} får göra allt i {unit}: se, ändra, exportera och radera medlemmarnas personuppgifter, leda verksamheten, göra utskick, sätta mål, och utse och avsätta andra.",
@@ -2857,7 +2826,6 @@ export default {
   "questions.answered": "Svarat",
   "questions.none": "Inga frågor just nu. När {party.the} frågar medlemmarna svarar du här.",
   "questions.result_after": "Resultatet visas efter {day}",
-  "questions.too_late": "Du har redan svarat, eller så har frågan stängt.",
   "questions.your_answer": "Ditt svar",
 
   "recipients.shared":
@@ -3072,7 +3040,6 @@ export default {
   "webhook.title": "Webhook",
   "webhook.add": "Skicka händelser till systemet (webhook)",
   "webhook.of": "Webhook för {name}",
-  "webhook.party_wide": "En webhook får händelser från alla enheter. Ta bort den innan du väljer en enhet.",
   "webhook.url": "Skickas till",
   "webhook.url_hint": "Du får adressen av den som sköter systemet. Den börjar med https://.",
   "webhook.url_invalid":
@@ -3127,7 +3094,6 @@ export default {
   "connections.name_hint": "Medlemmar ser det i sin logg. Till exempel: Avgiftssystemet.",
   "connections.name_invalid":
     "Välj ett annat namn. Det måste börja med en bokstav, och får inte vara ett av Samtals egna.",
-  "connections.name_in_use": "Ett system har redan det namnet. Välj ett annat.",
   "connections.kind": "Typ av system",
   "connections.kind.fees": "Avgiftssystemet",
   "connections.kind.website": "En webbplats med eget formulär",
@@ -3477,7 +3443,6 @@ export default {
   "trials.no_rate":
     "Ingen har gått med på sistone, så det går inte att säga hur lång tid det tar. Importerade medlemmar lottas inte.",
   "trials.final": "Inget av detta går att ändra efter starten.",
-  "trials.one_at_a_time": "Ett annat försök lottar redan. Vänta tills det är fullt, eller stoppa det.",
   "trials.choice.attended": "Kom på ett möte",
   "trials.choice.did_introduction": "Gjorde introduktionen",
   "trials.choice.took_task": "Tog en syssla eller ett uppdrag",
@@ -3719,7 +3684,6 @@ export default {
   "workplaces.new": "Ny arbetsplats",
   "workplaces.rename": "Byt namn",
   "workplaces.name_hint": "Ta med orten, till exempel ”Sjukhuset, Exempelby”.",
-  "workplaces.name_taken": "{Party.the} har redan en arbetsplats med det namnet. Lägg till orten i namnet.",
   "workplaces.saved": "Arbetsplatsen är sparad.",
   "workplaces.reached": "Nådda i år",
   "workplaces.this_year": "Samtal i år",
@@ -3729,5 +3693,4 @@ export default {
   "workplaces.no_meetings": "Inga möten än. Här visas de möten som har arbetsplatsens namn som plats.",
   "workplaces.delete_about": "Arbetsplatsen försvinner ur listan. Planerade möten finns kvar.",
   "workplaces.deleted": "Arbetsplatsen är borttagen.",
-  "workplaces.in_use": "Arbetsplatsen har rapporterade samtal. Stryk dem först, eller behåll den.",
 };

@@ -6,6 +6,7 @@ export default {
   "page.saved": "Saved: {what}",
   "page.undo": "Undo",
   "page.no_coverage": "This needs coverage. Try again.",
+  "page.refused": "That did not work. Ask whoever leads the evening.",
   "page.unreachable": "The page cannot reach the server.",
   "page.again": "Try again",
   "page.withdrawn": "The access of this phone was withdrawn. Everything that the page had stored here is deleted.",

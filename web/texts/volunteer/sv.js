@@ -6,6 +6,7 @@ export default {
   "page.saved": "Sparat: {what}",
   "page.undo": "Ångra",
   "page.no_coverage": "Det går bara med täckning. Försök igen.",
+  "page.refused": "Det gick inte. Fråga den som leder kvällen.",
   "page.unreachable": "Sidan får ingen kontakt med servern.",
   "page.again": "Försök igen",
   "page.withdrawn": "Åtkomsten är avstängd på den här telefonen. Allt som sidan hade sparat här är borttaget.",

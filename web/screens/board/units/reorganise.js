@@ -139,7 +139,7 @@ async function merge({ code, kind, name }, top) {
       await post("/membership/units/{code}/merge", { path: { code }, body: { into: target.code } });
       return leaveFor(addressOf(`/units/${target.code}`), t("reorganise.merged", names));
     },
-    (error) => (error.status === 403 ? t("reorganise.merge_forbidden") : undefined),
+    ({ code }) => (code === "member_holds_role" ? t("reorganise.merge_forbidden") : undefined),
   );
 }
 

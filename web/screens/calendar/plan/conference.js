@@ -2,7 +2,7 @@
 
 /** @import { Screen, Unit } from "../../../types.js" */
 import { get, getAll, post } from "../../../api/client.js";
-import { ApiError } from "../../../api/requests.js";
+import { hasCode } from "../../../api/requests.js";
 import { addressOf, addressWith } from "../../../parts/address.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, card, dateBadge, empty, page, rows } from "../../../parts/layout.js";
@@ -41,12 +41,12 @@ async function getConference(unit, year) {
     const path = { activity_id: conference.activity_id };
     // Only the party reads the meeting itself once it is held, or if it is closed.
     const meeting = await get("/campaign/activities/{activity_id}", { path }).catch((error) => {
-      if (error instanceof ApiError && error.status === 403) return null;
+      if (hasCode(error, "forbidden")) return null;
       throw error;
     });
     return { ...conference, meeting };
   } catch (error) {
-    if (error instanceof ApiError && error.status === 404) return null;
+    if (hasCode(error, "not_found")) return null;
     throw error;
   }
 }

@@ -36,7 +36,6 @@ function addKind() {
       await post("/campaign/activity-kinds", { body: { word: wordOf(label), label } });
       return { done: t("meetings.kind_added") };
     },
-    explain: ({ status }) => (status === 409 ? t("meetings.kind_exists") : undefined),
   });
 }
 

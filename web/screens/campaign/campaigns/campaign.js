@@ -142,14 +142,10 @@ function end({ id, name }) {
 /** @param {Shown} campaign */
 function discard({ id, name }) {
   const question = { title: t("doors.delete_title", { name }), consequence: t("campaigns.delete_about") };
-  return askAndAct(
-    { ...question, action: t("doors.delete") },
-    async () => {
-      await deleteCampaign(id);
-      return leaveFor(backTo("results").address, t("campaigns.deleted"));
-    },
-    ({ status }) => (status === 409 ? t("campaigns.in_use") : undefined),
-  );
+  return askAndAct({ ...question, action: t("doors.delete") }, async () => {
+    await deleteCampaign(id);
+    return leaveFor(backTo("results").address, t("campaigns.deleted"));
+  });
 }
 
 /** @param {{unit: string, name: string}} row */

@@ -4,7 +4,7 @@
 /** @import { Area } from "../status.js" */
 /** @import { Listed } from "./address_list.js" */
 import { getAll, patch, post, remove } from "../../../api/client.js";
-import { ApiError, newId } from "../../../api/requests.js";
+import { ApiError, hasCode, newId } from "../../../api/requests.js";
 import { redraw } from "../../../parts/drawing.js";
 import { Invalid } from "../../../parts/errors.js";
 import { openForm } from "../../../parts/form.js";
@@ -25,7 +25,7 @@ const EXAMPLES = /** @type {const} */ (["house", "even", "uneven", "flat", "unkn
 export async function deleteAreas(ids) {
   for (const area_id of ids) {
     await remove("/campaign/areas/{area_id}", { path: { area_id } }).catch((error) => {
-      if (!(error instanceof ApiError && error.status === 404)) throw error;
+      if (!hasCode(error, "not_found")) throw error;
     });
   }
 }
@@ -277,7 +277,7 @@ function explain(error, group) {
   if (!(error instanceof ApiError)) throw error;
   const field = Object.keys(error.errors).find((name) => name.startsWith("entrances"));
   if (!field) throw error;
-  if (error.status === 409) throw new Invalid({ list: t("doors.doors_in_use") });
+  if (error.code === "doors_in_use") throw new Invalid({ list: t("refusal.doors_in_use") });
   const [, index] = field.split(".");
   const problem = t(index ? "doors.invalid_text" : "doors.too_many_doors");
   throw new Invalid({ list: `${t("addresses.line", { line: group[Number(index ?? 0)].line })} ${problem}` });

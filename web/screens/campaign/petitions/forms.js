@@ -74,7 +74,6 @@ export function changePetition(petition) {
     title: t("petitions.change"),
     fields: (fields) => html`${isSigned ? html`<p>${t("petitions.fixed")}</p>` : wordingFields(fields, petition)}
       ${lastDayField(fields, petition.last_day)}`,
-    explain: ({ status, errors }) => (status === 409 && Object.keys(errors).length ? t("petitions.fixed") : undefined),
     save: async (values) => {
       const typed = { ...petition, ...(!isSigned && wordingOf(values)), last_day: values.text("last_day") };
       const { changes, earlier } = difference(petition, typed);

@@ -18,5 +18,4 @@ export const openNameForm = (title, value, save) =>
         invalid: t("campaigns.impersonal"),
       }),
     save: (values) => save(values.text("name")),
-    explain: ({ status }) => (status === 409 ? t("workplaces.name_taken") : undefined),
   });

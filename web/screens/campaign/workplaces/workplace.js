@@ -83,12 +83,8 @@ function rename({ id, name: before }) {
 /** @param {Workplace} workplace */
 function discard({ id, name }) {
   const question = { title: t("doors.delete_title", { name }), consequence: t("workplaces.delete_about") };
-  return askAndAct(
-    { ...question, action: t("doors.delete") },
-    async () => {
-      await remove("/campaign/workplaces/{workplace_id}", { path: { workplace_id: id } });
-      return leaveFor(backTo("workplaces").address, t("workplaces.deleted"));
-    },
-    ({ status }) => (status === 409 ? t("workplaces.in_use") : undefined),
-  );
+  return askAndAct({ ...question, action: t("doors.delete") }, async () => {
+    await remove("/campaign/workplaces/{workplace_id}", { path: { workplace_id: id } });
+    return leaveFor(backTo("workplaces").address, t("workplaces.deleted"));
+  });
 }

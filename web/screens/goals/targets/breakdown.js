@@ -134,10 +134,7 @@ class Editor {
     if (!this.draft.isValid) return this.#show(t("targets.invalid"));
     if (this.draft.remainder(stored) < 0) return this.#show(t("targets.exceeds"));
     this.#show(null);
-    await act(
-      async () => ({ done: t("targets.broken_down"), undo: await this.draft.save(stored) }),
-      (error) => (error.status === 409 ? t("targets.exceeds") : undefined),
-    );
+    await act(async () => ({ done: t("targets.broken_down"), undo: await this.draft.save(stored) }));
   }
 
   /** The sum and the buttons, which stay in sight above a long list. @param {Breakdown} stored */

@@ -92,7 +92,6 @@ export function startTrial() {
     title: t("trials.new"),
     isWide: true,
     submit: t("trials.start"),
-    explain: (error) => (error.status === 409 ? t("trials.one_at_a_time") : undefined),
     fields: (fields) => html`
       ${fields.input("name", t("trials.name"), { maxLength: 200, hint: t("trials.name_hint") })}
       <p class="soft">${t("trials.ways_hint")}</p>

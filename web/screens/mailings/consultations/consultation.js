@@ -51,7 +51,7 @@ async function readConsultation(id, chosen, top) {
 const wasMailed = (id) =>
   get("/mail/messages/{message_id}", { path: { message_id: id } }).then(
     () => true,
-    (error) => (error instanceof ApiError ? error.status !== 404 : Promise.reject(error)),
+    (error) => (error instanceof ApiError ? error.code !== "not_found" : Promise.reject(error)),
   );
 
 /** @param {Consultation} consultation */

@@ -79,13 +79,10 @@ const takeBack = (input, unit) =>
 function showTo({ id, shown_to }, unit) {
   const save = (/** @type {string | null} */ unit) =>
     put("/campaign/policy-inputs/{input_id}/audience", { path: { input_id: id }, body: { unit } });
-  return act(
-    async () => {
-      await save(unit);
-      return { done: t(unit ? "inputs.shown" : "inputs.hidden"), rowId: id, undo: () => save(shown_to) };
-    },
-    ({ status }) => (status === 409 ? t("inputs.no_consent") : undefined),
-  );
+  return act(async () => {
+    await save(unit);
+    return { done: t(unit ? "inputs.shown" : "inputs.hidden"), rowId: id, undo: () => save(shown_to) };
+  });
 }
 
 /** A unit cannot change what a unit above it shows. @type {(input: Input, unit: Unit, above: Units) => unknown} */

@@ -62,7 +62,6 @@ function draw({ id }) {
   return openForm({
     title: t("panel.draw"),
     submit: t("panel.draw"),
-    explain: ({ status }) => (status === 409 ? t("panel.over") : undefined),
     fields: (fields) => html`
       ${fields.input("size", t("panel.size"), { ...size, hint: t("panel.size_hint"), invalid: t("panel.size_invalid") })}
       <p class="soft">${t("panel.draw_about")}</p>`,

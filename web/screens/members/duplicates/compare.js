@@ -118,8 +118,7 @@ export async function compareAndMerge(firstId, secondId) {
       return outcome;
     },
     explain: (error) => {
-      if (error.message.includes("post holder")) return t("duplicates.holders_number");
-      if (!error.more.stale) return undefined;
+      if (error.code !== "stale_revision") return undefined;
       members.reload();
       return t("duplicates.stale");
     },

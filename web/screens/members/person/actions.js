@@ -12,7 +12,6 @@ import { unitName } from "../../../parts/unit_name.js";
 import { erasePerson, exportPerson } from "../../../subjects/members/rights.js";
 import { t } from "../../../texts/app/index.js";
 import { compareAndMerge } from "../duplicates/compare.js";
-import { explain } from "./changes.js";
 import { nameOf, PURPOSES } from "./layout.js";
 import { correct, end, move, rejoin } from "./membership.js";
 
@@ -27,7 +26,7 @@ function takeOut(member, session) {
   };
   const title = t("person.take_out_title", { name: nameOf(member) });
   const question = { title, consequence: t("person.take_out_consequence"), action: t("person.take_out_now") };
-  return askAndAct(question, change, explain);
+  return askAndAct(question, change);
 }
 
 /** @param {Member} member */
@@ -55,7 +54,7 @@ export function voidMerge({ id }) {
     return { done: t("action.undone") };
   };
   const question = { title: action, consequence: t("person.unmerge_consequence"), action, isDestructive: false };
-  return askAndAct(question, change, explain);
+  return askAndAct(question, change);
 }
 
 /** @param {Member} member */

@@ -4,7 +4,7 @@
 /** @import { Step } from "./layout.js" */
 /** @import { Member } from "./membership.js" */
 import { get } from "../../../api/client.js";
-import { ApiError } from "../../../api/requests.js";
+import { hasCode } from "../../../api/requests.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, card, rows } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
@@ -100,7 +100,7 @@ export function coursesCard(id) {
   const response = load(() =>
     get("/training/members/{member_id}/courses", { path: { member_id: id } }).catch((error) => {
       // Training learns of a new member a moment later, and never of one who was imported as a former member.
-      if (error instanceof ApiError && error.status === 404) return { courses: [] };
+      if (hasCode(error, "not_found")) return { courses: [] };
       throw error;
     }),
   );

@@ -1,6 +1,5 @@
 /** How the forms save. Each change names the revision that the officer saw, and so does its undo. */
 
-/** @import { Explain } from "../../../parts/errors.js" */
 /** @import { Fields, Values } from "../../../parts/fields.js" */
 /** @import { Outcome } from "../../../parts/notice.js" */
 import { difference } from "../../../parts/form.js";
@@ -9,13 +8,6 @@ import { t } from "../../../texts/app/index.js";
 import { formatPhone } from "../../../texts/formats.js";
 
 /** @typedef {{name: string | null, phone: string | null, email: string | null}} Contact */
-
-/** @type {Explain} */
-export function explain({ more, status, message }) {
-  if (more.stale) return t("person.stale");
-  if (status === 403 && message.includes("chair above")) return t("person.ask_above");
-  return status === 403 && message.includes("holds a post") ? t("person.holds_post") : undefined;
-}
 
 /**
  * Sends the values that differ. The undo sends back the earlier ones.

@@ -17,7 +17,7 @@ import { wordsAfter } from "../../../subjects/members/vocabulary.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, languageName, today } from "../../../texts/formats.js";
 import { isInUse } from "../../../texts/programme.js";
-import { contactFields, contactIn, explain, saveChanges, shownContact } from "./changes.js";
+import { contactFields, contactIn, saveChanges, shownContact } from "./changes.js";
 import { contactFacts, mayChange, nameOf, PURPOSES, textButton } from "./layout.js";
 
 /** @typedef {Membership["PersonalResponse"]} Personal */
@@ -122,8 +122,7 @@ function changeDetails(member, vocabulary) {
   return openForm({
     title: t("person.change_details"),
     isWide: true,
-    explain: (error) =>
-      explain(error) ?? (error.message.includes("already registered") ? t("person.taken") : undefined),
+    explain: ({ code }) => (code === "person_registered" ? t("person.taken") : undefined),
     fields: (fields) => html`${personal ? personalFields(fields, member, personal) : nothing}
       ${vocabulary.field(fields, "interests", interests)} ${vocabulary.field(fields, "competences", competences)}`,
     save: (values) => {

@@ -2,7 +2,7 @@
 
 /** @import { Content, Session } from "../../../types.js" */
 /** @import { Resource } from "../../../parts/loading.js" */
-import { ApiError } from "../../../api/requests.js";
+import { hasCode } from "../../../api/requests.js";
 import { loadStyles } from "../../../parts/drawing.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, card, deadEnd, mailAddress, mailLink, page, phoneLink, tag } from "../../../parts/layout.js";
@@ -46,8 +46,8 @@ export const banner = (colour, text, action) =>
  */
 export function personPage(profile, title, view) {
   const { value, error } = profile;
-  if (error instanceof ApiError && error.status === 403) return deadEnd(t("person.hidden"), t("person.hidden_about"));
-  if (error instanceof ApiError && error.status === 404) return deadEnd(t("person.gone"), t("person.gone_about"));
+  if (hasCode(error, "forbidden")) return deadEnd(t("person.hidden"), t("person.hidden_about"));
+  if (hasCode(error, "not_found")) return deadEnd(t("person.gone"), t("person.gone_about"));
   return value ? part(profile, view) : page({ title }, part(profile, view));
 }
 

@@ -17,7 +17,7 @@ import { isInUse } from "../../../texts/programme.js";
 import { pickHome } from "../pick_home.js";
 import { askForMove } from "./ask_for_move.js";
 import { assignmentName } from "./cards.js";
-import { explain, saveChanges } from "./changes.js";
+import { saveChanges } from "./changes.js";
 import { banner, nameOf } from "./layout.js";
 
 /** @typedef {Membership["MemberProfile"]} Member */
@@ -72,7 +72,6 @@ export async function move(member, session) {
   return openForm({
     title: t("person.move_to", { name: nameOf(member), unit: home.name }),
     submit: t("person.move"),
-    explain,
     fields: (fields) => html`
       ${dayField(fields, "on", t("person.moved_on"), today(), member.moved_on ?? firstDay(member.joined_on))}
       ${endingBanner(ending)} ${ending.length ? html`<p>${t("person.move_ends")}</p>` : nothing}`,
@@ -94,7 +93,6 @@ export const end = (member) =>
   openForm({
     title: t("person.end_of", { name: nameOf(member) }),
     submit: t("person.end"),
-    explain,
     fields: (fields) => html`${reasonField(fields)}
       ${dayField(fields, "left_on", t("person.left_on"), today(), member.moved_on ?? firstDay(member.joined_on))}
       <p>${t("person.end_consequence")}</p>${endingBanner(openAssignments(member))}`,
@@ -113,7 +111,7 @@ export function restore(member, leftOn) {
     const { length: count } = (await voidLeave(member, leftOn, member.revision)).not_restored;
     return { done: count ? t("person.restored_partly", { count }) : t("person.restored") };
   };
-  return askAndAct({ title: action, consequence, action, isDestructive: false }, change, explain);
+  return askAndAct({ title: action, consequence, action, isDestructive: false }, change);
 }
 
 /** @type {(member: Member, session: Session, leftOn: string) => unknown} */
@@ -126,7 +124,6 @@ export function rejoin(member, session, leftOn) {
   return openForm({
     title: t("person.rejoin_of", { name: nameOf(member) }),
     submit: t("person.rejoin"),
-    explain,
     fields: (fields) => html`
       ${member.reason === "exclusion" ? banner("warning", t("person.was_excluded")) : nothing}
       <div class="heading"><b>${unitName(unit)}</b>${button(t("person.other_home"), choose)}</div>
@@ -146,7 +143,6 @@ export function correct(member) {
   const left = left_on && reason ? { left_on, reason } : null;
   return openForm({
     title: t("person.correct"),
-    explain,
     fields: (fields) => html`
       ${fields.partialDate("joined_on", t("person.joined"), { value: joined_on })} ${sourceField(fields, source)}
       ${left ? html`${dayField(fields, "left_on", t("person.left_on"), left.left_on)} ${reasonField(fields, reason)}` : nothing}`,
@@ -171,5 +167,5 @@ export function confirmMember(member) {
     await post("/membership/members/{member_id}/confirm", { path: { member_id: member.id }, body: {} });
     return { done: t("person.confirmed") };
   };
-  return askAndAct({ title: action, consequence, action, isDestructive: false }, change, explain);
+  return askAndAct({ title: action, consequence, action, isDestructive: false }, change);
 }

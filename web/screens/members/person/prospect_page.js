@@ -17,7 +17,7 @@ import { historyCard } from "../history.js";
 import { rightsActions } from "./actions.js";
 import { bounceBanner } from "./bounce.js";
 import { step } from "./cards.js";
-import { contactFields, contactIn, explain, saveChanges, shownContact } from "./changes.js";
+import { contactFields, contactIn, saveChanges, shownContact } from "./changes.js";
 import {
   banner,
   columns,
@@ -39,7 +39,6 @@ function changeDetails(prospect, contact, vocabulary) {
   const before = { ...shownContact(contact), interests };
   return openForm({
     title: t("person.change_details"),
-    explain,
     fields: (fields) => html`${contactFields(fields, before)} ${vocabulary.field(fields, "interests", interests)}`,
     save: (values) => {
       const after = { ...contactIn(values), interests: wordsAfter(interests, values.all("interests")) };

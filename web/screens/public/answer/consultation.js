@@ -2,7 +2,7 @@
 
 /** @import { Ending } from "./ending.js" */
 import { get, post } from "../../../api/client.js";
-import { ApiError, Unreachable } from "../../../api/requests.js";
+import { ApiError, hasCode, Unreachable } from "../../../api/requests.js";
 import { confirm } from "../../../parts/dialog.js";
 import { redraw } from "../../../parts/drawing.js";
 import { html } from "../../../parts/html.js";
@@ -36,7 +36,7 @@ async function readQuestion(key) {
     return await get("/campaign/consultations/{consultation_id}/question", await authorise(key));
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    if (error.status === 403) return "former";
+    if (hasCode(error, "membership_ended", "access_ended")) return "former";
     return error.path === TOKEN_PATH ? "incomplete" : "not_asked";
   }
 }
@@ -59,8 +59,9 @@ async function deliver(key, body) {
       await post("/campaign/consultations/{consultation_id}/answers", { ...(await authorise(key)), body });
       return "saved";
     } catch (error) {
-      // A conflict means an earlier answer, or the close. The question then says which.
-      if (error instanceof ApiError) return error.status === 409 ? "late" : "not_asked";
+      // The question is read again after this, and then shows the earlier answer or the close.
+      if (hasCode(error, "already_answered", "consultation_not_open")) return "late";
+      if (error instanceof ApiError) return "not_asked";
       if (!(error instanceof Unreachable)) throw error;
       progress = "waiting";
       redraw();

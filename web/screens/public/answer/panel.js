@@ -3,7 +3,7 @@
 /** @import { Fields, Values } from "../../../parts/fields.js" */
 /** @import { Ending } from "./ending.js" */
 import { post } from "../../../api/client.js";
-import { ApiError } from "../../../api/requests.js";
+import { hasCode } from "../../../api/requests.js";
 import { redraw } from "../../../parts/drawing.js";
 import { Form } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
@@ -48,8 +48,9 @@ async function send(token, values) {
     await post("/membership/panel/answers", { body, token: null });
     return "thanks";
   } catch (error) {
-    if (!(error instanceof ApiError && [404, 409].includes(error.status))) throw error;
-    return error.status === 409 ? "used" : "incomplete";
+    if (hasCode(error, "panel_token_unusable")) return "used";
+    if (hasCode(error, "not_found")) return "incomplete";
+    throw error;
   }
 }
 

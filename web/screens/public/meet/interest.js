@@ -3,7 +3,7 @@
 /** @import { Fields, Values } from "../../../parts/fields.js" */
 /** @import { Meeting } from "./meetings.js" */
 import { post } from "../../../api/client.js";
-import { ApiError, newId, Unreachable } from "../../../api/requests.js";
+import { ApiError, hasCode, newId, Unreachable } from "../../../api/requests.js";
 import { linkValue } from "../../../parts/address.js";
 import { openDialog } from "../../../parts/dialog.js";
 import { Invalid } from "../../../parts/errors.js";
@@ -88,7 +88,7 @@ async function signUpInvited(invitation_key, unit, meeting) {
   try {
     await post("/membership/interest/invited", { body, token: null });
   } catch (error) {
-    if (error instanceof ApiError && error.status === 404) return false;
+    if (hasCode(error, "not_found")) return false;
     throw error;
   }
   addReceipt({ key: newId(), unit, wish: "come", meeting, isInvited: true });

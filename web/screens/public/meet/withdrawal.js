@@ -1,7 +1,7 @@
 /** The page of the link in a guest's confirmation. Opening it changes nothing, since mail scanners open links. */
 
 import { post } from "../../../api/client.js";
-import { ApiError } from "../../../api/requests.js";
+import { hasCode } from "../../../api/requests.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, deadEnd } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
@@ -14,7 +14,7 @@ async function read(key) {
   try {
     return await post("/campaign/guest-signups/lookup", { body: { key }, token: null });
   } catch (error) {
-    if (error instanceof ApiError && [404, 422].includes(error.status)) return null;
+    if (hasCode(error, "not_found", "invalid")) return null;
     throw error;
   }
 }

@@ -2,7 +2,7 @@
 
 /** @import { Petition, Sent } from "./page.js" */
 import { post } from "../../../api/client.js";
-import { ApiError, newId } from "../../../api/requests.js";
+import { hasCode, newId } from "../../../api/requests.js";
 import { IS_DEMO } from "../../../api/session.js";
 import { Invalid } from "../../../parts/errors.js";
 import { Form } from "../../../parts/form.js";
@@ -19,7 +19,7 @@ import { explainLimit } from "../meet/interest.js";
 
 /** The petition was reworded or closed meanwhile, so the page must show it anew. @param {unknown} error */
 async function explainRefusal(error) {
-  if (!(error instanceof ApiError && error.status === 409)) explainLimit(error);
+  if (!hasCode(error, "petition_reworded", "petition_closed")) explainLimit(error);
   await reloadAll();
   throw new Invalid({ changed: t("petition.changed") });
 }

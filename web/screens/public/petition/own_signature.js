@@ -2,7 +2,7 @@
 
 /** @import { Petition } from "./page.js" */
 import { post } from "../../../api/client.js";
-import { ApiError } from "../../../api/requests.js";
+import { hasCode } from "../../../api/requests.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, card, facts } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
@@ -15,7 +15,7 @@ async function read(key) {
   try {
     return await post("/membership/signatures/lookup", { body: { key }, token: null });
   } catch (error) {
-    if (error instanceof ApiError && [404, 422].includes(error.status)) return null;
+    if (hasCode(error, "not_found", "invalid")) return null;
     throw error;
   }
 }

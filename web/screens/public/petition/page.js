@@ -3,7 +3,7 @@
 /** @import { Content, PublicContext, Screen } from "../../../types.js" */
 import { get } from "../../../api/client.js";
 import { watchMail } from "../../../api/mail_status.js";
-import { ApiError } from "../../../api/requests.js";
+import { hasCode } from "../../../api/requests.js";
 import { linkValue } from "../../../parts/address.js";
 import { loadStyles, redraw } from "../../../parts/drawing.js";
 import { html, keyed, nothing } from "../../../parts/html.js";
@@ -28,7 +28,7 @@ async function read(petition_id) {
     if (["district", "branch"].includes(petition.unit_kind)) organisation.place = petition.unit_name;
     return petition;
   } catch (error) {
-    if (error instanceof ApiError && error.status === 404) return null;
+    if (hasCode(error, "not_found")) return null;
     throw error;
   }
 }

@@ -2,7 +2,7 @@
 
 /** @import { PublicContext, Screen } from "../../../types.js" */
 import { patch, post } from "../../../api/client.js";
-import { ApiError } from "../../../api/requests.js";
+import { hasCode } from "../../../api/requests.js";
 import { linkValue } from "../../../parts/address.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, deadEnd, page } from "../../../parts/layout.js";
@@ -19,7 +19,7 @@ async function read(key) {
   try {
     return key ? await post("/mail/choices/lookup", { body: { key }, token: null }) : null;
   } catch (error) {
-    if (error instanceof ApiError && error.status === 404) return null;
+    if (hasCode(error, "not_found")) return null;
     throw error;
   }
 }

@@ -34,7 +34,7 @@ async function ask(email) {
 export const requestCode = (email, back) =>
   run(
     async () => (await ask(email)) ?? showCodeStep(email, back),
-    () => t("code.bad_email"),
+    ({ errors }) => (errors.email ? t("code.bad_email") : undefined),
   );
 
 /**
@@ -105,5 +105,5 @@ const verify = (body, goBack) =>
         </section>`,
       );
     },
-    (error) => t(error.errors.email ? "code.bad_email" : "code.wrong"),
+    ({ code, errors }) => (code === "invalid" ? t(errors.email ? "code.bad_email" : "code.wrong") : undefined),
   );

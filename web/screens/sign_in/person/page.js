@@ -19,7 +19,7 @@ const invitationKey = location.hash.match(/^#i(?:=|%3D)([\w-]*)/i)?.[1];
 const isSignedIn = () =>
   send("/access/me/token", { is_active: false }).then(
     () => true,
-    (error) => (isAboutSession(error, 401) ? false : Promise.reject(error)),
+    (error) => (isAboutSession(error, "unauthorized") ? false : Promise.reject(error)),
   );
 
 export async function showSignIn() {

@@ -3,6 +3,7 @@
 import { PasskeyError, supportsPasskeys } from "../../../api/passkeys.js";
 import { ApiError, Unreachable } from "../../../api/requests.js";
 import { html } from "../../../lib/lit-html/lit-html.js";
+import { t as common } from "../../../texts/common/index.js";
 import { t } from "../../../texts/sign_in/index.js";
 import { act, leave, show } from "../shell.js";
 
@@ -18,13 +19,14 @@ export function nextAddress() {
 export const goOn = () => leave(nextAddress());
 
 /**
- * As `act`. `refusal` gives the sentence for a request that the server refuses.
+ * As `act`. `explain` can give a refusal a sentence that fits the step better than its code's own text.
  * @param {() => Promise<Notice | void>} action
- * @param {(error: ApiError) => string} refusal
+ * @param {(error: ApiError) => string | undefined} [explain]
  */
-export const run = (action, refusal = () => t("problem.refused")) =>
+export const run = (action, explain) =>
   act(action, (error) => {
-    if (error instanceof ApiError) return refusal(error);
+    if (error instanceof ApiError)
+      return explain?.(error) ?? (error.code === "invalid" ? t("problem.refused") : common(`refusal.${error.code}`));
     if (error instanceof PasskeyError) return t(`passkey.${error.reason}`);
     return t(error instanceof Unreachable && error.isOften ? "problem.too_often" : "problem.no_answer");
   });

@@ -48,7 +48,7 @@ function signInCard({ address, has_party_accounts: hasAccounts }, back) {
   const usePasskey = () =>
     run(
       () => signInWithPasskey(isOwnDevice()).then(goOn),
-      () => t("passkey.refused"),
+      ({ code }) => (code === "not_found" ? t("passkey.refused") : undefined),
     );
   const useAccount = () => run(() => leaveForProvider(isOwnDevice()));
   const forPosts = html`${passkeyButton(t("passkey.sign_in"), usePasskey)}
@@ -72,7 +72,7 @@ function eveningCode(evening, back) {
   const useCode = (code) =>
     run(
       () => openEvening(code.replace(/[^a-z0-9]/gi, "").toUpperCase(), evening),
-      () => t("evening.wrong_code"),
+      ({ code }) => (code === "not_found" || code === "invalid" ? t("evening.wrong_code") : undefined),
     );
   return html`<section class="card">
     <h1>${t("evening.title")}</h1>

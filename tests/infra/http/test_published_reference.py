@@ -77,7 +77,7 @@ def test_every_public_field_has_a_description(service: str) -> None:
     for name, operation in operations(document).items():
         fields |= {f"{name}({each['name']})": each for each in operation["parameters"]}
     for name, schema in document["components"]["schemas"].items():
-        fields |= {f"{name}.{field}": each for field, each in schema["properties"].items()}
+        fields |= {f"{name}.{field}": each for field, each in schema.get("properties", {}).items()}
 
     texts = {name: field.get("description") for name, field in fields.items()}
     missing = [name for name, text in texts.items() if not text or text.startswith(GENERATED_NOTES)]

@@ -80,7 +80,8 @@ def test_batch_rejects_second_occurrence_of_same_person(membership: Client) -> N
     assert [result["status"] for result in results] == statuses
     for result in (results[0], results[2]):
         assert set(result["errors"]) == {"personal_number"}
-    assert set(results[0]) == {"index", "id", "status", "errors"}
+        assert result["type"] == "person_registered"
+    assert set(results[0]) == {"index", "id", "status", "type", "errors"}
 
 
 def test_pair_is_listed_until_dismissed(membership: Client) -> None:

@@ -10,6 +10,7 @@ import click
 
 from infra.config import SERVICES
 from infra.database import AdvisoryLock
+from infra.error_codes import ERROR_CODES
 from infra.http import openapi
 from samtal.main import cli
 from samtal.run import service_class
@@ -20,6 +21,7 @@ def published_names() -> Iterator[str]:
     """Yield one line per name, such as `command samtal goals --unit`."""
     for service in SERVICES:
         yield from _api_names(service, openapi.document(service_class(service), public=True))
+    yield from (f"error {code}" for code in ERROR_CODES)
     yield from (f"metric {metric.name}" for metric in metric_names.metrics())
     yield from (f"lock {lock.name} {lock.value}" for lock in AdvisoryLock)
     yield from _command_names("samtal", cli)

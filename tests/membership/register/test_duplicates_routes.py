@@ -80,7 +80,8 @@ def test_batch_rejects_second_occurrence_of_same_person(membership: Client) -> N
     assert [result["status"] for result in results] == statuses
     for result in (results[0], results[2]):
         assert set(result["errors"]) == {"personal_number"}
-    assert set(results[0]) == {"index", "id", "status", "errors"}
+        assert result["type"] == "person_registered"
+    assert set(results[0]) == {"index", "id", "status", "type", "errors"}
 
 
 def test_pair_is_listed_until_dismissed(membership: Client) -> None:
@@ -118,7 +119,7 @@ def test_merge_of_member_who_changed_is_refused(membership: Client, stale: str) 
 
     status, problem = membership.post(path, {**body, stale: "0" * 16})
 
-    assert (status, problem["stale"]) == (409, True)
+    assert (status, problem["type"]) == (409, "stale_revision")
     assert membership.post(path, body)[0] == 200
 
 

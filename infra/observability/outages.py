@@ -9,7 +9,7 @@ import structlog
 from amqp import AMQPError
 
 from infra.database import DATABASE_ERRORS
-from infra.observability.remedies import is_compose, start_command
+from infra.observability.remedies import STOPPED, is_compose, start_command
 
 log = structlog.get_logger(__name__)
 
@@ -21,17 +21,21 @@ SETTLE_SECONDS = 2.0
 Under overload, failures and successes alternate. They must count as one outage.
 """
 
+UNKNOWN_CAUSE_REMEDY = "Run `samtal doctor`, which shows why that service does not answer."
+
 
 class Dependency:
     """One thing that a service needs. All parts of the service report to the same object.
 
-    Its failures are ignored while one of the `causes` is down, which would explain them.
+    Its failures are not logged while one of the `causes` is down, which would explain them. If it
+    has `causes`, it is another service, and `remedy` is given only if that service is stopped.
     """
 
     def __init__(
         self, service: str, name: str, remedy: str, causes: Sequence["Dependency"] = ()
     ) -> None:
         self._causes = causes
+        self._remedy = remedy
         self._fields = {"service": service, "down": name, "remedy": remedy}
         self._lock = Lock()
         self._reporters: set[Hashable] = set()
@@ -48,10 +52,13 @@ class Dependency:
 
         A loop that retries passes itself as `reporter`. The outage then lasts until it succeeds.
         """
-        if any(cause.is_down for cause in self._causes):
+        if self._is_explained():
             return
         with self._lock:
             now = time.monotonic()
+            # A service that runs can time out too, for example while it waits for its database.
+            may_be_running = self._causes and not STOPPED.search(repr(error))
+            self._fields["remedy"] = UNKNOWN_CAUSE_REMEDY if may_be_running else self._remedy
             self._error, self._back_at = _describe(error), None
             if reporter is None:
                 self._settled_at = now + SETTLE_SECONDS
@@ -78,10 +85,13 @@ class Dependency:
     def remind(self) -> None:
         with self._lock:
             now = time.monotonic()
-            if self.is_down and now >= self._remind_at:
+            if self.is_down and now >= self._remind_at and not self._is_explained():
                 self._remind_at = now + REMINDER_INTERVAL_SECONDS
                 seconds = round(now - self._started_at, 1)
                 log.warning("outage_continued", **self._fields, error=self._error, seconds=seconds)
+
+    def _is_explained(self) -> bool:
+        return any(cause.is_down for cause in self._causes)
 
 
 _down: set[Dependency] = set()

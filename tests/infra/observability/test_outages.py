@@ -116,3 +116,21 @@ def test_remedy_in_compose_has_the_command(monkeypatch: pytest.MonkeyPatch, line
     monkeypatch.setenv("SAMTAL_INSTALLATION", "compose")
     outages.database("mail").failed(REFUSED)
     assert "`docker compose up --detach postgres`" in lines[0]["remedy"]
+
+
+@pytest.mark.parametrize(
+    ("error", "remedy"), [(REFUSED, "Start campaign"), (TimeoutError(), "Run")]
+)
+def test_only_a_stopped_service_is_to_be_started(
+    error: Exception, remedy: str, lines: Lines
+) -> None:
+    outages.feed("metrics", "campaign").failed(error)
+    assert lines[0]["remedy"].startswith(remedy)
+
+
+def test_reminders_name_only_the_cause(clock: Mock, lines: Lines) -> None:
+    outages.feed("metrics", "campaign").failed(TimeoutError())
+    outages.database("metrics").failed(REFUSED, "relay")
+    clock.return_value += outages.REMINDER_INTERVAL_SECONDS
+    outages.log_reminders()
+    assert [line["down"] for line in lines if line["event"] == "outage_continued"] == ["database"]

@@ -1,9 +1,6 @@
 # What scripts/install and scripts/upgrade share. They source this file in the clone's folder.
 # shellcheck shell=bash
 
-# The commit whose containers were last started. HEAD differs during an upgrade, and after a `git pull` by hand.
-readonly RUNNING=refs/samtal/running
-
 fail() { echo "$*" >&2; exit 1; }
 
 # Runs `docker compose`, and shows its output only if it fails.
@@ -33,5 +30,3 @@ is_clone() { [[ -e .git ]] && git rev-parse --verify --quiet HEAD >/dev/null; }
 
 # build_image [OPTION…]: builds Samtal's image from the files of this folder.
 build_image() { SAMTAL_COMMIT=$(is_clone && git rev-parse --short HEAD) compose build "$@"; }
-
-record_running_version() { if is_clone; then git update-ref "$RUNNING" HEAD; fi; }

@@ -43,11 +43,9 @@ COPY --from=client /client /client
 COPY --from=build /venv /venv
 COPY --from=build /app /app
 ENV PATH=/app/bin:/venv/bin:/client/bin:$PATH PYTHONPATH=/app PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1
-# A backup records the commit, so that a restore can name the version that it needs.
+# scripts/upgrade reads the commit, and a backup records it, so that a restore can name the version that it needs.
 ARG SAMTAL_COMMIT
 ENV SAMTAL_COMMIT=$SAMTAL_COMMIT
-# scripts/upgrade deletes the replaced images that have this label.
-LABEL org.opencontainers.image.title=samtal
 WORKDIR /app
 USER 10001:10001
 HEALTHCHECK --interval=5s --timeout=20s --start-period=10m --retries=10 CMD ["bash", "infra/deploy/healthcheck"]

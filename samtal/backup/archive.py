@@ -16,6 +16,7 @@ import click
 
 from infra.config import SERVICES
 from infra.database import migrate
+from infra.observability.remedies import is_compose
 from infra.security.encryption import Cipher
 from samtal import build
 from samtal.backup import encryption
@@ -120,6 +121,9 @@ def read_manifest(path: Path, archive: ZipFile) -> Manifest:
     """
     try:
         fields = json.loads(archive.read(MANIFEST))
+        # The first backups did not have these fields.
+        added = {"commit": None, "known_revisions": fields["revisions"], "why_no_subscribers": None}
+        fields = added | fields
         # This check comes first, because a newer manifest may have other fields.
         _check_not_newer(path, fields["version"], fields["commit"], fields["known_revisions"])
         manifest = Manifest(**fields)
@@ -151,9 +155,10 @@ def _check_not_newer(path: Path, version: str, commit: str | None, known: Revisi
     unknown = list_unknown_migrations(known)
     if unknown or _release(version) > _release(build.VERSION):
         migrations = f" with the migration {', '.join(unknown)}" if unknown else ""
+        rebuild = ", run docker compose build" if is_compose() else ""
         raise click.ClickException(
             f"{path} is from {build.describe(version, commit)}{migrations}, which is newer than "
-            "this one: install that version or a later one, and restore again."
+            f"this one: check out that version or a later one{rebuild}, and restore again."
         )
 
 

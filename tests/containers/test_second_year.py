@@ -129,12 +129,12 @@ def upgrade_and_roll_back(stack: Stack) -> None:
     old = stack.run("git", "rev-parse", "--short", "HEAD").strip()
     containers = stack.containers("campaign")
     stack.publish({MIGRATION_FILE: FAILING_MIGRATION})
-    with pytest.raises(Failed, match=r"(?s)division by zero.*Nothing was restarted"):
+    with pytest.raises(Failed, match=r"(?s)division by zero.*Samtal is running.*is unfinished"):
         stack.run(*UPGRADE)
     assert (stack.containers("campaign"), has_new_column(stack)) == (containers, False)
 
     new = stack.publish({MIGRATION_FILE: MIGRATION})
-    assert "Samtal may be stopped" in interrupt_restart(stack)
+    assert "Samtal is stopped" in interrupt_restart(stack)
     output = stack.run(*UPGRADE)
     assert "All is well" in output
     assert f"To go back to {old}" in output

@@ -7,6 +7,7 @@ from tests.support.operating_guide import BLOCK, FOLDER, shell_blocks
 GUIDE = "\n".join(path.read_text("utf-8") for path in sorted(FOLDER.glob("*.md")))
 COMMAND = r"(?:samtal|docker|git|scripts/\w+)\b"
 RUN_ELSEWHERE = {
+    "docker compose build",  # tests/containers/test_restarts.py
     "docker compose down --volumes",  # tests/containers/test_restarts.py
     "docker compose stop gateway",  # tests/containers/test_second_year.py
     "samtal begin-epoch",  # tests/deploy/test_restore.py

@@ -21,7 +21,14 @@ FAKES = {
         echo "$*" >>../commands
         if [[ $1 == inspect || $* == *"${FAILING:-never}"* ]]; then return 1; fi
         if [[ $* == *"${INTERRUPTED:-never}"* ]]; then kill -TERM $$; fi
-        if [[ $1 == info ]]; then echo .; fi
+        case $* in
+            info*) echo . ;;
+            "compose build"*) echo "$SAMTAL_COMMIT" >../image ;;
+            *printenv*) cat ../image ;;
+            "compose rm"*) : >../watcher ;;
+            *--remove-orphans) echo running >../watcher ;;
+            *"--status running watch") cat ../watcher ;;
+        esac
     """,
     "df": """printf 'header\\ndisk 0 0 %s\\n' "${FREE_MB:-9000}" """,
     "scripts/samtal": """docker samtal "$@" """,
@@ -65,6 +72,8 @@ def clone(tmp_path: Path) -> Clone:
     (clone.folder / "docker-compose.yml").write_text(COMPOSE)
     (clone.folder / "units.csv").write_text("shipped")
     clone.add_remote()
+    (tmp_path / "image").write_text(clone.commit)
+    (tmp_path / "watcher").write_text("running")
     (clone.folder / "secrets").mkdir()
     (clone.folder / "secrets/samtal.env").touch()
     return clone
@@ -91,15 +100,14 @@ def test_newest_release_tag_is_preferred_to_the_branch(clone: Clone) -> None:
     assert clone.commit == commits["v2.0.0rc1"]
 
 
-@pytest.mark.parametrize("fault", ["FAILING", "INTERRUPTED"])
 @pytest.mark.parametrize(
-    ("step", "state"),
+    ("fault", "step", "state"),
     [
-        ("samtal backup", "has not changed the installation"),
-        ("compose pull", "Nothing was restarted"),
-        ("samtal migrate", "A migration that fails changes nothing"),
-        ("--remove-orphans", "Samtal may be stopped"),
-        ("samtal doctor", "is installed and started"),
+        ("FAILING", "samtal backup", "Samtal is running.\nThe installed version is"),
+        ("INTERRUPTED", "compose pull", "Samtal is running.\nThe change from"),
+        ("FAILING", "samtal migrate", "A migration that fails changes nothing"),
+        ("INTERRUPTED", "compose rm", "Samtal is stopped"),
+        ("FAILING", "samtal doctor", "Samtal is running.\nThe installed version is"),
     ],
 )
 def test_repeated_upgrade_finishes_and_keeps_the_way_back(
@@ -124,6 +132,37 @@ def test_rollback_of_an_unfinished_upgrade_returns_to_the_running_version(clone:
     assert clone.commit == running
 
 
+def test_second_failure_still_says_that_samtal_is_stopped(clone: Clone) -> None:
+    old = clone.commit
+    clone.publish({"code": "new"})
+    clone.upgrade(ok=False, FAILING="--remove-orphans")
+    output = clone.upgrade(ok=False, FREE_MB="900")
+    assert "Samtal is stopped" in output
+    assert f"To go back to {old}" in output
+
+
+def test_version_pulled_by_hand_is_not_taken_for_the_running_one(clone: Clone) -> None:
+    old = clone.commit
+    clone.publish({"code": "second"})
+    clone.run("git", "pull")
+    assert f"To go back to {old}" in clone.upgrade()
+    clone.publish({"code": "third"})
+    clone.run("git", "pull")
+    # As after `docker compose up --build`.
+    clone.folder.with_name("image").write_text("")
+    assert "nothing to go back to" in clone.upgrade("--rollback", ok=False)
+
+
+def test_fix_of_an_old_release_does_not_replace_the_main_branch(clone: Clone) -> None:
+    running = clone.publish({"code": "main"})
+    clone.upgrade()
+    clone.run("git", "-C", "../remote", "checkout", "-b", "fixes", "HEAD~")
+    clone.publish({"fix": "old"})
+    clone.run("git", "-C", "../remote", "tag", "v1.0.1")
+    assert "v1.0.1 lacks changes" in clone.upgrade(ok=False)
+    assert clone.commit == running
+
+
 def test_too_little_disk_space_changes_nothing(clone: Clone) -> None:
     assert "has 900 MB free, and an upgrade needs" in clone.upgrade(ok=False, FREE_MB="900")
     assert "samtal backup" not in clone.commands
@@ -141,6 +180,7 @@ def test_local_changes_are_never_lost(clone: Clone) -> None:
     assert "git merge origin/main" in clone.upgrade(ok=False)
     clone.run(*GIT, "merge", "--strategy-option", "ours", "origin/main")
     assert f"To go back to {kept}" in clone.upgrade()
+    assert "would remove the commits that you have made" in clone.upgrade("--rollback", ok=False)
     assert units.read_text() == "ours"
 
 
@@ -158,7 +198,7 @@ def test_release_that_a_migration_relies_on_is_not_skipped(clone: Clone) -> None
 def test_servers_are_never_given_files_that_they_cannot_use(clone: Clone) -> None:
     new = clone.publish({"docker-compose.yml": COMPOSE.replace("4.3", "4.4")})
     clone.upgrade()
-    assert "cannot use the files of rabbitmq:4.4" in clone.upgrade("--rollback", ok=False)
+    assert "cannot use the files of rabbitmq:4.4." in clone.upgrade("--rollback", ok=False)
     clone.publish({"docker-compose.yml": COMPOSE.replace("bookworm", "trixie")})
     assert "needs postgres:18-trixie" in clone.upgrade(ok=False)
     assert clone.commit == new

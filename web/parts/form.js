@@ -88,8 +88,8 @@ export class Form {
       // The user may have closed the dialog while it was saving.
       if (!form.isConnected) reportFailure(this.#problem ?? t("form.not_saved"));
       this.#wasUnanswered ||= error instanceof Unreachable;
-      // The page behind the dialog may be out of date.
-      const isRefused = error instanceof ApiError && error.code !== "invalid";
+      // The page behind the dialog may be out of date. Without a session, reloading would only empty the form's choices.
+      const isRefused = error instanceof ApiError && !hasCode(error, "invalid", "unauthorized", "confirmation_needed");
       if (close && (error instanceof Unreachable || isRefused)) reloadAll();
     }
     this.#isBusy = false;

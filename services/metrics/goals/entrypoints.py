@@ -41,6 +41,7 @@ from services.metrics.goals.targets import breakdown, queries
 from services.metrics.goals.targets.schemas import (
     BreakDownRequest,
     BreakDownResponse,
+    ChangedGoals,
     ChangesQuery,
     HistoryResponse,
     PartsRequest,
@@ -166,7 +167,7 @@ class GoalEntrypoints(WithLag):
     @route("PATCH", "/targets/<int:year>/<unit>", "metrics:targets")
     def change_targets(
         self, session: Session, tree: Tree, year: int, unit: str, body: TargetsChange
-    ) -> TargetsResponse:
+    ) -> ChangedGoals:
         """Change several targets and baselines of a unit. If one is refused, none is stored.
 
         A baseline is a goal's value before the programme began, so it applies to every year.
@@ -175,7 +176,7 @@ class GoalEntrypoints(WithLag):
         if any(each.target is not UNSET or each.baseline is not UNSET for each in body.goals):
             self._check_above(tree, unit)
         breakdown.change_targets(reader, unit, body, by=self._author())
-        return queries.describe_targets(reader, unit)
+        return ChangedGoals(keys=[each.key for each in body.goals])
 
     @route("PUT", TARGET_URL, "metrics:targets", public=True)
     def set_target(

@@ -157,8 +157,9 @@ def test_every_text_has_english() -> None:
     def texts() -> Iterator[Any]:
         yield PARTY_NAME
         for request in requests_of(first_run(CHRISTMAS)):
-            fields = TEXT_FIELDS | ({"source"} if "baselines" in request.path else set())
-            fields = {"post", "reason"} if request.path == "/me/nominees" else fields
+            fields = {"post", "reason"} if request.path == "/me/nominees" else TEXT_FIELDS
+            goals: Any = request.body.get("goals", ())
+            yield from (goal["baseline"]["source"] for goal in goals)
             for field in fields & request.body.keys() if request.path not in PEOPLE else ():
                 value = request.body[field]
                 yield from value if isinstance(value, tuple) else [value]

@@ -103,6 +103,13 @@ class GoalChange:
 
 
 @dataclass(frozen=True, kw_only=True)
+class ChangedGoals:
+    """The goals that a request changed. It has no figures, since those need `metrics:read`."""
+
+    keys: list[str]
+
+
+@dataclass(frozen=True, kw_only=True)
 class TargetsChange:
     goals: Annotated[list[GoalChange], Length(max=len(GOALS))]
     force: bool = False

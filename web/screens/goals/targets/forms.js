@@ -54,11 +54,12 @@ function fromField(values, name, goal, before) {
 /**
  * @param {Fields} fields
  * @param {Target} goal
- * @param {{name: string, label: string, value: number | null, hint?: string | null}} field
+ * @param {{name: string, label: string, value: number | null, hint?: string | null, path?: string}} field
+ *   `path` is the field's name in a request that changes only this goal.
  */
-function amountField(fields, goal, { name, label, value, hint }) {
+function amountField(fields, goal, { name, label, value, hint, path }) {
   const range = { type: "number", min: 0, max: isShare(goal) ? 100 : MAX_TARGET };
-  const options = { ...range, value: toField(goal, value), hint, isOptional: true };
+  const options = { ...range, value: toField(goal, value), hint, isOptional: true, apiNames: path ? [`goals.0.${path}`] : [] };
   return fields.input(name, isShare(goal) ? t("targets.in_per_cent", { label }) : label, options);
 }
 
@@ -97,6 +98,10 @@ async function saveGoals(path, entered) {
   await send("changes");
   return { done: t("targets.saved"), undo: () => send("earlier", true) };
 }
+
+/** Says how much is left of the target above, if a target was refused as too large. @param {{more: Record<string, unknown>}} error */
+const explain = ({ more: { left } }) =>
+  typeof left === "number" ? t("targets.too_large", { rest: formatNumber(left) }) : undefined;
 
 /** Says what applies besides the unit's own target. @param {Target} goal */
 const givenHint = (goal) => (goal.target ? t("targets.given", { target: formatValue(goal, goal.target) }) : null);
@@ -144,6 +149,7 @@ export function editYear(view, all, local) {
           return [goal, local ? { local_target: value } : { target: value }];
         }),
       ),
+    explain,
   });
 }
 
@@ -154,9 +160,9 @@ export function editYear(view, all, local) {
 function baselineFields(fields, goal) {
   const own = ownBaseline(goal);
   const hint = t(goal.kind === "ceiling" ? "targets.baseline_ceiling" : "targets.baseline_about");
-  const source = { value: own?.source ?? null, maxLength: 200, isOptional: true };
+  const source = { value: own?.source ?? null, maxLength: 200, isOptional: true, apiNames: ["goals.0.baseline.source"] };
   return html`
-    ${amountField(fields, goal, { name: "baseline", label: t("targets.baseline"), value: own?.value ?? null, hint })}
+    ${amountField(fields, goal, { name: "baseline", path: "baseline.value", label: t("targets.baseline"), value: own?.value ?? null, hint })}
     ${fields.input("source", t("targets.source"), source)}`;
 }
 
@@ -167,8 +173,8 @@ function baselineFields(fields, goal) {
  * @param {Rights} rights
  */
 export function editGoal(view, goal, { canAssign, hasLocal }) {
-  const target = { name: "target", label: t("targets.target"), value: assigned(goal), hint: t("targets.default") };
-  const local = { name: "local", label: t("goals.local_target"), value: goal.local_target, hint: givenHint(goal) };
+  const target = { name: "target", path: "target", label: t("targets.target"), value: assigned(goal), hint: t("targets.default") };
+  const local = { name: "local", path: "local_target", label: t("goals.local_target"), value: goal.local_target, hint: givenHint(goal) };
   return openForm({
     title: `${nameOf(goal.key)}, ${view.year}`,
     fields: (fields) => html`${meaningOf(goal.key) ? html`<p class="soft">${meaningOf(goal.key)}</p>` : nothing}
@@ -185,7 +191,6 @@ export function editGoal(view, goal, { canAssign, hasLocal }) {
       }
       return saveGoals(view, [[goal, settings]]);
     },
-    explain: ({ more: { left } }) =>
-      typeof left === "number" ? t("targets.too_large", { rest: formatNumber(left) }) : undefined,
+    explain,
   });
 }

@@ -1,0 +1,275 @@
+"""Follows the Kubernetes guide on a real node, and replaces pods while conversations are reported.
+
+Run it as root with `python -m tests.kubernetes`. It needs Docker, psql and what `node` names.
+"""
+
+import json
+import os
+import pty
+import re
+import subprocess
+import sys
+import tempfile
+import time
+from collections import Counter
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from pathlib import Path
+from threading import Event
+
+import requests
+
+from infra import clock
+from infra.config import SERVICES
+from tests.containers.stack import BRANCH, Caller, Failed, Stack, report
+from tests.servers.smtp import SmtpServer
+from tests.support.operating_guide import BLOCK, FOLDER
+from tests.support.process import PROJECT, eventually
+
+NODE = Path(__file__).with_name("node")
+NODE_ADDRESS = "10.244.0.1"
+IMAGE, PAUSE_IMAGE = "samtal-kubernetes:test", "samtal-kubernetes:pause"
+KUSTOMIZATION = "infra/deploy/kubernetes/kustomization.yaml"
+PASSWORD = "node"
+ANSWERS = {
+    "Password for user postgres:": PASSWORD,
+    "password for user 'admin':": PASSWORD,
+    "Name:": "Petra Partsson",
+    "E-mail address:": "petra@example.org",
+    "Branch:": "Stockholm",
+}
+CLIENTS, MAX_REPORTS_PER_CLIENT, REPORT_INTERVAL_SECONDS = 4, 5000, 0.2
+LIMIT_SECONDS = 600
+
+
+def find_image(name: str, file: str) -> str:
+    return re.findall(rf"image: ({name}:\S+)", (PROJECT / file).read_text("utf-8"))[0]
+
+
+GATEWAY_IMAGE = find_image("nginx", "infra/deploy/kubernetes/gateway.yaml")
+DATABASE_IMAGE = find_image("postgres", "docker-compose.yml")
+BROKER_IMAGE = find_image("rabbitmq", "docker-compose.yml")
+
+
+class Cluster(Stack):
+    """A clone of the project, from which the operator installs Samtal on the node."""
+
+    def kubectl(self, command: str) -> str:
+        return self.run("kubectl", "--namespace", "samtal", *command.split())
+
+    def url(self, service: str = "gateway") -> str:
+        address = self.kubectl(f"get service {service} --output jsonpath={{.spec.clusterIP}}")
+        return f"http://{address}:8080"
+
+    def list_pods(self, selector: str = "app") -> list[dict]:
+        return json.loads(self.kubectl(f"get pods --selector {selector} --output json"))["items"]
+
+    def await_pods(self) -> None:
+        """Wait until the new pods are ready and the old pods have exited."""
+        self.kubectl(f"rollout status deployment --timeout {LIMIT_SECONDS}s")
+        for pod in self.list_pods():
+            if "deletionTimestamp" in pod["metadata"]:
+                self.kubectl(f"wait --for delete pod/{pod['metadata']['name']} --timeout 120s")
+            else:
+                status = pod["status"]
+                containers = status["containerStatuses"] + status.get("initContainerStatuses", [])
+                assert not any(each["restartCount"] for each in containers), containers
+
+    def type(self, commands: str) -> None:
+        """Run commands in a terminal, and answer their prompts as the operator would."""
+        terminal, other_end = pty.openpty()
+        shell = ["setsid", "--ctty", "timeout", "--foreground", str(LIMIT_SECONDS), "bash"]
+        streams = dict.fromkeys(("stdin", "stdout", "stderr"), other_end)
+        process = subprocess.Popen(
+            [*shell, "-eo", "pipefail", "-c", commands], cwd=self.folder, **streams
+        )
+        os.close(other_end)
+        output = ""
+        # Reading fails when the shell has exited.
+        with suppress(OSError), open(terminal, "r+b", buffering=0) as file:  # noqa: PTH123
+            while text := file.read(4096):
+                output += text.decode(errors="replace")
+                for prompt, answer in ANSWERS.items():
+                    if output.rstrip(" ").endswith(prompt):
+                        file.write(f"{answer}\n".encode())
+        assert process.wait() == 0, output
+
+
+class CountingCaller(Caller):
+    """A client that counts the status codes of its POST requests, including the retries."""
+
+    def __init__(self, cluster: Cluster) -> None:
+        super().__init__(cluster)
+        self.outcomes: list[int | str] = []
+
+    def post(self, path: str, body: object) -> requests.Response:
+        try:
+            response = super().post(path, body)
+        except requests.ConnectionError:
+            self.outcomes.append("connection error")
+            raise
+        self.outcomes.append(response.status_code)
+        return response
+
+
+def say(text: str) -> None:
+    print(f"{time.strftime('%X')} {text}", flush=True)
+
+
+def read_guide() -> list[str]:
+    """Return the lines of the guide's commands for Kubernetes."""
+    blocks = BLOCK.findall((FOLDER / "install.md").read_text("utf-8"))
+    [block] = [block for _, block in blocks if "kubectl apply" in block]
+    return block.splitlines()
+
+
+def prepare(cluster: Cluster) -> None:
+    """Do the work that needs Docker or the internet, since the node has neither."""
+    cluster.folder.mkdir()
+    cluster.copy()
+    cluster.run("scripts/setup", "run")
+    cluster.run("docker", "build", "--tag", IMAGE, "--file", "infra/deploy/Dockerfile", ".")
+    pause = f'FROM {IMAGE}\nENTRYPOINT ["sleep", "infinity"]'.encode()
+    subprocess.run(["docker", "build", "-q", "--tag", PAUSE_IMAGE, "-"], input=pause, check=True)
+    others = (GATEWAY_IMAGE, DATABASE_IMAGE, BROKER_IMAGE)
+    for image in others:
+        if not cluster.run("docker", "images", "--quiet", image):
+            cluster.run("docker", "pull", image)
+    cluster.run("docker", "save", "--output", "../images.tar", IMAGE, PAUSE_IMAGE, *others)
+
+
+def start_servers(cluster: Cluster) -> None:
+    """Start PostgreSQL and RabbitMQ on the node's address, as db.example and mq.example."""
+    cluster.run("ctr", "--namespace", "k8s.io", "images", "import", "../images.tar")
+    run = ("kubectl", "run", '--overrides={"spec": {"hostNetwork": true}}')
+    # The node's host name is PASSWORD, which saves mounting a file.
+    database = ("db", "--image", DATABASE_IMAGE, "--env", "POSTGRES_PASSWORD_FILE=/etc/hostname")
+    cluster.run(*run, *database, "--", "postgres", "-c", "max_connections=400")
+    settings = ("DEFAULT_USER=admin", f"DEFAULT_PASS={PASSWORD}")
+    settings += ("ENABLED_PLUGINS=rabbitmq_management",)
+    cluster.run(*run, "mq", "--image", BROKER_IMAGE, *(f"--env=RABBITMQ_{s}" for s in settings))
+    for port in ("db.example/5432", "mq.example/5672", "mq.example/15672"):
+        probe = ["bash", "-c", f"exec 2>&- </dev/tcp/{port}"]
+        eventually(lambda probe=probe: subprocess.call(probe) == 0, f"{port} is open", 180)
+
+
+def choose_image(cluster: Cluster, tag: str) -> None:
+    """Give the image a new tag on the node, and put that tag in the kustomization."""
+    name = "registry.example.org/samtal"
+    source = f"docker.io/library/{IMAGE}"
+    cluster.run("ctr", "--namespace", "k8s.io", "images", "tag", source, f"{name}:{tag}")
+    cluster.run("sed", "-i", f"s/newTag: [^}}]*/newTag: {tag}/", KUSTOMIZATION)
+
+
+def join_member(caller: Caller, relay: SmtpServer) -> None:
+    today = clock.today()
+    member = {"name": "Kim Öst", "email": "kim@party.example", "unit": BRANCH, "source": "digital"}
+    caller.post("/membership/members", {**member, "joined_on": str(today)}).raise_for_status()
+    eventually(lambda: relay.received(member["email"]), "the welcome message arrives", 300)
+
+
+def delete_one_pod_of_each(cluster: Cluster) -> None:
+    pods = [cluster.list_pods(f"app={name}")[0] for name in (*SERVICES, "gateway", "watch")]
+    cluster.kubectl("delete pod " + " ".join(pod["metadata"]["name"] for pod in pods))
+
+
+def kill_all_counting_pods(cluster: Cluster) -> None:
+    """Send SIGKILL to both replicas, so that no request or event is finished in good order."""
+    for pod in cluster.list_pods("app=campaign") + cluster.list_pods("app=metrics"):
+        container = pod["status"]["containerStatuses"][0]["containerID"].split("//")[1]
+        cluster.run("ctr", "--namespace", "k8s.io", "tasks", "kill", "-s", "KILL", container)
+        cluster.kubectl(f"delete pod {pod['metadata']['name']} --now --wait=false")
+
+
+def restart_deployments(cluster: Cluster) -> None:
+    cluster.kubectl("rollout restart deployment")
+
+
+def upgrade(cluster: Cluster) -> None:
+    choose_image(cluster, "second")
+    cluster.type("\n".join(read_guide()[:-1]))
+
+
+def report_during(disturb: Callable[[Cluster], None], cluster: Cluster) -> tuple[int, int]:
+    """Report conversations until the pods have recovered. Return the reports and the retries."""
+    caller, is_over = CountingCaller(cluster), Event()
+
+    def send_reports() -> int:
+        sent = 0
+        while sent < MAX_REPORTS_PER_CLIENT and not is_over.wait(REPORT_INTERVAL_SECONDS):
+            caller.log(report())
+            sent += 1
+        return sent
+
+    before = {pod["metadata"]["name"] for pod in cluster.list_pods()}
+    with ThreadPoolExecutor(CLIENTS) as pool:
+        clients = [pool.submit(send_reports) for _ in range(CLIENTS)]
+        try:
+            eventually(lambda: len(caller.outcomes) >= 50, "the load has started")
+            disturb(cluster)
+            cluster.await_pods()
+        finally:
+            is_over.set()
+    reports = sum(client.result() for client in clients)
+    replaced = before - {pod["metadata"]["name"] for pod in cluster.list_pods()}
+    outcomes = dict(Counter(caller.outcomes))
+    say(f"{disturb.__name__}: {len(replaced)} pods replaced, {reports} reports, {outcomes}")
+    return reports, len(caller.outcomes) - reports
+
+
+def check_health(cluster: Cluster, caller: Caller) -> None:
+    eventually(lambda: caller.get("/health").ok, "/health reports no problem", LIMIT_SECONDS)
+    say(cluster.kubectl("exec deployment/watch -- samtal doctor").strip())
+    [backup, *_] = (cluster.folder.parent / "backups").glob("samtal-*.backup")
+    say(f"The watcher has saved {backup.name} on the volume.")
+
+
+def exercise(cluster: Cluster, relay: SmtpServer) -> None:
+    start_servers(cluster)
+    choose_image(cluster, "first")
+    (cluster.folder / "secrets").mkdir()
+    settings = f"SAMTAL_SMTP_URL={relay.env['SAMTAL_SMTP_URL']}\n"
+    (cluster.folder / "secrets/relay.env").write_text(settings)
+    say("Following the guide.")
+    cluster.type("\n".join(read_guide()))
+    cluster.await_pods()
+    cluster.authorise()
+    caller, year, total = Caller(cluster), clock.today().year, 0
+    join_member(caller, relay)
+    check_health(cluster, caller)
+    for disturb in (delete_one_pod_of_each, kill_all_counting_pods, restart_deployments, upgrade):
+        reports, _ = report_during(disturb, cluster)
+        total += reports
+        caller.await_count(total)
+    recruited = caller.get(f"/metrics/goals/members_recruited?unit={BRANCH}&year={year}").json()
+    assert recruited["value"] == len(relay.received("kim@party.example")) == 1
+    check_health(cluster, caller)
+    say(f"Passed: exactly {total} conversations and one new member are counted.")
+
+
+def main() -> None:
+    """Start the node, and run this module again inside its namespaces, with the node's folder."""
+    if sys.argv[1:]:
+        cluster = Cluster(Path(sys.argv[1], "samtal"))
+        with SmtpServer(Path(sys.argv[1], "mail"), 25, host=NODE_ADDRESS) as relay:
+            try:
+                exercise(cluster, relay)
+            except (AssertionError, Failed):
+                print(cluster.kubectl("get pods,events --all-namespaces")[-8000:])
+                raise
+        return
+    with tempfile.TemporaryDirectory(prefix="samtal-node-") as folder:
+        say("Building the images.")
+        prepare(Cluster(Path(folder, "samtal")))
+        try:
+            say(f"Starting the node in {folder}.")
+            subprocess.run([NODE, "start", folder], check=True)
+            inside = [sys.executable, "-m", "tests.kubernetes", folder]
+            sys.exit(subprocess.call([NODE, "enter", folder, *inside]))
+        finally:
+            subprocess.run([NODE, "stop", folder], check=True)
+
+
+if __name__ == "__main__":
+    main()

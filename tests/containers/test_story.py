@@ -7,6 +7,7 @@ import subprocess
 from collections.abc import Iterator
 from contextlib import ExitStack
 from dataclasses import dataclass
+from ipaddress import ip_network
 from pathlib import Path
 
 import pika
@@ -82,8 +83,10 @@ class Machine:
 @pytest.fixture(scope="module")
 def machine(stack: Stack, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Machine]:
     folder = tmp_path_factory.mktemp("internet")
-    template = "{{(index .IPAM.Config 0).Gateway}}"
-    host = stack.run("docker", "network", "inspect", "bridge", "--format", template).strip()
+    # The host has the subnet's first address. A new engine does not report it as the gateway.
+    template = "{{(index .IPAM.Config 0).Subnet}}"
+    subnet = stack.run("docker", "network", "inspect", "bridge", "--format", template).strip()
+    host = str(ip_network(subnet)[1])
     https_port, http_port, relay_port = free_ports(3)
     with ExitStack() as servers:
         authority = servers.enter_context(pebble(folder / "pebble", http_port, host))
@@ -134,6 +137,7 @@ def test_operator_installs_connects_is_warned_and_revokes(machine: Machine) -> N
     assert "refused the login with 535: check the user name and password" in result.stdout
     assert PASSWORD not in result.stdout
     assert keys.read_bytes() == before
+    assert machine.health() == 200
     assert machine.relay.received(OPERATOR)[0].email["From"] == SENDER
 
     expect.set_options(timeout=120_000)
@@ -150,7 +154,6 @@ def test_operator_installs_connects_is_warned_and_revokes(machine: Machine) -> N
         assert page.request.post("/access/sign-in/code", data=code, headers=own).ok
         eventually(lambda: machine.relay.received("petra@example.org"), "mail goes out", 120)
 
-        eventually(lambda: machine.health() == 200, "the monitor is content", 300)
         backups.chmod(0o550)
         for file in backups.iterdir():
             file.rename(machine.home / file.name)

@@ -104,7 +104,7 @@ def test_containers_are_unprivileged_and_have_memory_limits(name: str) -> None:
         assert "memory" in container["resources"]["limits"]
 
 
-def test_gateway_resolves_services_through_cluster_dns(tmp_path: Path) -> None:
+def test_gateway_configuration_is_adapted_to_the_cluster(tmp_path: Path) -> None:
     [container] = pod_of("gateway")["containers"]
     script = container["command"][-1].partition("&&")[0]
     mounted = (PROJECT / "infra/deploy/gateway/nginx.conf", tmp_path / "nginx.conf")
@@ -112,6 +112,7 @@ def test_gateway_resolves_services_through_cluster_dns(tmp_path: Path) -> None:
     subprocess.run(["bash", "-c", script.replace("/tmp/nginx.conf", str(mounted[1]))], check=True)
     config = mounted[1].read_text()
     assert "resolver kube-dns.kube-system.svc.cluster.local valid=5s" in config
+    assert "worker_processes 2;" in config
     for name in SERVICES:
         assert f"http://{name}.samtal.svc.cluster.local:{DEFAULT_PORTS[name]};" in config
         assert f"http://{name}:" not in config

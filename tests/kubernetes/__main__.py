@@ -31,6 +31,7 @@ NODE = Path(__file__).with_name("node")
 NODE_ADDRESS = "10.244.0.1"
 IMAGE, PAUSE_IMAGE = "samtal-kubernetes:test", "samtal-kubernetes:pause"
 KUSTOMIZATION = "infra/deploy/kubernetes/kustomization.yaml"
+GATEWAY = "infra/deploy/kubernetes/gateway.yaml"
 PASSWORD = "node"
 ANSWERS = {
     "Password for user postgres:": PASSWORD,
@@ -47,7 +48,7 @@ def find_image(name: str, file: str) -> str:
     return re.findall(rf"image: ({name}:\S+)", (PROJECT / file).read_text("utf-8"))[0]
 
 
-GATEWAY_IMAGE = find_image("nginx", "infra/deploy/kubernetes/gateway.yaml")
+GATEWAY_IMAGE = find_image("nginx", GATEWAY)
 DATABASE_IMAGE = find_image("postgres", "docker-compose.yml")
 BROKER_IMAGE = find_image("rabbitmq", "docker-compose.yml")
 
@@ -139,16 +140,24 @@ def prepare(cluster: Cluster) -> None:
     cluster.run("docker", "save", "--output", "../images.tar", IMAGE, PAUSE_IMAGE, *others)
 
 
+def run_server(cluster: Cluster, name: str, image: str, env: dict[str, str], *args: str) -> None:
+    # Without a request, the server would get almost no processor time while Samtal's pods start.
+    containers = [{"name": name, "resources": {"requests": {"cpu": "100m"}}}]
+    spec = {"hostNetwork": True, "securityContext": {"runAsUser": 999}, "containers": containers}
+    options = [f"--overrides={json.dumps({'spec': spec})}", "--override-type=strategic"]
+    options += [f"--env={key}={value}" for key, value in env.items()]
+    cluster.run("kubectl", "run", name, "--image", image, *options, "--", *args)
+
+
 def start_servers(cluster: Cluster) -> None:
     """Start PostgreSQL and RabbitMQ on the node's address, as db.example and mq.example."""
     cluster.run("ctr", "--namespace", "k8s.io", "images", "import", "../images.tar")
-    run = ("kubectl", "run", '--overrides={"spec": {"hostNetwork": true}}')
-    # The node's host name is PASSWORD, which saves mounting a file.
-    database = ("db", "--image", DATABASE_IMAGE, "--env", "POSTGRES_PASSWORD_FILE=/etc/hostname")
-    cluster.run(*run, *database, "--", "postgres", "-c", "max_connections=400")
-    settings = ("DEFAULT_USER=admin", f"DEFAULT_PASS={PASSWORD}")
-    settings += ("ENABLED_PLUGINS=rabbitmq_management",)
-    cluster.run(*run, "mq", "--image", BROKER_IMAGE, *(f"--env=RABBITMQ_{s}" for s in settings))
+    # The node's host name is PASSWORD. Without nullglob, the stand-in image needs an init script.
+    database = {"POSTGRES_PASSWORD_FILE": "/etc/hostname", "BASHOPTS": "nullglob"}
+    run_server(cluster, "db", DATABASE_IMAGE, database, "postgres", "-c", "max_connections=400")
+    broker = {"RABBITMQ_DEFAULT_USER": "admin", "RABBITMQ_DEFAULT_PASS": PASSWORD}
+    broker["RABBITMQ_ENABLED_PLUGINS"] = "rabbitmq_management"
+    run_server(cluster, "mq", BROKER_IMAGE, broker, "rabbitmq-server")
     for port in ("db.example/5432", "mq.example/5672", "mq.example/15672"):
         probe = ["bash", "-c", f"exec 2>&- </dev/tcp/{port}"]
         eventually(lambda probe=probe: subprocess.call(probe) == 0, f"{port} is open", 180)
@@ -228,6 +237,8 @@ def check_health(cluster: Cluster, caller: Caller) -> None:
 def exercise(cluster: Cluster, relay: SmtpServer) -> None:
     start_servers(cluster)
     choose_image(cluster, "first")
+    # The node has no registry to pull from.
+    cluster.run("sed", "-i", "s/imagePullPolicy: Always/imagePullPolicy: Never/", GATEWAY)
     (cluster.folder / "secrets").mkdir()
     settings = f"SAMTAL_SMTP_URL={relay.env['SAMTAL_SMTP_URL']}\n"
     (cluster.folder / "secrets/relay.env").write_text(settings)

@@ -19,11 +19,15 @@ spec:
       containers:
         - name: nginx
           image: nginx:1.30
+          # The tag names a series. By default, a node would keep its first copy and never get a security fix.
+          imagePullPolicy: Always
+          # `auto` would start a worker for each core of the node, and a large node's workers exceed the memory limit.
           command:
             - bash
             - -c
             - >-
               sed -E 's/127\.0\.0\.11/kube-dns.kube-system.svc.cluster.local/;
+              s/^worker_processes auto/worker_processes 2/;
               s#http://([a-z]+):#http://\1.samtal.svc.cluster.local:#' /etc/samtal/nginx.conf > /tmp/nginx.conf &&
               exec nginx -e stderr -p /tmp/ -c /tmp/nginx.conf -g 'daemon off;'
           ports:

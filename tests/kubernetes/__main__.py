@@ -1,6 +1,6 @@
 """Follows the Kubernetes guide on a real node, and replaces pods while conversations are reported.
 
-Run it as root with `python -m tests.kubernetes`. It needs Docker, psql and what `node` names.
+Run it as root with `make kubernetes`. It needs Docker, psql and what `node` names.
 """
 
 import json
@@ -30,8 +30,7 @@ from tests.support.process import PROJECT, eventually
 NODE = Path(__file__).with_name("node")
 NODE_ADDRESS = "10.244.0.1"
 IMAGE, PAUSE_IMAGE = "samtal-kubernetes:test", "samtal-kubernetes:pause"
-KUSTOMIZATION = "infra/deploy/kubernetes/kustomization.yaml"
-GATEWAY = "infra/deploy/kubernetes/gateway.yaml"
+MANIFESTS = "infra/deploy/kubernetes"
 PASSWORD = "node"
 ANSWERS = {
     "Password for user postgres:": PASSWORD,
@@ -48,7 +47,7 @@ def find_image(name: str, file: str) -> str:
     return re.findall(rf"image: ({name}:\S+)", (PROJECT / file).read_text("utf-8"))[0]
 
 
-GATEWAY_IMAGE = find_image("nginx", GATEWAY)
+GATEWAY_IMAGE = find_image("nginx", f"{MANIFESTS}/gateway.yaml")
 DATABASE_IMAGE = find_image("postgres", "docker-compose.yml")
 BROKER_IMAGE = find_image("rabbitmq", "docker-compose.yml")
 
@@ -115,7 +114,7 @@ class CountingCaller(Caller):
 
 
 def say(text: str) -> None:
-    print(f"{time.strftime('%X')} {text}", flush=True)
+    print(time.strftime("%X"), text.strip(), flush=True)
 
 
 def read_guide() -> list[str]:
@@ -133,11 +132,8 @@ def prepare(cluster: Cluster) -> None:
     cluster.run("docker", "build", "--tag", IMAGE, "--file", "infra/deploy/Dockerfile", ".")
     pause = f'FROM {IMAGE}\nENTRYPOINT ["sleep", "infinity"]'.encode()
     subprocess.run(["docker", "build", "-q", "--tag", PAUSE_IMAGE, "-"], input=pause, check=True)
-    others = (GATEWAY_IMAGE, DATABASE_IMAGE, BROKER_IMAGE)
-    for image in others:
-        if not cluster.run("docker", "images", "--quiet", image):
-            cluster.run("docker", "pull", image)
-    cluster.run("docker", "save", "--output", "../images.tar", IMAGE, PAUSE_IMAGE, *others)
+    images = (IMAGE, PAUSE_IMAGE, GATEWAY_IMAGE, DATABASE_IMAGE, BROKER_IMAGE)
+    cluster.run("docker", "save", "--output", "../images.tar", *images)
 
 
 def run_server(cluster: Cluster, name: str, image: str, env: dict[str, str], *args: str) -> None:
@@ -165,17 +161,9 @@ def start_servers(cluster: Cluster) -> None:
 
 def choose_image(cluster: Cluster, tag: str) -> None:
     """Give the image a new tag on the node, and put that tag in the kustomization."""
-    name = "registry.example.org/samtal"
-    source = f"docker.io/library/{IMAGE}"
-    cluster.run("ctr", "--namespace", "k8s.io", "images", "tag", source, f"{name}:{tag}")
-    cluster.run("sed", "-i", f"s/newTag: [^}}]*/newTag: {tag}/", KUSTOMIZATION)
-
-
-def join_member(caller: Caller, relay: SmtpServer) -> None:
-    today = clock.today()
-    member = {"name": "Kim Öst", "email": "kim@party.example", "unit": BRANCH, "source": "digital"}
-    caller.post("/membership/members", {**member, "joined_on": str(today)}).raise_for_status()
-    eventually(lambda: relay.received(member["email"]), "the welcome message arrives", 300)
+    names = (f"docker.io/library/{IMAGE}", f"registry.example.org/samtal:{tag}")
+    cluster.run("ctr", "--namespace", "k8s.io", "images", "tag", *names)
+    cluster.run("sed", "-i", f"s/newTag: [^}}]*/newTag: {tag}/", f"{MANIFESTS}/kustomization.yaml")
 
 
 def delete_one_pod_of_each(cluster: Cluster) -> None:
@@ -191,17 +179,14 @@ def kill_all_counting_pods(cluster: Cluster) -> None:
         cluster.kubectl(f"delete pod {pod['metadata']['name']} --now --wait=false")
 
 
-def restart_deployments(cluster: Cluster) -> None:
-    cluster.kubectl("rollout restart deployment")
-
-
 def upgrade(cluster: Cluster) -> None:
     choose_image(cluster, "second")
     cluster.type("\n".join(read_guide()[:-1]))
+    cluster.kubectl("rollout restart deployment/gateway")
 
 
-def report_during(disturb: Callable[[Cluster], None], cluster: Cluster) -> tuple[int, int]:
-    """Report conversations until the pods have recovered. Return the reports and the retries."""
+def report_during(disturb: Callable[[Cluster], None], cluster: Cluster) -> int:
+    """Report conversations until the pods have recovered. Return the number of reports."""
     caller, is_over = CountingCaller(cluster), Event()
 
     def send_reports() -> int:
@@ -224,21 +209,20 @@ def report_during(disturb: Callable[[Cluster], None], cluster: Cluster) -> tuple
     replaced = before - {pod["metadata"]["name"] for pod in cluster.list_pods()}
     outcomes = dict(Counter(caller.outcomes))
     say(f"{disturb.__name__}: {len(replaced)} pods replaced, {reports} reports, {outcomes}")
-    return reports, len(caller.outcomes) - reports
+    return reports
 
 
 def check_health(cluster: Cluster, caller: Caller) -> None:
     eventually(lambda: caller.get("/health").ok, "/health reports no problem", LIMIT_SECONDS)
-    say(cluster.kubectl("exec deployment/watch -- samtal doctor").strip())
-    [backup, *_] = (cluster.folder.parent / "backups").glob("samtal-*.backup")
-    say(f"The watcher has saved {backup.name} on the volume.")
+    say(cluster.kubectl("exec deployment/watch -- samtal doctor"))
+    assert any((cluster.folder.parent / "backups").glob("samtal-*.backup"))
 
 
 def exercise(cluster: Cluster, relay: SmtpServer) -> None:
     start_servers(cluster)
     choose_image(cluster, "first")
     # The node has no registry to pull from.
-    cluster.run("sed", "-i", "s/imagePullPolicy: Always/imagePullPolicy: Never/", GATEWAY)
+    cluster.run("sed", "-i", "s/PullPolicy: Always/PullPolicy: Never/", f"{MANIFESTS}/gateway.yaml")
     (cluster.folder / "secrets").mkdir()
     settings = f"SAMTAL_SMTP_URL={relay.env['SAMTAL_SMTP_URL']}\n"
     (cluster.folder / "secrets/relay.env").write_text(settings)
@@ -246,16 +230,18 @@ def exercise(cluster: Cluster, relay: SmtpServer) -> None:
     cluster.type("\n".join(read_guide()))
     cluster.await_pods()
     cluster.authorise()
-    caller, year, total = Caller(cluster), clock.today().year, 0
-    join_member(caller, relay)
+    caller, today, total = Caller(cluster), clock.today(), 0
+    member = {"name": "Kim Öst", "email": "kim@party.example", "unit": BRANCH, "source": "digital"}
+    caller.post("/membership/members", {**member, "joined_on": str(today)}).raise_for_status()
+    eventually(lambda: relay.received(member["email"]), "the welcome message arrives", 300)
     check_health(cluster, caller)
-    for disturb in (delete_one_pod_of_each, kill_all_counting_pods, restart_deployments, upgrade):
-        reports, _ = report_during(disturb, cluster)
-        total += reports
+    for disturb in (delete_one_pod_of_each, kill_all_counting_pods, upgrade):
+        total += report_during(disturb, cluster)
         caller.await_count(total)
-    recruited = caller.get(f"/metrics/goals/members_recruited?unit={BRANCH}&year={year}").json()
-    assert recruited["value"] == len(relay.received("kim@party.example")) == 1
+    recruited = caller.get(f"/metrics/goals/members_recruited?unit={BRANCH}&year={today.year}")
+    assert recruited.json()["value"] == len(relay.received(member["email"])) == 1
     check_health(cluster, caller)
+    say(cluster.kubectl("exec deployment/watch -- samtal backup /backups"))
     say(f"Passed: exactly {total} conversations and one new member are counted.")
 
 

@@ -80,7 +80,8 @@ items:
                 name: samtal
                 args: [samtal, run, $(SERVICE)]
                 ports: [{name: http, containerPort: 8000}]
-                startupProbe: {httpGet: {path: /health/live, port: http}, periodSeconds: 2, failureThreshold: 60}
+                startupProbe:
+                  {httpGet: {path: /health/live, port: http}, periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 60}
                 livenessProbe: {httpGet: {path: /health/live, port: http}, timeoutSeconds: 5}
                 readinessProbe: {httpGet: {path: /health/ready, port: http}, periodSeconds: 5, timeoutSeconds: 5}
                 # Until no request is sent here any more.

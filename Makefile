@@ -10,8 +10,7 @@ SHORT_TESTS = tests/access tests/campaign tests/infra tests/mail tests/membershi
 # The tests start hundreds of processes: each would compile the project anew where this is set.
 export PYTHONDONTWRITEBYTECODE =
 
-.PHONY: help setup run test test-all test-host containers mutants chaos check format bench docs pictures audit lock clean
-.PHONY: kubernetes
+.PHONY: help setup run test test-all test-host containers kubernetes mutants chaos check format bench docs pictures audit lock clean
 .DEFAULT_GOAL := help
 
 help: ## list the targets

@@ -24,7 +24,7 @@ from tests.support.process import Running, eventually
 
 SCRIPT = Path(__file__).parent / "calling_service.py"
 TIMEOUT_SECONDS = 4
-UNAVAILABLE = {"error": "Unavailable", "fields": {}}
+UNAVAILABLE = {"error": "Unavailable", "code": "unavailable", "fields": {}}
 
 
 @contextmanager

@@ -386,7 +386,8 @@ export default {
   "refusal.unavailable": "Samtal is not available right now. Try again in a moment.",
   "refusal.undecided_match":
     "The person may already be in the register. The {post.register} must decide that first, under Applications. If they are not listed there, ask the {post.register} of the level above.",
-  "refusal.unit_closed": "The unit has been closed down. Use a unit that is open. A former member can rejoin in another unit.",
+  "refusal.unit_closed":
+    "The unit has been closed down. Use a unit that is open. A former member can rejoin in another unit.",
   "refusal.unit_code_in_use": "Another unit has the same code. Choose another name.",
   "refusal.unit_not_correctable":
     "The member left, rejoined and moved on the same day, so the unit cannot be corrected.",

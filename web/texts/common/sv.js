@@ -391,7 +391,8 @@ export default {
   "refusal.unavailable": "Samtal går inte att nå just nu. Försök igen om en stund.",
   "refusal.undecided_match":
     "Personen kan redan finnas i registret. En {post.register} måste först avgöra det, under Ansökningar. Står personen inte där får du fråga en {post.register} på nivån ovanför.",
-  "refusal.unit_closed": "Enheten är nedlagd. Använd en som finns kvar. En tidigare medlem kan gå med igen i en annan enhet.",
+  "refusal.unit_closed":
+    "Enheten är nedlagd. Använd en som finns kvar. En tidigare medlem kan gå med igen i en annan enhet.",
   "refusal.unit_code_in_use": "En annan enhet har samma kod. Välj ett annat namn.",
   "refusal.unit_not_correctable":
     "Medlemmen gick ur, gick med igen och flyttade samma dag, så enheten går inte att rätta.",

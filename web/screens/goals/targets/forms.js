@@ -59,7 +59,13 @@ function fromField(values, name, goal, before) {
  */
 function amountField(fields, goal, { name, label, value, hint, path }) {
   const range = { type: "number", min: 0, max: isShare(goal) ? 100 : MAX_TARGET };
-  const options = { ...range, value: toField(goal, value), hint, isOptional: true, apiNames: path ? [`goals.0.${path}`] : [] };
+  const options = {
+    ...range,
+    value: toField(goal, value),
+    hint,
+    isOptional: true,
+    apiNames: path ? [`goals.0.${path}`] : [],
+  };
   return fields.input(name, isShare(goal) ? t("targets.in_per_cent", { label }) : label, options);
 }
 
@@ -160,7 +166,12 @@ export function editYear(view, all, local) {
 function baselineFields(fields, goal) {
   const own = ownBaseline(goal);
   const hint = t(goal.kind === "ceiling" ? "targets.baseline_ceiling" : "targets.baseline_about");
-  const source = { value: own?.source ?? null, maxLength: 200, isOptional: true, apiNames: ["goals.0.baseline.source"] };
+  const source = {
+    value: own?.source ?? null,
+    maxLength: 200,
+    isOptional: true,
+    apiNames: ["goals.0.baseline.source"],
+  };
   return html`
     ${amountField(fields, goal, { name: "baseline", path: "baseline.value", label: t("targets.baseline"), value: own?.value ?? null, hint })}
     ${fields.input("source", t("targets.source"), source)}`;
@@ -173,8 +184,20 @@ function baselineFields(fields, goal) {
  * @param {Rights} rights
  */
 export function editGoal(view, goal, { canAssign, hasLocal }) {
-  const target = { name: "target", path: "target", label: t("targets.target"), value: assigned(goal), hint: t("targets.default") };
-  const local = { name: "local", path: "local_target", label: t("goals.local_target"), value: goal.local_target, hint: givenHint(goal) };
+  const target = {
+    name: "target",
+    path: "target",
+    label: t("targets.target"),
+    value: assigned(goal),
+    hint: t("targets.default"),
+  };
+  const local = {
+    name: "local",
+    path: "local_target",
+    label: t("goals.local_target"),
+    value: goal.local_target,
+    hint: givenHint(goal),
+  };
   return openForm({
     title: `${nameOf(goal.key)}, ${view.year}`,
     fields: (fields) => html`${meaningOf(goal.key) ? html`<p class="soft">${meaningOf(goal.key)}</p>` : nothing}

@@ -25,7 +25,7 @@ import psycopg2
 from bench.results import Results, Row, interleave, median_ratio, speed_row
 from bench.system import BRANCHES, PARENTS, PEERS, System, start_system
 from infra import clock
-from infra.programme.vocabulary import ARENAS
+from infra.domain.programme.vocabulary import ARENAS
 
 EVENTS = 100_000
 NAMEKO_EVENTS = 3_000

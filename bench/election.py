@@ -15,7 +15,7 @@ from bench.results import Results, Row, limit_row
 from bench.system import BRANCHES, PARENTS, System, start_system
 from infra import clock
 from infra.config import SERVICES
-from infra.programme.vocabulary import ARENAS
+from infra.domain.programme.vocabulary import ARENAS
 
 CONVERSATIONS = 1_600_000
 JOINS = 100_000

@@ -15,8 +15,8 @@ from playwright.sync_api import Browser, Page
 
 from bench.results import Results, Row, limit_row
 from infra.config import SERVICES
-from infra.security.secrets import stored_data_keys
-from infra.texts import ADDRESSES
+from infra.secrets import stored_data_keys
+from infra.domain.texts import ADDRESSES
 from samtal.demo.state import DEFAULT_SCALE
 from tests.access.authenticator import Authenticator
 from tests.support import browser, process

@@ -9,7 +9,7 @@ from functools import partial
 from pathlib import Path
 
 from infra.config import SERVICES
-from infra.programme.current import PROGRAMME
+from infra.domain.programme.current import PROGRAMME
 from tests.servers import PostgresServer, RabbitServer, free_ports, postgres, rabbitmq
 from tests.support import process
 from tests.support.process import PROJECT, Running, eventually

@@ -4,7 +4,7 @@ from calendar import monthrange
 from datetime import UTC, date, datetime, time
 from zoneinfo import ZoneInfo
 
-from infra.programme.current import PROGRAMME
+from infra.domain.programme.current import PROGRAMME
 
 TIME_ZONE = ZoneInfo(PROGRAMME.country.time_zone)
 

@@ -12,8 +12,8 @@ from marshmallow.validate import OneOf, Range, Regexp
 from infra.errors import ConfigError
 from infra.mail_settings import MailSettings, read_mail_settings
 from infra.map_tiles import MapTiles, read_map_tiles
-from infra.security.origins import PROTECTED_ORIGIN, PROTECTED_URL
-from infra.security.secrets import Secrets, embedded_secrets
+from infra.validation.origins import PROTECTED_ORIGIN, PROTECTED_URL
+from infra.secrets import Secrets, embedded_secrets
 
 DEFAULT_PORTS = {
     "membership": 8001,

@@ -11,8 +11,8 @@ from urllib.parse import unquote, urlsplit
 from environs import Env
 
 from infra.errors import ConfigError
-from infra.programme.current import PROGRAMME
-from infra.security.origins import PROTECTED_ORIGIN
+from infra.domain.programme.current import PROGRAMME
+from infra.validation.origins import PROTECTED_ORIGIN
 
 SMTP_PORTS = {"smtp": 587, "smtps": 465, "smtp+plain": 25}
 DEFAULT_NAME = PROGRAMME.root.name

@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass
 
 from infra.errors import ConfigError
-from infra.security.origins import PROTECTED_ORIGIN
+from infra.validation.origins import PROTECTED_ORIGIN
 
 TILES_ADDRESS = re.compile(f"(?P<origin>{PROTECTED_ORIGIN})/\\S+", re.ASCII)
 

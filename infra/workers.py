@@ -13,7 +13,7 @@ from infra.config import Config
 from infra.context import Context
 from infra.database import Database
 from infra.errors import DeclarationConflict
-from infra.programme.faults import ProgrammeError
+from infra.domain.programme.faults import ProgrammeError
 from infra.security.auth import Tokens
 
 SETTINGS_KEY = "SAMTAL_SETTINGS"

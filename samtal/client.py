@@ -13,7 +13,7 @@ import requests
 from infra.config import Config
 from infra.errors import describe_errors
 from infra.observability.remedies import start_command
-from infra.organisation.tree import ROOT
+from infra.domain.tree import ROOT
 from infra.security.auth import Tokens
 from infra.security.scopes import SCOPES
 

@@ -46,14 +46,35 @@ COMMANDS = {
 }
 MODULES = {
     "backup": "backup.take",
+    "begin-epoch": "feeds.begin_epoch",
+    "broker-definitions": "broker.broker_definitions",
+    "certificate": "keys.certificate",
+    "check-mail": "mail.check_mail",
+    "connection": "integrations.connection",
+    "data-key": "keys.data_key",
     "dead-letters": "dead_letters.cli",
     "demo": "demo.cli",
     "doctor": "doctor.cli",
+    "events": "feeds.events",
+    "goals": "party.goals",
     "import": "importing.cli",
+    "logs": "monitoring.logs",
+    "mailbox": "mail.mailbox",
+    "migrate": "installation.migrate",
+    "programme": "party.programme",
+    "rebuild": "feeds.rebuild",
     "restore": "backup.restore",
-    "training": "open_obligations",
+    "rotate-keys": "keys.rotate_keys",
+    "run": "installation.run",
+    "secrets": "keys.secrets",
+    "setup": "installation.setup",
+    "subscriber": "integrations.subscriber",
+    "token": "integrations.token",
+    "training": "party.open_obligations",
+    "watch": "monitoring.watch",
+    "webhook": "integrations.webhook",
 }
-"""Maps command names to module names, where the two differ."""
+"""The module in `samtal` that defines each command."""
 
 
 class Commands(click.Group):
@@ -65,7 +86,7 @@ class Commands(click.Group):
     def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
         if cmd_name not in COMMANDS:
             return None
-        module = import_module(f"samtal.{MODULES.get(cmd_name, cmd_name.replace('-', '_'))}")
+        module = import_module(f"samtal.{MODULES[cmd_name]}")
         command: click.Command = module.command
         return command
 

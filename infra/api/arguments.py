@@ -14,7 +14,7 @@ from sqlalchemy.orm import Session
 from infra.api.declaration import PATH_VARIABLE, Route
 from infra.database import Base
 from infra.database.queries import get_row
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.security.caller import Caller
 
 REQUEST_PARTS = ("body", "query", "headers", "parameters")

@@ -18,7 +18,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from infra.database import Base
 from infra.errors import NotFound
-from infra.organisation.tree import ROOT, Tree
+from infra.domain.tree import ROOT, Tree
 
 Row = TypeVar("Row", bound=Base)
 

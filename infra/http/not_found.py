@@ -1,8 +1,8 @@
 """The page that a browser gets for an address that a service does not have."""
 
 from infra.api.results import Raw
-from infra.programme.current import PROGRAMME
-from infra.texts import CATALOGUES, TEXTS
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.texts import CATALOGUES, TEXTS
 
 OTHER_LANGUAGES = "".join(
     f'<p lang="{language}">{texts["pages"]["not_found"]}. '

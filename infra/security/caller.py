@@ -8,7 +8,7 @@ from uuid import UUID
 
 from infra import clock
 from infra.errors import Forbidden
-from infra.organisation.tree import ROOT, Tree
+from infra.domain.tree import ROOT, Tree
 
 NO_UNIT = ""
 """The unit of a token for a member's own pages. It reaches no unit."""

@@ -15,8 +15,8 @@ from infra.events import feed, feed_table
 from infra.events.lag_report import Lag
 from infra.events.subscription import BATCH_SIZE
 from infra.http import Raw, Route, not_found, openapi, route
-from infra.organisation.tree import ROOT
-from infra.programme.current import PROGRAMME
+from infra.domain.tree import ROOT
+from infra.domain.programme.current import PROGRAMME
 from infra.security.caller import Caller
 from infra.service import gauges
 from infra.service.conflicts import check_overrides, check_routes

@@ -13,7 +13,7 @@ from infra.database import DATABASE_ERRORS, Database, migrate
 from infra.errors import ConfigError, Unavailable
 from infra.events import local_bus
 from infra.events.relay import Relay
-from infra.organisation.units import TREE_CHANGED, Units
+from infra.domain.organisation.units import TREE_CHANGED, Units
 from infra.rabbitmq.publisher import Publisher
 from infra.security.auth import Tokens
 from infra.security.caller import Caller

@@ -14,7 +14,7 @@ from infra.database import DATABASE_ERRORS, Database
 from infra.events import dead_letters
 from infra.events.lag_report import LagReport
 from infra.events.subscription import Subscription
-from infra.events.unpublished import unpublished
+from infra.rabbitmq.unpublished import unpublished
 from infra.observability import outages, telemetry
 
 READ_TIMEOUT_SECONDS = 3.0

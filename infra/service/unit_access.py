@@ -10,8 +10,8 @@ from infra.database import Database
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.http import exports
-from infra.organisation.tree import Tree
-from infra.organisation.units import Units
+from infra.domain.tree import Tree
+from infra.domain.organisation.units import Units
 from infra.security.caller import Caller
 
 

@@ -3,8 +3,8 @@
 from sqlalchemy.orm import Session
 
 from infra.events.event import Event
-from infra.organisation import units
-from infra.organisation.units import UnitData
+from infra.domain.organisation import units
+from infra.domain.organisation.units import UnitData
 from infra.service.base import Service
 from infra.service.subscribe import subscribe
 

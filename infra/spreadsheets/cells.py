@@ -7,9 +7,9 @@ from datetime import datetime
 from typing import Literal
 
 from infra import clock
-from infra.country.personal_numbers import PERSONAL_NUMBERS
-from infra.country.phones import CALLING_CODE, MAX_NATIONAL_DIGITS
-from infra.programme.current import PROGRAMME
+from infra.domain.country.personal_numbers import PERSONAL_NUMBERS
+from infra.domain.country.phones import CALLING_CODE, MAX_NATIONAL_DIGITS
+from infra.domain.programme.current import PROGRAMME
 
 DateOrder = Literal["dmy", "mdy"]
 

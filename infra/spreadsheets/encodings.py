@@ -6,7 +6,7 @@ from charset_normalizer import from_bytes
 
 from infra.spreadsheets.errors import TableError
 from infra.spreadsheets.files import File
-from infra.texts import TEXTS
+from infra.domain.texts import TEXTS
 
 OLD_ENCODINGS = {
     "cp1252": "Windows",

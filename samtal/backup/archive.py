@@ -18,7 +18,7 @@ from infra.config import SERVICES
 from infra.database import migrate
 from infra.observability.remedies import is_compose
 from infra.security.encryption import Cipher
-from samtal import build
+from samtal.installation import build
 from samtal.backup import encryption
 
 MANIFEST = "manifest.json"

@@ -9,10 +9,10 @@ from sqlalchemy import Connection, select
 
 from infra.config import DEFAULT_HOME, Config
 from infra.observability.remedies import is_compose
-from infra.security import secrets
+from infra import secrets
 from infra.security.encryption import Cipher
 from samtal.backup.encryption import Header
-from samtal.data_key import is_configured
+from samtal.keys.data_key import is_configured
 from services.membership.member_details.vault import BlindKey, PersonalData
 
 

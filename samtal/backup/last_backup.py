@@ -10,7 +10,7 @@ from infra.config import Config
 from infra.events.feed_table import FeedHead, FeedRow
 from infra.observability.remedies import is_compose, start_command
 from samtal.doctor.finding import Finding
-from samtal.migrate import open_database
+from samtal.installation.migrate import open_database
 
 MAX_AGE = timedelta(hours=36)
 """A nightly backup may be late, but not missing."""

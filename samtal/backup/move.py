@@ -28,7 +28,7 @@ from infra.database import migrate
 from infra.events import partitions
 from infra.events.feed_table import FeedHead
 from infra.rabbitmq.publisher import Published
-from samtal.migrate import open_database
+from samtal.installation.migrate import open_database
 
 BATCH_SIZE = 1000
 

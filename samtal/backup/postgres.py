@@ -14,7 +14,7 @@ from psycopg2.extensions import make_dsn, parse_dsn
 from sqlalchemy import Connection, text
 
 from infra.config import Config
-from samtal.migrate import open_database
+from samtal.installation.migrate import open_database
 from services.metrics.rebuilds import shadow_database
 
 DROP_STATEMENTS = text("""

@@ -17,10 +17,10 @@ from infra import clock
 from infra.config import Config
 from infra.database import insert_ignore
 from infra.events.feed_table import FeedHead
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from infra.security.encryption import Cipher
 from samtal.backup.archive import move
-from samtal.migrate import open_database
+from samtal.installation.migrate import open_database
 from services.access.connections.models import Connection
 from services.access.links.evenings import Link, gives_access
 from services.access.links.revocations import revoke_keys

@@ -31,11 +31,11 @@ from samtal.backup import (
 )
 from samtal.backup.archive import Manifest
 from samtal.backup.catch_up import catch_up
-from samtal.begin_epoch import begin_epoch
+from samtal.feeds.begin_epoch import begin_epoch
 from samtal.demo.server_process import Stopped
-from samtal.management_api import ManagementApi
-from samtal.migrate import first_line, open_database
-from samtal.preflight import UNFINISHED_RESTORE
+from samtal.broker.management_api import ManagementApi
+from samtal.installation.migrate import first_line, open_database
+from samtal.installation.preflight import UNFINISHED_RESTORE
 
 
 @click.command("restore")

@@ -5,7 +5,7 @@ from typing import Any
 from infra.config import SERVICES
 from infra.rabbitmq import topology
 from infra.security.system_names import RESERVED_NAMES
-from samtal.management_api import ManagementApi
+from samtal.broker.management_api import ManagementApi
 
 Definitions = dict[str, list[dict[str, Any]]]
 

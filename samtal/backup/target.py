@@ -5,11 +5,11 @@ from sqlalchemy import inspect, literal, select, table
 
 from infra.config import SERVICES, Config
 from infra.rabbitmq.topology import queue_of
-from samtal.amqp import connect, queue_counts
+from samtal.broker.amqp import connect, queue_counts
 from samtal.backup import postgres, sqlite
 from samtal.client import Client
-from samtal.management_api import ManagementApi
-from samtal.migrate import open_database
+from samtal.broker.management_api import ManagementApi
+from samtal.installation.migrate import open_database
 
 DATA_TABLES = {"feed", "outbox", "unit"}
 """All other data belongs to a unit or begins with an event."""

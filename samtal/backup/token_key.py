@@ -4,7 +4,7 @@ import click
 from cryptography.fernet import InvalidToken
 
 from infra.config import Config
-from infra.security import secrets
+from infra import secrets
 from infra.security.encryption import Cipher, KeyData
 
 

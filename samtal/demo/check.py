@@ -8,8 +8,8 @@ from itertools import product
 from typing import NamedTuple
 
 from infra import clock
-from infra.organisation.commitments import CATALOGUE
-from infra.organisation.tree import ROOT
+from infra.domain.organisation.commitments import CATALOGUE
+from infra.domain.tree import ROOT
 from samtal.client import Client
 from samtal.demo.conversations import ARENAS
 from samtal.demo.facts import Count

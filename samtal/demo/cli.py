@@ -7,8 +7,8 @@ import click
 
 from infra import clock, config
 from infra.config import DEMO_CALLER, SERVICES, Config
-from infra.organisation.tree import ROOT
-from samtal import preflight
+from infra.domain.tree import ROOT
+from samtal.installation import preflight
 from samtal.client import Client, Refused
 from samtal.demo import separation, state
 from samtal.demo.progress import Progress

@@ -6,7 +6,7 @@ from datetime import date
 from functools import partial
 from random import Random
 
-from infra.organisation.tree import ROOT
+from infra.domain.tree import ROOT
 from samtal.client import Client
 from samtal.demo.facts import BatchItem, Count, Fact, Request, Step
 from samtal.demo.members import Member

@@ -5,7 +5,7 @@ from datetime import date, datetime, time, timedelta
 
 from infra import clock
 from infra.clock import add_months
-from infra.organisation.tree import ROOT
+from infra.domain.tree import ROOT
 from samtal.demo.facts import BatchItem, Count, Fact, Request
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan

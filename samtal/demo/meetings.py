@@ -8,7 +8,7 @@ from random import Random
 from typing import NamedTuple
 
 from infra import clock
-from infra.organisation.tree import ROOT
+from infra.domain.tree import ROOT
 from samtal.demo import people, wheel
 from samtal.demo.facts import Count, Fact, Request
 from samtal.demo.members import Member

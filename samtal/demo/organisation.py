@@ -6,9 +6,9 @@ from datetime import date, timedelta
 from functools import partial
 from itertools import product
 
-from infra.organisation.apportion import apportion
-from infra.organisation.commitments import CATALOGUE
-from infra.organisation.tree import ROOT
+from infra.domain.organisation.apportion import apportion
+from infra.domain.organisation.commitments import CATALOGUE
+from infra.domain.tree import ROOT
 from samtal.client import Client
 from samtal.demo import meetings
 from samtal.demo.facts import Count, Fact, Request, Step

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 from typing import NamedTuple
 
-from infra.organisation.tree import ROOT
+from infra.domain.tree import ROOT
 from samtal.demo.facts import Count, Fact, Request
 from samtal.demo.members import ASSOCIATIONS, Member
 from samtal.demo.people import INTERESTS

@@ -11,7 +11,7 @@ from uuid import UUID, uuid4
 
 import click
 
-from infra.organisation.tree import ROOT
+from infra.domain.tree import ROOT
 from samtal.client import Client
 from samtal.demo.facts import Count, Fact, Request, Step
 from samtal.demo.members import Member

@@ -11,9 +11,9 @@ import click
 
 from infra.config import Config
 from infra.errors import ConfigError
-from infra.organisation.tree import ROOT
-from infra.programme.current import PROGRAMME
-from infra.programme.loader import DEFAULT, SHIPPED
+from infra.domain.tree import ROOT
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.loader import DEFAULT, SHIPPED
 from samtal.client import Client, Refused, Unreachable
 
 

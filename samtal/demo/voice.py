@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from functools import partial
 from uuid import UUID, uuid4
 
-from infra.organisation.tree import ROOT
+from infra.domain.tree import ROOT
 from infra.security.auth import Tokens
 from infra.security.caller import NO_UNIT, Person
 from samtal.client import TOKEN_LIFE_SECONDS, Client

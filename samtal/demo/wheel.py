@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 from datetime import date
 
-from infra.organisation.tree import ROOT
-from infra.programme.current import PROGRAMME
+from infra.domain.tree import ROOT
+from infra.domain.programme.current import PROGRAMME
 from samtal.demo.facts import Fact, Request
 from samtal.demo.plan import Plan
-from samtal.first_wheel import material_of
+from samtal.installation.first_wheel import material_of
 
 SEASONS = {
     "social": (((1, 1), (12, 31)),),

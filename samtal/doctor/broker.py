@@ -12,7 +12,7 @@ from infra.errors import DeclarationConflict
 from infra.observability.remedies import start_command
 from infra.rabbitmq import topology
 from infra.rabbitmq.topology import Queue
-from samtal.amqp import ACCESS_REFUSED, NOT_FOUND, PRECONDITION_FAILED, connect, queue_counts
+from samtal.broker.amqp import ACCESS_REFUSED, NOT_FOUND, PRECONDITION_FAILED, connect, queue_counts
 from samtal.doctor import management, permissions
 from samtal.doctor.finding import Finding, check
 

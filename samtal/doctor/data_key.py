@@ -6,7 +6,7 @@ from sqlalchemy import inspect
 from infra.config import Config
 from infra.security.encryption import Cipher
 from samtal.doctor.finding import Finding
-from samtal.migrate import open_database
+from samtal.installation.migrate import open_database
 from services.membership.member_details.vault import BlindKey, WrongDataKey, check_key
 
 NAME = "data key"

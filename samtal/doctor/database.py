@@ -11,12 +11,12 @@ from sqlalchemy.orm import Session
 
 from infra.config import SERVICES, Config
 from infra.database import Database, migrate
-from infra.events.unpublished import unpublished
+from infra.rabbitmq.unpublished import unpublished
 from infra.observability.remedies import explain_outage
-from samtal.amqp import advice_for
+from samtal.broker.amqp import advice_for
 from samtal.doctor.finding import Finding, about, check
 from samtal.doctor.machine import check_clock, check_disk
-from samtal.migrate import first_line
+from samtal.installation.migrate import first_line
 from services.access.pages.status import Part
 
 Check = Callable[[Session, str], str]

@@ -8,9 +8,9 @@ from infra.config import SERVICES, Config
 from infra.database import migrate
 from infra.observability.remedies import is_compose, start_command
 from infra.rabbitmq.topology import queue_of
-from samtal.amqp import connect, queue_counts
+from samtal.broker.amqp import connect, queue_counts
 from samtal.doctor.finding import Finding
-from samtal.migrate import open_database
+from samtal.installation.migrate import open_database
 
 
 def finding(settings: Config) -> Finding | None:

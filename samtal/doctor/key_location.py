@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from contextlib import closing
 
 from infra.config import Config
-from samtal.data_key import exposure
+from samtal.keys.data_key import exposure
 from samtal.doctor.finding import Finding
 
 

@@ -8,7 +8,7 @@ import click
 from infra.config import SERVICES, Config
 from infra.rabbitmq import users
 from samtal.doctor.finding import Finding
-from samtal.management_api import ManagementApi
+from samtal.broker.management_api import ManagementApi
 
 KINDS = ("configure", "write", "read")
 

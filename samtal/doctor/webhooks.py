@@ -6,7 +6,7 @@ import click
 
 from infra.config import Config
 from samtal.doctor.finding import Finding
-from samtal.webhook import client
+from samtal.integrations.webhook import client
 
 
 def findings(settings: Config) -> Iterator[Finding]:

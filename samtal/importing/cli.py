@@ -7,14 +7,14 @@ from uuid import UUID
 import click
 
 from infra import config
-from infra.organisation.tree import ROOT
+from infra.domain.tree import ROOT
 from infra.spreadsheets.cells import UNCLEAR_ORDER, restore_unit_code
 from infra.spreadsheets.errors import TableError
 from infra.spreadsheets.fields import types_of
 from infra.spreadsheets.tables import Layout, Table, read
 from infra.validation.schema import schema_of
 from samtal.client import Client, Json
-from samtal.data_key import exposure
+from samtal.keys.data_key import exposure
 from samtal.demo.separation import check_not_demo
 from samtal.importing.answers import (
     check_answers,

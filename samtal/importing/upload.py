@@ -9,7 +9,7 @@ from pathlib import Path
 import click
 
 from infra.ids import new_id
-from infra.programme.current import PROGRAMME
+from infra.domain.programme.current import PROGRAMME
 from infra.spreadsheets.errors import TableError
 from infra.spreadsheets.tables import Layout
 from samtal.client import Client, Json, Refused, Unreachable

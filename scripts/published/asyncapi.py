@@ -6,8 +6,8 @@ from typing import Any
 import orjson
 
 from infra.events.event import Fact
-from samtal.catalogue import summary
-from samtal.subscriptions import Subscribed
+from samtal.feeds.catalogue import summary
+from samtal.feeds.subscriptions import Subscribed
 from scripts.published.samples import bodies
 from scripts.published.schema import Schema
 

@@ -7,8 +7,8 @@ from importlib import metadata
 from pathlib import Path
 from typing import Any
 
-from samtal.catalogue import facts
-from samtal.subscriptions import subscriptions
+from samtal.feeds.catalogue import facts
+from samtal.feeds.subscriptions import subscriptions
 from scripts.published import asyncapi, events_markdown, log_events, metric_names, schema
 from scripts.published.schema import Schema
 

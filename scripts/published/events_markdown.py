@@ -8,8 +8,8 @@ import orjson
 from infra.events.event import Fact
 from infra.validation import partial_dates
 from infra.validation.fields import CODE_PATTERN
-from samtal.catalogue import summary
-from samtal.subscriptions import Subscribed
+from samtal.feeds.catalogue import summary
+from samtal.feeds.subscriptions import Subscribed
 from scripts.published.samples import bodies
 from scripts.published.schema import MAX_INTEGER, Schema
 

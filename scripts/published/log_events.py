@@ -4,7 +4,7 @@ import ast
 from collections.abc import Iterator
 from pathlib import Path
 
-from samtal.log_events import LOG_EVENTS, TABLE
+from samtal.monitoring.log_events import LOG_EVENTS, TABLE
 
 ROOT = Path(__file__).resolve().parent.parent.parent
 FOLDERS = ("infra", "services", "samtal")

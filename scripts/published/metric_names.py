@@ -7,7 +7,7 @@ from typing import NamedTuple
 from prometheus_client.metrics import MetricWrapperBase
 
 from infra.observability import telemetry
-from infra.security import mailed_codes
+from infra.domain import mailed_codes
 from services.mail.messages import deliveries
 from services.metrics.goals import entrypoints
 

@@ -13,7 +13,7 @@ from infra.database import AdvisoryLock
 from infra.error_codes import ERROR_CODES
 from infra.http import openapi
 from samtal.main import cli
-from samtal.run import service_class
+from samtal.installation.run import service_class
 from scripts.published import metric_names
 
 

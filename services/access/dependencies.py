@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 from typing import Any, TypeVar
 from uuid import UUID
 
-from infra.correspondence.sign_in import (
+from infra.domain.correspondence.sign_in import (
     Accepted,
     AccountOwner,
     AccountRequest,

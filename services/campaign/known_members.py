@@ -15,7 +15,7 @@ from infra import clock
 from infra.database import AdvisoryLock, Base, Instant, advisory_lock, insert_ignore, upsert_all
 from infra.errors import Conflict, Forbidden, Invalid
 from infra.events.event import Event
-from infra.organisation.departures import (
+from infra.domain.organisation.departures import (
     Changes,
     Departure,
     JoinedData,
@@ -25,8 +25,8 @@ from infra.organisation.departures import (
     departed,
     store_departures,
 )
-from infra.organisation.merges import UNDO_PERIOD, ChainEnd, follow_merges
-from infra.organisation.tree import Tree
+from infra.domain.organisation.merges import UNDO_PERIOD, ChainEnd, follow_merges
+from infra.domain.tree import Tree
 from infra.security.caller import Caller
 
 Data = TypeVar("Data", bound=MemberData)

@@ -10,9 +10,9 @@ from uuid import UUID
 from nameko.exceptions import RemoteError
 
 from infra.chunks import in_chunks
-from infra.correspondence import occasions, weeks
-from infra.correspondence.party import Party, PartyRequest
-from infra.correspondence.recipients import (
+from infra.domain.correspondence import occasions, weeks
+from infra.domain.correspondence.party import Party, PartyRequest
+from infra.domain.correspondence.recipients import (
     MAX_IDS,
     AddressCode,
     AddressCodeRequest,
@@ -36,7 +36,7 @@ from infra.correspondence.recipients import (
     SignersRequest,
 )
 from infra.errors import Invalid, NotFound, Problem, Unavailable
-from infra.privacy.leaders import Byline, BylineRequest
+from infra.domain.privacy.leaders import Byline, BylineRequest
 from infra.validation.schema import dump, schema_of
 
 Result = TypeVar("Result")

@@ -13,9 +13,9 @@ from infra import context
 from infra.config import Config
 from infra.errors import Problem, Unavailable
 from infra.http import Route
-from infra.organisation.tree import Tree
-from infra.organisation.units import VersionCache, load_tree
-from infra.programme.current import PROGRAMME
+from infra.domain.tree import Tree
+from infra.domain.organisation.units import VersionCache, load_tree
+from infra.domain.programme.current import PROGRAMME
 from infra.rpc.client import RpcClient
 from infra.security.encryption import Cipher
 from infra.service import Provider, Service

@@ -15,8 +15,8 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, upsert_all
 from infra.events.event import Event
-from infra.organisation.departures import Departure, MemberData, departed
-from infra.organisation.merges import Merge, MergeData, follow_merges
+from infra.domain.organisation.departures import Departure, MemberData, departed
+from infra.domain.organisation.merges import Merge, MergeData, follow_merges
 
 
 class KnownMember(Base):

@@ -11,7 +11,7 @@ import jwt
 import pytest
 
 from infra import clock
-from infra.organisation.posts import POSTS
+from infra.domain.organisation.posts import POSTS
 from tests.access.authenticator import Authenticator
 from tests.access.client import Device, Member, ok
 from tests.attacks.officers import (

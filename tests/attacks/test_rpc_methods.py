@@ -7,7 +7,7 @@ import pytest
 from infra.config import SERVICES
 from infra.rabbitmq.users import CALLING_SERVICES
 from infra.security.scopes import CALLING_SCOPES, SCOPES
-from samtal.run import service_class
+from samtal.installation.run import service_class
 from services.access.posts.scopes import SCOPES_OF_POSTS
 from tests.attacks.over_rpc import OVER_RPC, RpcApi
 from tests.contract.given import Given

@@ -17,8 +17,8 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import Database
-from infra.organisation import units
-from infra.organisation.tree import Tree
+from infra.domain.organisation import units
+from infra.domain.tree import Tree
 from infra.security.caller import Caller
 from services.campaign.service import CampaignService
 from tests.campaign.client import Client

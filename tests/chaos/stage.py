@@ -15,7 +15,7 @@ import requests
 from infra.config import SERVICES
 from infra.security.auth import Tokens
 from infra.security.scopes import SCOPES
-from infra.security.secrets import Secrets
+from infra.secrets import Secrets
 from tests.chaos.clock import Clock
 from tests.chaos.disk import Disk
 from tests.chaos.proxy import Network

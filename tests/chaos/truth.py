@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from infra.programme.current import PROGRAMME
+from infra.domain.programme.current import PROGRAMME
 
 YEARS = (2025, 2026)
 SPLIT = {

@@ -16,8 +16,8 @@ import requests
 
 from infra.security.auth import Tokens
 from infra.security.scopes import SCOPES
-from infra.security.secrets import Secrets
-from samtal.secrets import KeyFile, contents
+from infra.secrets import Secrets
+from samtal.keys.secrets import KeyFile, contents
 from tests.servers import free_ports
 from tests.support.process import PROJECT, eventually
 

@@ -16,7 +16,7 @@ from infra.config import SERVICES
 from infra.http.openapi import is_documented, list_routes
 from infra.security.caller import NO_UNIT, Person
 from infra.security.scopes import SCOPES
-from samtal.run import service_class
+from samtal.installation.run import service_class
 from tests.conftest import System
 from tests.contract.client import Answer, Client
 from tests.support.api_documents import full_document

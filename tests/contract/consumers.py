@@ -6,7 +6,7 @@ from marshmallow import Schema, ValidationError
 
 from infra.events.event import Fact, decode
 from infra.events.fast_validation import loader_of
-from samtal.subscriptions import Subscribed
+from samtal.feeds.subscriptions import Subscribed
 from scripts.published import schema
 from scripts.published.samples import bodies
 

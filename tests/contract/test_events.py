@@ -18,11 +18,11 @@ from jsonschema import Draft202012Validator, FormatChecker
 
 from infra import clock, context
 from infra.config import SERVICES
-from infra.programme.current import PROGRAMME
-from infra.programme.vocabulary import TASK_ROLES
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.vocabulary import TASK_ROLES
 from infra.security.caller import Person
-from infra.security.cell_suppression import MIN_PANEL_ANSWERS
-from samtal.catalogue import facts
+from infra.domain.privacy.cell_suppression import MIN_PANEL_ANSWERS
+from samtal.feeds.catalogue import facts
 from scripts.published import documents
 from services.mail.choices.unsubscribe_links import unsubscribe
 from services.mail.messages.deliveries import record_offer

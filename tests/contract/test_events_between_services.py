@@ -13,8 +13,8 @@ from infra.config import SERVICES
 from infra.events.event import Event, Fact, decode
 from infra.service import subscribe
 from infra.validation.fields import Code, Count, Day, Text, UnitCode, Word
-from samtal.catalogue import facts
-from samtal.subscriptions import Subscribed, of_class, subscriptions
+from samtal.feeds.catalogue import facts
+from samtal.feeds.subscriptions import Subscribed, of_class, subscriptions
 from scripts.published import schema
 from scripts.published.samples import bodies
 from tests.contract.consumers import wrong

@@ -4,8 +4,8 @@ from copy import deepcopy
 from typing import Any
 
 from infra.events.event import decode
-from samtal.catalogue import facts
-from samtal.subscriptions import subscriptions
+from samtal.feeds.catalogue import facts
+from samtal.feeds.subscriptions import subscriptions
 from scripts.published import documents
 from scripts.published.compatibility import breaking_changes
 from scripts.published.samples import bodies

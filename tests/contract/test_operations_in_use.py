@@ -8,7 +8,7 @@ import pytest
 from infra.api.declaration import PATH_VARIABLE
 from infra.config import SERVICES
 from infra.http.openapi import list_routes
-from samtal.run import service_class
+from samtal.installation.run import service_class
 from tests.conftest import System
 from tests.samtal.in_process import operate
 from tests.support.calling_guide import examples

@@ -31,10 +31,10 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.config import SERVICES
 from infra.database import Base, Database
-from infra.privacy.schemas import PersonRequest
-from infra.privacy.sections import Section, read_sections
+from infra.domain.privacy.schemas import PersonRequest
+from infra.domain.privacy.sections import Section, read_sections
 from infra.security.encryption import Cipher
-from samtal.run import service_class
+from samtal.installation.run import service_class
 from services.access.members import changes as access_changes
 from services.access.members import privacy as access
 from services.campaign.members import privacy as campaign

@@ -12,7 +12,7 @@ import requests
 from click.testing import CliRunner, Result
 
 from infra import clock
-from samtal import certificate
+from samtal.keys import certificate
 from tests.servers import free_ports
 from tests.servers.pebble import Pebble, pebble, self_signed
 from tests.support.gateway import gateway

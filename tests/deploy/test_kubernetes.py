@@ -11,7 +11,7 @@ import yaml
 from cryptography.fernet import Fernet
 
 from infra.config import DEFAULT_PORTS, SERVICES
-from samtal.secrets import KeyFile, contents
+from samtal.keys.secrets import KeyFile, contents
 from tests.support.process import PROJECT
 
 FOLDER = PROJECT / "infra/deploy/kubernetes"

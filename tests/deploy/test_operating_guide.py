@@ -11,7 +11,7 @@ RUN_ELSEWHERE = {
     "docker compose down --volumes",  # tests/containers/test_restarts.py
     "docker compose stop gateway",  # tests/containers/test_second_year.py
     "samtal begin-epoch",  # tests/deploy/test_restore.py
-    "samtal mailbox",  # tests/samtal/test_mailbox.py
+    "samtal mailbox",  # tests/samtal/mail/test_mailbox.py
 }
 
 

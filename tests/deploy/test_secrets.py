@@ -20,8 +20,8 @@ from infra.config import SERVICES, Config
 from infra.errors import ConfigError, Unauthorized
 from infra.security.auth import Tokens
 from infra.security.scopes import CALLING_SCOPES
-from samtal.migrate import open_database
-from samtal.secrets import KeyFile, command
+from samtal.installation.migrate import open_database
+from samtal.keys.secrets import KeyFile, command
 from tests.samtal.in_process import samtal
 from tests.servers import PostgresServer, postgres
 from tests.servers.postgres import SUPERUSER

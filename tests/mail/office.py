@@ -12,8 +12,8 @@ from sqlalchemy import select
 
 from infra import clock
 from infra.config import Config
-from infra.correspondence.occasions import OccasionDetails, Participants
-from infra.correspondence.recipients import (
+from infra.domain.correspondence.occasions import OccasionDetails, Participants
+from infra.domain.correspondence.recipients import (
     AudiencePage,
     AudienceRequest,
     FormerAddress,
@@ -24,7 +24,7 @@ from infra.correspondence.recipients import (
 from infra.database import Database
 from infra.errors import NotFound, Unavailable
 from infra.mail_settings import read_mail_settings
-from infra.organisation.tree import Node, Tree
+from infra.domain.tree import Node, Tree
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.kinds import BULK
 from services.mail.messages.models import new_message

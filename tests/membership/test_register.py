@@ -34,8 +34,8 @@ from infra import clock
 from infra.database import Database, migrate
 from infra.errors import Conflict
 from infra.events.outbox import OutboxRow
-from infra.organisation.units import load_tree
-from infra.programme.vocabulary import SOURCES
+from infra.domain.organisation.units import load_tree
+from infra.domain.programme.vocabulary import SOURCES
 from infra.security.encryption import Cipher
 from services.membership.member_details.events import LEAVE_REASONS
 from services.membership.member_details.member import HOME_KINDS, Member

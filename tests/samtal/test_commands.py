@@ -16,7 +16,7 @@ import click
 import pytest
 
 from infra.config import SERVICES
-from samtal.goals import format_number
+from samtal.party.goals import format_number
 from samtal.main import COMMANDS, cli
 from tests.samtal import in_process
 from tests.samtal.in_process import operate
@@ -192,7 +192,7 @@ def test_migrate_waits_for_unavailable_database(
     lock = sqlite3.connect(tmp_path / "access.db")
     lock.execute("BEGIN EXCLUSIVE")
     timing = SimpleNamespace(sleep=lambda _: lock.close(), monotonic=time.monotonic)
-    monkeypatch.setattr("samtal.migrate.time", timing)
+    monkeypatch.setattr("samtal.installation.migrate.time", timing)
     result = in_process.samtal(["migrate", "--service", "access", "--wait", "300"], tmp_path, {})
     assert "database is locked" in result.stderr
     assert result.stdout == "access: migrated\n"

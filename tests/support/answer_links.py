@@ -5,7 +5,7 @@ from uuid import UUID
 
 from sqlalchemy import select
 
-from infra.correspondence.recipients import AnswerLinksRequest
+from infra.domain.correspondence.recipients import AnswerLinksRequest
 from infra.database import Database
 from infra.security.encryption import Cipher
 from services.access.links.consultations import create_links

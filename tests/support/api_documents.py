@@ -5,7 +5,7 @@ from typing import Any
 import orjson
 
 from infra.http import openapi
-from samtal.run import service_class
+from samtal.installation.run import service_class
 
 
 def full_document(service: str) -> dict[str, Any]:

@@ -15,7 +15,7 @@ from infra.database import Database
 from infra.events import outbox, partitions
 from infra.events.feed_table import FeedHead
 from infra.events.inbox import BLOCK_POSITIONS
-from infra.programme.vocabulary import ARENAS
+from infra.domain.programme.vocabulary import ARENAS
 from services.campaign.conversations.events import ConversationLogged
 from tests.servers import PostgresServer
 

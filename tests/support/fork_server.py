@@ -200,7 +200,7 @@ def _stop_repeating_rare_jobs() -> None:
 
 
 def _import_all(kind: str) -> None:
-    main, run = import_module("samtal.main"), import_module("samtal.run")
+    main, run = import_module("samtal.main"), import_module("samtal.installation.run")
     if kind == "green":
         import_module("infra.startup.runner")
         _stop_repeating_rare_jobs()

@@ -16,7 +16,7 @@ from infra.config import SERVICES
 from infra.security.auth import Tokens
 from infra.security.caller import LinkSession, Person
 from infra.security.scopes import SCOPES
-from infra.security.secrets import Secrets
+from infra.secrets import Secrets
 from tests.servers import free_ports
 
 TOKEN_KEY = "a key for tests alone, of more than 32 bytes"

@@ -9,8 +9,8 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import Database
-from infra.organisation import units
-from infra.organisation.tree import Tree
+from infra.domain.organisation import units
+from infra.domain.tree import Tree
 from services.training.courses.models import Course
 from tests.servers import PostgresServer
 from tests.support import fork_server

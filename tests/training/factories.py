@@ -15,12 +15,12 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.events.event import Event
 from infra.events.outbox import OutboxRow
-from infra.organisation import units
-from infra.organisation.assignments import AssignmentData, EndedData, StartedData
-from infra.organisation.departures import LeftData, MemberData
-from infra.organisation.merges import MergeData
-from infra.organisation.tree import Tree
-from infra.organisation.units import UnitData
+from infra.domain.organisation import units
+from infra.domain.organisation.assignments import AssignmentData, EndedData, StartedData
+from infra.domain.organisation.departures import LeftData, MemberData
+from infra.domain.organisation.merges import MergeData
+from infra.domain.tree import Tree
+from infra.domain.organisation.units import UnitData
 from services.training.courses.catalogue import CourseRequest, create_course
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import SessionRequest, plan_session

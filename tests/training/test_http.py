@@ -8,7 +8,7 @@ import pytest
 
 from infra import clock
 from infra.database import Database
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from tests.support.process import eventually
 from tests.training.client import Client
 from tests.training.factories import EDUCATION, INTRODUCTION, course, deliver, joined, left

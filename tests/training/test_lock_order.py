@@ -12,7 +12,7 @@ from sqlalchemy import Select, event
 from sqlalchemy.orm import ORMExecuteState, Session
 
 from infra.database import Database
-from infra.organisation.units import Units, load_tree
+from infra.domain.organisation.units import Units, load_tree
 from services.training.enrolments.completions import CompletionRequest
 from services.training.enrolments.own_courses import GradeRequest, OwnEnrolmentRequest
 from services.training.enrolments.schemas import EnrolRequest, WithdrawEnrolmentRequest

@@ -9,7 +9,7 @@ from nameko.testing.services import worker_factory
 
 from infra import clock
 from infra.database import Database
-from infra.organisation.units import Units
+from infra.domain.organisation.units import Units
 from services.training.service import TrainingService
 from tests.training.factories import (
     INTRODUCTION,

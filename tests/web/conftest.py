@@ -20,7 +20,7 @@ from playwright.sync_api import (
     sync_playwright,
 )
 
-from infra.programme.current import PROGRAMME
+from infra.domain.programme.current import PROGRAMME
 from tests.access.client import Device, Member, ok, signed_in
 from tests.access.conftest import device, new_link  # noqa: F401
 from tests.conftest import System

@@ -12,7 +12,7 @@ from uuid import UUID, uuid4
 from playwright.sync_api import Browser, Page
 
 from infra import config
-from infra.correspondence.recipients import AnswerLinksRequest
+from infra.domain.correspondence.recipients import AnswerLinksRequest
 from infra.database import Database
 from samtal.client import Client
 from services.access.links.consultations import create_links

@@ -15,7 +15,7 @@ from infra.clock import today
 from tests.access.client import ok
 from tests.conftest import System
 from tests.membership.client import PURPOSE, Client
-from tests.samtal.test_logs import followed
+from tests.samtal.monitoring.test_logs import followed
 from tests.support.process import eventually
 from tests.support.secret_mail import code_sent_to, joining_code_sent_to, other_than, texts_sent_to
 from tests.web.conftest import check, expect_on_board, new_page, sign_in

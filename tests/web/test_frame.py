@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from infra.clock import now, rfc3339, today
 from infra.config import SERVICES
-from infra.texts import ADDRESSES
+from infra.domain.texts import ADDRESSES
 from tests.access.client import ok
 from tests.conftest import System
 from tests.support.course_sessions import plan_session

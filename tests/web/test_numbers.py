@@ -12,7 +12,7 @@ import pytest
 from playwright.sync_api import Browser, Page, Request
 
 from infra.config import SERVICES
-from infra.organisation.posts import LEADERS, POSTS
+from infra.domain.organisation.posts import LEADERS, POSTS
 from services.access.sign_in.demo_roles import DEMO_ROLES
 from tests.samtal.demo.test_cli import SMALL
 from tests.support import fork_server

@@ -6,7 +6,7 @@ from playwright.sync_api import Browser, Locator, expect
 
 from tests.access.webhooks.sample_site import Site, site
 from tests.samtal.backup.installation import Installation
-from tests.samtal.test_webhook import received, report
+from tests.samtal.integrations.test_webhook import received, report
 from tests.support.process import eventually
 from tests.web.conftest import check, new_page, sign_in
 from tests.web.test_doors import click

@@ -7,7 +7,7 @@ from infra import clock
 from infra.database import AdvisoryLock, advisory_lock
 from infra.errors import Conflict, Forbidden, NotFound
 from infra.events import outbox
-from infra.organisation.tree import ROOT
+from infra.domain.tree import ROOT
 from infra.security.caller import Caller
 from infra.security.scopes import OPERATOR_SCOPES
 from infra.security.url_keys import digest

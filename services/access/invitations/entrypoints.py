@@ -4,12 +4,12 @@ from uuid import UUID, uuid4
 from sqlalchemy import exists, select, update
 from sqlalchemy.orm import Session
 
-from infra.correspondence.sign_in import AddressOwner, SecretMessage
+from infra.domain.correspondence.sign_in import AddressOwner, SecretMessage
 from infra.database.paging import Page
 from infra.errors import Conflict, NotFound, Unavailable, invalid
 from infra.http import Raw, route
-from infra.organisation.posts import FIRST_LEADER
-from infra.organisation.tree import ROOT, Tree
+from infra.domain.organisation.posts import FIRST_LEADER
+from infra.domain.tree import ROOT, Tree
 from infra.security.url_keys import digest, new_key
 from infra.service.job import job
 from infra.validation.schema import from_attributes

@@ -3,8 +3,8 @@ from datetime import datetime
 from typing import Annotated, Literal
 from uuid import UUID
 
-from infra.organisation.assignments import StartedData
-from infra.organisation.posts import POSTS
+from infra.domain.organisation.assignments import StartedData
+from infra.domain.organisation.posts import POSTS
 from infra.validation.fields import QueryFlag, Text, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from services.access.posts.holders import RECIPIENT

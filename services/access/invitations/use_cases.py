@@ -13,9 +13,9 @@ from infra.errors import NotFound
 from infra.events import outbox
 from infra.events.event import Event
 from infra.events.feed_table import FeedHead
-from infra.organisation.assignments import AssignmentData
-from infra.organisation.posts import LEADERS, POSTS
-from infra.organisation.tree import Tree
+from infra.domain.organisation.assignments import AssignmentData
+from infra.domain.organisation.posts import LEADERS, POSTS
+from infra.domain.tree import Tree
 from infra.security.url_keys import digest
 from infra.validation.schema import from_attributes
 from services.access.invitations.models import Invitation, InvitationIssued

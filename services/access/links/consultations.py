@@ -10,11 +10,11 @@ from sqlalchemy import LargeBinary, delete, insert, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.correspondence.recipients import AnswerLink, AnswerLinks, AnswerLinksRequest
+from infra.domain.correspondence.recipients import AnswerLink, AnswerLinks, AnswerLinksRequest
 from infra.database import Base, Instant
 from infra.errors import Forbidden, NotFound
 from infra.security.url_keys import digest, new_key
-from infra.texts import ADDRESSES
+from infra.domain.texts import ADDRESSES
 from infra.validation.fields import Text
 
 

@@ -4,12 +4,12 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.correspondence.recipients import AnswerLinks, AnswerLinksRequest
-from infra.correspondence.sign_in import Identity
+from infra.domain.correspondence.recipients import AnswerLinks, AnswerLinksRequest
+from infra.domain.correspondence.sign_in import Identity
 from infra.database.paging import Page
 from infra.errors import Forbidden, NotFound
 from infra.http import Created, Raw, route
-from infra.organisation.tree import ROOT, Tree
+from infra.domain.tree import ROOT, Tree
 from infra.rpc.internal import internal
 from infra.security.caller import LinkSession
 from infra.validation.schema import from_attributes

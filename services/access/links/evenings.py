@@ -17,7 +17,7 @@ from infra.database.queries import agrees, is_within, matches
 from infra.error_codes import ConflictCode
 from infra.errors import Conflict, NotFound, invalid
 from infra.ids import new_id
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.security.url_keys import digest, new_key
 from infra.validation.fields import Count, NewId, QueryFlag, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery

@@ -15,7 +15,7 @@ from infra.database.paging import Page, page_of_rows
 from infra.database.queries import get_row, is_within
 from infra.errors import Conflict, Forbidden, NotFound, Unauthorized
 from infra.ids import new_id
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.security.url_keys import digest, new_key
 from infra.validation.fields import Text, Word
 from infra.validation.query_strings import UnitPageQuery

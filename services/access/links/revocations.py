@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.queries import is_within
 from infra.events import outbox
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.fields import UnitCode
 from services.access.events import AccessFact
 from services.access.links.consultations import revoke_links

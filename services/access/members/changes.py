@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.events.event import Event
-from infra.organisation.tree import ROOT, Tree
+from infra.domain.tree import ROOT, Tree
 from services.access.invitations.models import Invitation
 from services.access.invitations.use_cases import event_cutoff, invite_if_needed
 from services.access.links.consultations import revoke_links

@@ -3,9 +3,9 @@ from typing import cast
 from sqlalchemy.orm import Session
 
 from infra.events.event import Event
-from infra.organisation.assignments import AssignmentData, EndedData
-from infra.privacy.schemas import PersonExport, PersonRequest
-from infra.privacy.sections import read_sections
+from infra.domain.organisation.assignments import AssignmentData, EndedData
+from infra.domain.privacy.schemas import PersonExport, PersonRequest
+from infra.domain.privacy.sections import read_sections
 from infra.rpc.internal import internal
 from infra.service import Service, subscribe
 from services.access.invitations.schemas import AppointmentData

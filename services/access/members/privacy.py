@@ -2,7 +2,7 @@
 
 from sqlalchemy import select
 
-from infra.privacy.sections import Section
+from infra.domain.privacy.sections import Section
 from services.access.invitations.models import Invitation
 from services.access.links.consultations import ConsultationLink
 from services.access.links.evenings import Link

@@ -10,8 +10,8 @@ from sqlalchemy import String, types
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base
-from infra.programme.current import PROGRAMME
-from infra.programme.model import Programme
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.model import Programme
 from infra.validation.fields import Text
 
 DEFAULT_COLOUR = "#0d6b7a"

@@ -12,8 +12,8 @@ from typing import cast
 from infra.errors import NotFound
 from infra.http import Raw
 from infra.map_tiles import MapTiles
-from infra.programme.current import PROGRAMME
-from infra.texts import ADDRESSES, CATALOGUES, TEXTS
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.texts import ADDRESSES, CATALOGUES, TEXTS
 from services.access.pages.programme import MAP, programme_tag
 
 POLICY = (

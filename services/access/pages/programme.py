@@ -5,9 +5,9 @@ from dataclasses import asdict
 
 import orjson
 
-from infra.country.phones import describe_formats
-from infra.programme.current import PROGRAMME
-from infra.texts import ADDRESSES, CATALOGUES, TEXTS
+from infra.domain.country.phones import describe_formats
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.texts import ADDRESSES, CATALOGUES, TEXTS
 
 MAP = PROGRAMME.folder / "map.json"
 BASICS = ("languages", "country", "features", "levels", "topics")

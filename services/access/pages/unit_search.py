@@ -4,8 +4,8 @@ from dataclasses import dataclass
 from typing import Annotated
 
 from infra.errors import NotFound
-from infra.organisation.tree import KINDS, ROOT, Tree
-from infra.texts.sorting import name_key
+from infra.domain.tree import KINDS, ROOT, Tree
+from infra.domain.texts.sorting import name_key
 from infra.validation.fields import Text, UnitCode, Word
 
 

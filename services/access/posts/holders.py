@@ -10,10 +10,10 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.database import Base, Instant
 from infra.events.event import Event
-from infra.organisation.assignments import AssignmentData, AssignmentTerm
-from infra.organisation.posts import POSTS
-from infra.organisation.tree import Tree
-from infra.programme.vocabulary import BUILT_IN_ROLES
+from infra.domain.organisation.assignments import AssignmentData, AssignmentTerm
+from infra.domain.organisation.posts import POSTS
+from infra.domain.tree import Tree
+from infra.domain.programme.vocabulary import BUILT_IN_ROLES
 
 RECIPIENT = "harassment_recipient"
 """Counts as a post in the party for invitations and passkeys. It has no scopes."""

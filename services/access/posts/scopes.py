@@ -2,9 +2,9 @@
 
 from collections.abc import Iterable
 
-from infra.organisation.posts import POSTS
-from infra.programme.current import PROGRAMME
-from infra.programme.vocabulary import LEADERSHIP
+from infra.domain.organisation.posts import POSTS
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.vocabulary import LEADERSHIP
 
 MEMBER = "me"
 VOLUNTEER = "campaign:report"

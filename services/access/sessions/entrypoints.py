@@ -7,8 +7,8 @@ from infra import clock
 from infra.database.paging import Page
 from infra.errors import NotFound
 from infra.http import Raw, route
-from infra.organisation.posts import LEADERS
-from infra.organisation.tree import ROOT, Tree
+from infra.domain.organisation.posts import LEADERS
+from infra.domain.tree import ROOT, Tree
 from infra.security.caller import NO_UNIT, Person
 from infra.service import Service
 from infra.service.job import job

@@ -3,8 +3,8 @@ from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from infra.organisation.posts import POSTS
-from infra.organisation.tree import KINDS
+from infra.domain.organisation.posts import POSTS
+from infra.domain.tree import KINDS
 from infra.validation.fields import Text, UnitCode, Word
 from services.access.sessions.models import Method
 

@@ -1,7 +1,7 @@
 """Tokens that the access service signs for users."""
 
 from infra.errors import Unavailable
-from infra.security.secrets import Secrets
+from infra.secrets import Secrets
 
 TOKEN_SECONDS = 600
 """The lifetime of a link's token."""

@@ -11,7 +11,7 @@ from infra.config import Config
 from infra.database import advisory_lock_by_hash
 from infra.errors import Forbidden, Unauthorized
 from infra.events.feed_table import FeedHead
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.security.caller import Caller
 from infra.security.url_keys import digest, new_key
 from services.access.posts.holders import Post, opens

@@ -11,9 +11,9 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.config import Config
-from infra.correspondence.languages import DEFAULT_LANGUAGE, Language
-from infra.correspondence.sign_in import AddressOwners, SecretMessage
-from infra.security.mailed_codes import LIFETIME, MailedCode, TypedCode, clean_address, try_code
+from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, Language
+from infra.domain.correspondence.sign_in import AddressOwners, SecretMessage
+from infra.domain.mailed_codes import LIFETIME, MailedCode, TypedCode, clean_address, try_code
 from infra.security.url_keys import digest
 from infra.validation.text_fields import PatternText
 from services.access.sessions.browsers import Cookie

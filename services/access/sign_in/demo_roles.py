@@ -9,8 +9,8 @@ import orjson
 from sqlalchemy.orm import Session
 
 from infra.config import DEMO_FILE
-from infra.organisation.posts import FIRST_LEADER, LEADERS, POSTS
-from infra.organisation.tree import ROOT, Tree
+from infra.domain.organisation.posts import FIRST_LEADER, LEADERS, POSTS
+from infra.domain.tree import ROOT, Tree
 from infra.security.loopback import HostHeader
 from infra.validation.fields import Word
 from services.access.posts.holders import holder_ids

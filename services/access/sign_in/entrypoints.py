@@ -7,15 +7,15 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.config import OpenIdClient
-from infra.correspondence.sign_in import JoinerRequest, MailStatus
+from infra.domain.correspondence.sign_in import JoinerRequest, MailStatus
 from infra.database.paging import Page
 from infra.errors import Conflict, Forbidden, NotFound, Unavailable, invalid
 from infra.events import outbox
 from infra.http import Raw, route
-from infra.organisation.tree import ROOT, Tree
+from infra.domain.tree import ROOT, Tree
 from infra.security.caller import Person
 from infra.security.loopback import is_local_demo
-from infra.security.mailed_codes import wrong_code
+from infra.domain.mailed_codes import wrong_code
 from infra.security.url_keys import new_key
 from infra.validation.schema import from_attributes
 from services.access.dependencies import AccessBase

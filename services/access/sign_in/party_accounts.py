@@ -25,9 +25,9 @@ from urllib3.exceptions import HTTPError
 
 from infra import clock
 from infra.config import OpenIdClient
-from infra.correspondence.sign_in import MAX_CLAIM_LENGTH
+from infra.domain.correspondence.sign_in import MAX_CLAIM_LENGTH
 from infra.database import Base, Instant
-from infra.security.origins import PROTECTED_URL
+from infra.validation.origins import PROTECTED_URL
 from infra.security.public_keys import ALGORITHMS
 from infra.security.url_keys import digest, new_key
 from infra.validation.fields import Text

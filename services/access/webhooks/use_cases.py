@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.errors import Conflict, Forbidden, NotFound, Unavailable, invalid
 from infra.events.feed_table import Page
-from infra.organisation.tree import ROOT
+from infra.domain.tree import ROOT
 from infra.security.caller import Caller
 from infra.security.encryption import Cipher
 from infra.validation.schema import from_attributes

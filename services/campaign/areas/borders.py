@@ -10,7 +10,7 @@ from pyproj import Transformer
 from shapely import Polygon
 
 from infra.errors import invalid
-from infra.programme.current import PROGRAMME
+from infra.domain.programme.current import PROGRAMME
 from infra.validation.fields import Word
 from services.campaign.areas.polygons import BOUNDS, MAX_POINTS, square_metres
 from services.campaign.areas.schemas import GeoPolygon

@@ -7,7 +7,7 @@ from infra.api.arguments import UNLOCKED
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.http import MAX_BODY, Created, route
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.service import Service
 from infra.service.job import job
 from infra.validation.query_strings import Paging, UnitQuery

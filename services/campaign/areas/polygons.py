@@ -9,7 +9,7 @@ from shapely.affinity import scale
 from shapely.validation import explain_validity
 
 from infra.errors import invalid
-from infra.programme.current import PROGRAMME
+from infra.domain.programme.current import PROGRAMME
 
 MAX_POINTS = 500
 """Maximum number of points in a polygon, across all its rings."""

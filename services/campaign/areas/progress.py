@@ -15,7 +15,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.database import Base, increment_all
 from infra.database.queries import is_within
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from services.campaign.areas import schemas
 from services.campaign.areas.models import STATUSES, Area, AreaAssignment
 

@@ -9,7 +9,7 @@ from infra import clock
 from infra.database.paging import Page, page
 from infra.database.queries import is_within, matches, rows_by_id
 from infra.errors import Conflict
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.areas.models import Area, AreaAssignment

@@ -9,8 +9,8 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.idempotent_create import create_one, digest
 from infra.errors import Conflict, invalid
-from infra.organisation.tree import Tree
-from infra.organisation.units import Unit
+from infra.domain.tree import Tree
+from infra.domain.organisation.units import Unit
 from infra.validation.schema import provided_fields
 from services.campaign.areas.households import (
     add_doors,

@@ -17,9 +17,9 @@ from infra.database.paging import Page, page
 from infra.database.queries import is_related, matches
 from infra.errors import Conflict, invalid
 from infra.ids import new_id
-from infra.organisation.tree import Tree
-from infra.programme.vocabulary import CAMPAIGN_METHODS
-from infra.validation.date_checks import check_not_before, check_not_future
+from infra.domain.tree import Tree
+from infra.domain.programme.vocabulary import CAMPAIGN_METHODS
+from infra.domain.date_checks import check_not_before, check_not_future
 from infra.validation.fields import Count, Day, NewId, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, provided_fields

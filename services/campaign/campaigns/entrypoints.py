@@ -5,7 +5,7 @@ from sqlalchemy.orm import Session
 from infra.api.arguments import UNLOCKED, check_related
 from infra.database.paging import Page
 from infra.http import Created, route
-from infra.organisation.tree import ROOT, Tree
+from infra.domain.tree import ROOT, Tree
 from infra.service import Service
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes

@@ -11,9 +11,9 @@ from infra import clock
 from infra.database import Base, Instant, upsert_all
 from infra.database.paging import Page, page_of_items
 from infra.errors import NotFound
-from infra.programme.content_checks import MAX_TEXT_LENGTH
-from infra.programme.current import PROGRAMME
-from infra.programme.texts import check_languages
+from infra.domain.programme.content_checks import MAX_TEXT_LENGTH
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.texts import check_languages
 from infra.validation.query_strings import Paging
 from services.campaign.fields import ImpersonalText
 

@@ -8,7 +8,7 @@ from infra import clock
 from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable
 from infra.errors import Conflict
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 
 MAX_DURATION = timedelta(days=366)
 

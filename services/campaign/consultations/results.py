@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.paging import Page, page
 from infra.database.queries import agrees, is_related
-from infra.organisation.tree import ROOT, Node, Tree
+from infra.domain.tree import ROOT, Node, Tree
 from infra.security.encryption import Cipher
 from infra.validation.schema import from_attributes
 from services.campaign.consultations.ballots import BallotBox, has_answered

@@ -12,8 +12,8 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.queries import is_within
 from infra.errors import Conflict
-from infra.organisation.tree import Node, Tree
-from infra.organisation.units import Unit
+from infra.domain.tree import Node, Tree
+from infra.domain.organisation.units import Unit
 from infra.validation.fields import Count, QueryCount, UnitCode
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes

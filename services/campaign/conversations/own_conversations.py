@@ -12,7 +12,7 @@ from infra import clock
 from infra.database.paging import Page, page
 from infra.errors import Conflict, NotFound, invalid
 from infra.ids import new_id
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.fields import Count, Day, NewId
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes

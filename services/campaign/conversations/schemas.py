@@ -6,7 +6,7 @@ from uuid import UUID
 
 from infra.database.idempotent_create import Outcome
 from infra.ids import new_id
-from infra.programme.vocabulary import ARENAS
+from infra.domain.programme.vocabulary import ARENAS
 from infra.validation.batch_results import BatchResponse, Result
 from infra.validation.fields import (
     Count,

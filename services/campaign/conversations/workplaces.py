@@ -15,7 +15,7 @@ from infra.database.paging import Page, page
 from infra.database.queries import is_related, is_within
 from infra.errors import Conflict
 from infra.ids import new_id
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.fields import Count, NewId, QueryCount, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from infra.validation.schema import from_attributes

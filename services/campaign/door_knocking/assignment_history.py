@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.errors import invalid
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from services.campaign.areas.models import AreaAssignment
 from services.campaign.campaigns.campaigns import Campaign
 from services.campaign.conversations.schemas import DoorConversations

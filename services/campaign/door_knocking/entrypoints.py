@@ -12,7 +12,7 @@ from infra.database.paging import Page
 from infra.errors import invalid
 from infra.http import Created, batch, route
 from infra.http.batch import PART_ITEMS, Batch, BatchItems, LoadedItems
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.service import Service
 from infra.service.job import job
 from infra.validation.schema import from_attributes

@@ -13,7 +13,7 @@ from infra import clock
 from infra.database.idempotent_create import ID_IN_USE, is_of_caller
 from infra.database.queries import is_within
 from infra.errors import Conflict, invalid
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.fields import (
     Count,
     UnitCode,

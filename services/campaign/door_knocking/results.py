@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.queries import is_within
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.fields import Day
 from infra.validation.query_strings import UnitQuery
 from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment, Visit

@@ -18,7 +18,7 @@ from infra.database.idempotent_create import ID_IN_USE, Outcome, create_all
 from infra.database.queries import rows_by_id
 from infra.errors import Conflict, Problem, invalid
 from infra.events import outbox
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from services.campaign.areas.households import (
     TOO_MANY_HOUSEHOLDS,
     AreaSummary,

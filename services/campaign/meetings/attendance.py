@@ -12,7 +12,7 @@ from infra import clock
 from infra.database import Base, insert_ignore
 from infra.errors import invalid
 from infra.events import outbox
-from infra.organisation.departures import departed
+from infra.domain.organisation.departures import departed
 from infra.validation.schema import from_attributes
 from services.campaign.known_members import (
     MemberDeparture,

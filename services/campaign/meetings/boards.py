@@ -12,9 +12,9 @@ from infra import clock
 from infra.database import AdvisoryLock, Base, advisory_lock
 from infra.database.queries import rows_by_id
 from infra.events.event import Event
-from infra.organisation import assignments
-from infra.organisation.posts import BOARD_POSTS
-from infra.programme.vocabulary import ELECTED_POST, TASK_ROLES
+from infra.domain.organisation import assignments
+from infra.domain.organisation.posts import BOARD_POSTS
+from infra.domain.programme.vocabulary import ELECTED_POST, TASK_ROLES
 from infra.validation.fields import Text
 from services.campaign.known_members import resolve_member_ids, with_merged_ids
 from services.campaign.meetings.models import Activity

@@ -6,7 +6,7 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.api.arguments import UNLOCKED
-from infra.correspondence.occasions import (
+from infra.domain.correspondence.occasions import (
     DayRequest,
     OccasionDetails,
     OccasionIds,
@@ -15,17 +15,17 @@ from infra.correspondence.occasions import (
     WelcomeOccasion,
     WelcomeRequest,
 )
-from infra.correspondence.weeks import Calendars, WeekRequest
+from infra.domain.correspondence.weeks import Calendars, WeekRequest
 from infra.database import Database
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.errors import Forbidden
 from infra.events.event import Event
 from infra.http import Created, Raw, exports, route
-from infra.organisation.posts import boards_of_caller
-from infra.organisation.tree import ROOT, Tree
-from infra.programme.current import PROGRAMME
-from infra.programme.faults import ProgrammeError
+from infra.domain.organisation.posts import boards_of_caller
+from infra.domain.tree import ROOT, Tree
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.faults import ProgrammeError
 from infra.rpc.internal import internal
 from infra.security.encryption import Cipher
 from infra.service import Service, subscribe

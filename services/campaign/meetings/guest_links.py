@@ -15,7 +15,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.errors import Conflict, NotFound
 from infra.security.encryption import Cipher
-from infra.texts import ADDRESSES
+from infra.domain.texts import ADDRESSES
 from infra.validation.fields import Text
 from infra.validation.schema import from_attributes
 from services.campaign.meetings.announcements import one_change

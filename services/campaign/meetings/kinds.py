@@ -9,9 +9,9 @@ from sqlalchemy.orm import Session
 from infra.database import insert_ignore
 from infra.database.paging import Page, page_of_items
 from infra.errors import Conflict, invalid
-from infra.programme.current import PROGRAMME
-from infra.programme.faults import Fault
-from infra.programme.model import Programme
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.faults import Fault
+from infra.domain.programme.model import Programme
 from infra.validation.query_strings import Paging
 from services.campaign.fields import ImpersonalText
 from services.campaign.meetings.models import Activity, ActivityKind

@@ -12,8 +12,8 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.database import Base, upsert_all
 from infra.errors import Forbidden, invalid
-from infra.organisation.tree import Tree
-from infra.privacy.leaders import Leader, LeadersRequest, Offer
+from infra.domain.tree import Tree
+from infra.domain.privacy.leaders import Leader, LeadersRequest, Offer
 from infra.validation.fields import Text, check_distinct
 from infra.validation.schema import from_attributes
 from services.campaign.campaigns.topics import check_topics

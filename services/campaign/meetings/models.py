@@ -8,9 +8,9 @@ from infra import clock
 from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable
 from infra.errors import Conflict, invalid
-from infra.programme.current import PROGRAMME
-from infra.programme.model import MeetingKind
-from infra.validation.date_checks import check_not_future
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.model import MeetingKind
+from infra.domain.date_checks import check_not_future
 from services.campaign.known_members import lock_merges
 from services.campaign.meetings.events import (
     MAX_KIND_LENGTH,

@@ -9,10 +9,10 @@ from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.correspondence.occasions import public_path_of
+from infra.domain.correspondence.occasions import public_path_of
 from infra.database.paging import Page, page
 from infra.errors import Conflict, NotFound
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.fields import Count, Text, UnitCode, Word
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes

@@ -3,9 +3,9 @@
 from typing import Annotated
 
 from infra.errors import NotFound, invalid
-from infra.organisation.posts import boards_of_caller
-from infra.organisation.tree import Tree
-from infra.programme.current import PROGRAMME
+from infra.domain.organisation.posts import boards_of_caller
+from infra.domain.tree import Tree
+from infra.domain.programme.current import PROGRAMME
 from infra.security.caller import Caller
 from services.campaign.meetings.models import PLAIN_KIND, Activity
 from services.campaign.meetings.schemas import ActivityRequest

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.paging import Page, page
 from infra.database.queries import get_row, is_within, matches
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from services.campaign.known_members import lock_merges
 from services.campaign.meetings.boards import is_seen_from
 from services.campaign.meetings.models import Activity

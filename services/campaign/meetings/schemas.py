@@ -7,8 +7,8 @@ from marshmallow import validate
 from marshmallow.validate import Length
 
 from infra.ids import new_id
-from infra.organisation.tree import ROOT
-from infra.programme.current import PROGRAMME
+from infra.domain.tree import ROOT
+from infra.domain.programme.current import PROGRAMME
 from infra.validation.fields import (
     Count,
     Day,

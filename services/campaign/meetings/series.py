@@ -14,7 +14,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.idempotent_create import ID_IN_USE
 from infra.errors import Conflict, invalid
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.fields import Count
 from infra.validation.schema import from_attributes, provided_fields
 from services.campaign.meetings.announcements import one_change

@@ -13,7 +13,7 @@ from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one, digest
 from infra.errors import Conflict, invalid
 from infra.events import outbox
-from infra.organisation.tree import ROOT, Tree
+from infra.domain.tree import ROOT, Tree
 from infra.validation.schema import from_attributes, provided_fields
 from services.campaign.areas.models import Area
 from services.campaign.campaigns.campaigns import check_campaign

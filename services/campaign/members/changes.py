@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 
 from infra.database import AdvisoryLock, advisory_lock
 from infra.events.event import Event
-from infra.organisation.departures import JoinedData, LeftData, MemberData
+from infra.domain.organisation.departures import JoinedData, LeftData, MemberData
 from infra.validation.fields import UnitCode
 from services.campaign.areas.assignments import erase_assignees, reassign_areas, release_areas_of
 from services.campaign.consultations.ballots import erase_respondents

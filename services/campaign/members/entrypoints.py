@@ -3,11 +3,11 @@ from collections.abc import Sequence
 from sqlalchemy.orm import Session
 
 from infra.events.event import Event
-from infra.organisation.departures import LeftData, MemberData
-from infra.organisation.merges import MergeData
-from infra.organisation.units import UnitMergeData, resolve_merge
-from infra.privacy.schemas import History, PersonExport, PersonRequest
-from infra.privacy.sections import read_sections
+from infra.domain.organisation.departures import LeftData, MemberData
+from infra.domain.organisation.merges import MergeData
+from infra.domain.organisation.units import UnitMergeData, resolve_merge
+from infra.domain.privacy.schemas import History, PersonExport, PersonRequest
+from infra.domain.privacy.sections import read_sections
 from infra.rpc.internal import internal
 from infra.service import subscribe
 from infra.service.key_revocations import KeyRevocations, RevokedKeys

@@ -6,8 +6,8 @@ from uuid import UUID
 from sqlalchemy import case, null, select, union
 from sqlalchemy.orm import Session
 
-from infra.privacy.schemas import HistoryEntry
-from infra.privacy.sections import Section
+from infra.domain.privacy.schemas import HistoryEntry
+from infra.domain.privacy.sections import Section
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.campaigns.campaigns import Campaign
 from services.campaign.consultations.ballots import Respondent

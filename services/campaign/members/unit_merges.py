@@ -7,7 +7,7 @@ their results count there.
 from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
-from infra.organisation.units import UnitMergeData
+from infra.domain.organisation.units import UnitMergeData
 from services.campaign.conversations.workplaces import Workplace
 from services.campaign.meetings.announcements import one_change
 from services.campaign.meetings.models import Activity

@@ -13,7 +13,7 @@ from infra import clock
 from infra.database import Base
 from infra.database.paging import Page, page
 from infra.errors import Conflict, NotFound, invalid
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.security.caller import Caller
 from infra.validation.fields import UnitCode, Word
 from infra.validation.query_strings import Paging

@@ -5,7 +5,7 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
 from infra.http import Created, route
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.security.caller import Caller
 from infra.service import Service
 from infra.validation.query_strings import Paging

@@ -18,9 +18,9 @@ from infra.database.queries import agrees, is_within
 from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.ids import new_id
-from infra.organisation.tree import ROOT, Tree
+from infra.domain.tree import ROOT, Tree
 from infra.security.caller import Caller
-from infra.validation.date_checks import check_not_before, check_not_future
+from infra.domain.date_checks import check_not_before, check_not_future
 from infra.validation.fields import Day, NewId, QueryFlag, Text, UnitCode, Word
 from infra.validation.query_strings import Paging, UnitPageQuery
 from infra.validation.schema import from_attributes

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.errors import Conflict, NotFound, invalid
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.schema import from_attributes
 from services.campaign.yearly_plan.models import Wheel, WheelAdaptation, WheelEntry
 from services.campaign.yearly_plan.queries import count_activities, entries_of_wheel, get_entry

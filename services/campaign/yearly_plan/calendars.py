@@ -17,9 +17,9 @@ from infra.database.queries import is_within
 from infra.errors import Unauthorized
 from infra.formats.ical import Occasion, period
 from infra.ids import new_id
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.security.url_keys import digest, new_key
-from infra.texts import ADDRESSES, TEXTS
+from infra.domain.texts import ADDRESSES, TEXTS
 from infra.validation.fields import NewId, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from services.campaign.meetings.models import Activity

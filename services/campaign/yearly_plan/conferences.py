@@ -14,7 +14,7 @@ from infra import clock
 from infra.database import Base, insert_ignore
 from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.fields import UnitCode, Word
 from services.campaign.events import CampaignFact
 from services.campaign.meetings.models import STATUSES, Activity, ConferenceYear

@@ -5,12 +5,12 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.api.arguments import UNLOCKED
-from infra.correspondence.occasions import OwnActivities, OwnActivitiesRequest
+from infra.domain.correspondence.occasions import OwnActivities, OwnActivitiesRequest
 from infra.database.paging import Page
 from infra.errors import invalid
 from infra.formats.ical import CONTENT_TYPE, render
 from infra.http import Created, Raw, route
-from infra.organisation.tree import ROOT, Tree
+from infra.domain.tree import ROOT, Tree
 from infra.rpc.internal import internal
 from infra.security.caller import Caller
 from infra.service import Service

@@ -7,7 +7,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable
 from infra.errors import invalid
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 
 
 class Wheel(Replayable):

@@ -10,7 +10,7 @@ from sqlalchemy import LargeBinary, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.correspondence.occasions import (
+from infra.domain.correspondence.occasions import (
     HISTORY_PERIOD,
     OccasionDetails,
     OwnActivities,

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from infra.database.paging import Page, page
 from infra.database.queries import is_related, is_within
 from infra.errors import NotFound, invalid
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.campaign.meetings.models import Activity

@@ -18,8 +18,8 @@ from infra.database.paging import Page, page, page_of_rows
 from infra.database.queries import agrees, is_related, is_within, matches
 from infra.errors import Conflict, Forbidden, NotFound, invalid
 from infra.ids import new_id
-from infra.organisation.tree import ROOT, Tree
-from infra.validation.date_checks import check_not_future
+from infra.domain.tree import ROOT, Tree
+from infra.domain.date_checks import check_not_future
 from infra.validation.fields import (
     Count,
     Day,

@@ -16,7 +16,7 @@ from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one, digest, digest_of
 from infra.errors import Conflict, invalid
 from infra.ids import new_id
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.schema import provided_fields
 from services.campaign.meetings.models import Activity
 from services.campaign.yearly_plan.models import Wheel, WheelEntry

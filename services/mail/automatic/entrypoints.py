@@ -2,10 +2,10 @@ from contextlib import suppress
 
 from sqlalchemy.orm import Session
 
-from infra.correspondence.sign_in import Accepted, SecretMessage
+from infra.domain.correspondence.sign_in import Accepted, SecretMessage
 from infra.errors import Unavailable
 from infra.events.event import Event
-from infra.organisation.tree import ROOT
+from infra.domain.tree import ROOT
 from infra.rpc.internal import internal
 from infra.security.encryption import Cipher
 from infra.service import subscribe

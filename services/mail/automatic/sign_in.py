@@ -4,7 +4,7 @@ from uuid import uuid4
 
 from sqlalchemy.orm import Session
 
-from infra.correspondence.sign_in import AddressOwner, SecretMessage
+from infra.domain.correspondence.sign_in import AddressOwner, SecretMessage
 from infra.database import insert_ignore
 from infra.security.encryption import Cipher
 from services.mail.messages.deliveries import StoredSecret, add_deliveries

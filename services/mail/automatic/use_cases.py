@@ -7,11 +7,11 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.correspondence.recipients import AudienceRequest
-from infra.correspondence.weeks import Officer
+from infra.domain.correspondence.recipients import AudienceRequest
+from infra.domain.correspondence.weeks import Officer
 from infra.database import insert_ignore
 from infra.events.event import Event
-from infra.organisation.tree import ROOT
+from infra.domain.tree import ROOT
 from services.mail.automatic.schemas import (
     ActivityData,
     ActivityReleaseData,

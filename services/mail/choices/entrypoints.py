@@ -4,9 +4,9 @@ from urllib.parse import quote
 from sqlalchemy.orm import Session
 
 from infra.http import Raw, route
-from infra.organisation.merges import follow_merges
+from infra.domain.organisation.merges import follow_merges
 from infra.service import Service
-from infra.texts import ADDRESSES
+from infra.domain.texts import ADDRESSES
 from infra.validation.schema import provided_fields
 from services.mail.choices import unsubscribe_links
 from services.mail.choices.preferences import (

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra.errors import NotFound
 from infra.events import outbox
-from infra.organisation.merges import follow_merges
+from infra.domain.organisation.merges import follow_merges
 from infra.security import url_keys
 from infra.validation.fields import Text
 from infra.validation.schema import UNSET

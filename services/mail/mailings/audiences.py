@@ -5,7 +5,7 @@ from dataclasses import replace
 from sqlalchemy import select
 
 from infra.chunks import in_chunks
-from infra.correspondence.recipients import MAX_IDS, AudienceRequest
+from infra.domain.correspondence.recipients import MAX_IDS, AudienceRequest
 from infra.database import Database
 from infra.errors import invalid
 from services.mail.choices.preferences import Choice

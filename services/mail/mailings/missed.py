@@ -9,8 +9,8 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.chunks import in_chunks
-from infra.correspondence.languages import DEFAULT_LANGUAGE
-from infra.correspondence.recipients import MAX_IDS, PaperCopy
+from infra.domain.correspondence.languages import DEFAULT_LANGUAGE
+from infra.domain.correspondence.recipients import MAX_IDS, PaperCopy
 from infra.database import Database
 from infra.database.paging import Page, page
 from infra.errors import Conflict

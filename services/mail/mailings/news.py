@@ -10,7 +10,7 @@ from marshmallow import fields
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.schema import from_attributes
 from services.mail.messages.models import Message
 from services.mail.texts.formatting import format_text

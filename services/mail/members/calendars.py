@@ -5,10 +5,10 @@ from dataclasses import dataclass
 from typing import Annotated
 
 from infra import clock
-from infra.correspondence.languages import DEFAULT_LANGUAGE
-from infra.correspondence.occasions import HISTORY_PERIOD, OccasionDetails, OwnActivitiesRequest
+from infra.domain.correspondence.languages import DEFAULT_LANGUAGE
+from infra.domain.correspondence.occasions import HISTORY_PERIOD, OccasionDetails, OwnActivitiesRequest
 from infra.formats import ical
-from infra.texts import TEXTS
+from infra.domain.texts import TEXTS
 from infra.validation.fields import Text
 from services.mail.lookups import Lookups
 from services.mail.texts.contents import calendar_entry

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra.database import insert_ignore
 from infra.events.event import Event
-from infra.organisation.merges import MergeData, follow_merges, store_merges
+from infra.domain.organisation.merges import MergeData, follow_merges, store_merges
 from services.mail.choices.preferences import Choice, MergedPerson, lock_choices, save_choices
 from services.mail.messages.deliveries import Delivery, add_deliveries, settle_waiting
 from services.mail.messages.households import SharedCopy

@@ -3,13 +3,13 @@ from typing import cast
 
 from sqlalchemy.orm import Session
 
-from infra.correspondence.occasions import OwnActivitiesRequest
+from infra.domain.correspondence.occasions import OwnActivitiesRequest
 from infra.events.event import Event
 from infra.formats.ical import CONTENT_TYPE
 from infra.http import Raw, route
-from infra.organisation.merges import MergeData
-from infra.privacy.schemas import History, PersonExport, PersonRequest
-from infra.privacy.sections import read_sections
+from infra.domain.organisation.merges import MergeData
+from infra.domain.privacy.schemas import History, PersonExport, PersonRequest
+from infra.domain.privacy.sections import read_sections
 from infra.rpc.internal import internal
 from infra.service import subscribe
 from infra.service.key_revocations import KeyRevocations, RevokedKeys

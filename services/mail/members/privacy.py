@@ -7,8 +7,8 @@ from sqlalchemy import case, null, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.privacy.schemas import HistoryEntry
-from infra.privacy.sections import Section
+from infra.domain.privacy.schemas import HistoryEntry
+from infra.domain.privacy.sections import Section
 from services.mail.choices.preferences import Choice
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.households import SharedCopy

@@ -7,7 +7,7 @@ from sqlalchemy import ForeignKey, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.correspondence.recipients import Recipient
+from infra.domain.correspondence.recipients import Recipient
 from infra.database import Base, insert_ignore
 from services.mail.messages.deliveries import SENDING, Delivery, settle
 

@@ -14,7 +14,7 @@ from sqlalchemy.orm import Session
 
 from infra.chunks import in_chunks
 from infra.database import Database
-from infra.organisation.merges import follow_merges
+from infra.domain.organisation.merges import follow_merges
 from services.mail.choices.preferences import Choice, MergedPerson, lock_choices, save_choices
 from services.mail.messages.deliveries import SENDING, Delivery
 from services.mail.messages.households import housemates_of

@@ -7,7 +7,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.correspondence.recipients import AudiencePage, AudienceRequest
+from infra.domain.correspondence.recipients import AudiencePage, AudienceRequest
 from infra.database import Database
 from infra.errors import NotFound, Unavailable
 from infra.validation.schema import load

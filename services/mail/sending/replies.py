@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from uuid import UUID
 
-from infra.correspondence.recipients import Recipient
+from infra.domain.correspondence.recipients import Recipient
 from infra.errors import NotFound
 from services.mail.lookups import Lookups
 from services.mail.messages.kinds import KINDS, QUESTIONS

@@ -10,12 +10,12 @@ import structlog
 from cryptography.fernet import InvalidToken
 
 from infra import clock
-from infra.correspondence.languages import known_language
-from infra.correspondence.recipients import Recipient, RecipientsResponse, Unreachable
+from infra.domain.correspondence.languages import known_language
+from infra.domain.correspondence.recipients import Recipient, RecipientsResponse, Unreachable
 from infra.errors import NotFound
-from infra.organisation.tree import ROOT
+from infra.domain.tree import ROOT
 from infra.security.encryption import Cipher
-from infra.texts import ADDRESSES
+from infra.domain.texts import ADDRESSES
 from services.mail.lookups import Lookups
 from services.mail.messages.deliveries import StoredSecret
 from services.mail.messages.kinds import (

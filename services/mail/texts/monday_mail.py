@@ -6,8 +6,8 @@ from datetime import date
 from importlib.resources import files
 from urllib.parse import quote
 
-from infra.correspondence.languages import LANGUAGES
-from infra.programme.current import PROGRAMME
+from infra.domain.correspondence.languages import LANGUAGES
+from infra.domain.programme.current import PROGRAMME
 from services.mail.texts.phrases import Phrases
 from services.mail.this_week.rules import Thing
 

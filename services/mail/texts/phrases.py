@@ -5,11 +5,11 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
 from infra import clock
-from infra.correspondence.languages import Language
-from infra.correspondence.occasions import OccasionDetails
-from infra.organisation.tree import Node
-from infra.programme.current import PROGRAMME
-from infra.texts import CATALOGUES
+from infra.domain.correspondence.languages import Language
+from infra.domain.correspondence.occasions import OccasionDetails
+from infra.domain.tree import Node
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.texts import CATALOGUES
 
 
 @dataclass(frozen=True, kw_only=True)

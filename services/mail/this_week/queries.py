@@ -6,7 +6,7 @@ from typing import Any
 import eventlet
 
 from infra import clock
-from infra.correspondence.weeks import (
+from infra.domain.correspondence.weeks import (
     Calendar,
     Calendars,
     GoalPaces,
@@ -15,7 +15,7 @@ from infra.correspondence.weeks import (
     WeekRequest,
 )
 from infra.errors import Unavailable
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from services.mail.lookups import Lookups
 from services.mail.this_week.rules import (
     Facts,

@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from math import ceil
 from typing import Literal
 
-from infra.correspondence.weeks import (
+from infra.domain.correspondence.weeks import (
     WEEKLY_COUNTERS,
     Calendar,
     GoalPace,
@@ -15,8 +15,8 @@ from infra.correspondence.weeks import (
     Remedy,
     Seats,
 )
-from infra.programme.current import PROGRAMME
-from infra.programme.vocabulary import LEADERSHIP
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.vocabulary import LEADERSHIP
 from infra.validation.fields import UnitCode
 
 Kind = Literal[

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session, aliased
 
 from infra import clock
 from infra.database.queries import is_within
-from infra.organisation.tree import ROOT, Tree
+from infra.domain.tree import ROOT, Tree
 from services.membership.importing.files.member_rows import restore_row
 from services.membership.importing.models import Import, ImportRow
 from services.membership.importing.queries import chosen_columns

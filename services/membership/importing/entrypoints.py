@@ -9,7 +9,7 @@ from infra.database.queries import get_row
 from infra.errors import Forbidden
 from infra.formats import csv
 from infra.http import Created, Raw, exports, route
-from infra.organisation.tree import ROOT, Tree, check_open_unit
+from infra.domain.tree import ROOT, Tree, check_open_unit
 from infra.security.caller import Caller
 from infra.service.job import job
 from infra.validation.query_strings import Paging, UnitPageQuery

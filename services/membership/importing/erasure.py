@@ -9,7 +9,7 @@ from uuid import UUID
 from sqlalchemy import or_, select, update
 from sqlalchemy.orm import Session
 
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from services.membership.importing.models import Import, ImportRow
 from services.membership.member_details.formats import normalise_personal_number
 from services.membership.member_details.identities import (

@@ -4,10 +4,10 @@ from collections import Counter
 from collections.abc import Iterable
 from typing import Any, TypedDict
 
-from infra.organisation.posts import FIRST_LEADER
-from infra.organisation.tree import Tree
-from infra.programme.current import PROGRAMME
-from infra.texts import CATALOGUES
+from infra.domain.organisation.posts import FIRST_LEADER
+from infra.domain.tree import Tree
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.texts import CATALOGUES
 from services.membership.importing import schemas
 from services.membership.importing.files.findings import MAX_DETAIL_CHARACTERS, Finding
 from services.membership.member_details.vault import Vault

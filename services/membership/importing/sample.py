@@ -4,10 +4,10 @@ import csv
 import io
 from base64 import b64encode
 
-from infra.country.phones import example_phone
+from infra.domain.country.phones import example_phone
 from infra.errors import invalid
-from infra.programme.current import PROGRAMME
-from infra.texts import TEXTS
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.texts import TEXTS
 
 
 def _read_sample() -> bytes:

@@ -6,13 +6,13 @@ from typing import Annotated
 from sqlalchemy.orm import Session
 
 from infra import clock, context
-from infra.correspondence.recipients import ApplicantLetter, ApplicantRequest
-from infra.correspondence.sign_in import Joiner, JoinerRequest
+from infra.domain.correspondence.recipients import ApplicantLetter, ApplicantRequest
+from infra.domain.correspondence.sign_in import Joiner, JoinerRequest
 from infra.database.paging import Page
 from infra.http import Created, route
-from infra.organisation.tree import ROOT, Tree
+from infra.domain.tree import ROOT, Tree
 from infra.rpc.internal import internal
-from infra.security.mailed_codes import wrong_code
+from infra.domain.mailed_codes import wrong_code
 from infra.service.job import job
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, provided_fields

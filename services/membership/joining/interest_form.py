@@ -20,7 +20,7 @@ from infra.database.queries import get_row
 from infra.errors import Conflict, TooManyRequests
 from infra.events import outbox
 from infra.ids import new_id
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.security.url_keys import digest
 from infra.validation.fields import NewId, Text, UnitCode, Word
 from infra.validation.schema import from_attributes

@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.errors import NotFound
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.fields import Text
 from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.joining.prospects.schemas import ProspectRequest

@@ -13,8 +13,8 @@ from infra import clock, context
 from infra.database import Base, Instant, insert_ignore
 from infra.events.event import Event
 from infra.ids import new_id
-from infra.organisation.posts import POSTS
-from infra.organisation.tree import ROOT
+from infra.domain.organisation.posts import POSTS
+from infra.domain.tree import ROOT
 from infra.validation.fields import Text, UnitCode
 from services.membership.member_details.access_log import Acted, acting_as
 from services.membership.member_details.vault import Vault

@@ -16,7 +16,7 @@ from infra.database import Base
 from infra.errors import Conflict
 from infra.events import outbox
 from infra.ids import new_id
-from infra.texts import TEXTS
+from infra.domain.texts import TEXTS
 from services.membership.member_details.access_log import WITHHELD, log_access
 from services.membership.member_details.events import MemberConfirmed
 from services.membership.member_details.member import Member

@@ -14,8 +14,8 @@ from infra.chunks import in_chunks
 from infra.database import AdvisoryLock, Base, advisory_lock, insert_all, insert_ignore
 from infra.database.queries import get_row, is_among
 from infra.errors import Conflict
-from infra.organisation.tree import ROOT, Tree
-from infra.organisation.units import load_tree
+from infra.domain.tree import ROOT, Tree
+from infra.domain.organisation.units import load_tree
 from services.membership.member_details.formats import birth_date_of, fold_name, words_of_name
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault

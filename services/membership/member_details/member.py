@@ -22,9 +22,9 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra import clock
 from infra.database import Base, BigKey, Instant
 from infra.errors import Conflict, invalid
-from infra.organisation.tree import Tree, check_open_unit
-from infra.programme.current import PROGRAMME
-from infra.validation.date_checks import check_not_before, check_not_future
+from infra.domain.tree import Tree, check_open_unit
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.date_checks import check_not_before, check_not_future
 from infra.validation.partial_dates import (
     LENGTHS,
     PartialDate,

@@ -10,11 +10,11 @@ import orjson
 from marshmallow import ValidationError
 
 from infra import clock, context
-from infra.correspondence.languages import LANGUAGES
+from infra.domain.correspondence.languages import LANGUAGES
 from infra.errors import Conflict
-from infra.programme.current import PROGRAMME
-from infra.programme.vocabulary import SOURCES
-from infra.validation.date_checks import check_not_future
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.vocabulary import SOURCES
+from infra.domain.date_checks import check_not_future
 from infra.validation.fields import Text, UnitCode, Word, check_distinct
 from infra.validation.partial_dates import (
     PartialDate,

@@ -6,7 +6,7 @@ from sqlalchemy import Exists, case, exists, or_
 
 from infra import clock
 from infra.events.feed_table import FeedHead
-from infra.organisation.units import Unit
+from infra.domain.organisation.units import Unit
 from services.membership.member_details.member import Member
 
 

@@ -13,7 +13,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import AdvisoryLock, Base, advisory_lock, insert_ignore
 from infra.errors import Conflict, invalid
 from infra.events import outbox
-from infra.organisation.commitments import (
+from infra.domain.organisation.commitments import (
     CATALOGUE,
     LEVELS,
     REFORMS,
@@ -21,12 +21,12 @@ from infra.organisation.commitments import (
     applies_to,
     get_commitment_kind,
 )
-from infra.organisation.tree import Tree
-from infra.organisation.units import Unit
-from infra.programme.current import PROGRAMME
-from infra.programme.texts import Texts
-from infra.programme.vocabulary import COMMITMENT_KEY, TASK_ROLES
-from infra.validation.date_checks import check_not_future
+from infra.domain.tree import Tree
+from infra.domain.organisation.units import Unit
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.texts import Texts
+from infra.domain.programme.vocabulary import COMMITMENT_KEY, TASK_ROLES
+from infra.domain.date_checks import check_not_future
 from infra.validation.fields import QueryCount, UnitCode, Word
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes

@@ -8,9 +8,9 @@ from infra.database.paging import Page
 from infra.events import outbox
 from infra.events.event import Event
 from infra.http import Created, route
-from infra.organisation.tree import Tree
-from infra.organisation.units import Unit
-from infra.programme.current import PROGRAMME
+from infra.domain.tree import Tree
+from infra.domain.organisation.units import Unit
+from infra.domain.programme.current import PROGRAMME
 from infra.service import subscribe
 from infra.service.job import job
 from infra.validation.query_strings import UnitPageQuery, UnitQuery

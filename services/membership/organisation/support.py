@@ -29,10 +29,10 @@ from infra.database.paging import Page, page
 from infra.database.queries import is_within
 from infra.errors import Conflict
 from infra.ids import new_id
-from infra.organisation.posts import LEADERS
-from infra.organisation.tree import Node, Tree
-from infra.organisation.units import Unit
-from infra.validation.date_checks import check_not_before, check_not_future
+from infra.domain.organisation.posts import LEADERS
+from infra.domain.tree import Node, Tree
+from infra.domain.organisation.units import Unit
+from infra.domain.date_checks import check_not_before, check_not_future
 from infra.validation.fields import NewId, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes

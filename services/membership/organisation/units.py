@@ -16,13 +16,13 @@ from infra.database.paging import Page, page
 from infra.database.queries import matches
 from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
-from infra.organisation.tree import KINDS, ROOT, Tree, check_open_unit
-from infra.organisation.unit_history import Place, resolve_places
-from infra.organisation.units import TreeVersion, Unit, changed, load_tree
-from infra.programme import model
-from infra.programme.current import PROGRAMME
-from infra.programme.vocabulary import PARENT_LEVEL
-from infra.validation.date_checks import check_not_before, check_not_future
+from infra.domain.tree import KINDS, ROOT, Tree, check_open_unit
+from infra.domain.organisation.unit_history import Place, resolve_places
+from infra.domain.organisation.units import TreeVersion, Unit, changed, load_tree
+from infra.domain.programme import model
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.vocabulary import PARENT_LEVEL
+from infra.domain.date_checks import check_not_before, check_not_future
 from infra.validation.fields import Count, Flag, Text, UnitCode, Version, Word
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes

@@ -3,7 +3,7 @@ from typing import Annotated
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.correspondence.recipients import (
+from infra.domain.correspondence.recipients import (
     AnswerLinks,
     AnswerLinksRequest,
     Question,
@@ -12,7 +12,7 @@ from infra.correspondence.recipients import (
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.http import Created, route
-from infra.organisation.tree import ROOT, Tree
+from infra.domain.tree import ROOT, Tree
 from infra.rpc.internal import internal
 from infra.security.caller import Caller
 from infra.service.job import job

@@ -15,9 +15,9 @@ from infra.database import Base, insert_ignore
 from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.ids import new_id
-from infra.organisation.apportion import apportion
-from infra.organisation.tree import ROOT, Tree
-from infra.security.cell_suppression import MIN_PANEL_ANSWERS
+from infra.domain.organisation.apportion import apportion
+from infra.domain.tree import ROOT, Tree
+from infra.domain.privacy.cell_suppression import MIN_PANEL_ANSWERS
 from services.membership.member_details.contact_marks import has_bounced
 from services.membership.member_details.member import Member
 from services.membership.panel.events import PanelSampleDrawn

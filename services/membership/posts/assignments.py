@@ -17,12 +17,12 @@ from infra.database.queries import agrees, is_within, matches
 from infra.errors import Conflict, Invalid, Problem
 from infra.events import outbox
 from infra.ids import new_id
-from infra.organisation.posts import LEADERS, POSTS
-from infra.organisation.tree import ROOT, Tree, check_open_unit
-from infra.organisation.units import Unit
-from infra.programme.current import PROGRAMME
-from infra.programme.vocabulary import TASK_ROLES
-from infra.validation.date_checks import check_not_before
+from infra.domain.organisation.posts import LEADERS, POSTS
+from infra.domain.tree import ROOT, Tree, check_open_unit
+from infra.domain.organisation.units import Unit
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.vocabulary import TASK_ROLES
+from infra.domain.date_checks import check_not_before
 from infra.validation.fields import Count, NewId, QueryFlag, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes

@@ -6,8 +6,8 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.database.paging import Page
 from infra.http import Created, route
-from infra.organisation.tree import Tree
-from infra.programme.vocabulary import TASK_ROLES
+from infra.domain.tree import Tree
+from infra.domain.programme.vocabulary import TASK_ROLES
 from infra.security.caller import Caller
 from infra.service.job import job
 from infra.service.key_revocations import KeyRevocations

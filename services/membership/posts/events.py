@@ -3,8 +3,8 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from infra.programme.current import PROGRAMME
-from infra.programme.vocabulary import ELECTED_POST, TASK_ROLES
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.vocabulary import ELECTED_POST, TASK_ROLES
 from infra.validation.fields import Text, UnitCode, Word
 from services.membership.events import MembershipFact
 from services.membership.member_details.events import Revision

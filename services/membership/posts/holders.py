@@ -16,9 +16,9 @@ from sqlalchemy.orm import Session, aliased
 from infra import context
 from infra.database import AdvisoryLock, advisory_lock
 from infra.errors import Conflict, Forbidden
-from infra.organisation.posts import LEADERS, POSTS
-from infra.organisation.tree import ROOT
-from infra.organisation.units import load_tree
+from infra.domain.organisation.posts import LEADERS, POSTS
+from infra.domain.tree import ROOT
+from infra.domain.organisation.units import load_tree
 from infra.security.caller import Person
 from services.membership.member_details.member import Member
 from services.membership.posts.models import Assignment

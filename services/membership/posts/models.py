@@ -6,8 +6,8 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database.idempotent_create import Replayable
 from infra.errors import Conflict
-from infra.programme.current import PROGRAMME
-from infra.validation.date_checks import check_not_before, check_not_future
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.date_checks import check_not_before, check_not_future
 
 UNIT_KINDS_OF_ROLE = {
     key: post.expected_in for key, post in PROGRAMME.posts.items() if post.expected_in

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page, page
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.fields import QueryCount, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET

@@ -30,8 +30,8 @@ from infra.database.paging import Page, page
 from infra.database.queries import is_within
 from infra.errors import Conflict, Forbidden, TooManyRequests, invalid
 from infra.ids import new_id
-from infra.organisation.tree import Tree
-from infra.organisation.units import load_tree
+from infra.domain.tree import Tree
+from infra.domain.organisation.units import load_tree
 from infra.security.caller import Caller
 from infra.validation.fields import NewId, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery

@@ -10,8 +10,8 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.events import outbox
-from infra.organisation.posts import LEADERS
-from infra.organisation.tree import ROOT, Tree
+from infra.domain.organisation.posts import LEADERS
+from infra.domain.tree import ROOT, Tree
 from infra.security.caller import Caller
 from infra.validation.fields import UnitCode
 from services.membership.events import MembershipFact

@@ -5,7 +5,7 @@ from collections.abc import Collection
 from sqlalchemy import ColumnElement, Select, exists, literal, select, union_all
 from sqlalchemy.orm import Session
 
-from infra.organisation.units import Unit
+from infra.domain.organisation.units import Unit
 from services.membership.posts.models import OFFICER_ROLES, UNIT_KINDS_OF_ROLE, Assignment
 
 

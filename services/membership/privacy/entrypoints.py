@@ -12,12 +12,12 @@ from infra.database.queries import get_row
 from infra.errors import Conflict, Forbidden, Unavailable, invalid
 from infra.events.event import Event
 from infra.http import Created, route
-from infra.organisation.tree import ROOT, Tree
-from infra.privacy.schemas import History, HistoryEntry, PersonExport, PersonRequest
+from infra.domain.tree import ROOT, Tree
+from infra.domain.privacy.schemas import History, HistoryEntry, PersonExport, PersonRequest
 from infra.security.caller import Person
 from infra.service import subscribe
 from infra.service.job import job
-from infra.texts import TEXTS
+from infra.domain.texts import TEXTS
 from infra.validation.partial_dates import first_day
 from infra.validation.query_strings import Paging, UnitPageQuery
 from services.membership.dependencies import EntrypointsBase

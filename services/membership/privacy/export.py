@@ -11,9 +11,9 @@ from infra.config import SERVICES
 from infra.database import Base
 from infra.database.queries import get_row
 from infra.errors import Conflict
-from infra.organisation.tree import Tree
-from infra.privacy.schemas import PersonRequest, Rows
-from infra.privacy.sections import Section, by_day, read_sections
+from infra.domain.tree import Tree
+from infra.domain.privacy.schemas import PersonRequest, Rows
+from infra.domain.privacy.sections import Section, by_day, read_sections
 from infra.security.caller import Caller
 from services.membership.importing.use_cases import export_import_rows
 from services.membership.joining.applications.queries import export_applications

@@ -17,7 +17,7 @@ from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
 from infra.errors import TooManyRequests, invalid
 from infra.events import outbox
-from infra.organisation.tree import Tree, check_open_unit
+from infra.domain.tree import Tree, check_open_unit
 from infra.validation.fields import NewId, Text, UnitCode, check_distinct
 from infra.validation.query_strings import Paging
 from services.membership.events import MembershipFact

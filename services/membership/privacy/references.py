@@ -5,7 +5,7 @@ from uuid import UUID
 from sqlalchemy import delete, func, or_, select, update
 from sqlalchemy.orm import Session
 
-from infra.privacy.sections import Section
+from infra.domain.privacy.sections import Section
 from services.membership.importing.models import Import
 from services.membership.joining.prospects.asks import RecruitmentContact
 from services.membership.joining.prospects.models import Prospect

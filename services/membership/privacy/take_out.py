@@ -15,9 +15,9 @@ from sqlalchemy.orm import Session
 from infra import clock, context
 from infra.errors import Conflict, Forbidden
 from infra.events import outbox
-from infra.organisation.posts import LEADERS
-from infra.organisation.tree import ROOT, Tree
-from infra.texts import TEXTS
+from infra.domain.organisation.posts import LEADERS
+from infra.domain.tree import ROOT, Tree
+from infra.domain.texts import TEXTS
 from infra.validation.fields import UnitCode
 from infra.validation.partial_dates import first_day
 from services.membership.member_details.audit_log import AuditEntry, record

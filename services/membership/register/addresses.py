@@ -16,10 +16,10 @@ from infra import clock, context
 from infra.database import Base, Instant, insert_ignore
 from infra.events import outbox
 from infra.ids import new_id
-from infra.organisation.tree import ROOT
-from infra.organisation.units import load_tree
-from infra.security.mailed_codes import MailedCode
-from infra.texts import TEXTS
+from infra.domain.tree import ROOT
+from infra.domain.organisation.units import load_tree
+from infra.domain.mailed_codes import MailedCode
+from infra.domain.texts import TEXTS
 from infra.validation.fields import HEX_ID, Word
 from services.membership.events import MembershipFact
 from services.membership.member_details.access_log import log_access

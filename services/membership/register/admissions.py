@@ -13,8 +13,8 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.queries import get_row
 from infra.errors import Conflict
-from infra.organisation.tree import Tree
-from infra.security.mailed_codes import wrong_code
+from infra.domain.tree import Tree
+from infra.domain.mailed_codes import wrong_code
 from infra.security.url_keys import digest
 from infra.validation.partial_dates import includes
 from services.membership.joining.applications.forms import has_too_many_joins, use_up_codes

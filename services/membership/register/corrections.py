@@ -14,9 +14,9 @@ from infra import clock
 from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.events.event import Fact
-from infra.organisation.tree import Tree, check_open_unit
-from infra.programme.vocabulary import SOURCES
-from infra.validation.date_checks import check_not_before, check_not_future
+from infra.domain.tree import Tree, check_open_unit
+from infra.domain.programme.vocabulary import SOURCES
+from infra.domain.date_checks import check_not_before, check_not_future
 from infra.validation.fields import UnitCode, Word
 from infra.validation.partial_dates import PartialDate, first_day, updated
 from infra.validation.schema import UNSET, from_attributes

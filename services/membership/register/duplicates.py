@@ -23,7 +23,7 @@ from infra.database import Base, insert_ignore
 from infra.database.paging import Page, page_of_rows
 from infra.database.queries import is_within
 from infra.errors import invalid
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.fields import Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET

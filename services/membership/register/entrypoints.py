@@ -12,7 +12,7 @@ from infra.database.queries import get_row
 from infra.errors import Conflict, Forbidden, invalid
 from infra.http import Created, route
 from infra.http.batch import Batch, BatchItems, LoadedItems, store_items
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.service.job import job
 from infra.validation.batch_results import BatchResponse
 from infra.validation.query_strings import UnitPageQuery

@@ -19,8 +19,8 @@ from infra.database.queries import rows_by_id
 from infra.errors import Conflict, Problem, invalid
 from infra.events import outbox
 from infra.ids import new_id
-from infra.organisation.tree import Tree, check_open_unit
-from infra.validation.date_checks import check_not_before, check_not_future
+from infra.domain.tree import Tree, check_open_unit
+from infra.domain.date_checks import check_not_before, check_not_future
 from infra.validation.partial_dates import first_day, last_day
 from infra.validation.schema import from_attributes
 from services.membership.joining.prospects.models import Prospect

@@ -15,7 +15,7 @@ from sqlalchemy.orm import Session, aliased
 from infra.database.paging import page
 from infra.database.queries import is_within, rows_by_id
 from infra.errors import Conflict
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.fields import UnitCode, Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import UnitPageQuery

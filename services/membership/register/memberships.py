@@ -9,8 +9,8 @@ from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
 from infra.events import outbox
-from infra.organisation.tree import Tree
-from infra.programme.vocabulary import SOURCES
+from infra.domain.tree import Tree
+from infra.domain.programme.vocabulary import SOURCES
 from infra.validation.fields import UnitCode, Word
 from infra.validation.partial_dates import PartialDate, first_day
 from infra.validation.schema import from_attributes

@@ -14,8 +14,8 @@ from infra.database import Base
 from infra.database.queries import get_row
 from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
-from infra.organisation.merges import UNDO_PERIOD
-from infra.organisation.tree import Tree
+from infra.domain.organisation.merges import UNDO_PERIOD
+from infra.domain.tree import Tree
 from infra.validation.fields import Text
 from infra.validation.partial_dates import includes
 from services.membership.joining.prospects.models import Prospect

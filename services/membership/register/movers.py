@@ -9,9 +9,9 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.organisation.posts import LEADERS
-from infra.organisation.tree import Tree
-from infra.programme.current import PROGRAMME
+from infra.domain.organisation.posts import LEADERS
+from infra.domain.tree import Tree
+from infra.domain.programme.current import PROGRAMME
 from infra.validation.fields import UnitCode
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import reaches_all

@@ -13,7 +13,7 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra.config import ACCOUNT_FIELDS
-from infra.correspondence.sign_in import AccountOwner
+from infra.domain.correspondence.sign_in import AccountOwner
 from infra.errors import Conflict
 from infra.validation.fields import Word
 from services.membership.member_details.formats import normalise_personal_number

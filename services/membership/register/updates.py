@@ -8,7 +8,7 @@ from sqlalchemy.orm import Session
 
 from infra import context
 from infra.errors import Conflict, invalid
-from infra.validation.date_checks import check_not_before
+from infra.domain.date_checks import check_not_before
 from infra.validation.partial_dates import first_day, last_day, updated
 from infra.validation.schema import provided_fields
 from services.membership.member_details.confirmation import confirm_member

@@ -30,9 +30,9 @@ from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.events import outbox
 from infra.ids import new_id
-from infra.programme.current import PROGRAMME
-from infra.programme.vocabulary import WELCOME_CALL
-from infra.validation.date_checks import check_not_before, check_not_future
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.vocabulary import WELCOME_CALL
+from infra.domain.date_checks import check_not_before, check_not_future
 from infra.validation.fields import NewId, UnitCode, Word
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipFact

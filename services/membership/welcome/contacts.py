@@ -12,9 +12,9 @@ from sqlalchemy import ForeignKey, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base
-from infra.organisation.posts import FIRST_LEADER, LEADERS
-from infra.organisation.tree import Tree
-from infra.programme.current import PROGRAMME
+from infra.domain.organisation.posts import FIRST_LEADER, LEADERS
+from infra.domain.tree import Tree
+from infra.domain.programme.current import PROGRAMME
 from infra.validation.schema import from_attributes
 from services.membership.member_details.member import HOME_KINDS, Member
 from services.membership.member_details.vault import Vault

@@ -8,7 +8,7 @@ from sqlalchemy import ColumnElement, Subquery, exists, extract, func, or_, sele
 from sqlalchemy.orm import Session, aliased
 
 from infra.database.queries import is_within
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.fields import QueryCount, UnitCode
 from infra.validation.query_strings import UnitQuery
 from services.membership.joining.prospects.models import WITHDRAWN, Prospect

@@ -7,7 +7,7 @@ from infra import clock
 from infra.database.paging import Page
 from infra.events.event import Event
 from infra.http import Created, route
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.service import subscribe
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from infra.validation.schema import from_attributes

@@ -11,8 +11,8 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.errors import invalid
-from infra.organisation.tree import ROOT, Tree
-from infra.security.cell_suppression import MIN_PEOPLE, Numbers, parts_to_show, total
+from infra.domain.tree import ROOT, Tree
+from infra.domain.privacy.cell_suppression import MIN_PEOPLE, Numbers, parts_to_show, total
 from infra.validation.query_strings import UnitQuery
 from services.membership.member_details.member import Member, PastMembership
 

@@ -6,7 +6,7 @@ from typing import Any
 from sqlalchemy import Select, func, select
 from sqlalchemy.orm import Session
 
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from services.membership.posts.assignments import AssignmentsQuery, select_assignments
 from services.membership.posts.nominations import NominationsQuery, select_ending_mandates
 from services.membership.posts.nominees import select_nominations

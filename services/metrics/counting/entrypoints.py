@@ -5,10 +5,10 @@ from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.events.event import Event
-from infra.organisation import units
-from infra.organisation.assignments import AssignmentData, EndedData
-from infra.organisation.merges import MergeData
-from infra.organisation.units import UnitData, VersionCache
+from infra.domain.organisation import units
+from infra.domain.organisation.assignments import AssignmentData, EndedData
+from infra.domain.organisation.merges import MergeData
+from infra.domain.organisation.units import UnitData, VersionCache
 from infra.service import Service, subscribe
 from services.metrics.counting import figure_rules, goal_rules, schemas
 from services.metrics.counting.activities import CountedActivity

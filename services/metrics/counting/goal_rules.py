@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 from datetime import date
 from typing import Any
 
-from infra.programme.vocabulary import WELCOME_CALL
+from infra.domain.programme.vocabulary import WELCOME_CALL
 from infra.validation.partial_dates import first_day
 from services.metrics.counting.counters import Increment, reversed_increments
 from services.metrics.counting.measures import MeasureFamily, claim_measure

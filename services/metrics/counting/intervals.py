@@ -8,7 +8,7 @@ from typing import NamedTuple
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.organisation.units import Unit
+from infra.domain.organisation.units import Unit
 
 Interval = tuple[date, date | None]
 """A date range with an inclusive start and an exclusive end. None means no end."""

@@ -6,7 +6,7 @@ A rule's module claims its measures as constants, so a mismatch stops the servic
 from functools import lru_cache
 from typing import NewType
 
-from infra.programme.counters import COUNTERS, FIGURE_MEASURES
+from infra.domain.programme.counters import COUNTERS, FIGURE_MEASURES
 
 Measure = NewType("Measure", str)
 """A checked name of a measure. mypy refuses a plain string in its place."""
@@ -44,7 +44,7 @@ def check_all_claimed() -> None:
 def _claim(name: str, declared: set[str]) -> None:
     if not declared:
         raise LookupError(
-            f'The measure "{name}" is unknown. Declare it in infra/programme/counters.py. Use '
+            f'The measure "{name}" is unknown. Declare it in infra/domain/programme/counters.py. Use '
             "MeasureFamily for a name with a dot at either end, and claim_measure for any other."
         )
     _claimed.update(declared)

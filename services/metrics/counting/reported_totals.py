@@ -8,7 +8,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, insert_ignore
 from infra.events.event import Event
-from infra.programme.current import PROGRAMME
+from infra.domain.programme.current import PROGRAMME
 from services.metrics.counting.schemas import SegmentData, YearData
 
 SEGMENTS = {name: name for name in ("young_recruited", "age_unknown_recruited")}

@@ -8,7 +8,7 @@ same inference, so it is restricted too.
 from collections.abc import Collection
 
 from infra.errors import Forbidden
-from infra.organisation.tree import ROOT
+from infra.domain.tree import ROOT
 from infra.security.caller import Caller
 
 COUNTER = "left"

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from infra import clock
 from infra.errors import invalid
-from infra.programme.counters import Kind
+from infra.domain.programme.counters import Kind
 from services.metrics.goals.programme import FROM_BASELINE, SUMS, Goal
 
 

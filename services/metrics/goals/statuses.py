@@ -11,7 +11,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, insert_ignore
 from infra.events import outbox
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.fields import UnitCode, Version, Word
 from services.metrics.events import GoalKey, MetricsFact, Year
 from services.metrics.goals.board import GoalReader

@@ -7,8 +7,8 @@ from datetime import date, timedelta
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.programme.current import PROGRAMME
-from infra.programme.vocabulary import WELCOME_CALL
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.vocabulary import WELCOME_CALL
 from services.metrics.counting.queries import changes_after
 
 DUE, ON_TIME, WAITING = (f"{WELCOME_CALL}.{name}" for name in ("due", "on_time", "waiting"))

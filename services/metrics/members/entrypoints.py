@@ -1,5 +1,5 @@
-from infra.privacy.schemas import PersonExport, PersonRequest
-from infra.privacy.sections import read_sections
+from infra.domain.privacy.schemas import PersonExport, PersonRequest
+from infra.domain.privacy.sections import read_sections
 from infra.rpc.internal import internal
 from infra.service import Service
 from services.metrics.members.privacy import SECTIONS

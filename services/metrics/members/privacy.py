@@ -2,7 +2,7 @@
 
 from sqlalchemy import select
 
-from infra.privacy.sections import Section
+from infra.domain.privacy.sections import Section
 from services.metrics.counting.leader_education import CountedOffer
 from services.metrics.counting.officers import Assignment
 from services.metrics.counting.prospects_asked import CountedAsk

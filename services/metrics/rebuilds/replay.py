@@ -20,8 +20,8 @@ from infra.events.feed import END_OF_FEED, Feed
 from infra.events.feed_table import Page
 from infra.events.inbox import Handled
 from infra.events.subscription import Subscription
-from infra.organisation import units
-from infra.organisation.units import Unit
+from infra.domain.organisation import units
+from infra.domain.organisation.units import Unit
 from services.metrics.counting.activities import CountedActivity
 from services.metrics.counting.commitments import CountedCommitment
 from services.metrics.counting.counters import DayCounter, UnitVersion, YearCounter

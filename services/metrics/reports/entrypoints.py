@@ -7,8 +7,8 @@ from infra.database import repeatable_read
 from infra.database.paging import Page
 from infra.errors import invalid
 from infra.http import Created, route
-from infra.organisation.tree import Tree
-from infra.validation.date_checks import check_not_future
+from infra.domain.tree import Tree
+from infra.domain.date_checks import check_not_future
 from services.metrics.dependencies import WithLag
 from services.metrics.goals import leavers
 from services.metrics.goals.leavers import ANY_UNIT

@@ -9,9 +9,9 @@ import orjson
 from marshmallow import fields
 
 from infra.ids import new_id
-from infra.organisation.tree import ROOT
-from infra.programme.counters import Chapter, Kind
-from infra.programme.texts import Texts
+from infra.domain.tree import ROOT
+from infra.domain.programme.counters import Chapter, Kind
+from infra.domain.programme.texts import Texts
 from infra.validation.fields import Count, NewId, QueryCount, UnitCode, Word
 from infra.validation.query_strings import Paging
 from infra.validation.schema import schema_of

@@ -13,7 +13,7 @@ from infra import clock
 from infra.database import Base, Instant, insert_ignore
 from infra.database.paging import Page, page
 from infra.errors import Conflict, NotFound
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.security.caller import Caller
 from infra.validation.schema import from_attributes
 from services.metrics.goals import leavers

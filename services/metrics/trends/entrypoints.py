@@ -5,8 +5,8 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.formats import csv
 from infra.http import Raw, route
-from infra.organisation.tree import Tree
-from infra.programme.vocabulary import PANEL_MEASURES
+from infra.domain.tree import Tree
+from infra.domain.programme.vocabulary import PANEL_MEASURES
 from infra.service import Service
 from services.metrics.goals import leavers
 from services.metrics.goals.board import GoalReader

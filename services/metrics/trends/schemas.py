@@ -8,7 +8,7 @@ from uuid import UUID
 
 from marshmallow import ValidationError
 
-from infra.organisation.tree import ROOT
+from infra.domain.tree import ROOT
 from infra.validation.fields import Day, QueryCount, UnitCode, Word
 from services.metrics.goals import schemas
 from services.metrics.goals.programme import GOALS

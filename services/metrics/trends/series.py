@@ -9,9 +9,9 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra.errors import invalid
-from infra.organisation.tree import Tree
-from infra.programme.counters import Kind
-from infra.programme.vocabulary import WELCOME_CALL
+from infra.domain.tree import Tree
+from infra.domain.programme.counters import Kind
+from infra.domain.programme.vocabulary import WELCOME_CALL
 from services.metrics.counting.counters import DayCounter, YearCounter
 from services.metrics.counting.queries import matches, ratio
 from services.metrics.goals.pace import expected_value

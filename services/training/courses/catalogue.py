@@ -18,9 +18,9 @@ from infra.database.paging import Page, page
 from infra.database.queries import is_related, matches
 from infra.errors import invalid
 from infra.ids import new_id
-from infra.organisation.tree import ROOT, Tree
-from infra.programme.current import PROGRAMME
-from infra.security.cell_suppression import MIN_PEOPLE
+from infra.domain.tree import ROOT, Tree
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.privacy.cell_suppression import MIN_PEOPLE
 from infra.validation.fields import (
     Count,
     NewId,

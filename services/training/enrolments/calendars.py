@@ -5,9 +5,9 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.correspondence.occasions import OwnOccasions, OwnOccasionsRequest
+from infra.domain.correspondence.occasions import OwnOccasions, OwnOccasionsRequest
 from infra.errors import Forbidden, NotFound
-from infra.organisation.tree import ROOT, Tree
+from infra.domain.tree import ROOT, Tree
 from services.training.courses.models import CourseSession
 from services.training.enrolments.invitations import details_of
 from services.training.enrolments.models import Enrolment

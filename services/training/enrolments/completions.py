@@ -19,7 +19,7 @@ from infra.database.queries import get_row
 from infra.errors import Conflict, Forbidden, Problem, invalid
 from infra.events import outbox
 from infra.ids import new_id
-from infra.validation.date_checks import check_not_before, check_not_future
+from infra.domain.date_checks import check_not_before, check_not_future
 from infra.validation.fields import UnitCode
 from infra.validation.schema import from_attributes
 from services.training.courses.models import Course, CourseKind, CourseSession

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra.correspondence.occasions import (
+from infra.domain.correspondence.occasions import (
     DayRequest,
     OccasionDetails,
     OccasionIds,
@@ -16,14 +16,14 @@ from infra.correspondence.occasions import (
     WelcomeOccasion,
     WelcomeRequest,
 )
-from infra.correspondence.weeks import NearestSeats, WeekRequest
+from infra.domain.correspondence.weeks import NearestSeats, WeekRequest
 from infra.database.idempotent_create import Outcome
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.errors import Forbidden
 from infra.http import Created, batch, route
 from infra.http.batch import Batch, BatchItems, LoadedItems
-from infra.organisation.tree import ROOT, Tree
+from infra.domain.tree import ROOT, Tree
 from infra.rpc.internal import internal
 from infra.service import Service
 from infra.service.job import job

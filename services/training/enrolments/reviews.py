@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 
 from infra import context
 from infra.errors import Conflict, invalid
-from infra.security.cell_suppression import MIN_PEOPLE
+from infra.domain.privacy.cell_suppression import MIN_PEOPLE
 from services.training.courses.models import CourseSession
 from services.training.enrolments import queries
 from services.training.enrolments.models import Enrolment

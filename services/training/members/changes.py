@@ -10,8 +10,8 @@ from sqlalchemy.orm import Session
 
 from infra.database import insert_ignore
 from infra.events.event import Event
-from infra.organisation.departures import JoinedData, LeftData, MemberData, store_departures
-from infra.organisation.merges import MergeData, store_merges
+from infra.domain.organisation.departures import JoinedData, LeftData, MemberData, store_departures
+from infra.domain.organisation.merges import MergeData, store_merges
 from infra.validation.fields import UnitCode
 from services.training.known_members import (
     Leave,

@@ -1,11 +1,11 @@
 from sqlalchemy.orm import Session
 
 from infra.events.event import Event
-from infra.organisation.assignments import AssignmentData, EndedData, StartedData
-from infra.organisation.departures import LeftData
-from infra.organisation.merges import MergeData
-from infra.privacy.schemas import History, PersonExport, PersonRequest, Seats, SeatsRequest
-from infra.privacy.sections import read_sections
+from infra.domain.organisation.assignments import AssignmentData, EndedData, StartedData
+from infra.domain.organisation.departures import LeftData
+from infra.domain.organisation.merges import MergeData
+from infra.domain.privacy.schemas import History, PersonExport, PersonRequest, Seats, SeatsRequest
+from infra.domain.privacy.sections import read_sections
 from infra.rpc.internal import internal
 from infra.service import subscribe
 from infra.service.key_revocations import KeyRevocations

@@ -8,8 +8,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.privacy.schemas import HistoryEntry, Seats, SeatsRequest
-from infra.privacy.sections import Section
+from infra.domain.privacy.schemas import HistoryEntry, Seats, SeatsRequest
+from infra.domain.privacy.sections import Section
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.models import Enrolment
 from services.training.known_members import Join, Leave, MemberDeparture, Transfer

@@ -3,7 +3,7 @@
 from datetime import date
 
 from infra.clock import add_months
-from infra.programme.current import PROGRAMME
+from infra.domain.programme.current import PROGRAMME
 
 INTRODUCTION = "digital_introduction"
 EDUCATION = "member_education"

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base
 from infra.database.queries import rows_by_id
 from infra.events.event import Event
-from infra.organisation.assignments import AssignmentData, AssignmentTerm, may_owe_training
+from infra.domain.organisation.assignments import AssignmentData, AssignmentTerm, may_owe_training
 from services.training.known_members import lock_members, resolve_merged_ids
 
 

@@ -12,7 +12,7 @@ from infra.database.paging import Page
 from infra.events.event import Event
 from infra.http import Created, Raw, batch, exports, route
 from infra.http.batch import Batch, BatchItems, LoadedItems
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.service import Service, subscribe
 from infra.service.job import job
 from infra.validation.batch_results import BatchResponse

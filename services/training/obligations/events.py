@@ -3,7 +3,7 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from infra.programme.vocabulary import TRAINING_OBLIGATIONS
+from infra.domain.programme.vocabulary import TRAINING_OBLIGATIONS
 from infra.validation.fields import UnitCode, Version, Word
 from services.training.events import TrainingFact
 

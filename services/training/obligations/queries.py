@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 from infra.database.paging import Page, page
 from infra.database.queries import is_within, matches
 from infra.errors import Forbidden
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.schema import from_attributes
 from services.training.courses.models import OBLIGATION_KINDS, Course, CourseSession
 from services.training.known_members import (

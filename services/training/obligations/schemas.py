@@ -3,8 +3,8 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from infra.organisation.departures import JoinedData
-from infra.organisation.tree import ROOT
+from infra.domain.organisation.departures import JoinedData
+from infra.domain.tree import ROOT
 from infra.validation.fields import Count, Id, Text, UnitCode, Word
 from infra.validation.query_strings import Paging, UnitQuery
 from services.training.courses.models import OBLIGATION_KINDS

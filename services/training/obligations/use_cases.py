@@ -16,9 +16,9 @@ from infra.database.queries import is_within
 from infra.errors import invalid
 from infra.events import outbox
 from infra.events.event import Event, Fact
-from infra.organisation.tree import Tree
-from infra.programme.current import PROGRAMME
-from infra.validation.date_checks import check_not_future
+from infra.domain.tree import Tree
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.date_checks import check_not_future
 from infra.validation.partial_dates import LONG_AGO
 from services.training.known_members import (
     Join,

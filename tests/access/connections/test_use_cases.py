@@ -15,7 +15,7 @@ from infra.events.outbox import OutboxRow
 from infra.security.auth import Tokens
 from infra.security.caller import Caller
 from infra.security.scopes import OPERATOR_SCOPES
-from infra.security.secrets import Secrets
+from infra.secrets import Secrets
 from infra.validation.schema import load
 from services.access.connections.models import Connection
 from services.access.connections.oauth import grant_token

@@ -11,8 +11,8 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.events.event import Event
-from infra.organisation.assignments import AssignmentData
-from infra.organisation.tree import Node, Tree
+from infra.domain.organisation.assignments import AssignmentData
+from infra.domain.tree import Node, Tree
 from services.access.invitations.models import Invitation
 from services.access.invitations.schemas import AppointmentData
 from services.access.invitations.use_cases import invite, invite_appointed, is_open

@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 
 from infra.clock import now, today
 from infra.config import DEMO_CALLER, DEMO_FILE
-from infra.organisation.tree import ROOT, Node, Tree
+from infra.domain.tree import ROOT, Node, Tree
 from services.access.posts.holders import Post
 from services.access.sign_in.demo_roles import (
     DEMO_BRANCH,

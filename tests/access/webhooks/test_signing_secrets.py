@@ -12,7 +12,7 @@ from infra.database import Database
 from infra.errors import Unavailable
 from infra.security.caller import Caller
 from infra.security.encryption import Cipher
-from infra.security.secrets import derive_webhook_keys
+from infra.secrets import derive_webhook_keys
 from services.access.webhooks import signing_secrets
 from services.access.webhooks.use_cases import rotate_secret
 from tests.access.webhooks.sample_site import SECRET, Site, site, with_atlas

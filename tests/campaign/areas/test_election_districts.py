@@ -8,7 +8,7 @@ from shapely import Polygon
 
 from infra.database import Database
 from infra.errors import Invalid
-from infra.organisation import units
+from infra.domain.organisation import units
 from services.campaign.areas import election_districts as districts
 from services.campaign.areas.borders import DistrictGeometry, read_borders
 from services.campaign.areas.polygons import read_polygon, square_metres

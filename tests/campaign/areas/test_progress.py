@@ -1,7 +1,7 @@
 """Tests for door-knocking progress per area and per unit."""
 
 from infra.database import Database
-from infra.organisation import units
+from infra.domain.organisation import units
 from services.campaign.areas.progress import rounds_of_area, unit_progress
 from services.campaign.areas.schemas import RoundResponse, UnitProgressResponse
 from tests.campaign.factories.visits import (

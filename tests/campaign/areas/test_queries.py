@@ -8,7 +8,7 @@ import pytest
 from sqlalchemy import event
 
 from infra.database import Database
-from infra.organisation import units
+from infra.domain.organisation import units
 from services.campaign.areas.queries import list_areas
 from services.campaign.areas.schemas import AreasQuery
 from tests.campaign.factories.areas import HOUR, NOW, assign, freeze_clock, make_area

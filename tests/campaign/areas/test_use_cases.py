@@ -10,7 +10,7 @@ from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
-from infra.organisation import units
+from infra.domain.organisation import units
 from services.campaign.areas.models import Area
 from services.campaign.areas.schemas import AreaChange, GeoPolygon
 from services.campaign.areas.use_cases import change_area

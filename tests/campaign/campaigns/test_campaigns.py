@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from services.campaign.campaigns.campaigns import (
     Campaign,
     CampaignChange,

@@ -12,7 +12,7 @@ from infra.database import Database
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.errors import Conflict
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from infra.validation.query_strings import UnitPageQuery
 from services.campaign.campaigns.campaigns import (
     Campaign,

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import Database
 from infra.errors import Conflict
-from infra.organisation import units
+from infra.domain.organisation import units
 from services.campaign.consultations.ballots import BallotBox
 from services.campaign.consultations.schedule import open_or_close_one
 from services.campaign.meetings.use_cases import plan_activity

@@ -10,7 +10,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.errors import Conflict, Forbidden, Invalid, NotFound, Unavailable
-from infra.organisation import units
+from infra.domain.organisation import units
 from infra.security.encryption import Cipher
 from services.campaign.consultations.ballots import BallotBox, Respondent, rotate_sums
 from services.campaign.consultations.results import show_results

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra.database.queries import get_row
 from infra.errors import Invalid
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from services.campaign.campaigns.campaigns import Campaign, set_campaign_goal
 from services.campaign.conversations.campaign_progress import (
     CampaignChildResponse,

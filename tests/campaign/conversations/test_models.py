@@ -21,7 +21,7 @@ from sqlalchemy import select
 
 from infra.database import Database
 from infra.errors import Conflict
-from infra.organisation import units
+from infra.domain.organisation import units
 from services.campaign.conversations.models import VOID_REASONS, Conversation
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.conversations.use_cases import (

@@ -12,7 +12,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.organisation import units
+from infra.domain.organisation import units
 from services.campaign.conversations.use_cases import log_conversations
 from tests.campaign.client import Client
 from tests.campaign.factories.conversations import Row, conversation_request

@@ -9,7 +9,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.organisation import units
+from infra.domain.organisation import units
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.conversations.topic_counts import TopicMonthsQuery, list_topic_months
 from services.campaign.conversations.use_cases import (

@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy import select
 
 from infra.database import Database
-from infra.organisation import units
+from infra.domain.organisation import units
 from services.campaign.campaigns.campaigns import Campaign
 from services.campaign.conversations.campaign_progress import (
     campaign_progress,

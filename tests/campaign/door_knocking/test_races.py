@@ -12,7 +12,7 @@ from sqlalchemy import select
 
 from infra.database import Database
 from infra.errors import Conflict
-from infra.organisation import units
+from infra.domain.organisation import units
 from services.campaign.areas.households import add_households, area_summaries, get_area_summary
 from services.campaign.conversations.models import Conversation
 from services.campaign.door_knocking.schemas import VisitRequest

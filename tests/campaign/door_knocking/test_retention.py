@@ -8,7 +8,7 @@ from sqlalchemy import select
 from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
-from infra.organisation import units
+from infra.domain.organisation import units
 from services.campaign.areas.assignments import assign_area
 from services.campaign.areas.models import Area, AreaAssignment, Visit
 from services.campaign.areas.schemas import AreaAssignmentRequest

@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from infra import clock
 from infra.database import Database
-from infra.organisation import units
+from infra.domain.organisation import units
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import CorrectionRequest
 from services.campaign.conversations.use_cases import correct_conversation, log_conversation

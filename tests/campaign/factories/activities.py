@@ -7,7 +7,7 @@ from uuid import UUID, uuid4
 
 from sqlalchemy.orm import Session
 
-from infra.organisation import units
+from infra.domain.organisation import units
 from services.campaign.meetings import signups as activities_signups
 from services.campaign.meetings.attendance import record_attendance
 from services.campaign.meetings.models import Activity, Signup

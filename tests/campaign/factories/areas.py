@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
-from infra.organisation import units
+from infra.domain.organisation import units
 from services.campaign.areas.assignments import assign_area, release_area
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.areas.queries import current_assignment

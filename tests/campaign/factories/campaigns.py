@@ -7,7 +7,7 @@ from uuid import UUID, uuid4
 
 from sqlalchemy.orm import Session
 
-from infra.organisation import units
+from infra.domain.organisation import units
 from services.campaign.campaigns.campaigns import Campaign, CampaignRequest, create_campaign
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.conversations.use_cases import log_conversation

@@ -9,7 +9,7 @@ from uuid import UUID, uuid4
 
 from sqlalchemy.orm import Session
 
-from infra.organisation import units
+from infra.domain.organisation import units
 from infra.security.encryption import Cipher
 from services.campaign.consultations.models import Consultation
 from services.campaign.consultations.schemas import ConsultationRequest

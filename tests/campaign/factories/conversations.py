@@ -7,7 +7,7 @@ from uuid import uuid4
 
 from sqlalchemy.orm import Session
 
-from infra.organisation import units
+from infra.domain.organisation import units
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.conversations.use_cases import log_conversation

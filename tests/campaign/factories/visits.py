@@ -14,7 +14,7 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.database.idempotent_create import Outcome
 from infra.errors import Invalid
-from infra.organisation import units
+from infra.domain.organisation import units
 from services.campaign.areas.households import area_summaries, get_area_summary, list_next_doors
 from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment, Household, Visit
 from services.campaign.areas.progress import rounds_of_area

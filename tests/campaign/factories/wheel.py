@@ -8,8 +8,8 @@ from uuid import UUID, uuid4
 from sqlalchemy.orm import Session
 
 from infra.database.queries import get_row
-from infra.organisation import units
-from infra.organisation.tree import Tree
+from infra.domain.organisation import units
+from infra.domain.tree import Tree
 from services.campaign.meetings.models import Activity
 from services.campaign.meetings.use_cases import plan_activity
 from services.campaign.yearly_plan.models import Wheel, WheelEntry

@@ -11,8 +11,8 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.errors import Invalid, NotFound
 from infra.events.event import Event
-from infra.organisation.units import load_tree
-from infra.programme.current import PROGRAMME
+from infra.domain.organisation.units import load_tree
+from infra.domain.programme.current import PROGRAMME
 from services.campaign.meetings import mail_lookups, signups
 from services.campaign.meetings.boards import (
     EndedSeatData,

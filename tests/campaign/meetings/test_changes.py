@@ -8,7 +8,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.errors import Conflict, Invalid
-from infra.organisation import units
+from infra.domain.organisation import units
 from services.campaign.areas.use_cases import create_area
 from services.campaign.meetings.models import Signup
 from services.campaign.meetings.use_cases import cancel_activity, plan_activity

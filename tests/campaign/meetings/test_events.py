@@ -8,7 +8,7 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.correspondence.occasions import Participants
+from infra.domain.correspondence.occasions import Participants
 from services.campaign.meetings import signups, use_cases
 from services.campaign.meetings.mail_lookups import participants_of
 from services.campaign.meetings.models import Activity, Signup

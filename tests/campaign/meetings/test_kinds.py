@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.errors import Conflict
-from infra.programme.current import PROGRAMME
+from infra.domain.programme.current import PROGRAMME
 from infra.validation.query_strings import Paging
 from services.campaign.meetings.kinds import ActivityKindRequest, add_kind, list_kinds
 from tests.campaign.factories.activities import NOW, make_activity

@@ -9,8 +9,8 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.errors import Conflict, Forbidden, Invalid, NotFound
-from infra.organisation.units import load_tree
-from infra.privacy.leaders import LeadersRequest, SheetRequest
+from infra.domain.organisation.units import load_tree
+from infra.domain.privacy.leaders import LeadersRequest, SheetRequest
 from services.campaign.meetings import leaders, mail_lookups
 from services.campaign.meetings.attendance import get_attendees
 from services.campaign.meetings.leaders import OwnOfferRequest

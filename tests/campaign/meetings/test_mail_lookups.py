@@ -5,8 +5,8 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.correspondence.occasions import Participants
-from infra.organisation.tree import Tree
+from infra.domain.correspondence.occasions import Participants
+from infra.domain.tree import Tree
 from services.campaign.meetings import mail_lookups
 from services.campaign.meetings.models import Activity
 from services.campaign.meetings.signups import cancel_signup

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.errors import Conflict, Forbidden, NotFound
-from infra.organisation import units
+from infra.domain.organisation import units
 from infra.security.caller import NO_UNIT, Caller, Person
 from infra.validation.query_strings import Paging
 from services.campaign.known_members import SignedInMember, signed_in_member

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from infra.clock import TIME_ZONE
 from infra.errors import Conflict, Invalid
 from infra.ids import new_id
-from infra.organisation.units import UnitMergeData, load_tree
+from infra.domain.organisation.units import UnitMergeData, load_tree
 from services.campaign.meetings import own_meetings, signups
 from services.campaign.meetings.guest_links import withdraw_guest_signup
 from services.campaign.meetings.mail_lookups import later_dates, participants_of

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.errors import Conflict, Invalid
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from services.campaign.known_members import store_merge
 from services.campaign.meetings.attendance import (
     Attendees,

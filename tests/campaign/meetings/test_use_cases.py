@@ -9,7 +9,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.errors import Conflict, Invalid, NotFound
-from infra.organisation import units
+from infra.domain.organisation import units
 from services.campaign.areas.use_cases import create_area
 from services.campaign.meetings.models import Activity
 from services.campaign.meetings.queries import get_activity, list_activities

@@ -15,7 +15,7 @@ from infra import clock
 from infra.database import Database
 from infra.errors import Invalid
 from infra.events.event import Event
-from infra.organisation.departures import JoinedData, LeftData
+from infra.domain.organisation.departures import JoinedData, LeftData
 from services.campaign.meetings.attendance import get_attendees
 from services.campaign.meetings.models import Signup
 from services.campaign.members.changes import (

@@ -2,7 +2,7 @@ from datetime import date
 
 from sqlalchemy.orm import Session
 
-from infra.organisation.units import Unit, UnitMergeData, resolve_merge
+from infra.domain.organisation.units import Unit, UnitMergeData, resolve_merge
 from services.campaign.members.unit_merges import hand_over
 from tests.campaign.factories.activities import make_activity, past_times
 

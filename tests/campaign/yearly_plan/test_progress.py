@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.errors import Invalid
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from services.campaign.yearly_plan.adaptations import adapt_entry, entry_for_unit, plan_for_unit
 from services.campaign.yearly_plan.models import Wheel, WheelEntry
 from services.campaign.yearly_plan.queries import check_entry, entries_of_wheel, wheel_progress

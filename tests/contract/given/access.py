@@ -7,10 +7,10 @@ from functools import cached_property, partial
 from typing import TYPE_CHECKING
 from uuid import uuid4
 
-from infra.organisation.tree import ROOT
+from infra.domain.tree import ROOT
 from infra.security.auth import Tokens
 from infra.security.caller import Person
-from infra.security.secrets import Secrets
+from infra.secrets import Secrets
 from tests.access.authenticator import Authenticator
 from tests.access.client import Device, Member, ok, signed_in
 from tests.attacks.officers import other_browser

@@ -13,7 +13,7 @@ from infra import clock
 from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from infra.http import route
 from infra.ids import new_id
-from infra.organisation.tree import Node, Tree
+from infra.domain.tree import Node, Tree
 from infra.security.caller import Caller
 from infra.service import Service
 from services.campaign.conversations.workplaces import Workplace

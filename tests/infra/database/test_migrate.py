@@ -14,7 +14,7 @@ from sqlalchemy import text
 from infra.config import SERVICES
 from infra.database import Base, Database, migrate
 from infra.errors import ConfigError
-from infra.security.secrets import Secrets, embedded_secrets
+from infra.secrets import Secrets, embedded_secrets
 from tests.servers import PostgresServer
 from tests.support import fork_server
 from tests.support.process import eventually

@@ -6,7 +6,7 @@ from infra.events.feed import LocalFeed, parse, render
 from infra.events.feed_reader import Cursor, FeedReader
 from infra.events.lag_report import LagReport
 from infra.events.subscription import Handler, Subscription
-from samtal.begin_epoch import begin_epoch as begin_in_session
+from samtal.feeds.begin_epoch import begin_epoch as begin_in_session
 from tests.infra.samples import published
 from tests.infra.takes import TYPE, Takes, ThingData, process
 

@@ -7,7 +7,7 @@ import pytest
 
 from infra.config import SERVICES
 from infra.http import openapi
-from samtal.run import service_class
+from samtal.installation.run import service_class
 from services.membership.service import MembershipService
 
 EACH_SERVICE = pytest.mark.parametrize("service", SERVICES)

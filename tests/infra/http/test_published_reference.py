@@ -17,7 +17,7 @@ from jsonschema import Draft202012Validator
 from infra.config import SERVICES
 from infra.http import openapi
 from infra.http.openapi_examples import Example, read_examples
-from samtal.run import service_class
+from samtal.installation.run import service_class
 from tests.conftest import System
 from tests.support import fork_server
 from tests.support.process import PROJECT

@@ -13,7 +13,7 @@ from click.testing import CliRunner, Result
 
 from infra.config import SERVICES
 from infra.rabbitmq import users
-from samtal.broker_definitions import command, own_users
+from samtal.broker.broker_definitions import command, own_users
 
 
 def definitions(*arguments: str) -> Result:

@@ -17,7 +17,7 @@ from infra.http import route
 from infra.rpc.client import RpcClient
 from infra.service.dependencies import CallerProvider
 from infra.validation.fields import Text
-from samtal.run import service_class
+from samtal.installation.run import service_class
 
 TIMEOUT_SECONDS = 4
 

@@ -11,7 +11,7 @@ import pytest
 import requests
 
 from infra.rabbitmq import users
-from samtal.broker_definitions import own_users
+from samtal.broker.broker_definitions import own_users
 from tests.chaos.proxy import Network, Proxy
 from tests.conftest import migrate, own_databases
 from tests.servers import PostgresServer, RabbitServer

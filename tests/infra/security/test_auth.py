@@ -16,11 +16,11 @@ from jwt.algorithms import ECAlgorithm, OKPAlgorithm, RSAAlgorithm
 from jwt.utils import base64url_encode
 
 from infra.errors import ConfigError, Forbidden, Unauthorized
-from infra.organisation.tree import Node, Tree
+from infra.domain.tree import Node, Tree
 from infra.security import public_keys
 from infra.security.auth import Tokens
 from infra.security.caller import Caller, LinkSession
-from infra.security.secrets import Secrets, new_private_key
+from infra.secrets import Secrets, new_private_key
 from tests.support.process import TOKEN_KEY
 
 TREE = Tree(

@@ -2,7 +2,7 @@
 
 import pytest
 
-from infra.country.phones import normalise_phone
+from infra.domain.country.phones import normalise_phone
 from infra.spreadsheets import tables
 from infra.spreadsheets.cells import DateOrder, clean, iso_day, restore
 from tests.infra.spreadsheets.spreadsheets import SAVED

@@ -6,7 +6,7 @@ from uuid import uuid4
 import pytest
 
 from infra import clock
-from infra.correspondence.occasions import Participants
+from infra.domain.correspondence.occasions import Participants
 from services.mail.messages.deliveries import count_deliveries
 from services.mail.messages.models import Message, new_message
 from services.mail.sending.preparation import prepare_messages

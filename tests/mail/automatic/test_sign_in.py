@@ -14,9 +14,9 @@ from structlog.testing import capture_logs
 
 from infra import clock
 from infra.config import SERVICES
-from infra.correspondence.recipients import Recipient
-from infra.correspondence.sign_in import AddressOwner, SecretMessage
-from infra.organisation.posts import POSTS
+from infra.domain.correspondence.recipients import Recipient
+from infra.domain.correspondence.sign_in import AddressOwner, SecretMessage
+from infra.domain.organisation.posts import POSTS
 from infra.security.encryption import Cipher
 from services.mail.automatic.sign_in import queue_secret
 from services.mail.members.changes import erase_people

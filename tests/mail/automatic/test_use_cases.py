@@ -6,7 +6,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.events.event import Event
-from samtal.begin_epoch import begin_epoch
+from samtal.feeds.begin_epoch import begin_epoch
 from services.mail.automatic import use_cases
 from services.mail.automatic.schemas import JoinedData, SessionReleaseData, SessionSeatData
 from services.mail.messages.deliveries import Delivery

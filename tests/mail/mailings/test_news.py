@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.correspondence.recipients import AudienceRequest
+from infra.domain.correspondence.recipients import AudienceRequest
 from services.mail.mailings.news import list_news
 from services.mail.messages.models import new_message
 from tests.mail.office import TREE

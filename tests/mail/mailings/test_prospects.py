@@ -7,7 +7,7 @@ import pytest
 from marshmallow import ValidationError
 from sqlalchemy.orm import Session
 
-from infra.correspondence.recipients import AudienceRequest
+from infra.domain.correspondence.recipients import AudienceRequest
 from infra.errors import Invalid
 from infra.security.caller import Caller
 from services.mail.choices.unsubscribe_links import unsubscribe

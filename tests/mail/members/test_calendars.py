@@ -5,7 +5,7 @@ from uuid import uuid4
 
 import pytest
 
-from infra.correspondence.occasions import OwnActivitiesRequest
+from infra.domain.correspondence.occasions import OwnActivitiesRequest
 from infra.errors import Unavailable
 from services.mail.lookups import Lookups
 from services.mail.members.calendars import fetch_own_occasions

@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 
 from infra.errors import NotFound
 from infra.events.event import Event
-from infra.organisation.merges import MergeData
+from infra.domain.organisation.merges import MergeData
 from services.mail.choices.preferences import Choice, MergedPerson, read_choices, save_choices
 from services.mail.choices.unsubscribe_links import get_choices, unsubscribe
 from services.mail.members.changes import ErasedData, merge_joined_prospects

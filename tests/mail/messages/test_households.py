@@ -9,9 +9,9 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.correspondence.recipients import Recipient
-from infra.privacy.schemas import PersonRequest
-from infra.privacy.sections import read_sections
+from infra.domain.correspondence.recipients import Recipient
+from infra.domain.privacy.schemas import PersonRequest
+from infra.domain.privacy.sections import read_sections
 from services.mail.choices.preferences import save_choices, unsubscribed
 from services.mail.choices.unsubscribe_links import ChoicesRequest, unsubscribe, update_choices
 from services.mail.members.changes import erase_people

@@ -12,7 +12,7 @@ from structlog.testing import capture_logs
 from infra import clock
 from infra.context import Context, working_on
 from infra.errors import Unavailable
-from samtal.begin_epoch import begin_epoch
+from samtal.feeds.begin_epoch import begin_epoch
 from services.mail.choices.preferences import Choice
 from services.mail.messages import deliveries
 from services.mail.sending import sender

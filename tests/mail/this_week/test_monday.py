@@ -8,11 +8,11 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.correspondence import weeks
-from infra.correspondence.recipients import Recipient
+from infra.domain.correspondence import weeks
+from infra.domain.correspondence.recipients import Recipient
 from infra.errors import Unavailable
-from infra.programme.current import PROGRAMME
-from samtal.begin_epoch import begin_epoch
+from infra.domain.programme.current import PROGRAMME
+from samtal.feeds.begin_epoch import begin_epoch
 from services.mail.automatic.use_cases import is_monday_mail_due, queue_monday_mail
 from services.mail.choices.preferences import save_choices
 from services.mail.texts.monday_mail import format_things

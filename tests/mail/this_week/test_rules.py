@@ -3,7 +3,7 @@ from typing import Any, get_args
 
 import pytest
 
-from infra.correspondence.weeks import (
+from infra.domain.correspondence.weeks import (
     Calendar,
     GoalPace,
     Group,
@@ -12,7 +12,7 @@ from infra.correspondence.weeks import (
     Remedy,
     Seats,
 )
-from infra.programme.current import PROGRAMME
+from infra.domain.programme.current import PROGRAMME
 from services.access.posts.scopes import SCOPES_OF_POSTS
 from services.mail.this_week import rules
 from services.mail.this_week.rules import Facts, Kind, Thing, sort_for_posts, things_to_do

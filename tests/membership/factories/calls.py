@@ -7,7 +7,7 @@ from uuid import UUID
 
 from infra import clock
 from infra.database import Database
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from services.membership.member_details.member import Member
 from services.membership.welcome.call_lists import (
     DUE_LISTS,

@@ -9,7 +9,7 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.database import Database
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from infra.validation.schema import load
 from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.importing.rows.use_cases import RegisterImport

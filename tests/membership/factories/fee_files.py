@@ -3,7 +3,7 @@
 from collections.abc import Collection, Mapping, Sequence
 
 from infra.formats import csv
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from infra.security.caller import Caller
 from infra.security.scopes import SCOPES
 from services.membership.importing.schemas import ImportResponse

@@ -5,14 +5,14 @@ from typing import Any
 from uuid import UUID
 
 from infra import clock
-from infra.correspondence.recipients import (
+from infra.domain.correspondence.recipients import (
     AudiencePage,
     AudienceRequest,
     RecipientsRequest,
     RecipientsResponse,
 )
 from infra.database import Database
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from infra.security.encryption import Cipher
 from services.membership.member_details.vault import Vault, Vaults
 from services.membership.register.correspondence.audience import list_audience

@@ -12,13 +12,13 @@ from sqlalchemy.orm import Session
 from stdnum import luhn
 
 from infra import clock
-from infra.country.phones import normalise_phone
+from infra.domain.country.phones import normalise_phone
 from infra.database import Database
 from infra.database.idempotent_create import Outcome
 from infra.database.queries import get_row
 from infra.events.outbox import OutboxRow
-from infra.programme.current import PROGRAMME
-from infra.programme.model import Unit as ListedUnit
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.model import Unit as ListedUnit
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberRequest
 from services.membership.member_details.vault import Vault

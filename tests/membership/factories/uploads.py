@@ -13,7 +13,7 @@ from sqlalchemy import func, select
 
 from infra import clock, context
 from infra.database import Database
-from infra.organisation.units import VersionCache, load_tree
+from infra.domain.organisation.units import VersionCache, load_tree
 from infra.security.caller import Caller, Person
 from infra.security.scopes import SCOPES
 from services.membership.importing import background, queries, schemas, use_cases

@@ -18,7 +18,7 @@ from xlsxwriter import Workbook
 from infra import clock, context
 from infra.database import Database
 from infra.errors import Conflict, Invalid
-from infra.organisation.units import VersionCache, load_tree
+from infra.domain.organisation.units import VersionCache, load_tree
 from infra.validation.query_strings import Paging
 from infra.validation.schema import load
 from services.membership.importing import chunks, queries, schemas, use_cases

@@ -8,7 +8,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.correspondence.recipients import ApplicantLetter
+from infra.domain.correspondence.recipients import ApplicantLetter
 from infra.events.outbox import OutboxRow
 from services.membership.joining.applications import forms
 from services.membership.joining.applications.models import Application

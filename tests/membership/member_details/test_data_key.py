@@ -12,7 +12,7 @@ from cryptography.fernet import Fernet
 
 from infra.config import SERVICES
 from infra.security.encryption import Cipher
-from infra.security.secrets import Secrets, embedded_secrets
+from infra.secrets import Secrets, embedded_secrets
 from tests.membership.client import Client
 from tests.servers import free_ports
 from tests.support import fork_server

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from stdnum import luhn
 
 from infra import clock
-from infra.country.phones import normalise_phone
+from infra.domain.country.phones import normalise_phone
 from services.membership.member_details.formats import (
     birth_date_of,
     fold_name,

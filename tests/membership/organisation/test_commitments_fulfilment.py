@@ -9,8 +9,8 @@ import pytest
 
 from infra.database import Database
 from infra.events.event import Event
-from infra.organisation.commitments import CATALOGUE
-from infra.organisation.units import load_tree
+from infra.domain.organisation.commitments import CATALOGUE
+from infra.domain.organisation.units import load_tree
 from services.membership.member_details.permissions import reaches_all
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import (

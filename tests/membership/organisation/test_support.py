@@ -13,7 +13,7 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
 from infra.events.event import Event
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from infra.validation.query_strings import UnitPageQuery
 from services.membership.member_details.member import Member, PastMembership
 from services.membership.member_details.permissions import reaches_all

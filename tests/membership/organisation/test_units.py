@@ -10,8 +10,8 @@ from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
-from infra.organisation.units import TreeVersion, Unit, VersionCache, load_tree
-from infra.programme.current import PROGRAMME
+from infra.domain.organisation.units import TreeVersion, Unit, VersionCache, load_tree
+from infra.domain.programme.current import PROGRAMME
 from services.membership.member_details.member import SIDE_ORGANISATIONS, Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import (

@@ -10,7 +10,7 @@ import pytest
 import requests
 
 from infra import clock
-from infra.security.cell_suppression import MIN_PANEL_ANSWERS
+from infra.domain.privacy.cell_suppression import MIN_PANEL_ANSWERS
 from tests.membership.client import Client
 from tests.membership.factories.members import Row
 from tests.support.answer_links import panel_tokens

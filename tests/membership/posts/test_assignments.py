@@ -11,7 +11,7 @@ from sqlalchemy import func, select
 from infra import clock
 from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from infra.validation.schema import from_attributes
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree, register_unit

@@ -3,7 +3,7 @@
 from uuid import UUID
 
 from infra.database import Database
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from services.membership.member_details.vault import Vault
 from services.membership.posts.assignments import (
     AssignmentsQuery,

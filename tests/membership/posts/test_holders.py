@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.errors import Conflict, Forbidden
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from services.membership.member_details.vault import Vault
 from services.membership.posts.assignments import (
     end_assignment,

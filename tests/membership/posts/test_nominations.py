@@ -10,7 +10,7 @@ import pytest
 from infra import clock
 from infra.database import Database
 from infra.database.paging import Page
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch, UnionRequest
 from services.membership.member_details.vault import Vault

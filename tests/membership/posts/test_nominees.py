@@ -8,7 +8,7 @@ from sqlalchemy import select, update
 from infra import clock
 from infra.database import Database
 from infra.errors import Forbidden, Invalid, TooManyRequests
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from infra.security.caller import Caller
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault

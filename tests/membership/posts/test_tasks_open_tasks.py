@@ -10,7 +10,7 @@ import pytest
 from infra import clock
 from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree

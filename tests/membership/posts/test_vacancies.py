@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from infra.database import Database
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree
 from services.membership.posts.assignments import end_assignment

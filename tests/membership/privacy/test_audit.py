@@ -10,7 +10,7 @@ from sqlalchemy.exc import DBAPIError
 from infra import clock, context
 from infra.database import Database
 from infra.events.event import Event
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from infra.security.caller import Caller
 from infra.validation.query_strings import UnitPageQuery
 from services.membership.member_details.audit_log import (

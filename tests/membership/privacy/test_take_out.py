@@ -7,7 +7,7 @@ from sqlalchemy import select
 from infra import clock
 from infra.database import Database
 from infra.errors import Conflict, Forbidden
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from services.membership.member_details.identities import Erased
 from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import OfficerName, delete_old_names

@@ -3,7 +3,7 @@ from uuid import UUID
 from sqlalchemy import select
 
 from infra.database import Database
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault

@@ -12,7 +12,7 @@ from sqlalchemy import select
 from infra import clock, context
 from infra.database import Database
 from infra.errors import Conflict, Forbidden
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from services.membership.member_details.audit_log import AuditEntry
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.harassment import name_contacts

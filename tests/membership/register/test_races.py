@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.errors import Conflict, Invalid
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from infra.validation.query_strings import UnitPageQuery
 from services.membership.member_details.identities import Duplicate, update_identity_indexes
 from services.membership.member_details.member import Member

@@ -1,5 +1,5 @@
 from infra.database import Database
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from infra.validation.query_strings import UnitPageQuery
 from services.membership.member_details.vault import Vault
 from services.membership.register.union_contacts import list_union_contacts, set_union_consent

@@ -6,7 +6,7 @@ import pytest
 
 from infra.database import Database
 from infra.errors import Conflict, Invalid
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.register.memberships import LeaveRequest, end_membership

@@ -8,7 +8,7 @@ import pytest
 
 from infra import clock, context
 from infra.database import Database
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from infra.security.caller import Person
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import reaches_all

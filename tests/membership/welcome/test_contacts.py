@@ -5,7 +5,7 @@ from typing import Any
 from uuid import UUID
 
 from infra.database import Database
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.posts.tasks import TaskRequest, add_task

@@ -1,7 +1,7 @@
 """Tests that the lists and their counts agree, on both databases."""
 
 from infra.database import Database
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.posts.willingness import (

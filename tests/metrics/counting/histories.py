@@ -8,8 +8,8 @@ from hypothesis import strategies as st
 from sqlalchemy.orm import Session
 
 from infra.events.event import Event
-from infra.organisation import units
-from infra.organisation.units import UnitData
+from infra.domain.organisation import units
+from infra.domain.organisation.units import UnitData
 from services.metrics.counting.counters import (
     Increment,
     load_history,

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from infra.organisation import units
+from infra.domain.organisation import units
 from services.metrics.counting import queries
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period

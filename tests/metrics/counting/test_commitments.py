@@ -12,7 +12,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from infra import clock
-from infra.organisation.commitments import CATALOGUE
+from infra.domain.organisation.commitments import CATALOGUE
 from services.metrics.rebuilds.use_cases import Rebuilds
 from services.metrics.service import MetricsService
 from tests.conftest import System

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.events.event import Event
-from infra.organisation.units import UnitData, VersionCache
+from infra.domain.organisation.units import UnitData, VersionCache
 from services.metrics.counting.counters import (
     Increment,
     add_increments,

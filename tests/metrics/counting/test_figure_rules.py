@@ -11,7 +11,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from infra import clock
-from infra.organisation import units
+from infra.domain.organisation import units
 from services.metrics.goals.board import GoalReader, days_to_first_task
 from services.metrics.goals.pace import Period
 from services.metrics.rebuilds.use_cases import Rebuilds

@@ -15,8 +15,8 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import Database
 from infra.events.event import Event
-from infra.organisation import units
-from infra.organisation.units import UnitData
+from infra.domain.organisation import units
+from infra.domain.organisation.units import UnitData
 from services.metrics.counting.counters import Increment, add_increments, load_history
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period

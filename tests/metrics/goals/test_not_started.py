@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS

@@ -9,9 +9,9 @@ import pytest
 
 from infra import clock
 from infra.errors import Invalid
-from infra.organisation.units import load_tree
-from infra.programme.counters import Kind, available_counts
-from infra.programme.current import PROGRAMME
+from infra.domain.organisation.units import load_tree
+from infra.domain.programme.counters import Kind, available_counts
+from infra.domain.programme.current import PROGRAMME
 from services.metrics.counting.panel_answers import PanelCount
 from services.metrics.goals import statuses
 from services.metrics.goals.board import GoalReader

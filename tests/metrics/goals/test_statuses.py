@@ -9,8 +9,8 @@ from sqlalchemy import func, select
 
 from infra.database import Database
 from infra.events.outbox import OutboxRow
-from infra.organisation.tree import Node, Tree
-from infra.organisation.units import Units
+from infra.domain.tree import Node, Tree
+from infra.domain.organisation.units import Units
 from services.metrics.goals.lag import LagSummary
 from services.metrics.goals.programme import GOALS
 from services.metrics.goals.statuses import (

@@ -6,7 +6,7 @@ from uuid import uuid4
 import pytest
 
 from infra import clock
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from services.metrics.counting.panel_answers import PanelCount
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS

@@ -12,7 +12,7 @@ from sqlalchemy.exc import DBAPIError
 
 from infra.clock import today
 from infra.formats.json import dumps
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from infra.security.caller import Caller
 from infra.validation.schema import dump
 from services.metrics.goals.pace import Period

@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 
 from infra.errors import Invalid
 from infra.formats.csv import lines
-from infra.organisation.tree import Node, Tree
+from infra.domain.tree import Node, Tree
 from services.metrics.goals.programme import GOALS
 from services.metrics.goals.targets.use_cases import set_target
 from services.metrics.trends.schemas import PointResponse

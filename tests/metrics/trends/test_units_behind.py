@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.errors import Invalid
-from infra.organisation.tree import Node, Tree
+from infra.domain.tree import Node, Tree
 from infra.validation.schema import load
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period

@@ -13,7 +13,7 @@ import pytest
 from infra import config
 from infra.database import migrate
 from samtal.backup import move
-from samtal.migrate import open_database
+from samtal.installation.migrate import open_database
 from tests.servers import PostgresServer
 
 pytestmark = pytest.mark.long

@@ -9,9 +9,9 @@ from infra import config
 from infra.config import SERVICES
 from infra.rabbitmq import users
 from infra.rabbitmq.users import User
-from samtal.broker_definitions import own_users
+from samtal.broker.broker_definitions import own_users
 from samtal.doctor import broker as doctor
-from samtal.management_api import ManagementApi
+from samtal.broker.management_api import ManagementApi
 from tests.servers import RabbitServer
 from tests.support.process import DATA_KEY, TOKEN_KEY
 

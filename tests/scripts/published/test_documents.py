@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 import yaml
 
-from samtal.catalogue import facts
-from samtal.subscriptions import subscriptions
+from samtal.feeds.catalogue import facts
+from samtal.feeds.subscriptions import subscriptions
 from scripts.published import documents
 from tests.samtal import in_process
 from tests.support.process import PROJECT

@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from services.training.courses.catalogue import (
     CourseRequest,
     CoursesQuery,

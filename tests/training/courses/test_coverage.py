@@ -7,7 +7,7 @@ from uuid import UUID
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from services.training.courses.coverage import CoverageQuery, find_coverage, municipalities_within
 from services.training.courses.models import Course
 from services.training.enrolments.use_cases import cancel_session

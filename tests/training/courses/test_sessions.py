@@ -12,7 +12,7 @@ from infra import clock
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
 from infra.formats.ical import render
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import (
     SessionChange,

@@ -8,7 +8,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.errors import Conflict, Invalid, NotFound
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from services.training.courses.models import Course
 from services.training.courses.study_plans import (
     PlannedCourseRequest,

@@ -5,9 +5,9 @@ from datetime import date
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.correspondence.occasions import OwnOccasionsRequest
+from infra.domain.correspondence.occasions import OwnOccasionsRequest
 from infra.errors import Forbidden, NotFound
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from services.training.enrolments.calendars import (
     check_member_within,
     list_own_occasions,

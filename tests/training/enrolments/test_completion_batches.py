@@ -8,7 +8,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from services.training.courses.models import CourseSession
 from services.training.enrolments.completions import SessionCompletionRequest, complete_courses
 from tests.support.typed_requests import request_of

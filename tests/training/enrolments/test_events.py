@@ -9,8 +9,8 @@ from uuid import UUID
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.organisation import units
-from infra.organisation.tree import Tree
+from infra.domain.organisation import units
+from infra.domain.tree import Tree
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import SessionChange, change_session
 from services.training.enrolments.use_cases import cancel_session, fit_capacity, withdraw_enrolment

@@ -8,8 +8,8 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.errors import Conflict, Forbidden
-from infra.organisation.tree import Tree
-from infra.programme.current import PROGRAMME
+from infra.domain.tree import Tree
+from infra.domain.programme.current import PROGRAMME
 from services.training.courses.catalogue import (
     CourseChange,
     change_course,

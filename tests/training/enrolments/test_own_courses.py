@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.errors import Conflict, Forbidden, NotFound
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from services.training.courses.models import Course
 from services.training.enrolments.own_courses import (
     OwnSession,

@@ -9,9 +9,9 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.events.event import Event
-from infra.organisation.assignments import AssignmentData
-from infra.organisation.merges import MergeData
-from infra.organisation.tree import Tree
+from infra.domain.organisation.assignments import AssignmentData
+from infra.domain.organisation.merges import MergeData
+from infra.domain.tree import Tree
 from infra.validation.schema import from_attributes
 from services.training.enrolments.models import Enrolment
 from services.training.obligations.models import Obligation

@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.errors import Invalid
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from services.training.courses.models import CourseSession
 from tests.training.factories import (
     LONG_AGO,

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import Database
 from infra.events.outbox import OutboxRow
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from services.training.known_members import (
     KnownMember,
     Leave,

@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.errors import Forbidden
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from services.training.obligations.deadlines import LEADERS
 from services.training.obligations.offers import withdraw_offer, withdraw_offers
 from services.training.obligations.overdue import mark_overdue

@@ -4,8 +4,8 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
 from infra.http import route
-from infra.organisation.tree import ROOT, Tree
-from infra.privacy.leaders import (
+from infra.domain.tree import ROOT, Tree
+from infra.domain.privacy.leaders import (
     Leaders,
     LeadersRequest,
     Offers,

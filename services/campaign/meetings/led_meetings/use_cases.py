@@ -12,8 +12,8 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.paging import Page, page
 from infra.errors import Conflict, NotFound, invalid
-from infra.organisation.tree import Tree
-from infra.privacy.leaders import Sheet, SheetEntry, SheetRequest
+from infra.domain.tree import Tree
+from infra.domain.privacy.leaders import Sheet, SheetEntry, SheetRequest
 from infra.validation.fields import Count, Text, Word
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes

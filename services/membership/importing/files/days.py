@@ -10,7 +10,7 @@ from typing import Literal, NamedTuple
 
 from infra import clock
 from infra.spreadsheets.cells import ISO_DAY, SERIAL_DAY, TIME, iso_day, plain_number
-from infra.texts import CATALOGUES
+from infra.domain.texts import CATALOGUES
 from services.membership.importing.files.findings import Finding, ask
 
 FIRST_YEAR = 1900

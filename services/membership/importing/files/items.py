@@ -7,7 +7,7 @@ from functools import cached_property
 from typing import Any, NamedTuple
 
 from infra.errors import Invalid, describe_errors, invalid
-from infra.organisation.tree import KINDS
+from infra.domain.tree import KINDS
 from infra.spreadsheets.cells import DateOrder, restore_unit_code
 from infra.spreadsheets.fields import BodyFields
 from infra.spreadsheets.tables import Row, Table

@@ -7,7 +7,7 @@ from hashlib import sha256
 from itertools import count
 from typing import NamedTuple
 
-from infra.programme.current import PROGRAMME
+from infra.domain.programme.current import PROGRAMME
 from infra.spreadsheets.cells import ERROR_VALUE, plain_number, restore_unit_code
 from services.membership.importing.files.findings import SKIP, Finding, Rejected, ask
 from services.membership.importing.files.spellings import WORDS

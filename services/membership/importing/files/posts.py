@@ -7,7 +7,7 @@ from typing import Any
 
 from rapidfuzz import fuzz, process
 
-from infra.programme.current import PROGRAMME
+from infra.domain.programme.current import PROGRAMME
 from services.membership.importing.files.findings import SKIP, Finding, ask
 from services.membership.importing.files.places import Place, Places
 from services.membership.importing.files.spellings import POSTS, WORDS, fold_words

@@ -13,7 +13,7 @@ from typing import Any, NotRequired, TypedDict
 
 import orjson
 
-from infra.country.personal_numbers import PERSONAL_NUMBERS
+from infra.domain.country.personal_numbers import PERSONAL_NUMBERS
 from infra.spreadsheets.errors import TableError
 from infra.spreadsheets.files import MemoryFile
 from infra.spreadsheets.lists import name_rows

@@ -5,8 +5,8 @@ import tomllib
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 
-from infra.programme.current import PROGRAMME
-from infra.texts import CATALOGUES, TEXTS
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.texts import CATALOGUES, TEXTS
 
 MAX_ABBREVIATED_PARTS = 3
 

@@ -12,7 +12,7 @@ from infra.database import insert_ignore
 from infra.database.idempotent_create import Outcome
 from infra.database.queries import is_among
 from infra.errors import Invalid
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from services.membership.importing.rows.matching import Lookup
 from services.membership.member_details.identities import ErasedPeople
 from services.membership.member_details.member import Member

@@ -11,9 +11,9 @@ from sqlalchemy.orm import Session
 
 from infra import clock, context
 from infra.errors import Problem
-from infra.organisation.posts import POSTS
-from infra.organisation.tree import Tree
-from infra.programme.current import PROGRAMME
+from infra.domain.organisation.posts import POSTS
+from infra.domain.tree import Tree
+from infra.domain.programme.current import PROGRAMME
 from services.membership.importing.files.findings import SKIP, Finding, ask
 from services.membership.importing.files.places import LOCAL_KINDS
 from services.membership.importing.files.spellings import WORDS

@@ -3,9 +3,9 @@ from datetime import date
 from typing import Annotated, Any
 from uuid import UUID
 
-from infra.organisation.tree import ROOT
-from infra.programme.current import PROGRAMME
-from infra.programme.vocabulary import SOURCES
+from infra.domain.tree import ROOT
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.vocabulary import SOURCES
 from infra.spreadsheets.fields import types_of
 from infra.validation.fields import UnitCode, Word
 from infra.validation.partial_dates import PartialDate

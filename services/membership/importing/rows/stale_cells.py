@@ -8,7 +8,7 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.partial_dates import first_day, includes, last_day
 from services.membership.importing.files.findings import Finding
 from services.membership.importing.rows.changes import differences, is_rejoin

@@ -12,7 +12,7 @@ from infra import clock
 from infra.database.idempotent_create import Outcome
 from infra.errors import Forbidden, Problem
 from infra.ids import new_id
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.partial_dates import first_day, last_day
 from services.membership.importing.files.findings import SKIP, Finding, Rejected, ask
 from services.membership.importing.rows.changes import (

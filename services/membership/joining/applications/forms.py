@@ -12,10 +12,10 @@ from infra.database.queries import is_within
 from infra.errors import Conflict, NotFound, TooManyRequests, invalid
 from infra.events import outbox
 from infra.ids import new_id
-from infra.organisation.tree import Tree, check_open_unit
-from infra.organisation.units import load_tree
+from infra.domain.tree import Tree, check_open_unit
+from infra.domain.organisation.units import load_tree
 from infra.security.caller import Caller
-from infra.security.mailed_codes import LIFETIME, MAX_ATTEMPTS, try_code
+from infra.domain.mailed_codes import LIFETIME, MAX_ATTEMPTS, try_code
 from infra.security.url_keys import digest
 from services.membership.joining.applications.models import (
     RETENTION,

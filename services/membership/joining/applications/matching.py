@@ -10,7 +10,7 @@ from sqlalchemy import ColumnElement, exists, func, select
 from sqlalchemy.orm import Session
 
 from infra.database.queries import is_within
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.partial_dates import includes
 from services.membership.joining.applications.models import (
     Application,

@@ -6,9 +6,9 @@ from uuid import UUID
 from marshmallow import ValidationError
 
 from infra import clock
-from infra.correspondence.languages import DEFAULT_LANGUAGE, Language
-from infra.programme.current import PROGRAMME
-from infra.security.mailed_codes import TypedCode
+from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, Language
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.mailed_codes import TypedCode
 from infra.validation.fields import Text, UnitCode
 from services.membership.joining.interest_form import Key
 from services.membership.joining.personal_links import Via

@@ -9,8 +9,8 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra import clock
 from infra.database.idempotent_create import Replayable
 from infra.errors import Conflict
-from infra.organisation.tree import Tree
-from infra.security.mailed_codes import MailedCode
+from infra.domain.tree import Tree
+from infra.domain.mailed_codes import MailedCode
 from infra.validation.fields import Count, UnitCode
 from services.membership.events import MembershipFact
 

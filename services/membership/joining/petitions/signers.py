@@ -11,9 +11,9 @@ from infra import clock
 from infra.database.paging import Page, page
 from infra.database.queries import get_row, is_within
 from infra.errors import NotFound
-from infra.organisation.tree import ROOT
-from infra.organisation.units import Unit, load_tree
-from infra.security.mailed_codes import LIFETIME
+from infra.domain.tree import ROOT
+from infra.domain.organisation.units import Unit, load_tree
+from infra.domain.mailed_codes import LIFETIME
 from infra.security.url_keys import digest
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes

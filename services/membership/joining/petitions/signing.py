@@ -6,16 +6,16 @@ from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.correspondence.languages import known_language
-from infra.correspondence.recipients import Recipient, SignerLetter
+from infra.domain.correspondence.languages import known_language
+from infra.domain.correspondence.recipients import Recipient, SignerLetter
 from infra.database.queries import get_row
 from infra.errors import Conflict, TooManyRequests
 from infra.events import outbox
 from infra.ids import new_id
-from infra.organisation.tree import Tree
-from infra.security.mailed_codes import try_code, wrong_code
+from infra.domain.tree import Tree
+from infra.domain.mailed_codes import try_code, wrong_code
 from infra.security.url_keys import digest
-from infra.texts import ADDRESSES
+from infra.domain.texts import ADDRESSES
 from services.membership.joining.interest_form import RETRY_SECONDS
 from services.membership.joining.personal_links import register_confirmed_prospect
 from services.membership.joining.petitions.models import (

@@ -10,8 +10,8 @@ from sqlalchemy import ColumnElement, exists, func, or_, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.correspondence.recipients import AudienceRequest
-from infra.organisation.tree import Tree
+from infra.domain.correspondence.recipients import AudienceRequest
+from infra.domain.tree import Tree
 from services.membership.joining.prospects.models import OPEN_STATUSES, InterestKey, Prospect
 from services.membership.joining.prospects.queries import is_to_contact
 from services.membership.joining.prospects.retention import delete_prospect

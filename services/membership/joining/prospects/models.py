@@ -7,7 +7,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base, Instant
 from infra.errors import Conflict, NotFound
-from infra.validation.date_checks import check_not_before, check_not_future
+from infra.domain.date_checks import check_not_before, check_not_future
 from services.membership.member_details.vault import UnionData
 
 STATUSES = ("registered", "asked", "joined", "declined")

@@ -9,8 +9,8 @@ from sqlalchemy.orm import Session, aliased
 
 from infra.database.paging import Page, page
 from infra.database.queries import get_row, is_within, matches
-from infra.organisation.tree import ROOT, Tree
-from infra.organisation.units import Unit
+from infra.domain.tree import ROOT, Tree
+from infra.domain.organisation.units import Unit
 from infra.security.caller import Caller
 from services.membership.joining.prospects.models import (
     OPEN_STATUSES,

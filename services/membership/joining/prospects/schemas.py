@@ -4,7 +4,7 @@ from typing import Annotated
 from uuid import UUID
 
 from infra.ids import new_id
-from infra.programme.vocabulary import SOURCES
+from infra.domain.programme.vocabulary import SOURCES
 from infra.validation.fields import Count, NewId, Text, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET

@@ -15,8 +15,8 @@ from infra.database import AdvisoryLock, advisory_lock
 from infra.database.idempotent_create import create_one
 from infra.errors import Conflict, invalid
 from infra.events import outbox
-from infra.organisation.tree import Tree
-from infra.validation.date_checks import check_not_future
+from infra.domain.tree import Tree
+from infra.domain.date_checks import check_not_future
 from infra.validation.schema import from_attributes
 from services.membership.joining.prospects.events import ProspectLinked, ProspectRegistered
 from services.membership.joining.prospects.models import (

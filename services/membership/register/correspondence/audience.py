@@ -7,16 +7,16 @@ from sqlalchemy import ColumnElement, func, select, true
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.correspondence.recipients import (
+from infra.domain.correspondence.recipients import (
     AUDIENCE_PAGE_SIZE,
     AudienceCounts,
     AudiencePage,
     AudienceRequest,
     Senders,
 )
-from infra.organisation.posts import BOARD_POSTS
-from infra.organisation.tree import ROOT, Tree
-from infra.programme.vocabulary import ELECTED_POST
+from infra.domain.organisation.posts import BOARD_POSTS
+from infra.domain.tree import ROOT, Tree
+from infra.domain.programme.vocabulary import ELECTED_POST
 from services.membership.joining.prospects.mail_list import is_on_mail_list
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.contact_marks import has_bounced

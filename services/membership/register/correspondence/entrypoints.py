@@ -3,7 +3,7 @@ from typing import Annotated
 
 from sqlalchemy.orm import Session
 
-from infra.correspondence.recipients import (
+from infra.domain.correspondence.recipients import (
     AudienceCounts,
     AudiencePage,
     AudienceRequest,
@@ -14,7 +14,7 @@ from infra.correspondence.recipients import (
     Senders,
     SendersRequest,
 )
-from infra.correspondence.sign_in import (
+from infra.domain.correspondence.sign_in import (
     AccountOwner,
     AccountRequest,
     AddressOwners,
@@ -22,10 +22,10 @@ from infra.correspondence.sign_in import (
     Identities,
     IdentitiesRequest,
 )
-from infra.correspondence.weeks import Officers, OfficersRequest, PeopleOfUnits, WeekRequest
+from infra.domain.correspondence.weeks import Officers, OfficersRequest, PeopleOfUnits, WeekRequest
 from infra.events.event import Event
 from infra.http import route
-from infra.organisation.tree import ROOT
+from infra.domain.tree import ROOT
 from infra.rpc.internal import internal
 from infra.service import subscribe
 from services.membership.dependencies import EntrypointsBase

@@ -9,8 +9,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.chunks import in_chunks
-from infra.correspondence.recipients import MAX_IDS
-from infra.texts.sorting import name_key
+from infra.domain.correspondence.recipients import MAX_IDS
+from infra.domain.texts.sorting import name_key
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import Reaches
 from services.membership.member_details.vault import PersonalData, Vault

@@ -14,8 +14,8 @@ from uuid import UUID
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from infra.correspondence.languages import known_language
-from infra.correspondence.recipients import (
+from infra.domain.correspondence.languages import known_language
+from infra.domain.correspondence.recipients import (
     MAX_IDS,
     FormerAddress,
     Obstacle,
@@ -24,7 +24,7 @@ from infra.correspondence.recipients import (
     RecipientsResponse,
     Unreachable,
 )
-from infra.correspondence.sign_in import (
+from infra.domain.correspondence.sign_in import (
     AddressOwner,
     AddressOwners,
     Identities,

@@ -9,7 +9,7 @@ from sqlalchemy import Select, case, func, or_, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.correspondence.weeks import (
+from infra.domain.correspondence.weeks import (
     Group,
     Officer,
     Officers,
@@ -18,10 +18,10 @@ from infra.correspondence.weeks import (
     WeekRequest,
 )
 from infra.database.queries import is_within
-from infra.organisation.posts import POSTS
-from infra.organisation.tree import Tree
-from infra.organisation.units import Unit
-from infra.programme.current import PROGRAMME
+from infra.domain.organisation.posts import POSTS
+from infra.domain.tree import Tree
+from infra.domain.organisation.units import Unit
+from infra.domain.programme.current import PROGRAMME
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.member import Member
 from services.membership.member_details.started_units import has_members

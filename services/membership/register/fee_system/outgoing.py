@@ -13,9 +13,9 @@ from sqlalchemy.orm import Session
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
 from infra.errors import invalid
-from infra.organisation.tree import Tree
-from infra.programme.current import PROGRAMME
-from infra.texts import TEXTS
+from infra.domain.tree import Tree
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.texts import TEXTS
 from infra.validation.fields import UnitCode, Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import Paging, UnitQuery

@@ -6,13 +6,13 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.chunks import in_chunks
-from infra.correspondence.recipients import PaperRequest, PaperResponse
+from infra.domain.correspondence.recipients import PaperRequest, PaperResponse
 from infra.database.paging import Page
 from infra.errors import NotFound, Unavailable, invalid
 from infra.http import Raw, exports, route
-from infra.organisation.posts import boards_of_caller
-from infra.organisation.tree import Tree
-from infra.privacy.schemas import Seats, SeatsRequest
+from infra.domain.organisation.posts import boards_of_caller
+from infra.domain.tree import Tree
+from infra.domain.privacy.schemas import Seats, SeatsRequest
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
 from services.membership.dependencies import EntrypointsBase

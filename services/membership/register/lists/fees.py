@@ -13,7 +13,7 @@ from infra import clock
 from infra.database.paging import Page
 from infra.database.queries import is_within
 from infra.errors import Conflict
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.fields import UnitCode
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import UnitPageQuery

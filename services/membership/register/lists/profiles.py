@@ -10,7 +10,7 @@ from marshmallow.validate import Length
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.security.caller import Caller
 from infra.validation.fields import UnitCode, Word
 from infra.validation.partial_dates import PartialDate

@@ -15,7 +15,7 @@ from sqlalchemy.orm import Session
 
 from infra.chunks import in_chunks
 from infra.database.queries import is_within
-from infra.organisation.tree import Tree
+from infra.domain.tree import Tree
 from infra.validation.fields import Text, UnitCode
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.formats import (

@@ -10,8 +10,8 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra import context
-from infra.correspondence.languages import LANGUAGES
-from infra.organisation.tree import Tree
+from infra.domain.correspondence.languages import LANGUAGES
+from infra.domain.tree import Tree
 from infra.validation.fields import Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes

@@ -4,12 +4,12 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.correspondence.recipients import AddressCode, AddressCodeRequest
+from infra.domain.correspondence.recipients import AddressCode, AddressCodeRequest
 from infra.database.paging import Page
 from infra.errors import Conflict, NotFound, Unavailable
 from infra.http import route
-from infra.organisation.tree import ROOT, Tree
-from infra.privacy.leaders import (
+from infra.domain.tree import ROOT, Tree
+from infra.domain.privacy.leaders import (
     Byline,
     BylineRequest,
     Leaders,
@@ -20,8 +20,8 @@ from infra.privacy.leaders import (
     SheetRequest,
 )
 from infra.rpc.internal import internal
-from infra.security.mailed_codes import wrong_code
-from infra.texts import TEXTS
+from infra.domain.mailed_codes import wrong_code
+from infra.domain.texts import TEXTS
 from infra.validation.schema import provided_fields
 from services.membership.dependencies import EntrypointsBase, Reply
 from services.membership.member_details.identities import lock_identities

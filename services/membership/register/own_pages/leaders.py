@@ -11,10 +11,10 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
-from infra.organisation.tree import ROOT, Tree
-from infra.privacy.leaders import Byline, Leader, Offer, Sheet, SheetEntry
-from infra.programme.vocabulary import ELECTED_POST
-from infra.texts import TEXTS
+from infra.domain.tree import ROOT, Tree
+from infra.domain.privacy.leaders import Byline, Leader, Offer, Sheet, SheetEntry
+from infra.domain.programme.vocabulary import ELECTED_POST
+from infra.domain.texts import TEXTS
 from infra.validation.fields import UnitCode
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes

@@ -11,12 +11,12 @@ from sqlalchemy import func, select, true
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.correspondence.languages import known_language
-from infra.correspondence.recipients import AddressCode, Recipient
+from infra.domain.correspondence.languages import known_language
+from infra.domain.correspondence.recipients import AddressCode, Recipient
 from infra.errors import NotFound, TooManyRequests, invalid
 from infra.events import outbox
 from infra.ids import new_id
-from infra.security.mailed_codes import TypedCode, try_code
+from infra.domain.mailed_codes import TypedCode, try_code
 from services.membership.member_details.attempts import mailbox_of, use_attempt
 from services.membership.member_details.contact_marks import is_marked, remove_bounces
 from services.membership.member_details.formats import PastedEmail

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.errors import NotFound
-from infra.organisation.tree import ROOT, Tree
+from infra.domain.tree import ROOT, Tree
 from infra.validation.schema import from_attributes
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault

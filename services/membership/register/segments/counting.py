@@ -10,8 +10,8 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, Instant, insert_all
 from infra.events import outbox
-from infra.organisation.tree import Tree
-from infra.security.cell_suppression import Numbers
+from infra.domain.tree import Tree
+from infra.domain.privacy.cell_suppression import Numbers
 from services.membership.member_details.formats import is_younger
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault

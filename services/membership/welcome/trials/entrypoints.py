@@ -5,7 +5,7 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
 from infra.http import Created, route
-from infra.organisation.tree import ROOT
+from infra.domain.tree import ROOT
 from infra.service.job import job
 from infra.validation.query_strings import Paging
 from services.membership.dependencies import EntrypointsBase

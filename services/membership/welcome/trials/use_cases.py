@@ -10,8 +10,8 @@ from infra import clock
 from infra.database.idempotent_create import create_one
 from infra.database.queries import get_row
 from infra.errors import Conflict, invalid
-from infra.programme.current import PROGRAMME
-from infra.security.cell_suppression import MIN_PEOPLE
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.privacy.cell_suppression import MIN_PEOPLE
 from infra.validation.schema import from_attributes
 from services.membership.member_details.identities import lock_identities
 from services.membership.welcome.calls import WELCOME_WITHIN

@@ -6,7 +6,7 @@ from datetime import date
 
 from infra.errors import Conflict, invalid
 from infra.events import outbox
-from infra.organisation.apportion import apportion
+from infra.domain.organisation.apportion import apportion
 from infra.validation.fields import UnitCode
 from infra.validation.schema import UNSET
 from services.metrics.events import GoalKey, MetricsFact, Year

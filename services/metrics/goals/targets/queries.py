@@ -6,7 +6,7 @@ from dataclasses import replace
 from sqlalchemy import exists, or_, select
 
 from infra.database.paging import page
-from infra.organisation.tree import ROOT
+from infra.domain.tree import ROOT
 from infra.validation.schema import from_attributes
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period

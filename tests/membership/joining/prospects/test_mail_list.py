@@ -8,8 +8,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.correspondence.recipients import AudienceRequest
-from infra.organisation.tree import ROOT
+from infra.domain.correspondence.recipients import AudienceRequest
+from infra.domain.tree import ROOT
 from services.membership.joining.interest_form import (
     MAX_DAILY_SIGNUPS_PER_MAILBOX,
     withdraw_interest,

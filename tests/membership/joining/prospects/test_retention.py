@@ -10,7 +10,7 @@ from infra import clock
 from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
 from infra.formats import json
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from services.membership.joining.interest_form import InterestRequest, register_interest
 from services.membership.joining.prospects.models import InterestKey, Prospect
 from services.membership.joining.prospects.retention import (

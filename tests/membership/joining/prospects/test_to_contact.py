@@ -10,7 +10,7 @@ import pytest
 from sqlalchemy import text
 
 from infra.database import Database
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from services.membership.joining.prospects.queries import (
     list_prospects_to_contact,
 )

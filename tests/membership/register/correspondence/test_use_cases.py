@@ -10,7 +10,7 @@ from sqlalchemy import func, select
 from infra import clock
 from infra.database import Database
 from infra.errors import Invalid
-from infra.organisation.units import load_tree
+from infra.domain.organisation.units import load_tree
 from services.membership.joining.prospects.retention import withdraw_prospect
 from services.membership.member_details.contact_marks import (
     BouncedAddress,

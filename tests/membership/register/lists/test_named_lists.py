@@ -9,12 +9,12 @@ from uuid import UUID, uuid4
 import pytest
 
 from infra import clock
-from infra.correspondence.recipients import AudienceCounts, AudienceRequest, MemberList
+from infra.domain.correspondence.recipients import AudienceCounts, AudienceRequest, MemberList
 from infra.database import Database
 from infra.database.paging import Page
 from infra.errors import Invalid
-from infra.organisation.units import load_tree
-from infra.texts.sorting import name_key
+from infra.domain.organisation.units import load_tree
+from infra.domain.texts.sorting import name_key
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.posts.models import Assignment

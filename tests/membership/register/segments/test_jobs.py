@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import Database
-from infra.organisation.units import VersionCache, load_tree
+from infra.domain.organisation.units import VersionCache, load_tree
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register.joins import join, join_all

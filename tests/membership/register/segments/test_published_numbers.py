@@ -7,8 +7,8 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.events import outbox
-from infra.organisation.units import load_tree
-from infra.security.cell_suppression import Numbers
+from infra.domain.organisation.units import load_tree
+from infra.domain.privacy.cell_suppression import Numbers
 from services.membership.posts.nominations import Holders
 from services.membership.register.segments.published_numbers import (
     Cell,

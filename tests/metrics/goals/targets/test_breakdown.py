@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.errors import Conflict, Invalid
 from infra.events.outbox import OutboxRow
-from infra.organisation.tree import Node, Tree
+from infra.domain.tree import Node, Tree
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS, Goal

@@ -1,0 +1,15 @@
+"""The languages that mail is written in."""
+
+from typing import Annotated
+
+from infra.domain.programme.current import PROGRAMME
+from infra.validation.fields import Word
+
+LANGUAGES = tuple(PROGRAMME.languages)
+DEFAULT_LANGUAGE = PROGRAMME.language
+Language = Annotated[str, Word(*LANGUAGES)]
+
+
+def known_language(stored: str | None) -> Language:
+    """Return a member's language, or the default if it is missing or has left the programme."""
+    return stored if stored is not None and stored in LANGUAGES else DEFAULT_LANGUAGE

@@ -1,0 +1,133 @@
+"""What mail asks about occasions: campaign's activities, and training's course sessions."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import date, datetime, timedelta
+from typing import Annotated, Literal
+from uuid import UUID
+
+from infra.domain.tree import Tree
+from infra.domain.texts import ADDRESSES
+from infra.validation.fields import Text, UnitCode
+
+HISTORY_PERIOD = timedelta(days=365)
+"""How far back a member's own calendar goes."""
+
+
+def public_path_of(tree: Tree, unit: str, activity_id: UUID) -> str:
+    """Return where a guest signs up for an open activity. Above the branches, they choose one."""
+    branches = (node for node in map(tree.get, tree.path(unit)) if node and node.kind == "branch")
+    branch = next((f"/{node.code}" for node in branches), "")
+    return f"{ADDRESSES['meet']}{branch}#a={activity_id}"
+
+
+@dataclass(frozen=True, kw_only=True)
+class OccasionRequest:
+    id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class SeriesDate:
+    starts_at: datetime
+    ends_at: datetime
+    mode: Literal["physical", "remote", "hybrid"]
+    place: Annotated[str | None, Text(high=500)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class OccasionDetails:
+    """An activity or a course session as it is now. `uid` and `version` are for calendars.
+
+    A session without times has only `starts_on`. A course that is always open has no day either.
+    `is_over` is also true for an activity that was held. `later_dates` is the rest of a series.
+    A meeting that decides `is_formal`, and gets a notice instead of an invitation.
+    `leader_id` is set only for a leader who has agreed to be named in public, on all these dates.
+    """
+
+    id: UUID
+    uid: str
+    version: int
+    unit: UnitCode
+    open: bool
+    title: str
+    description: Annotated[str | None, Text(high=20_000)]
+    mode: Literal["physical", "remote", "hybrid"]
+    place: Annotated[str | None, Text(high=500)]
+    link: Annotated[str | None, Text(high=500)]
+    starts_on: date | None
+    starts_at: datetime | None
+    ends_at: datetime | None
+    is_cancelled: bool
+    is_over: bool
+    board_only: bool = False
+    is_formal: bool = False
+    leader_id: UUID | None = None
+    later_dates: list[SeriesDate] = field(default_factory=list)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Participants:
+    """The ids of the members and prospects who have a seat, and of those who wait for one.
+
+    A cancelled occasion keeps its participants. `guest_paths` has, by a prospect's id, the path of
+    the page on which they withdraw.
+    """
+
+    seated: list[UUID]
+    waiting: list[UUID]
+    guest_paths: Mapping[str, str] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnActivitiesRequest:
+    """The key in a calendar's address, or else the id of a member who has signed in."""
+
+    key: Annotated[str | None, Text(20, 100)] = None
+    member_id: UUID | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnActivities:
+    """The owner of a calendar, and the activities in which they have a seat."""
+
+    member_id: UUID
+    items: list[OccasionDetails]
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnOccasionsRequest:
+    member_id: UUID
+    since: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnOccasions:
+    """The course sessions in which a member has a seat, for their calendar."""
+
+    items: list[OccasionDetails]
+
+
+@dataclass(frozen=True, kw_only=True)
+class DayRequest:
+    day: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class OccasionIds:
+    """The planned occasions that start on a day, and in which somebody has a seat."""
+
+    ids: list[UUID]
+
+
+@dataclass(frozen=True, kw_only=True)
+class WelcomeRequest:
+    """`unit` is the unit of a new member."""
+
+    unit: UnitCode
+
+
+@dataclass(frozen=True, kw_only=True)
+class WelcomeOccasion:
+    """From campaign, the next open meeting. From training, the digital introduction."""
+
+    occasion: OccasionDetails | None

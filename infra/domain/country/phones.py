@@ -1,0 +1,59 @@
+"""Telephone numbers, by the rules of the phonenumbers library."""
+
+import phonenumbers
+from phonenumbers import PhoneMetadata, PhoneNumberFormat, PhoneNumberType
+
+from infra.domain.programme.current import PROGRAMME
+
+REGION = PROGRAMME.country.code
+CALLING_CODE = phonenumbers.country_code_for_region(REGION)
+
+# Countries that share a calling code also share the formats of the main one.
+METADATA = PhoneMetadata.metadata_for_region(
+    phonenumbers.region_code_for_country_code(CALLING_CODE)
+)
+
+MAX_NATIONAL_DIGITS = max(
+    length
+    for kind in ((METADATA.mobile, METADATA.fixed_line) if METADATA else ())
+    for length in (kind.possible_length if kind else ())
+)
+"""Without the leading zero."""
+
+
+def normalise_phone(text: str) -> str:
+    """Return the phone number in E.164 format, such as `+353871234567`.
+
+    A number without a country code belongs to the programme's country.
+    """
+    try:
+        number = phonenumbers.parse(text, REGION)
+    except phonenumbers.NumberParseException:
+        raise ValueError("no telephone number") from None
+    # `is_valid_number` is too strict, because it rejects number ranges that are newer than the
+    # library.
+    if not phonenumbers.is_possible_number(number):
+        raise ValueError("no possible telephone number")
+    return phonenumbers.format_number(number, PhoneNumberFormat.E164)
+
+
+def example_phone() -> str:
+    """Return the library's example of a mobile number, as the country writes it."""
+    number = phonenumbers.example_number_for_type(REGION, PhoneNumberType.MOBILE)
+    return phonenumbers.format_number(number, PhoneNumberFormat.NATIONAL) if number else ""
+
+
+def describe_formats() -> dict[str, object]:
+    """Return how the country writes its numbers, in the syntax of JavaScript's `replace`."""
+    formats = []
+    for each in METADATA.number_format if METADATA else []:
+        start = each.leading_digits_pattern[-1] if each.leading_digits_pattern else ""
+        first_group = each.national_prefix_formatting_rule or r"\1"
+        template = (each.format or "").replace(r"\1", first_group).replace("\\", "$")
+        formats.append({"pattern": f"^(?={start}){each.pattern}$", "template": template})
+    return {
+        "prefix": f"+{CALLING_CODE}",
+        "formats": formats,
+        "example": example_phone(),
+        "max_digits": MAX_NATIONAL_DIGITS,
+    }

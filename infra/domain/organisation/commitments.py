@@ -1,0 +1,63 @@
+"""The catalogue of commitments: tasks that the programme requires of units."""
+
+from dataclasses import dataclass
+
+from infra.errors import NotFound
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.texts import Texts
+
+LEVELS = ("party", "district", "branch")
+"""The kinds of units that can have commitments."""
+
+
+@dataclass(frozen=True, slots=True)
+class CommitmentKind:
+    """A commitment in the catalogue, required of every unit at the listed levels.
+
+    It must be fulfilled every year if `yearly` is true, and otherwise only once.
+
+    If the `fact` field is set, fulfilment is detected automatically, and `fulfilled_by` describes
+    how. Otherwise a user must record the fulfilment.
+    """
+
+    key: str
+    levels: tuple[str, ...]
+    yearly: bool
+    undertaking: Texts
+    fact: str | None
+    fulfilled_by: Texts | None
+    about_targets: bool
+
+    @property
+    def reform(self) -> str:
+        return self.key.split(".")[0]
+
+
+CATALOGUE = {
+    key: CommitmentKind(
+        key=key,
+        levels=tuple(each.levels),
+        yearly=each.yearly,
+        undertaking=each.text,
+        fact=each.fact,
+        fulfilled_by=each.fulfilled_by,
+        about_targets=each.about_targets,
+    )
+    for key, each in PROGRAMME.commitments.items()
+}
+REFORMS = tuple(dict.fromkeys(kind.reform for kind in CATALOGUE.values()))
+COMMITMENTS_OF_KIND = {
+    level: sum(level in kind.levels for kind in CATALOGUE.values()) for level in LEVELS
+}
+"""The number of commitments that a unit of each kind has."""
+
+
+def applies_to(key: str, unit_kind: str) -> bool:
+    """Whether the programme has this commitment for a kind of unit."""
+    return key in CATALOGUE and unit_kind in CATALOGUE[key].levels
+
+
+def get_commitment_kind(key: str) -> CommitmentKind:
+    if key not in CATALOGUE:
+        raise NotFound("There is no such commitment.")
+    return CATALOGUE[key]

@@ -1,0 +1,189 @@
+"""Maintains each service's local copy of the unit tree.
+
+The membership service owns the tree. Other services copy it from `unit_registered` and
+`unit_changed` events, so they can answer requests without calling membership.
+"""
+
+import time
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, fields, replace
+from datetime import date
+from typing import Annotated, Generic, TypeVar, cast
+from weakref import WeakKeyDictionary
+
+from sqlalchemy import BigInteger, String, Table, select, update
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra.database import STARTED_AT, Base, upsert_all
+from infra.events.event import Event
+from infra.domain.tree import Node, Tree
+from infra.validation.fields import Text, UnitCode, Version
+
+TREE_CHANGED = "tree_changed"
+"""The `session.info` key that is set when a transaction changes the unit tree."""
+
+CACHE_SECONDS = 1.0
+T = TypeVar("T")
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnitData:
+    """The fields of `unit_registered` and `unit_changed` that services copy."""
+
+    code: UnitCode
+    name: Annotated[str, Text(1, 200)]
+    kind: Annotated[str, Text(1, 20)]
+    parent: UnitCode | None = None
+    population: int | None = None
+    open: bool
+    version: Version
+    valid_from: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnitMergeData:
+    """The fields of `unit_merged`."""
+
+    code: UnitCode
+    into: UnitCode
+    merged_on: date
+
+
+class Unit(Base):
+    """The latest version of a unit, valid from the day `valid_from`."""
+
+    __tablename__ = "unit"
+
+    code: Mapped[str] = mapped_column(String(64), primary_key=True)
+    name: Mapped[str] = mapped_column(String(200))
+    kind: Mapped[str] = mapped_column(String(20))
+    parent: Mapped[str | None] = mapped_column(String(64), index=True)
+    population: Mapped[int | None]
+    open: Mapped[bool]
+    version: Mapped[int]
+    valid_from: Mapped[date]
+    successor: Mapped[str | None] = mapped_column(String(64))
+    """The unit that this one was merged into, in the services that call `resolve_merge`."""
+
+
+class TreeVersion(Base):
+    """A single-row counter of changes to the unit tree, used to invalidate caches."""
+
+    __tablename__ = "tree_version"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    version: Mapped[int] = mapped_column(BigInteger)
+
+
+# A query on a Core table takes half the time of one on a mapped class.
+VERSION = select(cast("Table", TreeVersion.__table__).c.version)
+LOCK_VERSION = VERSION.with_for_update(read=True)
+
+
+class Units:
+    """Caches the unit tree for requests. The cached tree may be up to a second old."""
+
+    def __init__(self) -> None:
+        self._tree = Tree(())
+        self._version = -1
+        self._checked_at = 0.0
+        self._invalidated_at = 0.0
+
+    def invalidate(self) -> None:
+        """Force a version check on the next read. Call this after changing the tree."""
+        self._checked_at = 0.0
+        self._invalidated_at = time.monotonic()
+
+    def tree(self, session: Session) -> Tree:
+        """Return the unit tree, cached for up to a second.
+
+        A transaction that has changed the tree bypasses the cache.
+        """
+        if session.info.get(TREE_CHANGED):
+            return load_tree(session)
+        now = time.monotonic()
+        if now - self._checked_at <= CACHE_SECONDS:
+            return self._tree
+        if self._checked_at:
+            # Other threads keep using the cached tree while this one checks the version.
+            self._checked_at = now
+        version = session.scalar(VERSION) or 0
+        tree = self._tree if version == self._version else load_tree(session)
+        if session.info.get(STARTED_AT, now) > self._invalidated_at:
+            self._tree, self._version, self._checked_at = tree, version, now
+        return tree
+
+
+class VersionCache(Generic[T]):
+    """Caches a value computed from the unit tree, per database, until the tree changes.
+
+    Unlike `Units`, it checks the tree version on every call, so it is never stale.
+    """
+
+    def __init__(self, load: Callable[[Session], T]) -> None:
+        self._load = load
+        self._cached: WeakKeyDictionary[object, tuple[int, T]] = WeakKeyDictionary()
+
+    def get(self, session: Session, *, lock: bool = False) -> T:
+        """Return the value computed from the tree that this transaction sees.
+
+        With `lock`, no other transaction can change the tree until this one commits.
+        """
+        if session.info.get(TREE_CHANGED):
+            return self._load(session)
+        query = LOCK_VERSION if lock else VERSION
+        version = session.connection().scalars(query).one()
+        cached = self._cached.get(session.get_bind())
+        if cached is None or cached[0] != version:
+            cached = self._cached[session.get_bind()] = (version, self._load(session))
+        return cached[1]
+
+
+def load_tree(session: Session) -> Tree:
+    columns = (Unit.code, Unit.name, Unit.kind, Unit.parent, Unit.population, Unit.open)
+    return Tree(Node(*row) for row in session.execute(select(*columns, Unit.valid_from)))
+
+
+def changed(session: Session) -> None:
+    """Increment the tree version. This blocks other changes to the tree until the commit."""
+    session.execute(update(TreeVersion).values(version=TreeVersion.version + 1))
+    session.info[TREE_CHANGED] = True
+
+
+def copy(session: Session, events: Iterable[Event[UnitData]]) -> list[tuple[Unit | None, Unit]]:
+    """Apply `unit_registered` and `unit_changed` events, ignoring outdated versions.
+
+    Returns an `(old_unit, new_unit)` pair for each change. `old_unit` is None for a newly
+    registered unit.
+    """
+    changed(session)
+    received = [Unit(**vars(event.data)) for event in events]
+    codes = {unit.code for unit in received}
+    rows = session.scalars(select(Unit).where(Unit.code.in_(codes)).with_for_update())
+    latest = {unit.code: unit for unit in rows}
+    for unit in latest.values():
+        session.expunge(unit)
+    changes: list[tuple[Unit | None, Unit]] = []
+    for unit in received:
+        before = latest.get(unit.code)
+        if before is None or before.version < unit.version:
+            latest[unit.code] = unit
+            changes.append((before, unit))
+    changed_units = [latest[code] for code in {unit.code for _, unit in changes}]
+    columns = [each.name for each in fields(UnitData) if each.name != "code"]
+    upsert_all(session, Unit, changed_units, *columns)
+    return changes
+
+
+def resolve_merge(session: Session, merge: UnitMergeData) -> UnitMergeData:
+    """Record a merge, and return it with the unit that finally took over.
+
+    That differs from `merge.into` if a later merge of that unit was handled first.
+    """
+    changed(session)
+    session.execute(update(Unit).where(Unit.code == merge.code).values(successor=merge.into))
+    closed = select(Unit.code, Unit.successor).where(~Unit.open, Unit.code != merge.code)
+    successors, into = dict(session.execute(closed).all()), merge.into
+    while successor := successors.pop(into, None):
+        into = successor
+    return replace(merge, into=into)

@@ -1,0 +1,60 @@
+"""Declares the sections of a person's export as queries."""
+
+from collections.abc import Collection, Mapping
+from datetime import datetime
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import Select, Uuid, or_
+from sqlalchemy.orm import InstrumentedAttribute, Session
+
+from infra import clock
+from infra.domain.privacy.schemas import PersonRequest, Rows
+
+
+class Section:
+    """The rows of `query` in which one of the columns in `people` names the person.
+
+    The query must select nothing about other people. A section that `is_secret` is only in the
+    export that members fetch themselves.
+    """
+
+    def __init__(
+        self,
+        query: Select[*tuple[Any, ...]],
+        *people: InstrumentedAttribute[Any],
+        is_secret: bool = False,
+    ) -> None:
+        self.query, self.people, self.is_secret = query, people, is_secret
+
+    def read(self, session: Session, ids: Collection[UUID]) -> Rows:
+        """Return the rows, ordered by their first column."""
+        texts = [str(each) for each in ids]
+        is_theirs = (
+            each.in_(ids if isinstance(each.type, Uuid) else texts) for each in self.people
+        )
+        query = self.query.where(or_(*is_theirs)).order_by(self.query.selected_columns[0])
+        return [{str(key): row[key] for key in row} for row in session.execute(query).mappings()]
+
+
+def read_sections(
+    session: Session, sections: Mapping[str, Section], request: PersonRequest
+) -> dict[str, Rows]:
+    rows = {
+        name: section.read(session, request.ids)
+        for name, section in sections.items()
+        if request.is_own or not section.is_secret
+    }
+    return rows if request.is_own else by_day(rows)
+
+
+def by_day(sections: Mapping[str, Rows]) -> dict[str, Rows]:
+    """Replace times with days, so that an officer cannot tell when the person was signed in."""
+    return {
+        name: [{key: _without_time(value) for key, value in row.items()} for row in rows]
+        for name, rows in sections.items()
+    }
+
+
+def _without_time(value: object) -> object:
+    return clock.day_of(value) if isinstance(value, datetime) else value

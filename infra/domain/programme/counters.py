@@ -1,0 +1,121 @@
+"""The counters that a goal can count. docs/contributing/add-a-counter-and-a-goal.md adds one."""
+
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import KW_ONLY, dataclass, field
+from enum import Enum
+from typing import Literal
+
+from infra.domain.programme.model import Goal, Programme
+from infra.domain.programme.vocabulary import ARENAS, PANEL_MEASURES, SOURCES, WELCOME_CALL
+
+Chapter = Literal["members", "activities", "education", "panel", "organisation"]
+TOTAL = ""
+
+
+class Kind(Enum):
+    """How a goal's value is calculated, which also determines how its status is judged."""
+
+    FLOW = "flow"
+    STOCK = "stock"
+    SHARE = "share"
+    CEILING = "ceiling"
+    PANEL = "panel"
+
+
+SHARES = frozenset({Kind.SHARE, Kind.PANEL})
+"""Goal kinds whose value is a fraction from 0 to 1."""
+
+
+@dataclass(frozen=True)
+class Counter:
+    """Something that the metrics service counts for every unit, such as conversations."""
+
+    kind: Kind
+    measures: tuple[str, ...]
+    """The names under which its numbers are stored. A dot at either end stands for a part that
+    the event supplies: `conversations.` covers `conversations.door`."""
+    chapter: Chapter
+    """The chapter of the follow-up report that shows its goals."""
+    _: KW_ONLY
+    parts: Callable[[Programme], Iterable[str]] = lambda _: [TOTAL]
+    """What a goal can count: the whole counter (`TOTAL`), and parts of it, such as `door`."""
+    chapter_of_part: Mapping[str, Chapter] = field(default_factory=dict)
+    counts_units: bool = False
+    """Whether every unit should have what is counted, so that the number of units is the target."""
+    from_register: bool = False
+    """Whether zero is a fact. Otherwise, the report shows zero as "not reported"."""
+
+
+COUNTERS = {
+    "members": Counter(Kind.STOCK, ("members",), "members", from_register=True),
+    "recruited": Counter(
+        Kind.FLOW,
+        ("recruited.",),
+        "members",
+        parts=lambda p: [s for s in (TOTAL, *SOURCES) if s != "union" or p.features.trade_unions],
+        from_register=True,
+    ),
+    "left": Counter(
+        Kind.CEILING, ("left.own_request", "left.unpaid"), "members", from_register=True
+    ),
+    "prospects": Counter(Kind.FLOW, ("prospects.",), "members"),
+    "mentorships": Counter(Kind.STOCK, ("mentorships",), "members"),
+    "conversations": Counter(
+        Kind.FLOW, ("conversations.",), "activities", parts=lambda _: [TOTAL, *ARENAS]
+    ),
+    "activities": Counter(
+        Kind.FLOW,
+        ("activities.",),
+        "activities",
+        parts=lambda p: [TOTAL, *(k for k, kind in p.meeting_kinds.items() if not kind.board_only)],
+    ),
+    "participants": Counter(Kind.FLOW, ("participants.",), "activities"),
+    "guests": Counter(Kind.FLOW, ("guests.",), "activities"),
+    "signatures": Counter(Kind.FLOW, ("signatures",), "activities"),
+    "conference": Counter(
+        Kind.FLOW,
+        ("conference",),
+        "activities",
+        parts=lambda p: [TOTAL] if p.features.conference else [],
+        counts_units=True,
+    ),
+    "courses": Counter(
+        Kind.FLOW, ("courses.",), "education", parts=lambda p: [TOTAL, *p.course_kinds]
+    ),
+    "obligations": Counter(
+        Kind.SHARE,
+        (".due", ".on_time", ".took_part"),
+        "education",
+        parts=lambda p: p.obligations,
+        chapter_of_part={WELCOME_CALL: "members"},
+    ),
+    "panel": Counter(Kind.PANEL, (".answers", ".good"), "panel", parts=lambda _: PANEL_MEASURES),
+    "posts": Counter(
+        Kind.STOCK, ("posts.",), "organisation", parts=lambda p: p.posts, counts_units=True
+    ),
+    "commitments": Counter(
+        Kind.STOCK,
+        ("commitments.party", "commitments.district", "commitments.branch"),
+        "organisation",
+        parts=lambda p: [TOTAL] if p.commitments else [],
+        counts_units=True,
+    ),
+}
+
+FIGURE_MEASURES = (
+    *("prospects_asked", "prospects_joined", "first_task."),
+    *("policy_inputs.", "policy_inputs_answered."),
+)
+"""The measures that belong to no counter, because only figures without a target read them."""
+
+
+def available_counts(programme: Programme) -> list[str]:
+    """Return the values that a goal of this programme can have in `counts`."""
+    pairs = [(name, part) for name, each in COUNTERS.items() for part in each.parts(programme)]
+    return [name if part == TOTAL else f"{name}.{part}" for name, part in pairs]
+
+
+def is_divisible(goal: Goal) -> bool:
+    """Return whether a unit can divide the goal's target among the units below it."""
+    counter = COUNTERS[goal.counter]
+    return not (counter.kind in SHARES or counter.counts_units or goal.must_grow)

@@ -1,0 +1,330 @@
+"""The contents of a programme's folder. docs/make-it-yours.md explains each key."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Annotated, Any
+
+from marshmallow import ValidationError, fields, validate
+from marshmallow.experimental.context import Context
+
+from infra.domain.programme.vocabulary import AREAS, LEADERSHIP, LEVELS, TRAINING_OBLIGATIONS, WELCOME_CALL
+from infra.validation.fields import Count, Text, UnitCode
+
+Languages = Context[Sequence[str]]
+"""The languages of the programme that is being read."""
+
+
+class Translations(fields.Field[Mapping[str, str]]):
+    """A text in each of the programme's languages. With one language, a plain text will do."""
+
+    def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> Any:
+        languages = Languages.get()
+        texts = {languages[0]: value} if isinstance(value, str) else value
+        example = ", ".join(f'{language} = "…"' for language in languages)
+        if not isinstance(texts, dict):
+            raise ValidationError(f"Not a text. Write it as {{ {example} }}.")
+        for language in languages:
+            if not isinstance(texts.get(language), str) or not texts[language].strip():
+                raise ValidationError(f"Has no text in {language}. Write it as {{ {example} }}.")
+        return {language: texts[language].strip() for language in languages}
+
+
+Translated = Annotated[Mapping[str, str], Translations()]
+"""A text by language."""
+
+
+class Number(fields.Float):
+    """A number that is not in quotes, since "10.000" could mean either ten or ten thousand."""
+
+    def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> float:
+        if isinstance(value, str):
+            raise ValidationError("Not a number. Write it as 2_000 or 0.9, without quotes.")
+        return super()._deserialize(value, attr, data, **kwargs)
+
+
+KEY = validate.Regexp(
+    r"(?=.{1,40}\Z)[a-z]+(_[a-z]+)*\Z",
+    error="Not a key. Use at most 40 letters from a to z, with _ between words.",
+)
+Key = Annotated[str, KEY]
+GOAL_KEY = validate.Regexp(
+    r"(?=.{1,40}\Z)[a-z][a-z0-9]*(_[a-z0-9]+)*\Z",
+    error="Not a key. Use at most 40 letters from a to z and digits, such as members_2030.",
+)
+Year = Annotated[int, Count(1900, 2200)]
+
+
+def one_of(*words: str) -> validate.OneOf:
+    return validate.OneOf(words, error='"{input}" is unknown. Use one of: {choices}.')
+
+
+LevelKey = Annotated[str, one_of(*LEVELS)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Country:
+    code: str
+    """ISO 3166 alpha-2. Telephone numbers and postcodes follow from it."""
+    time_zone: str
+    personal_number: str | None = None
+    """A module of python-stdnum, such as `no.fodselsnummer`."""
+    bounds: Annotated[list[float], validate.Length(equal=4)] | None = None
+    """West, south, east and north, in degrees. Areas for door-knocking must lie inside."""
+    projection: str | None = None
+    """The projection of the country's files of borders, such as `EPSG:2157`."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Elections:
+    """The columns of the published results by election district, and who publishes them.
+
+    `code` and `name` also list the properties of the file of borders. A district's code begins
+    with its branch's.
+    """
+
+    source: str
+    code: list[str]
+    name: list[str]
+    eligible: str
+    voted: str
+    valid: str
+    party: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class Features:
+    """The parts of Samtal that only some organisations have."""
+
+    conference: bool = False
+    trade_unions: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class Term:
+    """The period for which units plan their courses. One such term begins in `first_year`."""
+
+    first_year: Year
+    years: Annotated[int, Count(1, 10)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Level:
+    """The forms of a level's name that sentences need."""
+
+    one: Translated
+    other: Translated
+    a: Translated
+    the: Translated
+    the_other: Translated
+    place: Translated | None = None
+    """What a unit of the level covers, such as a county. Without it, pages use `one`."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Post:
+    name: Translated
+    areas: list[Annotated[str, one_of(*AREAS)]] = field(default_factory=list)
+    """A post without areas is shown and counted, and gives no right."""
+    board: bool = True
+    """Whether its holders sit on the unit's board."""
+    expected_in: list[LevelKey] = field(default_factory=list)
+    """A unit of these levels needs support while the post is vacant."""
+    single: bool = False
+    """Whether a unit below the party has at most one holder."""
+    spellings: list[str] = field(default_factory=list)
+    """What an imported file may call the post, besides its key and names."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Obligation:
+    within_days: Annotated[int, Count(1, 365)] | None = None
+    """The deadline of the welcome call."""
+    within_months: Annotated[int, Count(1, 120)] | None = None
+    """The deadline for offering a course to a new member."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Goal:
+    name: Translated
+    counts: str
+    """A counter, or a part of one, such as `conversations.workplace`."""
+    meaning: Translated | None = None
+    main: bool = False
+    target: Annotated[float, Number()] | None = None
+    """The party's target, until somebody sets one for the year. A share holds for every unit."""
+    baseline: Annotated[float, Number()] | None = None
+    must_exceed: bool = False
+    must_grow: bool = False
+    """Whether every unit's target is its own value in the year before."""
+    levels: list[LevelKey] = field(default_factory=list)
+    """For a post: the levels whose units should have a holder."""
+    first_year: Year | None = None
+    last_year: Year | None = None
+    years_without_target: list[Year] = field(default_factory=list)
+
+    @property
+    def counter(self) -> str:
+        """`counts` without its part, such as `conversations`."""
+        return self.counts.partition(".")[0]
+
+    def applies_in(self, year: int) -> bool:
+        return (self.first_year or year) <= year <= (self.last_year or year)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Commitment:
+    text: Translated
+    levels: list[Annotated[str, one_of(*LEVELS[:3])]]
+    yearly: bool = False
+    fact: str | None = None
+    """What fulfils it without anybody ticking it off, such as `course.academy`."""
+    fulfilled_by: Translated | None = None
+    """The fact, in words."""
+    about_targets: bool = False
+    """Whether it is carried out on the page of targets, to which it then links."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class MeetingKind:
+    name: Translated
+    about: Translated | None = None
+    """What members and guests read about a meeting that has no description of its own."""
+    decides: bool = False
+    """Whether it is a decision meeting, which does not count as a local activity."""
+    board_only: bool = False
+    """Whether only the unit's board sees it."""
+    members_only: bool = False
+    """Whether it is never open to the public. A decision meeting never is."""
+    at_doors: bool = False
+    """Whether it hands out areas for door-knocking."""
+    at_workplace: bool = False
+    """Whether it is the kind that a workplace's page plans."""
+    signatures: bool = False
+    """Whether it collects signatures, as a petition does."""
+    conference: bool = False
+    """Whether it is the yearly conference."""
+
+    @property
+    def is_closed(self) -> bool:
+        return self.decides or self.board_only or self.members_only
+
+
+@dataclass(frozen=True, kw_only=True)
+class Decisions:
+    """The contents of `programme.toml`."""
+
+    languages: list[str]
+    """The first is the default."""
+    country: Country
+    elections: Elections | None = None
+    features: Features = field(default_factory=Features)
+    term: Term = field(default_factory=lambda: Term(first_year=2020, years=1))
+    levels: dict[LevelKey, Level]
+    posts: dict[Key, Post]
+    obligations: dict[Annotated[str, one_of(WELCOME_CALL, *TRAINING_OBLIGATIONS)], Obligation] = (
+        field(default_factory=dict)
+    )
+    goals: dict[Annotated[str, GOAL_KEY], Goal]
+    commitments: dict[Annotated[str, Text(1, 60)], Commitment] = field(default_factory=dict)
+    meeting_kinds: dict[Key, MeetingKind]
+    course_kinds: dict[Key, Translated]
+    partners: dict[Key, Translated] = field(default_factory=dict)
+    topics: dict[Annotated[str, Text(1, 50)], Translated]
+    topic_aliases: dict[str, str] = field(default_factory=dict)
+    competences: dict[Annotated[str, Text(1, 50)], Translated] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Unit:
+    """A row of `units.csv`."""
+
+    code: UnitCode
+    name: Annotated[str, Text(1, 200)]
+    kind: LevelKey
+    parent: UnitCode | None = None
+    population: Annotated[int | None, fields.Integer(), validate.Range(0, 1_000_000_000)] = None
+    place: str | None = None
+    """The main town. With its coordinates, it shows how far members are from a course."""
+    latitude: Annotated[float, validate.Range(-90, 90)] | None = None
+    longitude: Annotated[float, validate.Range(-180, 180)] | None = None
+    merged_into: UnitCode | None = None
+    """The unit that has taken over this one's members and child units."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Template:
+    kind: str
+    title: Translated
+    material: Translated
+    months: list[Annotated[list[Annotated[int, Count(1, 12)]], validate.Length(equal=2)]] = field(
+        default_factory=list
+    )
+    """The first and the last month of each of its entries in the first wheel."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Templates:
+    """The contents of `templates.toml`."""
+
+    wheel: Translated | None = None
+    """The title of the first wheel, in which `{year}` becomes the year."""
+    templates: list[Template] = field(default_factory=list)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Article:
+    title: Translated
+    text: Translated
+
+
+@dataclass(frozen=True, kw_only=True)
+class Guides:
+    """The contents of `guides.toml`."""
+
+    guides: dict[Key, Article] = field(default_factory=dict)
+    """By the key of a post, a task or a campaign method."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class FirstCourse:
+    kind: str
+    title: Translated
+    description: Translated | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Courses:
+    """The contents of `courses.toml`."""
+
+    introduction: Article | None = None
+    courses: dict[Key, FirstCourse] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Programme(Decisions, Templates, Guides, Courses):
+    folder: Path
+    digest: str
+    """Differs between folders whose files differ."""
+    units: Sequence[Unit]
+
+    @property
+    def language(self) -> str:
+        """The default language."""
+        return self.languages[0]
+
+    @property
+    def root(self) -> Unit:
+        return next(unit for unit in self.units if unit.kind == "party")
+
+    def areas_of(self, post: str) -> frozenset[str]:
+        """Return the post's areas, and none for a role that is not a post."""
+        areas = self.posts[post].areas if post in self.posts else []
+        if LEADERSHIP in areas:
+            return frozenset(a for a in AREAS if a != "union" or self.features.trade_unions)
+        return frozenset(areas)
+
+    def posts_with(self, area: str) -> tuple[str, ...]:
+        """Return the posts that have the area, the one with the fewest areas first."""
+        posts = [post for post in self.posts if area in self.areas_of(post)]
+        return tuple(sorted(posts, key=lambda post: len(self.areas_of(post))))

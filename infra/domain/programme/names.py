@@ -1,0 +1,25 @@
+"""Puts the programme's names for levels and posts into a text, as `web/texts/language.js` does."""
+
+import re
+
+from infra.domain.programme.model import Programme
+
+PLACEHOLDER = re.compile(r"\{(\w+)\.(\w+)\}")
+
+
+def fill_names(text: str, programme: Programme, language: str) -> str:
+    """Replace `{branch.the}` with that form of a level's name, and `{post.fees}` with a post's.
+
+    `{Branch.the}` begins with a capital.
+    """
+
+    def replace(match: re.Match[str]) -> str:
+        subject, form = match[1].lower(), match[2]
+        if subject == "post":
+            name = programme.posts[programme.posts_with(form)[0]].name[language]
+        else:
+            level = programme.levels[subject]
+            name = (getattr(level, form) or level.one)[language]
+        return name if subject == match[1] else name[0].upper() + name[1:]
+
+    return PLACEHOLDER.sub(replace, text)

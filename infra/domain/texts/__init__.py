@@ -1,0 +1,19 @@
+"""The words that services show or store, from a catalogue for each language."""
+
+import tomllib
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
+
+from infra.domain.programme.current import PROGRAMME
+
+CATALOGUES: Mapping[str, Mapping[str, Any]] = {
+    language: tomllib.loads((Path(__file__).parent / f"{language}.toml").read_text("utf-8"))
+    for language in PROGRAMME.languages
+}
+
+TEXTS = CATALOGUES[PROGRAMME.language]
+"""For texts that have no single reader, such as an address or an entry in the access log."""
+
+ADDRESSES: Mapping[str, str] = TEXTS["addresses"]
+"""The paths of the pages that people see in mail, on posters and in QR codes."""

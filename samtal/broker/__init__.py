@@ -1,0 +1,1 @@
+"""Connects to RabbitMQ, and manages its users, queues and exchanges."""

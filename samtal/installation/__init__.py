@@ -1,0 +1,1 @@
+"""Prepares an installation, upgrades its databases, and starts its services."""

@@ -1,0 +1,103 @@
+import time
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager
+from importlib import import_module
+
+import click
+from sqlalchemy.exc import OperationalError, SQLAlchemyError
+
+from infra import config
+from infra.config import SERVICES, Config
+from infra.database import Database, migrate
+from infra.observability.remedies import explain_outage
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.faults import ProgrammeError
+from infra.domain.programme.model import Programme
+
+RETRY_SECONDS = 0.5
+
+DATA_CHECKS = {
+    "membership": "services.membership.organisation.programme_changes",
+    "campaign": "services.campaign.meetings.kinds",
+    "training": "services.training.courses.programme_changes",
+}
+"""The module with `find_faults`, for each service whose data can rule out a programme."""
+
+
+@click.command("migrate")
+@click.option("--service", multiple=True, type=click.Choice(SERVICES), help="Only this service.")
+@click.option("--wait", type=click.IntRange(0), default=0, help="Seconds to wait for a database.")
+def command(service: tuple[str, ...], wait: int) -> None:
+    """Upgrade the databases to the current schema. Concurrent runs are safe.
+
+    If the programme does not fit the stored data, nothing changes, and the exit status is 2.
+    """
+    settings = config.load()
+    settings.home.mkdir(parents=True, exist_ok=True)
+    deadline = time.monotonic() + wait
+    names = service or SERVICES
+    for name in names:
+        with open_database(settings, name) as database:
+            _await_answer(database, name, deadline)
+    check_data(settings, PROGRAMME, names)
+    for name in names:
+        with open_database(settings, name) as database:
+            with database.read_only() as session:
+                is_current = migrate.is_ready(session.connection(), name)
+            if not is_current:
+                migrate.upgrade(database.engine, name)
+        click.echo(f"{name}: {'is current' if is_current else 'migrated'}")
+
+
+def check_data(
+    settings: Config, programme: Programme, services: Collection[str] = SERVICES
+) -> bool:
+    """Raise ProgrammeError unless the programme fits these services' data. Changes nothing.
+
+    Returns whether there was a migrated database to check.
+    """
+    faults, is_checked = [], False
+    for name, module in DATA_CHECKS.items():
+        is_missing = settings.embedded and not (settings.home / f"{name}.db").exists()
+        if name not in services or is_missing:
+            continue
+        with open_database(settings, name) as database, database.read_only() as session:
+            if migrate.is_ready(session.connection(), name):
+                faults += import_module(module).find_faults(session, programme)
+                is_checked = True
+    if faults:
+        raise ProgrammeError(programme.folder, faults)
+    return is_checked
+
+
+def _await_answer(database: Database, service: str, deadline: float) -> None:
+    """Wait until the database accepts a connection or the deadline passes."""
+    is_waiting = False
+    while time.monotonic() < deadline:
+        try:
+            with database.read_only() as session:
+                session.connection()
+            return
+        except OperationalError as error:
+            if not is_waiting:
+                click.echo(f"{service}: waits for its database: {first_line(error)}", err=True)
+            is_waiting = True
+            time.sleep(RETRY_SECONDS)
+
+
+@contextmanager
+def open_database(settings: Config, service: str) -> Iterator[Database]:
+    """Open a service's database, and convert database errors to ClickException."""
+    database = Database(settings.database(service), service)
+    try:
+        yield database
+    except SQLAlchemyError as error:
+        cause = explain_outage("postgres", error) or f"{service}: {first_line(error)}"
+        raise click.ClickException(cause) from error
+    finally:
+        database.close()
+
+
+def first_line(error: Exception) -> str:
+    """Return the first line of the error message, or the class name if it is empty."""
+    return (str(error).strip() or type(error).__name__).splitlines()[0]

@@ -1,0 +1,89 @@
+"""Checks before the services start: free disk space, write access, schemas, programme, ports."""
+
+import os
+import shutil
+import socket
+from collections.abc import Sequence
+
+from sqlalchemy import NullPool, create_engine
+from sqlalchemy.exc import DatabaseError
+
+from infra.config import Config
+from infra.database import migrate
+from infra.errors import ConfigError
+from infra.domain.programme.current import PROGRAMME
+from samtal.installation.migrate import check_data
+
+MIN_FREE_MB = 100
+
+UNFINISHED_RESTORE = "unfinished-restore"
+"""A file that is in the data folder while `samtal restore` loads the data."""
+
+
+def check(config: Config, services: Sequence[str]) -> None:
+    """Raise ConfigError, with a suggested fix, if the services cannot start."""
+    if os.path.exists(marker := config.home / UNFINISHED_RESTORE):  # noqa: PTH110
+        raise ConfigError(
+            f"a restore has not finished ({marker} exists), so data may be missing. If it was "
+            "killed, restore again with --replace."
+        )
+    if config.embedded:
+        check_home(config)
+        _check_schemas(config, services)
+        check_data(config, PROGRAMME)
+    _check_ports(config, services)
+
+
+def check_home(config: Config) -> None:
+    """Raise ConfigError if the data folder is not writable or its disk is almost full."""
+    for path in (config.home, *config.home.glob("*.db")):
+        if not os.access(path, os.W_OK):
+            raise ConfigError(f"can't write to {path}. Set SAMTAL_HOME to a folder that you own.")
+    free_mb = shutil.disk_usage(config.home).free // 1_000_000
+    if free_mb < MIN_FREE_MB:
+        raise ConfigError(
+            f"the disk of {config.home} has {free_mb} MB free, and the databases need at least "
+            f"{MIN_FREE_MB} MB. Free some space, or set SAMTAL_HOME to a folder on another disk."
+        )
+
+
+def _check_schemas(config: Config, services: Sequence[str]) -> None:
+    for name in services:
+        if not (config.home / f"{name}.db").exists():
+            continue
+        # A plain engine, since `Database` would change the file's mode and settings.
+        engine = create_engine(config.database(name), poolclass=NullPool)
+        try:
+            with engine.connect() as connection:
+                state = migrate.state(connection, name)
+        except DatabaseError as error:
+            raise ConfigError(
+                f"can't read {config.home / name}.db: {error.orig}. If it is damaged, move the "
+                "folder aside and run `samtal restore`."
+            ) from error
+        if state == "obsolete":
+            raise ConfigError(
+                f"{config.home} is from an earlier version that cannot be upgraded: move it "
+                f"aside (mv {config.home} {config.home}-old) and start again."
+            )
+
+
+def _check_ports(config: Config, services: Sequence[str]) -> None:
+    problems, alternatives = [], []
+    for name in services:
+        host, _, port = config.listen_address(name).rpartition(":")
+        with socket.socket() as candidate:
+            # Without this, a port would count as taken for a minute after its process ended.
+            candidate.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+            try:
+                candidate.bind((host, int(port)))
+            except OSError as error:
+                problems.append(f"{host}:{port} ({name}): {error.strerror}")
+                free_port = 1000 + int(port) % 60_000
+                alternatives.append(f"SAMTAL_{name.upper()}_ADDRESS={host}:{free_port}")
+    if problems:
+        raise ConfigError(
+            f"can't listen on {'; '.join(problems)}. Stop the program that uses the port, or set "
+            f"another address, such as {' '.join(alternatives)}. "
+            "A second Samtal also needs a SAMTAL_HOME of its own."
+        )

@@ -1,0 +1,42 @@
+import sys
+from importlib import import_module
+from typing import Any
+
+import click
+
+from infra import config
+from infra.config import SERVICES
+from infra.observability import library_output
+from samtal.installation import preflight
+
+
+@click.command("run")
+@click.argument("services", nargs=-1, type=click.Choice(SERVICES))
+def command(services: tuple[str, ...]) -> None:
+    """Start all services, or only the named ones, in this process.
+
+    If SAMTAL_AMQP_URI and SAMTAL_DATABASE_URL are unset, the services run in embedded mode. They
+    then use SQLite files under var/ and need no broker.
+
+    A service does not start if its queue or exchange exists with different arguments. The other
+    services still run, and the exit status is 1.
+    """
+    names = services or SERVICES
+    settings = config.load(decrypts=not {"membership", "campaign", "mail"}.isdisjoint(names))
+    preflight.check(settings, names)
+    # Import the runner before the services, because it monkey-patches the standard library for
+    # eventlet.
+    runner_module: Any = import_module("infra.startup.runner")
+    runner = runner_module.Runner([service_class(name) for name in names], settings)
+    if "access" in names and sys.stderr.isatty():
+        click.echo(f"Open Samtal: {settings.site}", err=True)
+    with library_output.capture_prints():
+        status = runner.run()
+    for reason in runner.refusals:
+        click.echo(f"samtal: {reason}", err=True)
+    sys.exit(status)
+
+
+def service_class(name: str) -> Any:
+    """Return a service's nameko class, such as `CampaignService`."""
+    return getattr(import_module(f"services.{name}.service"), f"{name.capitalize()}Service")

@@ -1,0 +1,221 @@
+"""`samtal setup`: appoints the first leader, at the first start and as the last resort."""
+
+import time
+
+import click
+
+from infra import clock, config
+from infra.ids import new_id
+from infra.domain.organisation.posts import FIRST_LEADER
+from infra.domain.tree import ROOT
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.names import fill_names
+from infra.spreadsheets.cells import restore_unit_code
+from samtal.client import Client, Json
+from samtal.keys.data_key import exposure
+from samtal.demo.separation import check_not_demo
+from samtal.doctor.sign_in import check_address
+from samtal.installation.first_wheel import create_first_wheel
+from services.membership.importing.files.unit_names import UnitNames
+from services.membership.importing.rows.first_chair import SETUP, is_same_name
+from services.membership.member_details.formats import normalise_email
+from services.membership.member_details.member import HOME_KINDS
+
+SCOPES = (
+    "membership:read",
+    "membership:write",
+    "membership:personal",
+    "membership:appoint",
+    "ops",
+    "mail:invite",
+    "campaign:read",
+    "campaign:write",
+)
+PURPOSE = {"X-Purpose": "Appointing the party's chair"}
+WAIT_SECONDS = 60
+POLL_SECONDS = 0.1
+
+
+def _name(value: str) -> str:
+    if not value.strip():
+        raise click.BadParameter("Write the first and the last name.", param_hint="--name")
+    return value.strip()
+
+
+def _email(value: str) -> str:
+    try:
+        return normalise_email(value.strip())
+    except ValueError as error:
+        raise click.BadParameter("Write it as name@party.example.", param_hint="--email") from error
+
+
+@click.command("setup")
+@click.option("--name", help="The leader's first and last name.")
+@click.option("--email", help="An address that only the leader reads.")
+@click.option("--branch", help="Name or code of the leader's branch, if they are not registered.")
+@click.option("--yes", is_flag=True, help="Do not ask before ending a member's passkeys.")
+@click.option("--first", is_flag=True, help="Do nothing if the party has a leader.")
+def command(
+    name: str | None, email: str | None, branch: str | None, *, yes: bool, first: bool
+) -> None:
+    """Make a person the organisation's leader, and print the link with which they create a passkey.
+
+    The command asks for what the options leave out. It finds the member, or registers them. If the
+    member has passkeys and sessions, they end. Other leaders keep their posts. A party without a
+    yearly wheel gets its first one.
+    """
+    settings = config.load()
+    client = Client(settings, SCOPES)
+    check_not_demo(settings, client, "setup")
+    site = check_address(client)
+    post = _named("{party.the}'s {post.leadership}")
+    if first and client.get("access", "/sign-in")["has_chair"]:
+        _say(f"Somebody is {post} already. If they cannot sign in, run: samtal setup")
+        return
+    transport = client.get("mail", "/transport")
+    if warning := exposure(settings):
+        _say(f"Warning: {warning}")
+    if not name:
+        _say(f"Who is {post}?")
+    name = _name(name) if name else click.prompt("Name", value_proc=_name, err=True)
+    email = _email(email) if email else click.prompt("E-mail address", value_proc=_email, err=True)
+    member_id = _choose_member(client, name, email, branch, yes=yes)
+    # Access mails no invitation of its own for a post that this one opens.
+    invitation = client.post("access", "/invitations/setup", {"member_id": member_id})
+    _appoint(client, member_id)
+    _publish_first_wheel(client)
+    if transport["is_local_mailbox"]:
+        _say(
+            "There is no mail server, so invitations and sign-in codes stay in the local mailbox. "
+            "Read them with: samtal mailbox"
+        )
+    _say(f"{name} is {post}. Only they should open this link, within an hour:")
+    click.echo(f"{site}/start#i={invitation['key']}")
+
+
+def _choose_member(client: Client, name: str, email: str, branch: str | None, *, yes: bool) -> str:
+    """Return the id of the member, after registering them if necessary."""
+    if member := _find_owner(client, name, email):
+        _say(f"Found {_describe(client, member)}. Any passkeys and sessions of theirs will end.")
+        if not yes:
+            click.confirm("Continue?", abort=True, err=True)
+        return str(member["id"])
+    unit = _choose_branch(client, branch)
+    for member in _search(client, name=name, unit=unit):
+        if member["status"] == "member" and _is_meant(client, member, name):
+            path = f"/members/{member['id']}"
+            client.call("membership", "PATCH", path, {"email": email}, PURPOSE)
+            return str(member["id"])
+    return _register(client, name, email, unit)
+
+
+def _find_owner(client: Client, name: str, email: str) -> Json | None:
+    """Return the current member with this address. Raises if it may be somebody else's."""
+    matches = _search(client, email=email)
+    owners = [each for each in matches if each["status"] == "member"]
+    if len(owners) > 1:
+        raise click.ClickException(
+            f"{len(owners)} members have this address, but a leader needs one of their own. Run "
+            "the command again with such an address. Merge duplicates in the register first."
+        )
+    if owners and not is_same_name(name, owners[0]["contact"]["name"]):
+        raise click.ClickException(
+            "A member with another name has this address. Write the name as the register has it, "
+            "or use an address that only the leader has."
+        )
+    if not owners and any(is_same_name(name, each["contact"]["name"]) for each in matches):
+        raise click.ClickException(
+            "This person has left the party. Choose a current member, or import a row with their "
+            "new day of joining first: samtal import members FILE"
+        )
+    return owners[0] if owners else None
+
+
+def _is_meant(client: Client, namesake: Json, name: str) -> bool:
+    """Ask about a member who has another address. `--yes` never answers this."""
+    if not is_same_name(name, namesake["contact"]["name"]):
+        return False
+    address = namesake["contact"]["email"] or "no address"
+    _say(
+        f"The register has {_describe(client, namesake)}, with {address}. If that is the leader, "
+        "they get the new address, and any passkeys and sessions of theirs will end."
+    )
+    return click.confirm("Is it the same person?", default=None, err=True)
+
+
+def _choose_branch(client: Client, text: str | None) -> str:
+    units = list(client.pages("membership", "/units"))
+    names, kinds = UnitNames(units, HOME_KINDS), {unit["code"]: unit["kind"] for unit in units}
+
+    def code_of(text: str) -> str:
+        try:
+            code = names.code_of(restore_unit_code(text.strip()))
+        except ValueError as error:
+            raise click.BadParameter(str(error), param_hint="--branch") from error
+        if kinds[code] not in HOME_KINDS:
+            message = "This unit is no branch. Name the branch in which the person is a member."
+            raise click.BadParameter(message, param_hint="--branch")
+        return code
+
+    if text:
+        return code_of(text)
+    return str(click.prompt(_named("{Branch.one}"), value_proc=code_of, err=True))
+
+
+def _named(text: str) -> str:
+    """Commands speak English, so they use the programme's English names if it has them."""
+    return fill_names(text, PROGRAMME, "en" if "en" in PROGRAMME.languages else PROGRAMME.language)
+
+
+def _register(client: Client, name: str, email: str, unit: str) -> str:
+    body = {"id": new_id(), "name": name, "email": email, "unit": unit, "joined_on": None}
+    member = client.post(
+        "membership", "/members", {**body, "source": "import", "recruited_by": SETUP}
+    )
+    _say("Registered as a member. The joining day is unknown until an import of the register.")
+    return str(member["id"])
+
+
+def _appoint(client: Client, member_id: str) -> None:
+    """Make the member chair unless they are, and wait until access knows the post."""
+    post = {"member_id": member_id, "unit": ROOT, "role": FIRST_LEADER}
+    if not client.get("membership", "/assignments", own="true", open="true", **post)["items"]:
+        body = {"id": new_id(), "started_on": clock.today(), **post}
+        client.post("membership", "/assignments", body)
+    deadline = time.monotonic() + WAIT_SECONDS
+    while member_id not in _chairs_in_access(client):
+        if time.monotonic() > deadline:
+            raise click.ClickException(
+                "The leader is appointed, but access has not learned of it. See what samtal doctor "
+                "says, then run this command again."
+            )
+        time.sleep(POLL_SECONDS)
+
+
+def _publish_first_wheel(client: Client) -> None:
+    """Only warns if it fails, since the chair must get in also while campaign is down."""
+    try:
+        if create_first_wheel(client, clock.today().year):
+            _say("This year's wheel is published, with its templates. Change it at /plan.")
+    except click.ClickException as error:
+        _say(f"Warning: if the party has no yearly wheel, run this again later. {error.message}")
+
+
+def _chairs_in_access(client: Client) -> set[str]:
+    holders = client.pages("access", "/holders", unit=ROOT, own="true", role=FIRST_LEADER)
+    return {each["member_id"] for each in holders}
+
+
+def _search(client: Client, **criteria: str) -> list[Json]:
+    return list(client.post("membership", "/members/search", criteria, PURPOSE)["members"])
+
+
+def _describe(client: Client, member: Json) -> str:
+    unit = client.get("membership", f"/units/{member['unit']}")["name"]
+    since = f", a member since {member['joined_on']}" if member["joined_on"] else ""
+    return f"{member['contact']['name']} in {unit}{since}"
+
+
+def _say(text: str) -> None:
+    """Write to standard error, so that standard output has only the link."""
+    click.echo(text, err=True)

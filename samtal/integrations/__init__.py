@@ -1,0 +1,1 @@
+"""Gives other systems access to Samtal: connections, tokens, webhooks and broker users."""

@@ -1,0 +1,133 @@
+import secrets
+from collections.abc import Sequence
+from http import HTTPStatus
+
+import click
+from rich.table import Table
+
+from infra import config
+from infra.config import Config
+from infra.domain.tree import ROOT
+from infra.security.scopes import CONNECTION_SCOPES
+from samtal.client import Client, Json, Refused
+from samtal.terminal import stdout_console
+
+SCOPE = click.option(
+    "--scope",
+    "scopes",
+    multiple=True,
+    callback=lambda _ctx, _parameter, values: " ".join(values).split(),
+    help="What the system may do, separated by spaces. See: samtal connection --help",
+)
+UNIT = click.option("--unit", default=ROOT, help="Grant this unit and all below it.")
+SCOPES_HELP = "\n".join(f"  {scope:22}{text}" for scope, text in CONNECTION_SCOPES.items())
+
+
+@click.group("connection", epilog=f"\b\nA scope lets a system:\n{SCOPES_HELP}")
+def command() -> None:
+    """Manage the systems that call Samtal. The party's chair can also do so, under Settings."""
+
+
+@command.command("add")
+@click.argument("name")
+@SCOPE
+@UNIT
+def add(name: str, scopes: list[str], unit: str) -> None:
+    """Connect a system, and print its OAuth 2 credentials. They are shown only once."""
+    settings, secret = config.load(), secrets.token_urlsafe(32)
+    body = {"name": name, "scopes": scopes, "unit": unit, "secret": secret}
+    _client(settings).post("access", "/connections", body)
+    print_credentials(settings, name, secret)
+
+
+@command.command("change")
+@click.argument("name")
+@SCOPE
+@click.option("--unit", help="Grant this unit and all below it.")
+@click.option("--new-secret", is_flag=True, help="Replace the secret, and print the new one.")
+def change(name: str, scopes: list[str], unit: str | None, new_secret: bool) -> None:
+    """Replace a system's scopes, unit or secret. What you leave out stays."""
+    if not (scopes or unit or new_secret):
+        raise click.UsageError("Use --scope, --unit or --new-secret.")
+    settings = config.load()
+    if name not in _load_all(settings):
+        raise _unknown(name)
+    secret = secrets.token_urlsafe(32) if new_secret else None
+    body = {"scopes": scopes or None, "unit": unit, "secret": secret}
+    _client(settings).call("access", "PATCH", f"/connections/{name}", body)
+    click.echo(f"{name} was changed. Its earlier tokens end within a minute.", err=True)
+    if secret:
+        print_credentials(settings, name, secret)
+
+
+@command.command("list")
+def list_connections() -> None:
+    """List the connected systems, and when each last got a token."""
+    table = Table("Connection", "Unit", "Scopes", "Last used (UTC)")
+    for name, each in _load_all(config.load()).items():
+        used = (each["last_used_at"] or "never")[:16].replace("T", " ")
+        table.add_row(name, each["unit"], "\n".join(each["scopes"]), used)
+    stdout_console().print(table)
+
+
+@command.command("revoke")
+@click.argument("name")
+def revoke_command(name: str) -> None:
+    """End a system's calls within a minute, and its webhook."""
+    settings = config.load()
+    if not revoke(settings, name):
+        raise _unknown(name)
+    click.echo(f"{name} was revoked. Its calls end within a minute.")
+    if not settings.embedded:
+        click.echo(f"If it has a broker user too, run: samtal subscriber remove {name}")
+
+
+def save(settings: Config, name: str, scopes: Sequence[str], unit: str, secret: str) -> None:
+    """Create the connection, or replace its scopes, unit and secret."""
+    client, body = _client(settings), {"scopes": list(scopes), "unit": unit, "secret": secret}
+    if name in _load_all(settings):
+        client.call("access", "PATCH", f"/connections/{name}", body)
+    else:
+        client.post("access", "/connections", {"name": name, **body})
+
+
+def find(settings: Config, name: str) -> Json | None:
+    return _load_all(settings).get(name)
+
+
+def has_secret(settings: Config, stored: Json, secret: str) -> bool:
+    """Whether the secret is the connection's. Only then is creating it again a replay."""
+    body = {field: stored[field] for field in ("name", "scopes", "unit")}
+    try:
+        _client(settings).post("access", "/connections", body | {"secret": secret})
+    except Refused as error:
+        if error.status != HTTPStatus.CONFLICT:
+            raise
+        return False
+    return True
+
+
+def revoke(settings: Config, name: str) -> bool:
+    """Returns False if there is no such connection."""
+    if name not in _load_all(settings):
+        return False
+    _client(settings).call("access", "DELETE", f"/connections/{name}")
+    return True
+
+
+def print_credentials(settings: Config, name: str, secret: str) -> None:
+    click.echo(f"TOKEN_URL={settings.public_url('access')}/oauth/token")
+    click.echo(f"CLIENT_ID={name}")
+    click.echo(f"CLIENT_SECRET={secret}")
+
+
+def _load_all(settings: Config) -> dict[str, Json]:
+    return {each["name"]: each for each in _client(settings).get("access", "/connections")["items"]}
+
+
+def _unknown(name: str) -> click.ClickException:
+    return click.ClickException(f"There is no connection {name}. See: samtal connection list")
+
+
+def _client(settings: Config) -> Client:
+    return Client(settings, ["access:settings", "ops"])

@@ -1,0 +1,215 @@
+import hmac
+import os
+import sys
+from base64 import b64decode
+from collections.abc import Sequence
+from typing import Any
+from urllib.parse import urlsplit
+
+import click
+from rich.table import Table
+
+from infra import config
+from infra.config import Config
+from infra.events.event import Fact
+from infra.domain.tree import ROOT
+from infra.rabbitmq import topology, users
+from samtal.integrations import connection
+from samtal.broker import rabbitmq_subscribers
+from samtal.broker.amqp import connect
+from samtal.feeds.catalogue import facts
+from samtal.broker.management_api import ManagementApi
+from samtal.terminal import stdout_console
+
+LOOPBACK = ("localhost", "127.0.0.1")
+
+MAX_EVENTS = 500_000
+"""The default queue limit. At a few hundred bytes per event, it stays under 0.5 GB."""
+
+
+def _check_name(ctx: click.Context, parameter: click.Parameter, value: str) -> str:
+    try:
+        return users.subscriber(value).name
+    except ValueError as error:
+        raise click.BadParameter(str(error)) from error
+
+
+def _find_events(
+    ctx: click.Context, parameter: click.Parameter, value: Sequence[str]
+) -> list[type[Fact]]:
+    selected: dict[str, type[Fact]] = {}
+    for name in ",".join(value).split(",") if value else ():
+        matching = {
+            fact.type(): fact
+            for fact in facts()
+            if name in (fact.type(), fact.event_source, f"{fact.event_source}.{fact.routing_key()}")
+        }
+        if not matching:
+            raise click.BadParameter(
+                f"no such event: {name}. List them with: samtal events catalogue"
+            )
+        selected |= matching
+    return list(selected.values())
+
+
+def _check_url(ctx: click.Context, parameter: click.Parameter, value: str | None) -> str | None:
+    if value is not None and not urlsplit(value).netloc:
+        raise click.BadParameter(f"{value} is not a URL such as {parameter.metavar}")
+    return value
+
+
+NAME = click.argument("name", callback=_check_name)
+EVENTS = click.option(
+    "--events",
+    required=True,
+    multiple=True,
+    callback=_find_events,
+    help="Events, such as campaign.conversation_logged, or all events of a service: campaign.",
+)
+
+
+@click.group("subscriber")
+def command() -> None:
+    """Manage the systems that use the broker, for events or RPC."""
+
+
+@command.command("add")
+@NAME
+@click.option(
+    "--events",
+    multiple=True,
+    callback=_find_events,
+    help="Prepare a queue for events such as campaign.conversation_logged, or all of: campaign.",
+)
+@connection.SCOPE
+@click.option("--unit", help="Limit calls to this unit and below. Feeds are then closed.")
+@click.option(
+    "--max-events", type=click.IntRange(1), help=f"Limit of each queue. [default: {MAX_EVENTS}]"
+)
+@click.option("--new-password", is_flag=True, help="Replace the password and the client secret.")
+@click.option(
+    "--broker",
+    metavar="amqps://HOST:5671",
+    callback=_check_url,
+    help="Print this address of the broker, if the system reaches it by another way.",
+)
+def add(
+    name: str,
+    events: list[type[Fact]],
+    scopes: list[str],
+    unit: str | None,
+    max_events: int | None,
+    new_password: bool,
+    broker: str | None,
+) -> None:
+    """Give a system a broker user and a connection, and print its settings.
+
+    The user may read all events, and have queues, events and RPC methods with its name. Run the
+    command again to print the same settings, or to change some. What you leave out stays.
+    """
+    settings, management = _connect()
+    user = rabbitmq_subscribers.find_user(management, name)
+    limits, stored = rabbitmq_subscribers.load_limits(management), connection.find(settings, name)
+    if stored and name not in limits:
+        raise click.ClickException(
+            f"{name} is a connection without a broker user. Use another name, or first run: "
+            f"samtal connection revoke {name}"
+        )
+    current_salt = None if new_password else _find_salt(settings, user, stored)
+    salt = current_salt or os.urandom(users.SALT_BYTES)
+    password, secret = _derive_credentials(settings, name, salt)
+    stored = stored or {"scopes": [], "unit": ROOT}
+    scopes = [*(scopes or stored["scopes"]), "events:read"]
+    connection.save(settings, name, scopes, unit or stored["unit"], secret)
+    max_events = max_events or limits.get(name, MAX_EVENTS)
+    rabbitmq_subscribers.save(management, name, users.hashed(password, salt), events, max_events)
+    if user and not current_salt:
+        management.delete("connections", "username", name)
+        click.echo(f"The earlier settings of {name} no longer work. Give it these.", err=True)
+    click.echo(f"AMQP_URI={_amqp_uri(settings, name, password, broker)}")
+    if management.get("queues", management.vhost, name):
+        click.echo(f"AMQP_QUEUE={name}")
+    click.echo(f"RPC_EXCHANGE={topology.rpc_exchange_of(name)}")
+    connection.print_credentials(settings, name, secret)
+    for service in config.SERVICES:
+        click.echo(f"{service.upper()}_URL={settings.public_url(service)}")
+
+
+@command.command("remove")
+@NAME
+@click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
+def remove(name: str, yes: bool) -> None:
+    """Revoke a system's connection, and delete its broker user, queues and exchanges."""
+    settings, management = _connect()
+    rabbitmq_subscribers.find_user(management, name)
+    if name not in rabbitmq_subscribers.load_limits(management):
+        click.echo(f"There is no subscriber {name}, so nothing was removed.")
+        return
+    if not yes and sys.stdin.isatty():
+        click.confirm(f"Delete {name} and its queues?", abort=True)
+    # Revoke first, so that the command can be rerun if access is unreachable.
+    connection.revoke(settings, name)
+    rabbitmq_subscribers.remove(management, name)
+    click.echo(f"{name} was removed. Its tokens end within a minute.")
+
+
+@command.command("list")
+def list_subscribers() -> None:
+    """List the subscribers and their queues of events."""
+    settings, management = _connect()
+    table = Table()
+    for column in ("Subscriber", "Waiting", "Consumers", "Events"):
+        table.add_column(column, overflow="fold")
+    with connect(settings) as broker:
+        queues = rabbitmq_subscribers.load_queues(management, broker)
+    for each in queues:
+        waiting = f"{each.waiting} of {each.max_events}"
+        if each.is_full:
+            waiting += ": full, drops the oldest"
+        table.add_row(each.subscriber, waiting, str(each.consumers), "\n".join(each.events))
+    names = rabbitmq_subscribers.load_limits(management).keys()
+    for name in sorted(names - {each.subscriber for each in queues}):
+        table.add_row(name, "no queue")
+    stdout_console().print(table)
+
+
+def _derive_credentials(settings: Config, name: str, salt: bytes) -> tuple[str, str]:
+    """Return the broker password and the client secret.
+
+    Both are stored only as hashes. Deriving them lets a repeated command print them again.
+    """
+    key = str(settings.secrets.signing_key or settings.secrets.token_key).encode()
+    digest = hmac.new(key, b"subscriber %s %s" % (name.encode(), salt), "sha512").hexdigest()
+    return digest[:40], digest[-40:]
+
+
+def _find_salt(
+    settings: Config, user: dict[str, Any] | None, stored: dict[str, Any] | None
+) -> bytes | None:
+    """Return the salt of the current credentials. A revoked or replaced secret never comes back."""
+    if user is None or stored is None:
+        return None
+    salt = b64decode(user["password_hash"])[: users.SALT_BYTES]
+    _, secret = _derive_credentials(settings, user["name"], salt)
+    return salt if connection.has_secret(settings, stored, secret) else None
+
+
+def _connect() -> tuple[Config, ManagementApi]:
+    settings = config.load()
+    if settings.embedded:
+        raise click.ClickException("Embedded mode has no broker. Read the events from the feeds.")
+    return settings, ManagementApi(settings)
+
+
+def _amqp_uri(settings: Config, name: str, password: str, broker: str | None) -> str:
+    own = (settings.amqp_uri or "").split(";")[0]
+    address = urlsplit(broker or settings.public_broker or own)
+    is_closed = settings.public_broker and settings.broker_bind in LOOPBACK
+    if is_closed and not broker and address.hostname not in LOOPBACK:
+        click.echo(
+            "The broker's port is closed to the network. To open it, add "
+            "SAMTAL_BROKER_BIND=0.0.0.0 to .env, and run: docker compose up --detach",
+            err=True,
+        )
+    host = address.netloc.rpartition("@")[2]
+    return f"{address.scheme}://{name}:{password}@{host}{urlsplit(own).path}"

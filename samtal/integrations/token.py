@@ -1,0 +1,24 @@
+import click
+
+from infra import config
+from infra.domain.tree import ROOT
+from infra.security.auth import Tokens
+from infra.security.scopes import SCOPES
+from samtal.client import CALLER, TOKEN_LIFE_SECONDS
+
+
+def check_scopes(ctx: click.Context, parameter: click.Parameter, value: str) -> str:
+    if set(value.split()) - set(SCOPES) or not value.split():
+        raise click.BadParameter(f"the scopes are: {' '.join(SCOPES)}")
+    return value
+
+
+@click.command("token")
+@click.option("--scope", required=True, callback=check_scopes, help="Scopes, separated by spaces.")
+@click.option("--unit", default=ROOT, help="Grant this unit and all below it.")
+def command(scope: str, unit: str) -> None:
+    """Print a bearer token for one hour. It cannot be revoked.
+
+    For another system, use: samtal connection add
+    """
+    click.echo(Tokens(config.load().secrets).sign(CALLER, scope, unit, TOKEN_LIFE_SECONDS))

@@ -1,0 +1,115 @@
+import re
+from datetime import timedelta
+from urllib.parse import quote
+
+import click
+from rich.table import Table
+
+from infra import clock, config
+from infra.config import SERVICES, Config
+from infra.events.event import Fact
+from samtal.client import Client, Json, Refused
+from samtal.integrations.subscriber import EVENTS
+from samtal.terminal import stdout_console
+
+SECONDS_PER_UNIT = {"s": 1, "m": 60, "h": 3600, "d": 86400}
+MAX_SECONDS = 366 * 86400
+
+
+def parse_duration(ctx: click.Context, parameter: click.Parameter, value: str) -> int:
+    """Parse a duration such as `90s`, `15m`, `1h` or `7d` into seconds, up to one year."""
+    match = re.fullmatch(r"(\d{1,6})([smhd])", value)
+    if match is None:
+        raise click.BadParameter("write it as 90s, 15m, 1h or 7d")
+    seconds = int(match[1]) * SECONDS_PER_UNIT[match[2]]
+    if seconds > MAX_SECONDS:
+        raise click.BadParameter("use at most 366d")
+    return seconds
+
+
+@click.group("webhook")
+def command() -> None:
+    """Send events to a connected system over HTTP. NAME is that of `samtal connection add`."""
+
+
+@command.command("add")
+@click.argument("name")
+@click.argument("url")
+@EVENTS
+@click.option("--from-start", is_flag=True, help="Start with the first event ever published.")
+def add(name: str, url: str, events: list[type[Fact]], from_start: bool) -> None:
+    """Send new events to URL, and print the signing secret."""
+    body = {"url": url, "events": [event.type() for event in events], "from_start": from_start}
+    missing = f"There is no connection {name}. First run: samtal connection add {name}"
+    click.echo(_call("POST", name, "", body, missing)["secret"])
+
+
+@command.command("change")
+@click.argument("name")
+@click.argument("url")
+@EVENTS
+def change(name: str, url: str, events: list[type[Fact]]) -> None:
+    """Replace the URL and the events. The secret and the waiting events are kept."""
+    _call("PUT", name, "", {"url": url, "events": [event.type() for event in events]})
+
+
+@command.command("rotate-secret")
+@click.argument("name")
+@click.option(
+    "--overlap",
+    default="7d",
+    callback=parse_duration,
+    help="How long the old secret also signs. Use 0s to end it now.",
+)
+def rotate_secret(name: str, overlap: int) -> None:
+    """Print a new signing secret. Both secrets sign each request until the overlap ends."""
+    end = f"{clock.rfc3339(clock.now() + timedelta(seconds=overlap))[:19]}Z"
+    click.echo(_call("POST", name, "/secret", {"overlap_seconds": overlap})["secret"])
+    click.echo(f"Give {name} the new secret. The old one stops signing at {end}.", err=True)
+
+
+@command.command("list")
+def list_webhooks() -> None:
+    """List the webhooks with their positions in the feeds, and their last errors."""
+    table = Table()
+    for column in ("Webhook", "Feed", "Position", "Failures", "Next try", "Error"):
+        table.add_column(column, overflow="fold")
+    for webhook in client(config.load()).get("access", "/webhooks")["items"]:
+        for feed in webhook["feeds"]:
+            next_try = "stopped" if feed["is_stopped"] else "now"
+            if feed["retry_at"] is not None:
+                next_try = f"{feed['retry_at'][:19]}Z"
+            counts = (str(feed["position"]), str(feed["failures"] or ""))
+            table.add_row(webhook["name"], feed["source"], *counts, next_try, feed["error"])
+    stdout_console().print(table)
+
+
+@command.command("replay")
+@click.argument("name")
+@click.option("--source", type=click.Choice(SERVICES), help="Only this service's feed.")
+@click.option("--after", type=int, help="Continue after this position.")
+def replay(name: str, source: str | None, after: int | None) -> None:
+    """Restart delivery to a webhook now. Use --after to resend or skip events."""
+    _call("POST", name, "/replay", {"source": source, "after": after})
+
+
+@command.command("remove")
+@click.argument("name")
+def remove(name: str) -> None:
+    """Delete the webhook. The system stays connected."""
+    _call("DELETE", name, "", None)
+
+
+def client(settings: Config) -> Client:
+    return Client(settings, ["access:settings", "ops"])
+
+
+def _call(method: str, name: str, path: str, body: Json | None, missing: str = "") -> Json:
+    url = f"/connections/{quote(name, safe='')}/webhook{path}"
+    try:
+        return client(config.load()).call("access", method, url, body)
+    except Refused as error:
+        if error.status != 404:
+            raise
+        missing = missing or f"There is no webhook {name}. See: samtal webhook list"
+        raise click.ClickException(missing) from error

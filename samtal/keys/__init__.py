@@ -1,0 +1,1 @@
+"""Creates and renews the installation's keys, secrets and https certificate."""

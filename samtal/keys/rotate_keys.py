@@ -1,0 +1,91 @@
+import click
+from cryptography.fernet import InvalidToken
+from sqlalchemy import inspect, select
+
+from infra import config
+from infra.config import Config
+from infra.database import Database
+from infra.errors import Unavailable
+from infra.security.encryption import Cipher
+from infra.secrets import derive_webhook_keys
+from samtal.installation.migrate import open_database
+from samtal.terminal import progress
+from services.access.webhooks.models import Webhook
+from services.campaign.consultations.ballots import BallotBox, rotate_sums
+from services.membership.privacy.key_rotation import count_encrypted_rows, rotate_rows
+
+
+@click.command("rotate-keys")
+def command() -> None:
+    """Encrypt personal data, ballots and webhook secrets with the first key of SAMTAL_DATA_KEY.
+
+    \b
+    1. Set SAMTAL_DATA_KEY=new,old (Compose: in secrets/samtal.env) and restart everything.
+    2. Run this command with the same keys. The services keep running.
+    3. Remove the old key, when no backup needs it.
+
+    If the command is interrupted, run it again.
+    """
+    settings = config.load(decrypts=True)
+    cipher = Cipher(settings.secrets.data_keys)
+    with open_database(settings, "membership") as database:
+        count = _rotate_members(database, cipher, "Encrypting")
+        late_count = _rotate_members(database, cipher, "Checking")
+    if late_count:
+        raise click.ClickException(
+            "Membership still encrypts with an older key. Restart it with the new key first in "
+            "SAMTAL_DATA_KEY, then run this command again."
+        )
+    count += _rotate_ballots(settings, cipher)
+    count += _rotate_webhooks(settings)
+    click.echo(f"{count} values encrypted again. All use the first key: remove the others.")
+
+
+def _rotate_members(database: Database, cipher: Cipher, title: str) -> int:
+    count = unreadable = 0
+    with database.read_only() as session:
+        totals = count_encrypted_rows(session)
+    with progress() as bars:
+        tasks = {name: bars.add_task(f"{title} {name}", total=n) for name, n in totals.items()}
+        for chunk in rotate_rows(database, cipher):
+            bars.update(tasks[chunk.column], advance=chunk.rows)
+            count += chunk.renewed
+            unreadable += chunk.unreadable
+    if unreadable:
+        raise click.ClickException(
+            f"No key decrypts {unreadable} rows. Do not remove any key, and add the missing one."
+        )
+    return count
+
+
+def _rotate_ballots(settings: Config, cipher: Cipher) -> int:
+    with open_database(settings, "campaign") as database, database.transaction() as session:
+        if not inspect(session.connection()).has_table(BallotBox.__tablename__):
+            return 0
+        try:
+            return rotate_sums(session, cipher)
+        except Unavailable as error:
+            raise click.ClickException(f"{error} Do not remove any key.") from error
+
+
+def _rotate_webhooks(settings: Config) -> int:
+    """Re-encrypt the webhook secrets in one transaction and return how many changed."""
+    count, unreadable = 0, []
+    cipher = Cipher(derive_webhook_keys(settings.secrets.data_keys))
+    with open_database(settings, "access") as database, database.transaction() as session:
+        if not inspect(session.connection()).has_table(Webhook.__tablename__):
+            return 0
+        for webhook in session.scalars(select(Webhook).with_for_update()):
+            try:
+                secret = cipher.rotate(webhook.secret)
+            except InvalidToken:
+                unreadable.append(webhook.name)
+            else:
+                count += secret != webhook.secret
+                webhook.secret = secret
+    if unreadable:
+        raise click.ClickException(
+            f"No key decrypts the secrets of these webhooks: {', '.join(unreadable)}. Do not "
+            "remove any key. If theirs is lost, remove these webhooks and add them again."
+        )
+    return count

@@ -1,0 +1,187 @@
+"""`samtal secrets`: one file for the operator to keep, and from it the secrets of each container.
+
+All passwords and signing keys are derived from SAMTAL_SECRET. So a copy of the file stays complete
+when a later version needs more of them. The data key stands alone, because it can be rotated.
+"""
+
+import hmac
+import json
+import os
+from base64 import urlsafe_b64encode
+from collections.abc import Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from secrets import token_urlsafe
+from tempfile import NamedTemporaryFile
+
+import click
+from cryptography.fernet import Fernet
+from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
+
+from infra.config import SERVICES
+from infra.errors import ConfigError
+from infra.rabbitmq import users
+from infra.security.public_keys import key_set
+from infra.secrets import Secrets, derive_webhook_keys
+
+MAX_CONNECTIONS = 250
+"""The connection limit per service, so that one service cannot starve the others."""
+INSTALLED_COPY = "operator/samtal.env"
+
+
+@dataclass(frozen=True, repr=False)
+class KeyFile:
+    secret: str
+    data_keys: tuple[str, ...]
+
+    @classmethod
+    def read(cls, path: Path) -> "KeyFile":
+        lines = [line.partition("=") for line in path.read_text("utf-8", "replace").splitlines()]
+        values = {name.strip(): value.strip() for name, _, value in lines}
+        secret = values.pop("SAMTAL_SECRET", "")
+        data_keys = tuple(key.strip() for key in values.pop("SAMTAL_DATA_KEY", "").split(","))
+        if any(name.startswith("SAMTAL_") for name in values):
+            raise ConfigError(f"{path} is only for its two keys: move the other settings to .env.")
+        try:
+            Secrets(token_key=secret, data_keys=data_keys).checked(decrypts=True)
+        except ConfigError:
+            raise ConfigError(
+                f"{path} lacks a valid SAMTAL_SECRET or SAMTAL_DATA_KEY: restore it from your copy."
+            ) from None
+        return cls(secret, data_keys)
+
+    def text(self) -> str:
+        return (
+            "# Keep a copy of this file, apart from the backups. They cannot be read without it.\n"
+            f"SAMTAL_SECRET={self.secret}\nSAMTAL_DATA_KEY={','.join(self.data_keys)}"
+        )
+
+    def derive(self, purpose: str) -> bytes:
+        return hmac.digest(self.secret.encode(), purpose.encode(), "sha256")
+
+    def password(self, server: str, user: str) -> str:
+        return self.derive(f"{server} password of {user}").hex()
+
+    def private_key(self, owner: str) -> str:
+        key = Ed25519PrivateKey.from_private_bytes(self.derive(f"private key of {owner}"))
+        return key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()).decode()
+
+
+@click.command("secrets")
+@click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
+@click.argument("folder", type=click.Path(file_okay=False, path_type=Path))
+@click.option("--database", default="postgres:5432", help="PostgreSQL's host and port.")
+@click.option("--broker", multiple=True, default=["rabbitmq:5672"], help="Repeat it for a cluster.")
+def command(file: Path, folder: Path, database: str, broker: tuple[str, ...]) -> None:
+    """Create FILE if it is missing, and write each container's secrets into a folder in FOLDER.
+
+    Compose runs this at each start. Keep a copy of FILE: all the rest is made from it.
+    """
+    try:
+        folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+        keys = _load_or_create(file, folder / INSTALLED_COPY)
+        for container, files in contents(keys, database, broker).items():
+            (folder / container).mkdir(exist_ok=True)
+            for name, text in files.items():
+                # The containers have different user ids. Nobody else reaches their folders.
+                _write(folder / container / name, text, 0o444)
+    except OSError as error:
+        raise ConfigError(
+            f"The secrets cannot be written to {file} and {folder} ({error.strerror}): "
+            "solve that, and try again."
+        ) from error
+    click.echo(f"The secrets are in place. Keep a copy of {file}, apart from the backups.")
+
+
+def _load_or_create(file: Path, installed_copy: Path) -> KeyFile:
+    """Return the keys. Raises ConfigError if they would replace those that the data needs."""
+    installed = KeyFile.read(installed_copy) if installed_copy.exists() else None
+    if not file.exists():
+        keys = installed or KeyFile(token_urlsafe(32), (Fernet.generate_key().decode(),))
+        _write(file, keys.text(), 0o600)
+    keys = KeyFile.read(file)
+    if installed and keys.secret != installed.secret:
+        raise ConfigError(
+            f"{file} belongs to another installation than the data here. To keep the data, move "
+            "the file away. To delete the data before a restore, run: docker compose down --volumes"
+        )
+    if installed and not set(keys.data_keys) & set(installed.data_keys):
+        raise ConfigError(
+            f"{file} lacks the SAMTAL_DATA_KEY that encrypts the data here: add it again, after a "
+            "comma. To get the former file back, move this one away."
+        )
+    return keys
+
+
+def _write(path: Path, text: str, mode: int) -> None:
+    with NamedTemporaryFile("w", encoding="utf-8", dir=path.parent, delete=False) as draft:
+        draft.write(text.strip() + "\n")
+        draft.flush()
+        os.fchmod(draft.fileno(), mode)
+        os.fsync(draft.fileno())
+    Path(draft.name).replace(path)
+
+
+def contents(keys: KeyFile, database: str, broker: Sequence[str]) -> dict[str, dict[str, str]]:
+    """Return the text of each file, by container and file name."""
+    signing_key, data_key = keys.private_key("operator"), ",".join(keys.data_keys)
+    service_keys = {name: keys.private_key(f"service:{name}") for name in SERVICES}
+    operator = users.operator()
+    passwords = {name: keys.password("broker", name) for name in (operator.name, *SERVICES)}
+
+    def credentials(role: str, user: str) -> dict[str, str]:
+        login = f"{role}:{keys.password('database', role)}"
+        return {
+            "database_url": f"postgresql://{login}@{database}/{{service}}",
+            "amqp_uri": ";".join(f"amqp://{user}:{passwords[user]}@{at}/samtal" for at in broker),
+            "token_jwks.json": key_set(signing_key, service_keys),
+        }
+
+    files = {
+        name: {**credentials(name, name), "service_key": service_keys[name]} for name in SERVICES
+    }
+    files["membership"]["data_key"] = files["campaign"]["data_key"] = data_key
+    files["mail"]["data_key"] = urlsafe_b64encode(keys.derive("data key of mail")).decode()
+    files["access"]["signing_key"] = signing_key
+    files["access"]["webhook_key"] = ",".join(derive_webhook_keys(keys.data_keys))
+    broker_host = broker[0].rsplit(":", 1)[0]
+    files["operator"] = {
+        **credentials("operator", operator.name),
+        "broker_api": f"http://{operator.name}:{passwords[operator.name]}@{broker_host}:15672",
+        "signing_key": signing_key,
+        "data_key": data_key,
+        "samtal.env": keys.text(),
+    }
+    # The operator switches to the service's role, so the service owns what migrations create.
+    files["operator"]["database_url"] += "?options=-c%20role%3D{service}"
+    files["postgres"] = {
+        "admin_password": keys.password("database", "postgres"),
+        "databases.sql": _create_databases(keys),
+    }
+    broker_users = [operator, *map(users.service, SERVICES)]
+    definitions = users.definitions("samtal", broker_users, passwords)
+    files["rabbitmq"] = {"definitions.json": json.dumps(definitions)}
+    return files
+
+
+def _create_databases(keys: KeyFile) -> str:
+    """Return an idempotent script for psql, which gives each service a role and a database."""
+
+    def create(what: str, existing: str) -> str:
+        return rf"SELECT 'CREATE {what}' WHERE NOT EXISTS (SELECT FROM {existing}) \gexec"  # noqa: S608
+
+    statements = [r"\set ON_ERROR_STOP on"]
+    for role in ("operator", *SERVICES):
+        password = keys.password("database", role)
+        statements += [
+            create(f"ROLE {role} LOGIN", f"pg_roles WHERE rolname = '{role}'"),
+            f"ALTER ROLE {role} PASSWORD '{password}' CONNECTION LIMIT {MAX_CONNECTIONS};",
+        ]
+    for name in SERVICES:
+        statements += [
+            create(f"DATABASE {name} OWNER {name}", f"pg_database WHERE datname = '{name}'"),
+            f"REVOKE CONNECT ON DATABASE {name} FROM PUBLIC;",
+            f"GRANT {name} TO operator;",
+        ]
+    return "\n".join(statements)

@@ -1,0 +1,1 @@
+"""Tests the mail server, and prints the messages of the local mailbox."""

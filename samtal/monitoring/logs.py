@@ -1,0 +1,108 @@
+import os
+import sys
+from collections.abc import Iterable, Iterator
+from datetime import datetime, timedelta
+from select import select
+from typing import Any
+
+import click
+import orjson
+
+from infra import clock
+from samtal.monitoring.log_events import LOG_EVENTS
+from samtal.terminal import progress
+
+HIDDEN_FIELDS = {
+    *("timestamp", "level", "event", "service", "replica"),
+    *("correlation_id", "correlation_ids", "causation_id", "exception"),
+}
+COLOURS = {"warning": "yellow", "error": "red"}
+
+PAUSE_SECONDS = 2.0
+CHUNK_BYTES = 2**16
+
+Line = dict[str, Any]
+
+
+@click.group("logs")
+def command() -> None:
+    """Read the logs of the services."""
+
+
+@command.command("follow")
+@click.argument("request_id", metavar="ID")
+@click.argument("files", nargs=-1, type=click.Path(exists=True, dir_okay=False))
+@click.option("--text", "as_text", is_flag=True, help="Print text, as on a terminal.")
+def follow(request_id: str, files: tuple[str, ...], *, as_text: bool) -> None:
+    """Show the log lines for one request from all services.
+
+    ID is the X-Request-Id of the response, or a correlation id from the log. Without FILES, the
+    command reads standard input. Each line has the time when its work began, and they come in
+    that order. The command prints JSON unless the output is a terminal.
+    """
+    lines = _read_files(files, request_id) if files else _read_input(request_id)
+    has_matches = False
+    for line in lines:
+        has_matches = True
+        if as_text or sys.stdout.isatty():
+            click.secho(format_line(line), fg=COLOURS.get(line.get("level", "")))
+        else:
+            click.echo(orjson.dumps(line))
+    if not has_matches:
+        raise click.ClickException(f"No log line belongs to {request_id}.")
+
+
+def _read_files(files: Iterable[str], request_id: str) -> list[Line]:
+    matches: list[Line] = []
+    with progress() as bars:
+        for name in files:
+            with bars.open(name, "rb", description=name) as texts:
+                matches += _matching(texts, request_id)
+    return _by_time(matches)
+
+
+def _read_input(request_id: str) -> Iterator[Line]:
+    """Yield the matches at the end of the input, and whenever it pauses, as with `--follow`."""
+    matches: list[Line] = []
+    rest = b""
+    while chunk := os.read(sys.stdin.fileno(), CHUNK_BYTES):
+        *texts, rest = (rest + chunk).split(b"\n")
+        matches += _matching(texts, request_id)
+        if matches and not select([sys.stdin], [], [], PAUSE_SECONDS)[0]:
+            yield from _by_time(matches)
+            matches = []
+    yield from _by_time([*matches, *_matching([rest], request_id)])
+
+
+def _matching(lines: Iterable[bytes], request_id: str) -> Iterator[Line]:
+    """Yield the request's parsed log lines, ignoring any prefix added by a log collector."""
+    for text in lines:
+        if request_id.encode() not in text:
+            continue
+        try:
+            line = orjson.loads(text[text.find(b"{") :])
+        except orjson.JSONDecodeError:
+            continue
+        ids = [line.get("correlation_id"), line.get("causation_id")]
+        if request_id in ids + line.get("correlation_ids", []):
+            yield line
+
+
+def _by_time(lines: list[Line]) -> list[Line]:
+    # A request is logged when it ends, which is after its events.
+    for line in lines:
+        if "ms" in line:
+            ended_at = datetime.fromisoformat(line["timestamp"])
+            line["timestamp"] = clock.rfc3339(ended_at - timedelta(milliseconds=line["ms"]))
+    return sorted(lines, key=lambda line: str(line.get("timestamp")))
+
+
+def format_line(line: Line) -> str:
+    """Format a log line for a terminal, adding advice to warnings and errors."""
+    time, service, event = (str(line.get(name, "")) for name in ("timestamp", "service", "event"))
+    details = " ".join(
+        f"{name}={value}" for name, value in line.items() if name not in HIDDEN_FIELDS
+    )
+    log_event = LOG_EVENTS.get(event)
+    advice = log_event.action if log_event and line.get("level") != "info" else ""
+    return f"{time[11:23]}  {service:<10}  {event:<18}  {details}" + (advice and f"\n    {advice}")

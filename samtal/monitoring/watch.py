@@ -1,0 +1,232 @@
+"""`samtal watch`: the operator's one long-running process.
+
+It is no service, and needs neither the database nor the broker to send its mail.
+"""
+
+import signal
+import time
+from collections import deque
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from email import policy, utils
+from email.message import EmailMessage
+from functools import partial
+from pathlib import Path
+from threading import Thread
+
+import click
+import structlog
+
+from infra import clock, config
+from infra.config import Config
+from infra.observability import logging
+from samtal.keys import certificate
+from samtal.backup.nightly import back_up_if_due
+from samtal.client import Client, Json
+from samtal.doctor.checks import Examination
+from samtal.doctor.finding import (
+    NIGHTLY_BACKUP,
+    OPERATOR_MAIL,
+    RENEWAL,
+    UPDATES,
+    Finding,
+    list_causes,
+    state_of,
+)
+from services.access.pages.status import MAX_PROBLEM_LENGTH, MAX_PROBLEMS, PARTS, Part
+from services.mail.sending.refusals import Refusal
+from services.mail.sending.smtp import Envelope, ServerDown, mailbox_path, open_transport
+
+log = structlog.get_logger(__name__)
+
+INTERVAL_SECONDS = 15
+DETAILS_INTERVAL_SECONDS = 120
+"""Longer, since mail servers limit logins."""
+
+START_SECONDS = 300
+"""How long Samtal may take to start before the operator is told."""
+
+RENEWAL_INTERVAL_SECONDS = 3600
+MAX_RETRY_SECONDS = 300
+MAX_UNSENT = 10
+
+
+@click.command("watch")
+@click.argument("folder", required=False, type=click.Path(path_type=Path, readable=False))
+def command(folder: Path | None) -> None:
+    """Run the doctor's checks until stopped, and mail SAMTAL_OPERATOR_EMAIL when they change.
+
+    The status page and /health show the result. The command also renews the certificate. With
+    FOLDER, it takes a backup there every night, and deletes those older than 30 days.
+    """
+    settings = config.load(decrypts=folder is not None)
+    logging.setup(settings.log_level, settings.log_format, settings.replica, "watch")
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    watcher = Watcher(settings, folder)
+    with suppress(KeyboardInterrupt):
+        while True:
+            watcher.run_round()
+            time.sleep(INTERVAL_SECONDS)
+
+
+class Chore:
+    """Work that runs in a thread, so that it cannot delay the checks. Failures back off."""
+
+    def __init__(self, name: str, part: Part, work: Callable[[], None], seconds: int = 0) -> None:
+        self._name, self._part, self._work, self._seconds = name, part, work, seconds
+        self._thread: Thread | None = None
+        self._due_at = self._retry_seconds = 0.0
+        self.failures: list[Finding] = []
+        """Has one finding if the last attempt failed."""
+
+    def start_if_due(self) -> None:
+        if time.monotonic() >= self._due_at and not (self._thread and self._thread.is_alive()):
+            self._thread = Thread(target=self._run, daemon=True)
+            self._thread.start()
+
+    def _run(self) -> None:
+        try:
+            self._work()
+            self.failures, self._retry_seconds = [], 0
+        except Exception as error:
+            self.failures = [Finding(False, self._name, _describe(error), self._part)]
+            self._retry_seconds = min(2 * self._retry_seconds + 1, MAX_RETRY_SECONDS)
+            log.warning("chore_failed", job=self._name, error=self.failures[0].text)
+        self._due_at = time.monotonic() + max(self._seconds, self._retry_seconds)
+
+
+class Watcher:
+    def __init__(self, settings: Config, folder: Path | None) -> None:
+        self._settings, self._client = settings, Client(settings, ["ops"])
+        self._notifier = Notifier(settings)
+        self._mail = Chore(OPERATOR_MAIL, "mail", self._notifier.send_unsent)
+        renew = partial(certificate.renew, settings)
+        self._renewal = Chore(RENEWAL, "certificate", renew, RENEWAL_INTERVAL_SECONDS)
+        self._backup = Chore(
+            NIGHTLY_BACKUP, "backup", lambda: back_up_if_due(settings, folder) if folder else None
+        )
+        self._details: list[Finding] = []
+        self._details_due_at = 0.0
+        self._quiet_until = time.monotonic() + START_SECONDS
+
+    def run_round(self) -> None:
+        try:
+            findings = self._examine()
+        except Exception as error:
+            findings = [Finding(False, "watcher", _describe(error))]
+        causes = list_causes(findings)
+        if time.monotonic() >= self._quiet_until:
+            # Old images are worth a mail, although they must not make /health fail.
+            outdated = [each for each in findings if each.name == UPDATES and each.remark]
+            self._notifier.observe(causes + outdated)
+        self._mail.start_if_due()
+        logging.DEDUPLICATOR.log_repeats()
+        if any(cause.name == "database" for cause in causes):
+            return
+        # If access gets no report, it soon says so itself.
+        with suppress(click.ClickException):
+            parts = [_describe_part(part, findings, causes) for part in PARTS]
+            self._client.put("access", "/status", {"parts": parts})
+
+    def _examine(self) -> list[Finding]:
+        examination = Examination(self._settings)
+        findings = examination.check_essentials()
+        if not examination.is_running:
+            self._details, self._details_due_at = [], 0
+        elif time.monotonic() >= self._details_due_at or self._notifier.is_in_doubt:
+            self._details, self._quiet_until = list(examination.check_details()), 0
+            self._details_due_at = time.monotonic() + DETAILS_INTERVAL_SECONDS
+        self._renewal.start_if_due()
+        # A renewal may fail for days before it matters.
+        if state_of("certificate", findings) == "failing":
+            findings += self._renewal.failures
+        if state_of("database", findings) != "failing":
+            self._backup.start_if_due()
+            findings += self._backup.failures
+        return findings + self._details + self._mail.failures
+
+
+class Notifier:
+    """Mails the operator when the failing checks have changed in two rounds in a row."""
+
+    def __init__(self, settings: Config) -> None:
+        self._settings = settings
+        self._reported: set[str] = set()
+        self._observed: set[str] = set()
+        self._unsent: deque[bytes] = deque()
+
+    @property
+    def is_in_doubt(self) -> bool:
+        """Whether the last round saw a change that the next must confirm."""
+        return self._observed != self._reported
+
+    def observe(self, causes: Sequence[Finding]) -> None:
+        # Mail about mail that cannot be sent would only add to it.
+        causes = [cause for cause in causes if cause.name != OPERATOR_MAIL]
+        previous, self._observed = self._observed, {cause.kind for cause in causes}
+        if self.is_in_doubt and self._observed == previous:
+            self._reported = self._observed
+            problems = [f"{cause.name}: {cause.text}" for cause in causes]
+            if causes:
+                log.warning("status_changed", problems=problems)
+            else:
+                log.info("status_changed", problems=problems)
+            if len(self._unsent) == MAX_UNSENT:
+                self._unsent.pop()
+            self._unsent.append(self._compose(causes))
+
+    def send_unsent(self) -> None:
+        """Raises ClickException, and keeps the rest, if a message cannot be sent."""
+        mail = self._settings.mail
+        if mailbox_path(self._settings):
+            return
+        if mail.operator is None:
+            raise click.ClickException("nobody is told of problems. Set SAMTAL_OPERATOR_EMAIL")
+        while self._unsent:
+            envelope = Envelope(mail.sender.addr_spec, mail.operator.addr_spec, self._unsent[0])
+            try:
+                with open_transport(self._settings) as transport:
+                    outcome = transport.send(envelope, begin=lambda: True)
+            except ServerDown as error:
+                raise click.ClickException(f"{error} Check SAMTAL_SMTP_URL") from error
+            if isinstance(outcome, Refusal):
+                raise click.ClickException(f"{outcome.reply}. Check SAMTAL_OPERATOR_EMAIL")
+            self._unsent.popleft()
+
+    def _compose(self, causes: Sequence[Finding]) -> bytes:
+        mail, site = self._settings.mail, self._settings.site
+        parts = ", ".join(dict.fromkeys(UPDATES if each.ok else each.part for each in causes))
+        message = EmailMessage(policy.SMTP)
+        message["From"], message["To"] = mail.sender, mail.operator or mail.sender
+        state = "needs attention" if causes else "is well again"
+        message["Subject"] = f"Samtal {state}: {parts}" if causes else f"Samtal {state}"
+        message["Date"] = utils.format_datetime(clock.now())
+        message["Message-ID"] = utils.make_msgid(domain=mail.sender.domain)
+        message["Auto-Submitted"] = "auto-generated"
+        paragraphs = [f"Samtal at {site} {state}."]
+        paragraphs += [f"{cause.name}: {cause.text}" for cause in causes]
+        if causes:
+            paragraphs.append("Check with: samtal doctor. You get another mail when this changes.")
+        message.set_content("\n\n".join(paragraphs), cte="quoted-printable")
+        return message.as_bytes()
+
+
+def _describe(error: Exception) -> str:
+    if isinstance(error, click.ClickException):
+        return error.message
+    log.error("job_failed", exc_info=error)
+    return f"An error in Samtal ended it ({type(error).__name__}). Report it with the log"
+
+
+def _describe_part(part: Part, findings: Sequence[Finding], causes: Sequence[Finding]) -> Json:
+    problems = [
+        {"check": cause.name, "text": " ".join(cause.text.split())[:MAX_PROBLEM_LENGTH]}
+        for cause in causes
+        if cause.part == part
+    ]
+    return {
+        "name": part,
+        "state": state_of(part, findings),
+        "time": next((each.time for each in findings if each.part == part and each.time), None),
+        "problems": problems[:MAX_PROBLEMS],
+    }

@@ -1,0 +1,1 @@
+"""Checks the party's programme, prints its goals, and opens its training obligations."""

@@ -1,0 +1,38 @@
+import click
+from rich.table import Column, Table
+
+from infra import config
+from infra.domain.tree import ROOT
+from samtal.client import Client, sign_token
+from samtal.terminal import stdout_console
+
+NUMBERS = ("value", "target", "forecast")
+
+
+@click.command("goals")
+@click.option("--unit", default=ROOT, help="The unit's code.")
+@click.option("--year", type=click.IntRange(2000, 2100), help="[default: the current year]")
+@click.option(
+    "--link",
+    metavar="ADDRESS",
+    help="Print a link that opens the goals at this address of Samtal, signed in for an hour.",
+)
+def command(unit: str, year: int | None, link: str | None) -> None:
+    """Print each goal's value, target, forecast and status."""
+    settings = config.load()
+    if link is not None:
+        click.echo(f"{link.rstrip('/')}/goals#token={sign_token(settings, 'metrics:read')}")
+        return
+    board = Client(settings, ["metrics:read"]).get("metrics", "/goals", unit=unit, year=year)
+    table = Table("goal", *(Column(name, justify="right") for name in NUMBERS), "status", box=None)
+    for goal in board["goals"]:
+        numbers = [format_number(goal[name], goal["kind"]) for name in NUMBERS]
+        table.add_row(goal["key"], *numbers, goal["status"])
+    click.echo(f"{board['name']} {board['year']}, as of {board['as_of']}")
+    stdout_console().print(table)
+
+
+def format_number(number: float | None, kind: str) -> str:
+    if number is None:
+        return "-"
+    return f"{number:.1%}" if kind in ("share", "panel") else f"{number:,.1f}".removesuffix(".0")

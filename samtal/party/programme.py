@@ -1,0 +1,60 @@
+"""The `samtal programme` commands.
+
+This module imports nothing that reads SAMTAL_PROGRAMME, which may name a faulty programme.
+"""
+
+import os
+from collections import Counter
+from importlib import import_module
+from pathlib import Path
+
+import click
+
+from infra.domain.programme.loader import DEFAULT, find_folder, load_programme
+from infra.domain.programme.model import Programme
+
+
+@click.group("programme")
+def command() -> None:
+    """Check a programme: the folder with the organisation's units, posts and goals."""
+
+
+@command.command("check")
+@click.argument("folder", envvar="SAMTAL_PROGRAMME", default=DEFAULT)
+def check(folder: str) -> None:
+    """Check the programme in FOLDER, and that it fits this installation's data. Changes nothing.
+
+    FOLDER is a path, or a name in programmes/. The default is SAMTAL_PROGRAMME. If something is
+    wrong, the output gives the file, the key and the remedy, and the exit status is 2.
+    """
+    programme = load_programme(find_folder(folder))
+    click.echo(f"The files in {programme.folder} are in order.")
+    click.echo(_summarise(programme))
+    os.environ["SAMTAL_PROGRAMME"] = str(programme.folder)
+    config, migrate = import_module("infra.config"), import_module("samtal.installation.migrate")
+    home = Path(os.environ.get("SAMTAL_HOME", config.DEFAULT_HOME)).absolute()
+    is_real = os.environ.get("SAMTAL_DATABASE_URL") or os.environ.get("SAMTAL_DATABASE_URL_FILE")
+    place = "PostgreSQL" if is_real else home
+    # Reading the settings would create the data folder.
+    if (is_real or any(home.glob("*.db"))) and migrate.check_data(config.load(), programme):
+        click.echo(f"The programme fits the data in {place}.")
+    else:
+        click.echo(f"There is no data in {place}, so only the files were checked.")
+
+
+def _summarise(programme: Programme) -> str:
+    kinds = Counter(unit.kind for unit in programme.units if unit.merged_into is None)
+    levels = [
+        f"{kinds[key]} {(level.one if kinds[key] == 1 else level.other)[programme.language]}"
+        for key, level in programme.levels.items()
+        if key != "party" and kinds[key]
+    ]
+    lines = {
+        "units": ", ".join([programme.root.name, *levels]),
+        "country": f"{programme.country.code}, {programme.country.time_zone}",
+        "languages": ", ".join(programme.languages),
+        "posts": len(programme.posts),
+        "goals": len(programme.goals),
+        "digest": programme.digest,
+    }
+    return "\n".join(f"  {name:<10} {value}" for name, value in lines.items())

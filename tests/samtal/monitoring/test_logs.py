@@ -1,0 +1,122 @@
+"""Tests the format of log lines and following a request through the logs by its id."""
+
+import json
+import socket
+import subprocess
+import sys
+from pathlib import Path
+from typing import Any
+from uuid import uuid4
+
+import pytest
+
+from infra.config import SERVICES
+from samtal.monitoring.log_events import LOG_EVENTS
+from tests.conftest import System
+from tests.samtal.in_process import samtal
+from tests.support.process import PROJECT, eventually
+
+
+def logs(system: System) -> list[str]:
+    """Return the paths of the services' log files."""
+    return sorted({str(running.log) for running in system.running.values()})
+
+
+def register_club(system: System) -> tuple[str, str]:
+    """Register a club, which publishes an event that all services handle.
+
+    Returns the club's code and the request id.
+    """
+    code = f"1280-{uuid4().hex[:8]}"
+    body = {"code": code, "name": "Klubb", "kind": "club", "parent": "1280"}
+    response = system.call("POST", "membership", "/units", body)
+    assert response.status_code == 201, response.text
+    return code, response.headers["X-Request-Id"]
+
+
+def followed(system: System, correlation: str) -> list[dict[str, Any]]:
+    """Return the parsed lines that `samtal logs follow` prints for a request."""
+    result = samtal(["logs", "follow", correlation, *logs(system)], Path(), {}, ok=None)
+    return [json.loads(line) for line in result.stdout.splitlines()]
+
+
+def test_request_is_traced_through_all_services(system: System) -> None:
+    _, correlation = register_club(system)
+    eventually(
+        lambda: {line["service"] for line in followed(system, correlation)} == set(SERVICES),
+        "all four tell of it",
+    )
+    first, published, *others = lines = followed(system, correlation)
+    assert (first["event"], first["status"], first["caller"]) == ("request_answered", 201, "test")
+    assert (first["unit"], first["route"]) == ("SE", "/units")
+    assert first["ms"] > 0
+    assert published["event"] == "events_published"
+    assert published["type"] == "membership.unit_registered.v1"
+    assert {(line["event"], line["type"]) for line in others} == {
+        ("events_handled", published["type"])
+    }
+    assert [line["timestamp"] for line in lines] == sorted(line["timestamp"] for line in lines)
+
+
+@pytest.mark.long
+def test_follow_command_prints_only_lines_with_given_correlation_id() -> None:
+    correlation = uuid4().hex
+    command = [sys.executable, "-m", "samtal", "logs", "follow", correlation]
+    expected = {"event": "request_answered", "service": "campaign", "correlation_id": correlation}
+    lines = ["no JSON", f"{{{correlation}", json.dumps({**expected, "correlation_id": "another"})]
+    lines += [f"campaign-1  | {json.dumps(expected)}"]
+    with subprocess.Popen(
+        command, cwd=PROJECT, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
+    ) as result:
+        assert result.stdin is not None
+        assert result.stdout is not None
+        result.stdin.write("\n".join(lines) + "\n")
+        result.stdin.flush()
+        # The line must be printed while stdin is still open.
+        assert json.loads(result.stdout.readline()) == expected
+        result.stdin.close()
+        assert result.wait(90) == 0
+
+
+@pytest.mark.long
+def test_piped_lines_are_sorted_by_their_start() -> None:
+    about = {"correlation_id": "join", "level": "info", "service": "membership"}
+    lines = [
+        {"timestamp": "2026-03-03T10:00:02.000000Z", "event": "mail_sent", "kind": "welcome"},
+        {"timestamp": "2026-03-03T10:00:01.000000Z", "event": "events_published"},
+        {"timestamp": "2026-03-03T10:00:01.200000Z", "event": "request_answered", "ms": 300},
+    ]
+    piped = "\n".join(f"membership-1  | {json.dumps(about | line)}" for line in lines)
+    command = [sys.executable, "-m", "samtal", "logs", "follow", "--text", "join"]
+    printed = subprocess.check_output(command, cwd=PROJECT, input=piped, text=True)
+    assert [line.split() for line in printed.splitlines()] == [
+        ["10:00:00.900", "membership", "request_answered", "ms=300"],
+        ["10:00:01.000", "membership", "events_published"],
+        ["10:00:02.000", "membership", "mail_sent", "kind=welcome"],
+    ]
+
+
+def test_request_id_without_log_lines_is_an_error(tmp_path: Path) -> None:
+    (tmp_path / "log").write_text("{}\n", encoding="utf-8")
+    result = samtal(["logs", "follow", "nobody", str(tmp_path / "log")], tmp_path, {}, ok=False)
+    assert "No log line belongs to nobody" in result.stderr
+
+
+def speak_no_http(system: System) -> None:
+    """Send non-HTTP bytes to the membership port, as a port scanner would."""
+    address = ("127.0.0.1", system.running["membership"].ports["membership"])
+    with socket.create_connection(address, timeout=90) as connection:
+        connection.sendall(b"\x00\x01\x02 nonsense\r\n\r\n")
+        connection.recv(1000)
+
+
+def test_only_documented_json_events_are_logged(system: System) -> None:
+    for path in ("/nothing", "/units/nowhere", "/health/live"):
+        system.call("GET", "membership", path)
+    speak_no_http(system)
+    for name in logs(system):
+        for text in Path(name).read_text(encoding="utf-8").split("\n")[:-1]:
+            line = json.loads(text)
+            assert line["event"] in LOG_EVENTS
+            assert {"timestamp", "level", "service", "replica"} <= line.keys()
+            assert None not in line.values()

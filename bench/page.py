@@ -106,8 +106,8 @@ def open_slow_page(chromium: Browser) -> Page:
 def create_link(running: Running) -> str:
     until = datetime.now(UTC) + timedelta(hours=5)
     body = {"unit": "1280", "until": until.isoformat()}
-    key = running.call("POST", "access", "/links", body).json()["key"]
-    return f"{running.url('access')}/start#k={key}"
+    token = running.call("POST", "access", "/links", body).json()["token"]
+    return f"{running.url('access')}/start#k={token}"
 
 
 def time_usable(page: Page, open_next: Callable[[], object]) -> float:

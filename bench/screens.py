@@ -30,7 +30,7 @@ VARIANTS = (
     *("/calls?list=offers", "/calls?list=fees", "/calls?list=done"),
 )
 BY_LINK = ("/svara", "/avregistrera")
-"""Screens that need a key from a message."""
+"""Screens that need a token from a message."""
 
 LISTS = {
     "/doors/areas/{id}": "/doors",
@@ -130,10 +130,10 @@ def sign_in(page: Page, running: Running, unit: str) -> None:
     holders = running.call("GET", "access", f"/holders?unit={unit}&own=true&role=chair").json()
     chair = holders["items"][0]
     setup = running.call("POST", "access", "/invitations/setup", {"member_id": chair["member_id"]})
-    key = setup.json()["key"]
-    options = page.request.post("/access/invitations/preview", data={"key": key}).json()["options"]
+    token = setup.json()["token"]
+    options = page.request.post("/access/invitations/preview", data={"token": token}).json()["options"]
     credential = Authenticator(site_of(running)).create(options)
-    body = {"key": key, "credential": credential, "is_own_device": True}
+    body = {"token": token, "credential": credential, "is_own_device": True}
     response = page.request.post("/access/invitations/accept", data=body)
     if not response.ok:
         raise AssertionError(response.text())

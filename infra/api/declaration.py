@@ -59,8 +59,8 @@ class Route:
     """If true, requests are not logged and their correlation headers are ignored."""
     polled: bool = False
     """If true, a successful request is logged only at debug level, and is not traced."""
-    keyed: bool = False
-    """If true, a `key` query parameter can replace the token. The method must verify the key."""
+    takes_link_token: bool = False
+    """If true, a `token` query parameter can replace the token. The method must verify the key."""
     has_parameters: bool = False
     """Whether the method gets `parameters` unvalidated, as OAuth 2 sends them.
 

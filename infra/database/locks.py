@@ -16,7 +16,7 @@ class AdvisoryLock(Enum):
 
     # All services
     MIGRATIONS = 20210321
-    KEY_REVOCATIONS = 20261363
+    TOKEN_REVOCATIONS = 20261363
     # Access
     CONNECTIONS = 20266701
     # Campaign

@@ -174,8 +174,8 @@ def _tag(route: Route) -> str:
 def _operation(route: Route, method: Any, schemas: Schemas) -> dict[str, Any]:
     summary, _, details = (getdoc(method) or "").partition("\n")
     access = "Needs no token." if route.scope is None else f"Needs the scope `{route.scope}`."
-    if route.keyed:
-        access += " A `key` in the query replaces the token."
+    if route.takes_link_token:
+        access += " A `token` in the query replaces the access token."
     done = {"description": "Done", "content": _content(route, schemas)}
     problem = {"application/problem+json": {"schema": "Problem"}}
     operation: dict[str, Any] = {

@@ -42,7 +42,7 @@ def route(
     public: bool = False,
     anonymous: bool = False,
     polled: bool = False,
-    keyed: bool = False,
+    takes_link_token: bool = False,
     max_body: int | None = None,
     writes: bool | None = None,
     checks_itself: tuple[str, ...] = (),
@@ -72,7 +72,7 @@ def route(
             public=public,
             anonymous=anonymous,
             polled=polled,
-            keyed=keyed,
+            takes_link_token=takes_link_token,
             has_parameters="parameters" in hints,
             max_body=max_body or _default_limit(hints.get("body")),
             writes=method != "GET" if writes is None else writes,
@@ -132,7 +132,7 @@ class HttpEntrypoint(HttpRequestHandler):
             return self._respond(request, caller, read_body(request, route.max_body))
 
     def _authorise(self, request: Any) -> Caller | None:
-        if self.route.scope is None or (self.route.keyed and "key" in request.args):
+        if self.route.scope is None or (self.route.takes_link_token and "token" in request.args):
             return None
         caller = self.resources.tokens.caller(request.headers.get("Authorization"))
         self.route.authorise(caller)

@@ -6,7 +6,7 @@ It opens transactions with `self.database.transaction()` and `self.database.read
 
 from infra.service.base import Service
 from infra.service.dependencies import Provider
-from infra.service.key_revocations import KeyRevocations
+from infra.service.token_revocations import TokenRevocations
 from infra.service.subscribe import subscribe
 
-__all__ = ["KeyRevocations", "Provider", "Service", "subscribe"]
+__all__ = ["TokenRevocations", "Provider", "Service", "subscribe"]

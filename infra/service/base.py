@@ -38,13 +38,13 @@ OVERRIDABLE = (
     "batch_size",
     "check_caller",
     "check_settings",
-    "end_keys",
     "find_page",
     "hosts_others",
     "invalidate_caches",
     "open_session",
     "prepare",
     "read_gauges",
+    "revoke_link_tokens",
     "unit_tree",
 )
 """The attributes of `Service` that feature mixins are allowed to override."""

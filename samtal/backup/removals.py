@@ -23,7 +23,7 @@ from samtal.backup.archive import move
 from samtal.installation.migrate import open_database
 from services.access.connections.models import Connection
 from services.access.links.evenings import Link, gives_access
-from services.access.links.revocations import revoke_keys
+from services.access.links.revocations import revoke_tokens
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
 from services.membership.joining.applications.models import Application
 from services.membership.joining.petitions.models import Signature
@@ -217,7 +217,7 @@ def _end_keys(session: Session, valid: set[UUID], known_until: datetime) -> int:
         link.revoked_at = clock.now()
     # A reset removes all passkeys, and also ends calendar addresses and the links in mail.
     for member_id in owners - set(session.scalars(select(Passkey.member_id))):
-        revoke_keys(session, load_tree(session), member_id, "account")
+        revoke_tokens(session, load_tree(session), member_id, "account")
     return len(removed) + len(ended)
 
 

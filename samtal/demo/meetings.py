@@ -170,7 +170,7 @@ def guests(plan: Plan, meetings: list[Meeting]) -> Iterator[Fact]:
     for phone, wish, meeting in zip(people.MOBILE_NUMBERS, WISHES, chosen, strict=False):
         body = {
             "id": plan.id("guest", phone),
-            "key": plan.id("guest's key", phone),
+            "token": plan.id("guest's token", phone),
             "unit": plan.demo.code,
             "wish": wish,
             "name": people.draw_name(plan.random(phone)),

@@ -133,12 +133,12 @@ def application(plan: Plan, members: list[Member]) -> Iterator[Fact]:
 def _apply(form: dict[str, str], client: Client) -> None:
     if client.get("membership", "/applications", unit=form["unit"])["total"]:
         return
-    key, mailbox = uuid4().hex, Mailbox(JOINING_CODE)
+    token, mailbox = uuid4().hex, Mailbox(JOINING_CODE)
     list(mailbox.read_new(client))  # An interrupted run can have left a code.
-    client.post("membership", "/joining", {**form, "key": key, "consent": True})
+    client.post("membership", "/joining", {**form, "token": token, "consent": True})
     code = mailbox.wait_for_new(client)[-1]
     client.post(
-        "membership", "/joining/confirm", {"key": key, "email": form["email"], "code": code}
+        "membership", "/joining/confirm", {"token": token, "email": form["email"], "code": code}
     )
 
 
@@ -159,8 +159,8 @@ def _sign(petition_id: str, client: Client) -> None:
     mailbox = Mailbox(SIGNATURE_CODE)
     list(mailbox.read_new(client))  # An interrupted run can have left a code.
     for name in SIGNERS[client.get("membership", f"/petitions/{petition_id}")["online"] :]:
-        key, email = uuid4().hex, f"{name.split()[0].lower()}@example.org"
-        form = {"key": key, "petition_id": petition_id, "revision": 1, "name": name, "email": email}
+        token, email = uuid4().hex, f"{name.split()[0].lower()}@example.org"
+        form = {"token": token, "petition_id": petition_id, "revision": 1, "name": name, "email": email}
         client.post("membership", "/signatures", form)
         code = mailbox.wait_for_new(client)[-1]
-        client.post("membership", "/signatures/confirm", {"key": key, "code": code})
+        client.post("membership", "/signatures/confirm", {"token": token, "code": code})

@@ -90,7 +90,7 @@ def command(
             "Read them with: samtal mailbox"
         )
     _say(f"{name} is {post}. Only they should open this link, within an hour:")
-    click.echo(f"{site}/start#i={invitation['key']}")
+    click.echo(f"{site}/start#i={invitation['token']}")
 
 
 def _choose_member(client: Client, name: str, email: str, branch: str | None, *, yes: bool) -> str:

@@ -42,11 +42,11 @@ class Device:
         url = f"{self.address}{path}"
         return self.http.post(url, json=body or {}, headers=headers, timeout=90)
 
-    def open(self, key: str) -> requests.Response:
-        return self.post("/access/sessions", {"key": key, "id": self.id})
+    def open(self, link_token: str) -> requests.Response:
+        return self.post("/access/sessions", {"token": link_token, "id": self.id})
 
-    def preview(self, key: str) -> requests.Response:
-        return self.post("/access/links/preview", {"key": key, "id": self.id})
+    def preview(self, link_token: str) -> requests.Response:
+        return self.post("/access/links/preview", {"token": link_token, "id": self.id})
 
     def token(self) -> dict[str, Any]:
         response = self.post("/access/token")
@@ -63,8 +63,8 @@ class Device:
             "/access/sign-in/code/verify", {"email": self.asked_for, "code": code, **more}
         )
 
-    def preview_invitation(self, key: str) -> requests.Response:
-        return self.post("/access/invitations/preview", {"key": key})
+    def preview_invitation(self, link_token: str) -> requests.Response:
+        return self.post("/access/invitations/preview", {"token": link_token})
 
     def use_demo_role(self, role: str, **headers: str) -> requests.Response:
         self.http.headers.pop("X-Forwarded-For", None)
@@ -112,13 +112,13 @@ class Member(Device):
         ok(self.system.call("POST", "membership", f"/assignments/{post['id']}/end", ended))
         eventually(lambda: self.holder(post) is None, "access knows that the post has ended")
 
-    def accept(self, key: str | None = None, *, is_own_device: bool = True) -> requests.Response:
+    def accept(self, link_token: str | None = None, *, is_own_device: bool = True) -> requests.Response:
         """Register a new passkey with an invitation, by default the next one in the mailbox."""
-        key = key or invitation_sent_to(self.system, self.email)
-        options = ok(self.preview_invitation(key))["options"]
+        link_token = link_token or invitation_sent_to(self.system, self.email)
+        options = ok(self.preview_invitation(link_token))["options"]
         self.authenticator = Authenticator(self.authenticator.origin)
         body = {"credential": self.authenticator.create(options), "is_own_device": is_own_device}
-        return self.post("/access/invitations/accept", {"key": key, **body})
+        return self.post("/access/invitations/accept", {"token": link_token, **body})
 
     def use_passkey(self, *, is_own_device: bool = True) -> requests.Response:
         options = ok(self.post("/access/sign-in/passkey/options"))["options"]
@@ -179,6 +179,6 @@ def signed_in(
         ok(member.use_code())
         return member
     setup = system.call("POST", "access", "/invitations/setup", {"member_id": member.member_id})
-    ok(member.accept(ok(setup)["key"]))
+    ok(member.accept(ok(setup)["token"]))
     member.appoint(role, unit)
     return member

@@ -9,7 +9,7 @@ from infra import clock
 from infra.clock import today
 from tests.access.client import Member
 from tests.conftest import System
-from tests.support.answer_links import consultation_key
+from tests.support.answer_links import consultation_link_token
 from tests.support.secret_mail import invitation_sent_to
 
 UNIT, ELSEWHERE = "1287", "1214"
@@ -31,16 +31,16 @@ class Respondent:
         response = system.call("POST", "campaign", "/consultations", question)
         assert response.status_code == 201, response.text
         self.consultation_id = response.json()["id"]
-        self.key = self.new_link()
+        self.link_token = self.new_link()
         system.settle()
 
     def new_link(self) -> str:
         access = self.system.running["access"]
-        return consultation_key(access, self.consultation_id, self.member_id)
+        return consultation_link_token(access, self.consultation_id, self.member_id)
 
     def open(self) -> requests.Response:
         address = f"{self.system.url('access')}/access/consultation-links/token"
-        return requests.post(address, json={"key": self.key}, timeout=90)
+        return requests.post(address, json={"token": self.link_token}, timeout=90)
 
     def token(self) -> str:
         return str(self.open().json()["token"])

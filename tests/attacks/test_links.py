@@ -27,7 +27,7 @@ class Phone(Device):
         self.link: dict[str, Any] = ok(
             system.call("POST", "access", "/links", link_request(unit), token)
         )
-        ok(self.open(self.link["key"]))
+        ok(self.open(self.link["token"]))
 
     def path_to_withdraw(self, kind: str) -> str:
         """`kind` is `links` or `sessions`."""
@@ -42,7 +42,7 @@ def test_withdrawn_phone_leaves_no_way_back_in(system: System, kind: str) -> Non
     ok(browser.open(used))
     ok(system.call("POST", "access", phone.path_to_withdraw(kind), {}))
     assert [each.post("/access/token").status_code for each in (phone, browser)] == [403, 403]
-    assert [Device(system).open(key).status_code for key in (unused, phone.link["key"])] == [
+    assert [Device(system).open(token).status_code for token in (unused, phone.link["token"])] == [
         409
     ] * 2
 
@@ -66,7 +66,7 @@ def test_link_and_its_cookie_sign_no_person_in(system: System) -> None:
     for cookie in phone.http.cookies:
         cookie.name = cookie.name.replace("phone", "session")
     assert phone.post("/access/me/token").status_code == 401
-    assert phone.post("/access/invitations/preview", {"key": phone.link["key"]}).status_code == 404
+    assert phone.post("/access/invitations/preview", {"token": phone.link["token"]}).status_code == 404
 
 
 def test_volunteer_cannot_exceed_reporting_limits(system: System) -> None:

@@ -35,7 +35,7 @@ from tests.access.client import Member, ok
 from tests.attacks.marks import Person, Search, word
 from tests.attacks.sites import Site, embedded, real
 from tests.support import fork_server, process
-from tests.support.answer_links import consultation_key, panel_tokens
+from tests.support.answer_links import consultation_link_token, panel_tokens
 from tests.support.panel import GRADED
 from tests.support.process import eventually
 from tests.support.rpc import PlainCaller
@@ -197,38 +197,38 @@ def write_texts(site: Site, person: Person, text: str) -> None:
 def use_public_form(site: Site, person: Person) -> str:
     """Submit the public interest form, withdraw the submission, and send the form for joining.
 
-    Returns the secret key that identifies the submission.
+    Returns the secret token that identifies the submission.
     """
-    personal, key = person.personal(), secrets.token_urlsafe(24)
+    personal, token = person.personal(), secrets.token_urlsafe(24)
     body = {name: personal[name] for name in ("name", "email", "phone")}
-    body |= {"key": key, "unit": site.unit, "wish": "join", "consent": True}
+    body |= {"token": token, "unit": site.unit, "wish": "join", "consent": True}
     for wrong, status in (({"wish": person.name}, 422), ({}, 200)):
         assert site.tell("POST", "membership", "/interest", body | wrong).status_code == status
-    assert site.tell("POST", "membership", "/interest/withdraw", {"key": key}).ok
+    assert site.tell("POST", "membership", "/interest/withdraw", {"token": token}).ok
     del body["wish"]
     body["birth_date"] = "1990-05-17"
     for wrong, status in (({"language": person.name}, 422), ({}, 200)):
         assert site.tell("POST", "membership", "/joining", body | wrong).status_code == status
-    return key
+    return token
 
 
 def sign_petition(site: Site, person: Person) -> list[str]:
-    """Sign, read the list, and mail the outcome. Returns the form's key and the link's."""
+    """Sign, read the list, and mail the outcome. Returns the form's token and the link's."""
     wording = dict.fromkeys(("title", "text", "recipient"), "Bussen")
     body = {"unit": site.unit, **wording, "last_day": str(clock.today() + timedelta(days=1))}
     petition_id = site.tell("POST", "membership", "/petitions", body).json()["id"]
-    key, path = secrets.token_urlsafe(24), f"/petitions/{petition_id}"
-    form = {"key": key, "petition_id": petition_id, "revision": 1, "may_contact": True}
+    token, path = secrets.token_urlsafe(24), f"/petitions/{petition_id}"
+    form = {"token": token, "petition_id": petition_id, "revision": 1, "may_contact": True}
     form |= {"name": person.name, "email": person.email}
     for wrong, status in (({"email": person.name}, 422), ({}, 200)):
         assert site.tell("POST", "membership", "/signatures", form | wrong).status_code == status
     code = signature_code_sent_to(site.system, person.email)
-    assert site.tell("POST", "membership", "/signatures/confirm", {"key": key, "code": code}).ok
+    assert site.tell("POST", "membership", "/signatures/confirm", {"token": token, "code": code}).ok
     assert site.tell("GET", "membership", path).json()["online"] == 1
     assert person.name in site.ask("GET", "membership", f"{path}/signatures", **WHY).text
     assert site.tell("POST", "membership", f"{path}/close", {}).ok
     assert site.tell("POST", "membership", f"{path}/outcome", {"outcome": "Den blir kvar."}).ok
-    return [key, signature_link_sent_to(site.system, person.email).partition("#s=")[2]]
+    return [token, signature_link_sent_to(site.system, person.email).partition("#s=")[2]]
 
 
 def search_and_report(site: Site, person: Person, member_id: str) -> None:
@@ -259,18 +259,18 @@ def search_and_report(site: Site, person: Person, member_id: str) -> None:
 def open_links(site: Site, member_id: str) -> list[str]:
     """Open a volunteer link and a consultation link.
 
-    Returns three secrets: the volunteer link's key, the session cookie and the consultation link's
-    key.
+    Returns three secrets: the volunteer link's token, the session cookie and the consultation link's
+    token.
     """
     until = clock.rfc3339(clock.now() + timedelta(days=1))
     link = {"unit": site.unit, "until": until}
-    key = site.ask("POST", "access", "/links", link).json()["key"]
-    opened = site.ask("POST", "access", "/sessions", {"key": key, "id": str(uuid4())})
+    token = site.ask("POST", "access", "/links", link).json()["token"]
+    opened = site.ask("POST", "access", "/sessions", {"token": token, "id": str(uuid4())})
     cookie = opened.headers["Set-Cookie"].partition(";")[0]
     assert site.tell("POST", "access", "/token", {}, Cookie=cookie).ok
-    answer_key = consultation_key(site.system.running["access"], str(uuid4()), member_id)
-    assert site.tell("POST", "access", "/consultation-links/token", {"key": answer_key}).ok
-    return [key, cookie.partition("=")[2], answer_key]
+    answer_link_token = consultation_link_token(site.system.running["access"], str(uuid4()), member_id)
+    assert site.tell("POST", "access", "/consultation-links/token", {"token": answer_link_token}).ok
+    return [token, cookie.partition("=")[2], answer_link_token]
 
 
 def sign_in(site: Site, person: Person, moved: Person) -> list[str]:
@@ -284,11 +284,11 @@ def sign_in(site: Site, person: Person, moved: Person) -> list[str]:
         assert member.verify_code(tried).status_code == status
     cookies = [str(each.value) for each in member.http.cookies]
     member.appoint("registrar", site.unit)
-    key = invitation_sent_to(site.system, person.email)
+    token = invitation_sent_to(site.system, person.email)
     for path in ("/invitations/accept", "/sign-in/passkey"):
-        for body in ({"credential": person.name}, {"credential": person.name, "key": key}):
+        for body in ({"credential": person.name}, {"credential": person.name, "token": token}):
             assert member.post(f"/access{path}", body).status_code == 422
-    ok(member.accept(key))
+    ok(member.accept(token))
     ok(member.use_passkey())
     cookies += [str(each.value) for each in member.http.cookies]
     own = {"Authorization": f"Bearer {member.session()['token']}"}
@@ -301,8 +301,8 @@ def sign_in(site: Site, person: Person, moved: Person) -> list[str]:
     path = f"/members/{member.member_id}"
     assert site.tell("PATCH", "membership", path, {"email": moved.email}, **own, **WHY).ok
     assert site.tell("POST", "access", "/invitations", {"member_id": member.member_id}).ok
-    keys = [key, invitation_sent_to(site.system, moved.email), *cookies]
-    return [*keys, code, address_code]
+    tokens = [token, invitation_sent_to(site.system, moved.email), *cookies]
+    return [*tokens, code, address_code]
 
 
 def record_refusal(site: Site, answer: requests.Response) -> None:
@@ -333,9 +333,9 @@ def send_mail(site: Site, person: Person, text: str) -> None:
 
 
 def open_mail(site: Site, person: Person) -> list[str]:
-    """Wait for the four messages of `send_mail`, use their links, and return the keys."""
+    """Wait for the four messages of `send_mail`, use their links, and return the tokens."""
 
-    def all_keys() -> list[tuple[str, str]]:
+    def all_tokens() -> list[tuple[str, str]]:
         files = (site.home / "mailbox" / "new").glob("*")
         messages = [message_from_bytes(each.read_bytes(), policy=policy.default) for each in files]
         theirs = [each.get_body(("plain",)) for each in messages if each["To"] == person.email]
@@ -343,18 +343,18 @@ def open_mail(site: Site, person: Person) -> list[str]:
         links = re.findall(r"#([kpr])=([\w-]{20,})", texts)
         return links if len(links) == 6 else []
 
-    keys = eventually(all_keys, "four unsubscribe links and two answer links have come")
-    latest = dict(keys)
-    assert site.tell("POST", "access", "/consultation-links/token", {"key": latest["r"]}).ok
+    tokens = eventually(all_tokens, "four unsubscribe links and two answer links have come")
+    latest = dict(tokens)
+    assert site.tell("POST", "access", "/consultation-links/token", {"token": latest["r"]}).ok
     answer = {"token": latest["p"], **PANEL_ANSWER}
     assert site.tell("POST", "membership", "/panel/answers", answer).ok
-    # The redirect repeats the key, and leads to a page of access.
-    site.ask("GET", "mail", f"/unsubscribe?key={latest['k']}")
-    assert site.tell("POST", "mail", f"/unsubscribe?key={latest['k']}").ok
-    assert site.tell("POST", "mail", f"/unsubscribe?key={latest['k']}x").status_code == 404
-    assert site.tell("PATCH", "mail", "/choices", {"key": latest["k"], "calls": False}).ok
+    # The redirect repeats the token, and leads to a page of access.
+    site.ask("GET", "mail", f"/unsubscribe?token={latest['k']}")
+    assert site.tell("POST", "mail", f"/unsubscribe?token={latest['k']}").ok
+    assert site.tell("POST", "mail", f"/unsubscribe?token={latest['k']}x").status_code == 404
+    assert site.tell("PATCH", "mail", "/choices", {"token": latest["k"], "calls": False}).ok
     assert site.tell("GET", "mail", "/mailbox").status_code == 404
-    return [key for _, key in keys]
+    return [token for _, token in tokens]
 
 
 def use_secrets(site: Site) -> list[str]:
@@ -364,8 +364,8 @@ def use_secrets(site: Site) -> list[str]:
     site.tell("GET", "membership", "/members", Authorization=f"Bearer {token}x")
 
     calendar = site.ask("POST", "campaign", f"/units/{site.unit}/calendar", {}).json()
-    calendar_key = calendar["address"].partition("key=")[2]
-    path = f"/units/{site.unit}/calendar.ics?key={calendar_key}"
+    calendar_token = calendar["address"].partition("token=")[2]
+    path = f"/units/{site.unit}/calendar.ics?token={calendar_token}"
     assert site.tell("GET", "campaign", path, Authorization="").status_code == 200
 
     today = str(clock.today())
@@ -385,7 +385,7 @@ def use_secrets(site: Site) -> list[str]:
         fork_server.samtal(webhook, site.home, site.env).stdout.strip().partition("_")[2]
     )
     keys = [process.TOKEN_KEY, process.DATA_KEY, token.rpartition(".")[2]]
-    return [*keys, calendar_key, invitation, webhook_secret]
+    return [*keys, calendar_token, invitation, webhook_secret]
 
 
 def import_and_rotate(site: Site, person: Person, folder: Path) -> None:

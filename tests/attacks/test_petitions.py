@@ -15,9 +15,9 @@ def sign_elsewhere(embedded: System, title: str, person: dict[str, str]) -> str:
     wording = dict.fromkeys(("title", "text", "recipient"), title)
     body = {"unit": OTHER_BRANCH, **wording, "last_day": str(clock.today())}
     petition_id = ok(embedded.call("POST", "membership", "/petitions", body))["id"]
-    form = {"key": uuid4().hex, "petition_id": petition_id, "revision": 1, **person}
+    form = {"token": uuid4().hex, "petition_id": petition_id, "revision": 1, **person}
     ok(embedded.call("POST", "membership", "/signatures", form))
-    code = {"key": form["key"], "code": signature_code_sent_to(embedded, person["email"])}
+    code = {"token": form["token"], "code": signature_code_sent_to(embedded, person["email"])}
     ok(embedded.call("POST", "membership", "/signatures/confirm", code))
     return str(petition_id)
 

@@ -135,7 +135,7 @@ def test_passkey_planted_by_branch_chair_opens_no_later_post(
     assert (address["set_by"], address["set_by_name"]) == ("person", chair.name)
     ok(send(system, token_of(higher), f"membership PATCH {path}", {"email": victim.email}))
     victim.appoint(CHAIR, DISTRICT, token_of(higher))
-    key = invitation_sent_to(system, victim.email)
+    token = invitation_sent_to(system, victim.email)
 
     ok(planted.use_passkey())
     session = planted.session(DISTRICT)
@@ -147,7 +147,7 @@ def test_passkey_planted_by_branch_chair_opens_no_later_post(
     credential = {"credential": Authenticator(planted.authenticator.origin).create(options)}
     assert ok(planted.call("POST", "access", "/me/passkeys", credential))["reach"] == BRANCH
 
-    ok(victim.accept(key))
+    ok(victim.accept(token))
     assert planted.post("/access/me/token").status_code == 401
     assert planted.use_passkey().status_code == 404
 
@@ -155,9 +155,9 @@ def test_passkey_planted_by_branch_chair_opens_no_later_post(
 def test_reader_of_a_chairs_mailbox_gets_no_post(system: System, officer: Officers) -> None:
     victim = officer("member")
     victim.appoint(CHAIR, BRANCH)
-    key, reader = invitation_sent_to(system, victim.email), other_browser(victim)
-    ok(victim.accept(key))
-    assert reader.post("/access/invitations/preview", {"key": key}).status_code == 404
+    token, reader = invitation_sent_to(system, victim.email), other_browser(victim)
+    ok(victim.accept(token))
+    assert reader.post("/access/invitations/preview", {"token": token}).status_code == 404
     ok(reader.use_code())
     assert reader.session(BRANCH)["unit"] is None
     (passkey,) = ok(reader.call("GET", "access", "/me/passkeys"))["items"]
@@ -191,7 +191,7 @@ def test_guesses_end_after_five_and_reveal_no_member(system: System) -> None:
         assert (first.status_code, first.text) == (422, second.text)
 
 
-def test_former_chair_cannot_create_links_or_keys_or_change_posts(
+def test_former_chair_cannot_create_links_or_tokens_or_change_posts(
     system: System, officer: Officers
 ) -> None:
     chair, colleague = officer(CHAIR), officer(CHAIR)
@@ -232,7 +232,7 @@ def test_withdrawing_a_volunteer_leaves_their_post_alone(
     invited = Phone(system, OTHER_BRANCH, token_of(chair))
     own = Phone(system, token=token_of(local))
     chair.id = own.id
-    ok(chair.open(own.link["key"]))
+    ok(chair.open(own.link["token"]))
     ok(local.call("POST", "access", own.path_to_withdraw(kind), {}))
     assert chair.post("/access/token").status_code == 403
     assert chair.session()["unit"] == DISTRICT

@@ -97,15 +97,15 @@ def test_stranger_stays_outside_until_officer_confirms(given: Given, system: Sys
 
 def test_joining_signs_in_once_to_own_pages_only(given: Given, system: System) -> None:
     confirmation, phone = given.membership.joining_code(unit=BRANCH), Device(system)
-    key = {"key": confirmation["key"]}
-    assert phone.post("/access/sign-in/joining", key).status_code == 422
+    token = {"token": confirmation["token"]}
+    assert phone.post("/access/sign-in/joining", token).status_code == 422
     ok(system.call("POST", "membership", "/joining/confirm", confirmation))
-    ok(phone.post("/access/sign-in/joining", key))
+    ok(phone.post("/access/sign-in/joining", token))
     grant = ok(phone.post("/access/me/token"))
     assert (grant["method"], grant["posts"]) == ("code", [])
     assert ok(send(system, grant["token"], "membership GET /me"))["confirmed_at"] is None
     assert send(system, grant["token"], f"membership GET /members?unit={BRANCH}").status_code == 403
-    assert Device(system).post("/access/sign-in/joining", key).status_code == 422
+    assert Device(system).post("/access/sign-in/joining", token).status_code == 422
 
 
 def test_undecided_match_holds_call_and_refuses_officer(given: Given, system: System) -> None:

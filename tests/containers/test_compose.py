@@ -23,10 +23,10 @@ def test_first_start_prints_address_and_setup_command(stack: Stack) -> None:
     assert "Samtal is ready at http://localhost:8080" in output
     command = output.strip().splitlines()[-1].partition("scripts/samtal ")[2].split()
     chair = ("--name", "Åsa Öberg", "--email", "asa.oberg@example.org", "--branch", "Lund")
-    address, _, key = stack.samtal(*command, *chair).strip().partition("/start#i=")
+    address, _, token = stack.samtal(*command, *chair).strip().partition("/start#i=")
     assert address == "http://localhost:8080"
     preview = requests.post(
-        f"{stack.url()}/access/invitations/preview", json={"key": key}, timeout=60
+        f"{stack.url()}/access/invitations/preview", json={"token": token}, timeout=60
     )
     assert preview.json()["name"] == "Åsa Öberg"
     assert requests.get(stack.url(), timeout=60).text.startswith("<!doctype html>")

@@ -35,7 +35,7 @@ from tests.contract.given import Given
 from tests.contract.given.petitions import closed_petition
 from tests.contract.given.values import LONG_AGO, RECENT, TODAY, TOMORROW, Body
 from tests.contract.stored import Stored
-from tests.mail.factories import key_sent_to, stored_delivery, stored_key, stored_message
+from tests.mail.factories import token_sent_to, stored_delivery, stored_token, stored_message
 from tests.membership.factories.mail import mark_address
 from tests.servers import PostgresServer, RabbitServer
 from tests.support.answer_links import database_of
@@ -359,7 +359,7 @@ EVENTS: dict[str, Body] = {
         "cause": ("appointment", "reset", "setup"),
         "sender_id?": "id",
     },
-    "access.keys_revoked.v1": {
+    "access.tokens_revoked.v1": {
         "member_id": "id",
         "revoked_at": "instant",
         "includes_own": bool,
@@ -632,7 +632,7 @@ def drive_bounce(given: Given) -> None:
             stored_delivery(session, stored_message(session), member_id, state="bounced", **earlier)
         record_return(session, delivery, "no_such_address")
         to_prospects = stored_message(session, audience={"member_list": "prospects"})
-        unsubscribe(session, stored_key(session, uuid4(), to_prospects))
+        unsubscribe(session, stored_token(session, uuid4(), to_prospects))
     member = Member(given.api.system)
     mark_address(given.api.system, member.member_id)
     assert member.use_code().ok
@@ -727,8 +727,8 @@ def mailed(given: Given, member_id: str, unit: str) -> Iterator[str]:
     """Send `PERSON` a mailing and a test message, and yield the response bodies."""
     system, draft = given.api.system, {"unit": unit, "subject": "Nytt", "text": "Hej."}
     yield system.call("POST", "mail", "/mailings", {**draft, "member_ids": [member_id]}).text
-    key = key_sent_to(system, PERSON["email"])
-    yield system.call("POST", "mail", "/choices/lookup", {"key": key}).text
+    link_token = token_sent_to(system, PERSON["email"])
+    yield system.call("POST", "mail", "/choices/lookup", {"token": link_token}).text
     token = system.token(subject=member_id, person=Person(UUID(member_id), uuid4()))
     yield system.call("POST", "mail", "/mailings/test", draft, token).text
 

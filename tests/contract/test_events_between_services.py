@@ -40,7 +40,7 @@ def test_subscriptions_are_discovered_in_every_service() -> None:
     found = {(each.service, each.event_type.split(".")[1]) for each in SUBSCRIPTIONS}
     assert {service for service, _ in found} == set(SERVICES)
     assert {name for service, name in found if service == "training"} == {
-        "keys_revoked",
+        "tokens_revoked",
         "member_joined",
         "member_left",
         "member_transferred",

@@ -37,12 +37,12 @@ def test_only_messages_with_files_may_be_larger(tmp_path: Path) -> None:
             assert response.status_code == status
 
 
-def test_url_keys_and_anonymous_requests_are_not_logged(tmp_path: Path) -> None:
+def test_link_tokens_and_anonymous_requests_are_not_logged(tmp_path: Path) -> None:
     with gateway(tmp_path) as (url, log):
-        calendar = f"{url}/campaign/units/1280/calendar.ics?key=opensesame"
+        calendar = f"{url}/campaign/units/1280/calendar.ics?token=opensesame"
         assert requests.get(calendar, timeout=60).status_code == 503
-        requests.get(f"{url}/mail/me/calendar.ics?key=opensesame", timeout=60)
-        requests.post(f"{url}/mail/unsubscribe?key=opensesame", timeout=60)
+        requests.get(f"{url}/mail/me/calendar.ics?token=opensesame", timeout=60)
+        requests.post(f"{url}/mail/unsubscribe?token=opensesame", timeout=60)
         for size, status in ((10, 503), (7_000_000, 413)):
             answer = requests.post(f"{url}/membership/panel/answers", b"x" * size, timeout=60)
             assert answer.status_code == status
@@ -87,7 +87,7 @@ def test_form_limit_does_not_apply_to_unsubscribing(tmp_path: Path) -> None:
     with gateway(tmp_path) as (url, _):
         statuses = [
             {requests.post(url + path, timeout=60).status_code for _ in range(20)}
-            for path in ("/membership/interest", "/membership/joining", "/mail/unsubscribe?key=k")
+            for path in ("/membership/interest", "/membership/joining", "/mail/unsubscribe?token=k")
         ]
     assert 429 in statuses[1]
     assert (statuses[0], statuses[2]) == ({503, 429}, {503})

@@ -15,7 +15,7 @@ from infra import clock
 from infra.database import Database
 from infra.events.event import Event
 from infra.events.outbox import OutboxRow
-from infra.security import url_keys
+from infra.security import link_tokens
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.kinds import BULK
 from services.mail.messages.models import Message
@@ -42,31 +42,31 @@ def stored_delivery(session: Session, message: Message, person_id: UUID, **field
     return delivery
 
 
-def stored_key(session: Session, person_id: UUID, message: Message | str = "mailing") -> str:
-    """Return the unsubscribe key of a message, or of a new message of a kind."""
-    key = url_keys.new_key()
+def stored_token(session: Session, person_id: UUID, message: Message | str = "mailing") -> str:
+    """Return the unsubscribe token of a message, or of a new message of a kind."""
+    token = link_tokens.new_token()
     message = stored_message(session, message) if isinstance(message, str) else message
-    stored_delivery(session, message, person_id, key_digest=url_keys.digest(key))
-    return key
+    stored_delivery(session, message, person_id, token_digest=link_tokens.digest(token))
+    return token
 
 
-def key_in(embedded: System, person_id: UUID, kind: str = "mailing") -> str:
-    """Like `stored_key`, in the database of a running system."""
+def token_in(embedded: System, person_id: UUID, kind: str = "mailing") -> str:
+    """Like `stored_token`, in the database of a running system."""
     url = f"sqlite:///{embedded.running['mail'].env['SAMTAL_HOME']}/mail.db"
     with closing(Database(url, "mail")) as database, database.transaction() as session:
-        return stored_key(session, person_id, kind)
+        return stored_token(session, person_id, kind)
 
 
-def key_sent_to(system: System, address: str) -> str:
-    """Wait for a message with an unsubscribe header in the local mailbox, and return its key."""
+def token_sent_to(system: System, address: str) -> str:
+    """Wait for a message with an unsubscribe header in the local mailbox, and return its token."""
     folder = Path(system.running["mail"].env["SAMTAL_HOME"]) / "mailbox" / "new"
 
-    def keys() -> list[str]:
+    def tokens() -> list[str]:
         texts = (path.read_text("utf-8") for path in folder.glob("*"))
         theirs = "".join(text for text in texts if address in text)
-        return re.findall(r"/mail/unsubscribe\?key=([\w-]+)>", theirs)
+        return re.findall(r"/mail/unsubscribe\?token=([\w-]+)>", theirs)
 
-    return str(eventually(keys, "the message is in the mailbox")[0])
+    return str(eventually(tokens, "the message is in the mailbox")[0])
 
 
 def published_data(session: Session, name: str) -> list[dict[str, Any]]:

@@ -9,7 +9,7 @@ from infra.domain.correspondence.recipients import AnswerLinksRequest
 from infra.database import Database
 from infra.security.encryption import Cipher
 from services.access.links.consultations import create_links
-from services.membership.joining.personal_links import create_invitation_key
+from services.membership.joining.personal_links import create_invitation_token
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.vault import Vaults
 from services.membership.panel.models import Drawn
@@ -17,8 +17,8 @@ from services.membership.panel.use_cases import create_answer_links
 from tests.support.process import DATA_KEY, Running
 
 
-def consultation_key(access: Running, consultation_id: str, member_id: str) -> str:
-    """Return the key of a new link that lets the member answer the consultation."""
+def consultation_link_token(access: Running, consultation_id: str, member_id: str) -> str:
+    """Return the token of a new link that lets the member answer the consultation."""
     request = AnswerLinksRequest(question_id=UUID(consultation_id), member_ids=[UUID(member_id)])
     with closing(database_of(access, "access")) as database, database.transaction() as session:
         return create_links(session, request).links[0].path.removeprefix("/svara#r=")
@@ -35,13 +35,13 @@ def panel_tokens(membership: Running, wave_id: str) -> dict[str, str]:
     return {str(link.member_id): link.path.removeprefix("/svara#p=") for link in links}
 
 
-def invitation_key(membership: Running, prospect_id: str) -> str:
-    """Return the key with which the prospect signs up from an invitation."""
+def invitation_token(membership: Running, prospect_id: str) -> str:
+    """Return the token with which the prospect signs up from an invitation."""
     with closing(database_of(membership, "membership")) as database:
         vault = Vaults(Cipher([DATA_KEY])).open(database)
         with database.read_only() as session:
             prospect = session.get_one(Prospect, UUID(prospect_id))
-    return create_invitation_key(vault, prospect.id, prospect.email_mark or b"")
+    return create_invitation_token(vault, prospect.id, prospect.email_mark or b"")
 
 
 def database_of(running: Running, service: str) -> Database:

@@ -14,7 +14,7 @@ JOINING_CODE = re.compile(r"(?:din kod för att bli medlem i|your code for joini
 SIGNATURE_CODE = re.compile(
     r"(?:din kod för att skriva under|your code for signing) [”“].*:\n\n(.+)"
 )
-INVITATION_KEY = re.compile(r"/start#i=(\S+)")
+INVITATION_TOKEN = re.compile(r"/start#i=(\S+)")
 ADDRESS_CODE = re.compile(r"din kod för att bekräfta den här adressen hos .*:\n\n(.+)")
 NOTICE = re.compile(r"i medlemsregistret .*(togs bort|slogs ihop|ångrades)")
 
@@ -43,13 +43,13 @@ def signature_code_sent_to(system: System, address: str) -> str:
 
 
 def signature_link_sent_to(system: System, address: str) -> str:
-    """Return the path in the last message about a petition. Its key follows `#s=`."""
+    """Return the path in the last message about a petition. Its token follows `#s=`."""
     return str(re.findall(r"://[^/]+(/\S+#s=\w+)", "\n".join(texts_sent_to(system, address)))[-1])
 
 
 def invitation_sent_to(system: System, address: str) -> str:
-    """Wait for an invitation's key that has not been returned before, oldest first."""
-    return _next_secret(system, address, INVITATION_KEY, "an invitation")
+    """Wait for an invitation's token that has not been returned before, oldest first."""
+    return _next_secret(system, address, INVITATION_TOKEN, "an invitation")
 
 
 def notices_sent_to(system: System, address: str) -> list[str]:

@@ -182,7 +182,7 @@ def sign_in(
 def join_evening(page: Page, system: System, link: dict[str, Any]) -> None:
     """Give the browser the session of an evening's link, without the start page."""
     simulated = Device(system)
-    ok(simulated.open(link["key"]))
+    ok(simulated.open(link["token"]))
     share_cookies(page, simulated)
 
 

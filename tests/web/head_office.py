@@ -33,8 +33,8 @@ def set_scene(system: System) -> list[str]:
     return addresses
 
 
-def mailed_key(system: System, address: str, kind: str) -> str:
-    """Wait for the member's latest link to `/svara`, and return its key."""
+def mailed_token(system: System, address: str, kind: str) -> str:
+    """Wait for the member's latest link to `/svara`, and return its token."""
 
     def find() -> list[str]:
         return re.findall(rf"/svara#{kind}=([\w-]+)", "\n".join(texts_sent_to(system, address)))
@@ -42,8 +42,8 @@ def mailed_key(system: System, address: str, kind: str) -> str:
     return str(eventually(find, "the invitation arrives")[-1])
 
 
-def answer_yes(system: System, key: str) -> None:
-    link = ok(system.call("POST", "access", "/consultation-links/token", {"key": key}))
+def answer_yes(system: System, link_token: str) -> None:
+    link = ok(system.call("POST", "access", "/consultation-links/token", {"token": link_token}))
     path = f"/consultations/{link['consultation_id']}/answers"
     ok(system.call("POST", "campaign", path, {"option": 0}, link["token"]))
 
@@ -55,12 +55,12 @@ def ask_all_members(page: Page, phone: Page, system: System, addresses: Sequence
     page.get_by_label("Fråga", exact=True).fill(QUESTION)
     press(page, "Ställ frågan")
     expect(page.get_by_role("link", name="Se utskicket")).to_be_visible()
-    phone.goto(f"/svara#r={mailed_key(system, addresses[0], 'r')}")
+    phone.goto(f"/svara#r={mailed_token(system, addresses[0], 'r')}")
     press(phone, "Nej")
     press(phone, "Skicka svaret")
     expect(phone.get_by_role("main")).to_contain_text("Tack")
     for address in addresses[1:MIN_PEOPLE]:
-        answer_yes(system, mailed_key(system, address, "r"))
+        answer_yes(system, mailed_token(system, address, "r"))
     choose_more(page, "Avsluta nu")
     press(page, "Avsluta nu")
     expect(page.locator(".results b")).to_have_text([re.compile(r"4 \(80"), re.compile(r"1 \(20")])
@@ -79,7 +79,7 @@ def run_panel_wave(page: Page, phone: Page, system: System, addresses: Sequence[
     page.get_by_label("Antal medlemmar").fill("500")
     press(page, "Dra och bjud in")
     expect(page.locator(".notice")).to_contain_text("Fler medlemmar nås inte med mejl.")
-    first, *others = (mailed_key(system, address, "p") for address in addresses)
+    first, *others = (mailed_token(system, address, "p") for address in addresses)
     phone.goto(f"/svara#p={first}")
     phone.get_by_label("Nej", exact=True).check()
     for grade in phone.get_by_label("5", exact=True).all():

@@ -44,7 +44,7 @@ class Phone:
 
     def begin(self, link: dict[str, Any]) -> None:
         """Open a link, and wait until the page also works offline."""
-        self.page.goto(f"{self.address}/start#k={link['key']}")
+        self.page.goto(f"{self.address}/start#k={link['token']}")
         # With a token, the page can send although no answer comes back.
         with self.page.expect_response(lambda r: r.url.endswith("/access/token") and r.ok):
             self.page.get_by_role("button", name="Börja").click()

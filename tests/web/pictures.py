@@ -40,8 +40,8 @@ def visit(
         response = context.request.post(
             "/access/demo-roles/sign-in", data={"role": role, "unit": unit}
         )
-        if key := response.json()["key"]:
-            session = {"key": key, "id": str(uuid4())}
+        if token := response.json()["token"]:
+            session = {"token": token, "id": str(uuid4())}
             context.request.post("/access/sessions", data=session, fail_on_status_code=True)
     yield context.new_page()
     context.close()

@@ -6,20 +6,20 @@ from playwright.sync_api import Page, expect
 
 from services.mail.choices.preferences import CHOICES
 from tests.conftest import System
-from tests.mail.factories import key_in
+from tests.mail.factories import token_in
 from tests.web.conftest import check
 
 
 def test_recipient_unsubscribes_undoes_and_declines_calls(page: Page, embedded: System) -> None:
-    key = key_in(embedded, uuid4(), "course")
+    token = token_in(embedded, uuid4(), "course")
     stop = page.get_by_role("button", name="Stäng av inbjudningar")
     invitations, no_calls = page.get_by_label("Inbjudningar"), page.get_by_label("Ring mig inte")
 
     def turned_off() -> list[str]:
-        choices = embedded.call("POST", "mail", "/choices/lookup", {"key": key}).json()
+        choices = embedded.call("POST", "mail", "/choices/lookup", {"token": token}).json()
         return [name for name, wanted in choices.items() if wanted is False and name in CHOICES]
 
-    page.goto(f"/avregistrera#k={key}")
+    page.goto(f"/avregistrera#k={token}")
     expect(invitations).to_be_checked()
     check(page)
     assert turned_off() == []
@@ -42,5 +42,5 @@ def test_recipient_unsubscribes_undoes_and_declines_calls(page: Page, embedded: 
     page.route("**/mail/choices/lookup", lambda route: route.abort(), times=1)
     page.reload()
     expect(page.get_by_text("går inte att hämta just nu")).to_be_visible()
-    page.goto(f"/avregistrera#k={key[:-1]}")
+    page.goto(f"/avregistrera#k={token[:-1]}")
     expect(page.get_by_role("heading", name="Länken fungerar inte")).to_be_visible()

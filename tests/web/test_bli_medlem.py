@@ -69,10 +69,10 @@ def tick_as_present(browser: Browser, system: System, meeting: str, name: str) -
         expect(officer.get_by_role("button", name="Rätta närvaron")).to_be_visible()
 
 
-def scan_code_at_door(browser: Browser, system: System, link_key: str) -> str:
+def scan_code_at_door(browser: Browser, system: System, link_token: str) -> str:
     """Return the address in the QR code that a volunteer shows after a conversation."""
     with new_page(browser, system) as phone:
-        phone.goto(f"/start#k={link_key}")
+        phone.goto(f"/start#k={link_token}")
         phone.get_by_role("button", name="Börja").click()
         expect(phone.get_by_text(ALL_SENT, exact=True)).to_be_visible()
         phone.get_by_role("button", name="Samtal", exact=True).click()
@@ -110,7 +110,7 @@ def test_curious_person_comes_to_a_meeting_and_joins(
     area = {"id": str(uuid4()), "unit": EDA, "name": "Torget", "mode": "visits"}
     entrances = [{"label": "Torget 1", "floors": 1, "doors": 2}]
     ok(embedded.call("POST", "campaign", "/areas", {**area, "entrances": entrances}))
-    page.goto(scan_code_at_door(browser, embedded, new_link(unit=EDA)["key"]))
+    page.goto(scan_code_at_door(browser, embedded, new_link(unit=EDA)["token"]))
     send(page, "Jag kommer: Språkkafé")
     expect(page.locator("h1")).to_contain_text("Vi ses")
     assert len(prospects(embedded, EDA)) == 1
@@ -212,7 +212,7 @@ def test_joiner_ends_signed_in_with_all_signups_and_registrar_decides(
         ok(embedded.call("POST", "membership", "/members", old | details))
     for title, phone in (("Bokcirkel", "070-174 06 33"), ("Filmkväll", None)):
         form: dict[str, Any] = {
-            "key": uuid4().hex,
+            "token": uuid4().hex,
             "unit": KIL,
             "wish": "come",
             "consent": True,

@@ -34,7 +34,7 @@ def create(system: System, service: str, path: str, body: dict[str, Any]) -> Any
 
 def send_form(system: System, unit: str, **changes: Any) -> None:
     person = {"name": "Linnéa Lindén", "phone": "+46701740631", "wish": "join", "consent": True}
-    body = {"key": uuid4().hex, "unit": unit, **person, **changes}
+    body = {"token": uuid4().hex, "unit": unit, **person, **changes}
     create(system, "membership", "/interest", body)
 
 

@@ -8,7 +8,7 @@ from playwright.sync_api import Browser, Page, Route, expect
 from infra.clock import today
 from tests.access.client import Member, ok
 from tests.conftest import System
-from tests.support.answer_links import consultation_key
+from tests.support.answer_links import consultation_link_token
 from tests.support.secret_mail import invitation_sent_to
 from tests.web.conftest import add_authenticator, check, new_page, share_cookies, sign_in
 from tests.web.menus import choose_list, choose_more
@@ -55,8 +55,8 @@ def test_member_answers_once_and_officer_follows_turnout(
         press(phone, "Skicka svaret")
         expect(phone.get_by_role("listitem").filter(has_text=QUESTION)).to_contain_text("Svarat")
 
-    key = consultation_key(embedded.running["access"], asked, member.member_id)
-    token = ok(embedded.call("POST", "access", "/consultation-links/token", {"key": key}))["token"]
+    link_token = consultation_link_token(embedded.running["access"], asked, member.member_id)
+    token = ok(embedded.call("POST", "access", "/consultation-links/token", {"token": link_token}))["token"]
     again = embedded.call(
         "POST", "campaign", f"/consultations/{asked}/answers", {"option": 0}, token
     )

@@ -19,10 +19,10 @@ def row_of(page: Page, table: str, text: str) -> Locator:
     return page.get_by_role("table", name=table).get_by_role("row").filter(has_text=text)
 
 
-def take_area(system: System, key: str) -> dict[str, Any]:
+def take_area(system: System, link_token: str) -> dict[str, Any]:
     """Open a link on a new phone and ask for an area. Returns the session and its assignment."""
     phone = Device(system)
-    phone.open(key)
+    phone.open(link_token)
     session = phone.token()
     body = {"unit": session["unit"], "assignee": session["subject"], "until": session["until"]}
     response = system.call("POST", "campaign", "/areas/hand-out", body, session["token"])
@@ -112,8 +112,8 @@ def test_evening_hands_out_areas_that_the_officer_follows(
     click(dialog, "Ta tillbaka")
     expect(row_of(page, "Kvällens telefoner", name)).to_contain_text("Har inget område")
 
-    key = address.partition("#k=")[2]
-    token = take_area(embedded, key)["token"]
+    link_token = address.partition("#k=")[2]
+    token = take_area(embedded, link_token)["token"]
     tally = {
         "on": str(today()),
         "no_answer": 8,
@@ -129,7 +129,7 @@ def test_evening_hands_out_areas_that_the_officer_follows(
     click(page, "Dela ut igen")
     click(dialog, "Dela ut igen")
     expect(page.get_by_text("Byn är ledigt.")).to_be_visible()
-    take_area(embedded, key)
+    take_area(embedded, link_token)
 
     click(page, "Avsluta kvällen")
     click(dialog, "Avsluta kvällen")

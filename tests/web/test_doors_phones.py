@@ -15,11 +15,11 @@ UNIT = "0763"
 """Tingsryd, a branch that no other test uses."""
 
 
-def report_and_take_area(system: System, key: str) -> None:
+def report_and_take_area(system: System, link_token: str) -> None:
     area = {"unit": UNIT, "name": "Byn", "households": 9}
     assert system.call("POST", "campaign", "/areas", area).ok
     report = {"unit": UNIT, "arena": "door", "held_on": str(today()), "count": 100}
-    token = take_area(system, key)["token"]
+    token = take_area(system, link_token)["token"]
     assert system.call("POST", "campaign", "/conversations", report, token).ok
 
 
@@ -33,9 +33,9 @@ def count_conversations_and_free_areas(system: System) -> tuple[int, int]:
 def test_withdrawal_voids_reports_and_frees_areas(
     page: Page, embedded: System, new_link: Callable[..., dict[str, Any]]
 ) -> None:
-    key = new_link(unit=UNIT, devices=3)["key"]
+    link_token = new_link(unit=UNIT, devices=3)["token"]
     for _ in range(3):
-        report_and_take_area(embedded, key)
+        report_and_take_area(embedded, link_token)
     sign_in(page, embedded, "union_leader", "kronoberg")
     page.route(
         "**/access/sessions?*",

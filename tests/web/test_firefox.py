@@ -74,7 +74,7 @@ def test_reports_survive_a_time_without_coverage(
     firefox: Marionette, proxy: Proxy, embedded: System, new_link: Callable[..., dict[str, Any]]
 ) -> None:
     address = f"http://127.0.0.1:{proxy.port}"
-    firefox.navigate(f"{address}/start#k={new_link(unit=UNIT)['key']}")
+    firefox.navigate(f"{address}/start#k={new_link(unit=UNIT)['token']}")
     click(firefox, "Börja")
     click(firefox, "Spara 1 samtal")
     expect_text(firefox, "1 samtal i dag")

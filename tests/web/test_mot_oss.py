@@ -142,7 +142,7 @@ def test_link_to_meeting_opens_its_invitation(page: Page, embedded: System) -> N
 
 def test_guest_withdraws_with_the_link_in_the_confirmation(page: Page, embedded: System) -> None:
     meeting, email = plan_meeting(embedded, HAPARANDA, "Bussarna"), f"{uuid4().hex}@example.se"
-    body = {"key": uuid4().hex, "unit": HAPARANDA, "wish": "come", "consent": True}
+    body = {"token": uuid4().hex, "unit": HAPARANDA, "wish": "come", "consent": True}
     body |= {"name": "Kim Öst", "email": email, "activity_id": meeting}
     assert embedded.call("POST", "membership", "/interest", body).ok
     folder = Path(embedded.running["mail"].env["SAMTAL_HOME"]) / "mailbox" / "new"

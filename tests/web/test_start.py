@@ -32,7 +32,7 @@ def test_way_from_link_to_report_is_accessible(
         expect(page.locator(".sign-in")).to_be_visible()
         expect(page).to_have_title(f"{titles[0]} – Samtal")
         check(page)
-        page.goto(f"/start?next=/goals#k={new_link()['key']}")
+        page.goto(f"/start?next=/goals#k={new_link()['token']}")
         expect(page.locator(".primary")).to_be_visible()
         check(page)
         page.locator(".primary").click()
@@ -43,12 +43,12 @@ def test_way_from_link_to_report_is_accessible(
 
 
 def test_mangled_link_works_or_says_what_to_do(page: Page, new_link: NewLink) -> None:
-    key = new_link()["key"]
-    for address in (f"/start%23k%3D{key}", f"/start#k={key}).", f"/#k={key}"):
+    token = new_link()["token"]
+    for address in (f"/start%23k%3D{token}", f"/start#k={token}).", f"/#k={token}"):
         page.goto("about:blank")
         page.goto(address)
         expect(page.get_by_role("button", name="Börja")).to_be_visible()
-    for cut in (key[:20], ""):
+    for cut in (token[:20], ""):
         page.goto("about:blank")
         page.goto(f"/start#k={cut}")
         expect(page.get_by_role("alert")).to_contain_text("Länken är ofullständig")
@@ -63,7 +63,7 @@ def test_evening_and_person_are_signed_in_side_by_side(
         files.append(request.url)
 
     page.on("request", note_file)
-    page.goto(f"/start#k={new_link()['key']}")
+    page.goto(f"/start#k={new_link()['token']}")
     page.get_by_role("button", name="Börja").click()
     page.wait_for_url("**/ute")
     page.remove_listener("request", note_file)
@@ -82,7 +82,7 @@ def test_evening_and_person_are_signed_in_side_by_side(
 def test_used_link_leads_on_and_code_opens_another_browser(
     browser: Browser, page: Page, embedded: System, new_link: NewLink
 ) -> None:
-    address = f"/start#k={new_link()['key']}"
+    address = f"/start#k={new_link()['token']}"
     page.goto(address)
     page.get_by_role("button", name="Börja").click()
     page.wait_for_url("**/ute")

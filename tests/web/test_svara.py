@@ -19,7 +19,7 @@ STORED = """async () => [document.cookie, ...Object.values({...localStorage, ...
 
 
 def address(asked: Respondent) -> str:
-    return f"/svara#r={asked.key}"
+    return f"/svara#r={asked.link_token}"
 
 
 def ended(system: System) -> Respondent:
@@ -117,7 +117,7 @@ def test_link_that_cannot_be_answered_says_why(page: Page, embedded: System) -> 
     day = clock.now() + timedelta(days=1)
     times = {"opens_at": day, "closes_at": day + timedelta(days=1)}
     asked = Respondent(embedded, **{name: clock.rfc3339(time) for name, time in times.items()})
-    for fragment in ("#r=", f"#r={asked.key[:-1]}", f"#p={'x' * 63}"):
+    for fragment in ("#r=", f"#r={asked.link_token[:-1]}", f"#p={'x' * 63}"):
         open_anew(page, f"/svara{fragment}")
         expect(page.locator("h1")).to_have_text("Länken är ofullständig")
         expect(page.get_by_role("link", name="Se öppna möten")).to_be_visible()

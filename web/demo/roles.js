@@ -103,11 +103,11 @@ async function signIn(role, unit) {
   // The volunteer's last reports need the session that is about to end.
   await sendQueue(() => {}).catch(() => {});
   /** @type {Access["DemoSignInResponse"]} */
-  const { key } = await send("/access/demo-roles/sign-in", { role, unit });
+  const { token } = await send("/access/demo-roles/sign-in", { role, unit });
   // With the same id, a returning volunteer gets the same area, and does not use up the free ones.
   const id = localStorage.getItem("demo_device") ?? newId();
   localStorage.setItem("demo_device", id);
-  if (key) await send("/access/sessions", { key, id });
+  if (token) await send("/access/sessions", { token, id });
   await deleteAll();
   localStorage.removeItem("post");
   forgetPerson();

@@ -4,7 +4,7 @@ import { ApiError, newId, renewToken, send } from "../api/requests.js";
 import { readState } from "./queue.js";
 
 // Chat apps and mail programs escape `=`, and take punctuation after a link as a part of it.
-export const key = location.hash.match(/^#k(?:=|%3D)([\w-]*)/i)?.[1];
+export const token = location.hash.match(/^#k(?:=|%3D)([\w-]*)/i)?.[1];
 
 /** By this id, the server knows the device again after its cookie was lost. */
 export const id = (await readState("device")) ?? newId();
@@ -14,7 +14,7 @@ export const id = (await readState("device")) ?? newId();
  * @returns {Promise<[Access["LinkPreview"] | null, Access["SessionResponse"] | null]>}
  */
 export const readLink = () =>
-  Promise.all([key === undefined ? null : send("/access/links/preview", { key, id }), renewToken().catch(noSession)]);
+  Promise.all([token === undefined ? null : send("/access/links/preview", { token, id }), renewToken().catch(noSession)]);
 
 /**
  * None, if the server says so. Without an answer, the device may still have one.

@@ -82,7 +82,7 @@ class Participants:
 class OwnActivitiesRequest:
     """The key in a calendar's address, or else the id of a member who has signed in."""
 
-    key: Annotated[str | None, Text(20, 100)] = None
+    token: Annotated[str | None, Text(20, 100)] = None
     member_id: UUID | None = None
 
 

@@ -118,7 +118,7 @@ class Recipient:
     `housemate_ids` are the other current members who have the address.
     `reply_to` is the contact address of the unit that writes, if there is one.
     `welcome_text` is the paragraph that a trial adds to this member's welcome.
-    `invitation_key` lets a prospect sign up without typing their details.
+    `invitation_token` lets a prospect sign up without typing their details.
     """
 
     person_id: UUID
@@ -130,7 +130,7 @@ class Recipient:
     housemate_ids: list[UUID] = field(default_factory=list)
     reply_to: Annotated[str | None, Text(high=320)] = None
     welcome_text: Annotated[str | None, Text(high=2000)] = None
-    invitation_key: str | None = None
+    invitation_token: str | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -87,7 +87,7 @@ class Identities:
 class JoinerRequest:
     """The key of a form for joining, which has just been confirmed with its code."""
 
-    key: Annotated[str, Text(22, 100)]
+    token: Annotated[str, Text(22, 100)]
 
 
 @dataclass(frozen=True, kw_only=True)

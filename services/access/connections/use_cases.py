@@ -10,7 +10,7 @@ from infra.events import outbox
 from infra.domain.tree import ROOT
 from infra.security.caller import Caller
 from infra.security.scopes import OPERATOR_SCOPES
-from infra.security.url_keys import digest
+from infra.security.link_tokens import digest
 from services.access.connections.models import Change, Connection, ConnectionChanged
 from services.access.connections.schemas import ConnectionPatch, ConnectionRequest
 from services.access.sessions.use_cases import check_caller

@@ -10,7 +10,7 @@ from infra.errors import Conflict, NotFound, Unavailable, invalid
 from infra.http import Raw, route
 from infra.domain.organisation.posts import FIRST_LEADER
 from infra.domain.tree import ROOT, Tree
-from infra.security.url_keys import digest, new_key
+from infra.security.link_tokens import digest, new_token
 from infra.service.job import job
 from infra.validation.schema import from_attributes
 from services.access.dependencies import AccessBase
@@ -73,22 +73,22 @@ class InvitationEntrypoints(AccessBase):
         self.caller.require("membership:appoint")
         if not self.get_identities([body.member_id]):
             raise invalid("member_id", "There is no such member. Register them first.")
-        key = new_key()
+        token = new_token()
         with self.database.transaction() as session:
             lock_member(session, body.member_id)
             use_cases.reset_access(session, self.units.tree(session), body.member_id)
             post = Post(member_id=body.member_id, unit=ROOT, role=FIRST_LEADER)
             invitation = use_cases.invite(session, post, "setup")
-            invitation.state, invitation.digest = "invited", digest(key)
-            return from_attributes(schemas.SetupInvitation, invitation, key=key)
+            invitation.state, invitation.digest = "invited", digest(token)
+            return from_attributes(schemas.SetupInvitation, invitation, token=token)
 
     @route("POST", "/invitations/preview", None)
     def preview_invitation(
-        self, headers: BrowserHeaders, body: schemas.InvitationKey
+        self, headers: BrowserHeaders, body: schemas.InvitationToken
     ) -> schemas.InvitationPreview:
         """Show an invitation without using it."""
         headers.check_site()
-        invitation, name = self._check_invitation(body.key, named=True)
+        invitation, name = self._check_invitation(body.token, named=True)
         with self.database.transaction() as session:
             unit_name = self.units.tree(session).check_known(invitation.unit).name
             options = passkeys.registration_options(
@@ -105,10 +105,10 @@ class InvitationEntrypoints(AccessBase):
         The passkey replaces the member's passkeys for the same and lower units.
         """
         headers.check_site()
-        member_id = self._check_invitation(body.key, named=False)[0].member_id
+        member_id = self._check_invitation(body.token, named=False)[0].member_id
         with self.database.transaction() as session:
             lock_member(session, member_id)
-            invitation = find_invitation(session, body.key)
+            invitation = find_invitation(session, body.token)
             verified = passkeys.verify_registration(session, self.settings.site, body.credential)
             use_cases.use_invitation(session, self.units.tree(session), invitation)
             device = describe_device(headers.user_agent)
@@ -129,26 +129,26 @@ class InvitationEntrypoints(AccessBase):
             return invitation is not None and self._send_invitation(invitation)
         return False
 
-    def _check_invitation(self, key: str, *, named: bool) -> tuple[Invitation, str]:
+    def _check_invitation(self, token: str, *, named: bool) -> tuple[Invitation, str]:
         """Return the invitation and the member's name, if it went to their current address."""
         with self.database.read_only() as session:
-            invitation = find_invitation(session, key)
+            invitation = find_invitation(session, token)
         for member in self.get_identities([invitation.member_id], named=named):
             if invitation.cause == "setup" or invitation.address_id == member.address_id:
                 return invitation, member.name or ""
         raise NotFound(INVITATION_NOT_FOUND)
 
     def _send_invitation(self, invitation: Invitation) -> bool:
-        member_id, key = invitation.member_id, new_key()
+        member_id, token = invitation.member_id, new_token()
         address_id = next((each.address_id for each in self.get_identities([member_id])), None)
         if address_id is None:
             self._update_invitation(invitation.id, state="no_address")
-        elif self._update_invitation(invitation.id, digest=digest(key), address_id=address_id):
+        elif self._update_invitation(invitation.id, digest=digest(token), address_id=address_id):
             message = SecretMessage(
                 id=uuid4(),
                 kind="post_invitation",
                 owner=AddressOwner(member_id=member_id, address_id=address_id),
-                secret=f"/start#i={key}",
+                secret=f"/start#i={token}",
                 expires_at=invitation.expires_at,
                 post=invitation.role,
                 unit=invitation.unit,

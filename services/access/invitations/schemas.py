@@ -32,12 +32,12 @@ class InvitationResponse:
 class SetupInvitation(InvitationResponse):
     """The link is the site's address, `/start#i=` and the key."""
 
-    key: str
+    token: str
 
 
 @dataclass(frozen=True, kw_only=True)
-class InvitationKey:
-    key: Annotated[str, Text(high=100)]
+class InvitationToken:
+    token: Annotated[str, Text(high=100)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -51,7 +51,7 @@ class InvitationPreview(PasskeyOptions):
 
 
 @dataclass(frozen=True, kw_only=True)
-class AcceptRequest(InvitationKey, PasskeySignInRequest):
+class AcceptRequest(InvitationToken, PasskeySignInRequest):
     pass
 
 

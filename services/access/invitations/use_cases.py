@@ -16,11 +16,11 @@ from infra.events.feed_table import FeedHead
 from infra.domain.organisation.assignments import AssignmentData
 from infra.domain.organisation.posts import LEADERS, POSTS
 from infra.domain.tree import Tree
-from infra.security.url_keys import digest
+from infra.security.link_tokens import digest
 from infra.validation.schema import from_attributes
 from services.access.invitations.models import Invitation, InvitationIssued
 from services.access.invitations.schemas import AppointmentData, Holder, HoldersQuery
-from services.access.links.revocations import revoke_keys
+from services.access.links.revocations import revoke_tokens
 from services.access.posts.holders import RECIPIENT, Post, opens
 from services.access.sessions.models import PersonSession
 from services.access.sessions.use_cases import after_restore, end_sessions, lock_member
@@ -40,9 +40,9 @@ def is_open() -> ColumnElement[bool]:
     return is_current & (has_post | (Invitation.cause == "setup"))
 
 
-def find_invitation(session: Session, key: str) -> Invitation:
+def find_invitation(session: Session, token: str) -> Invitation:
     """Return the open invitation with this key, or raise NotFound."""
-    invitation = session.scalar(select(Invitation).filter_by(digest=digest(key)).where(is_open()))
+    invitation = session.scalar(select(Invitation).filter_by(digest=digest(token)).where(is_open()))
     if invitation is None:
         raise NotFound(INVITATION_NOT_FOUND)
     return invitation
@@ -153,7 +153,7 @@ def reset_access(session: Session, tree: Tree, member_id: UUID) -> None:
     """End the member's passkeys, sessions and keys, in case a passkey was lost or stolen."""
     remove_passkeys(session, Passkey.member_id == member_id)
     end_sessions(session, PersonSession.member_id == member_id)
-    revoke_keys(session, tree, member_id, "account")
+    revoke_tokens(session, tree, member_id, "account")
 
 
 def use_invitation(session: Session, tree: Tree, invitation: Invitation) -> None:

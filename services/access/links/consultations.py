@@ -13,7 +13,7 @@ from infra import clock
 from infra.domain.correspondence.recipients import AnswerLink, AnswerLinks, AnswerLinksRequest
 from infra.database import Base, Instant
 from infra.errors import Forbidden, NotFound
-from infra.security.url_keys import digest, new_key
+from infra.security.link_tokens import digest, new_token
 from infra.domain.texts import ADDRESSES
 from infra.validation.fields import Text
 
@@ -34,8 +34,8 @@ class ConsultationLink(Base):
 
 
 @dataclass(frozen=True, kw_only=True)
-class KeyRequest:
-    key: Annotated[str, Text(high=100)]
+class LinkTokenRequest:
+    token: Annotated[str, Text(high=100)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -57,23 +57,23 @@ def create_links(session: Session, request: AnswerLinksRequest) -> AnswerLinks:
     """
     now = clock.now()
     session.execute(delete(ConsultationLink).where(ConsultationLink.created_at <= now - LIFETIME))
-    keys = {member_id: new_key() for member_id in request.member_ids}
+    tokens = {member_id: new_token() for member_id in request.member_ids}
     common = {"consultation_id": request.question_id, "created_at": now}
-    rows = [{"digest": digest(key), "member_id": each, **common} for each, key in keys.items()]
+    rows = [{"digest": digest(token), "member_id": each, **common} for each, token in tokens.items()]
     session.execute(insert(ConsultationLink), rows)
     links = [
-        AnswerLink(member_id=each, path=f"{ADDRESSES['answer']}#r={key}")
-        for each, key in keys.items()
+        AnswerLink(member_id=each, path=f"{ADDRESSES['answer']}#r={token}")
+        for each, token in tokens.items()
     ]
     return AnswerLinks(links=links)
 
 
-def find_link(session: Session, key: str) -> tuple[ConsultationLink, UUID]:
+def find_link(session: Session, token: str) -> tuple[ConsultationLink, UUID]:
     """Return the link with this key and its member's id.
 
     Raises NotFound if the link is unknown or expired, and Forbidden if it was revoked.
     """
-    link = session.get(ConsultationLink, digest(key))
+    link = session.get(ConsultationLink, digest(token))
     if link is None or link.created_at + LIFETIME <= clock.now():
         raise NotFound("The link is incomplete, or older than a year. Copy all of it.")
     if link.member_id is None:

@@ -45,8 +45,8 @@ class LinkEntrypoints(AccessBase):
         if self.caller.person is not None:
             lock_member(session, self.caller.person.member_id)
         check_caller(session, self.caller)
-        link, key = evenings.create_link(session, tree, body, self.caller.subject)
-        return Created(from_attributes(evenings.LinkResponse, link, key=key), key is not None)
+        link, token = evenings.create_link(session, tree, body, self.caller.subject)
+        return Created(from_attributes(evenings.LinkResponse, link, token=token), token is not None)
 
     @route("GET", "/links", "access:invite")
     def list_links(
@@ -55,7 +55,7 @@ class LinkEntrypoints(AccessBase):
         """List the links of a unit and its descendants, newest first."""
         check_caller(session, self.caller)
         links = evenings.list_links(session, tree, query)
-        items = [from_attributes(evenings.LinkResponse, link, key=None) for link in links.items]
+        items = [from_attributes(evenings.LinkResponse, link, token=None) for link in links.items]
         return Page(items, links.next)
 
     @route("POST", "/links/<uuid:link_id>/revoke", "access:invite")
@@ -65,7 +65,7 @@ class LinkEntrypoints(AccessBase):
         """Revoke a link and sign out the devices that used it."""
         check_caller(session, self.caller)
         link.revoked_at = link.revoked_at or clock.now()
-        return from_attributes(evenings.LinkResponse, link, key=None)
+        return from_attributes(evenings.LinkResponse, link, token=None)
 
     @route("GET", "/me/evenings", "me")
     def list_own_evenings(self) -> Page[OwnEvening]:
@@ -116,10 +116,10 @@ class LinkEntrypoints(AccessBase):
         A client can try 30 codes in ten minutes. Further requests get status 429.
         """
         headers.check_site()
-        if len(body.key) == phones.CODE_LENGTH:
+        if len(body.token) == phones.CODE_LENGTH:
             phones.CODE_LIMIT.count_client(self.database, self.settings)
         with self.database.transaction() as session:
-            device, link, secret = phones.open_session(session, body.key, body.id)
+            device, link, secret = phones.open_session(session, body.token, body.id)
             response = phones.describe_session(self.units.tree(session), device, link)
         until = link.until + phones.LATE_REPORT_PERIOD
         return with_cookie(response, phones.COOKIE.header(self.settings, secret, until))
@@ -127,7 +127,7 @@ class LinkEntrypoints(AccessBase):
     @route("POST", "/links/preview", None, writes=False)
     def preview_link(self, session: Session, tree: Tree, body: DeviceRequest) -> LinkPreview:
         """Show the access that a link grants, without opening the link."""
-        link = find_link(session, body.key)
+        link = find_link(session, body.token)
         is_known = session.get(DeviceSession, (body.id, link.id)) is not None
         state = "open" if is_known and link.state == "used" else link.state
         unit = tree.check_known(link.unit)
@@ -202,14 +202,14 @@ class LinkEntrypoints(AccessBase):
 
     @route("POST", "/consultation-links/token", None, writes=False)
     def issue_answer_token(
-        self, session: Session, body: consultations.KeyRequest
+        self, session: Session, body: consultations.LinkTokenRequest
     ) -> consultations.AnswerTokenResponse:
         """Exchange a consultation link's key for a token that lets the member answer.
 
         The link stays valid, and no cookie is set.
         """
         check_can_sign(self.settings.secrets)
-        link, member_id = consultations.find_link(session, body.key)
+        link, member_id = consultations.find_link(session, body.token)
         token = self.tokens.sign(
             str(member_id),
             RESPONDENT,

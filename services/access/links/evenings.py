@@ -18,7 +18,7 @@ from infra.error_codes import ConflictCode
 from infra.errors import Conflict, NotFound, invalid
 from infra.ids import new_id
 from infra.domain.tree import Tree
-from infra.security.url_keys import digest, new_key
+from infra.security.link_tokens import digest, new_token
 from infra.validation.fields import Count, NewId, QueryFlag, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.text_fields import Label
@@ -98,7 +98,7 @@ class LinkResponse(LinkRequest):
 
     `creator` is the id of the member who created it, or the subject of another system's token.
 
-    The `key` is returned only when the link is created. The link is the site's URL plus `/start#k=`
+    The `token` is returned only when the link is created. The link is the site's URL plus `/start#k=`
     and the key.
     """
 
@@ -106,7 +106,7 @@ class LinkResponse(LinkRequest):
     created_at: datetime
     revoked_at: datetime | None
     creator: str | None
-    key: str | None
+    token: str | None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -124,7 +124,7 @@ class LinksQuery(UnitPageQuery):
 class DeviceRequest:
     """A link's key and the random `id` that identifies the device."""
 
-    key: Annotated[str, Text(high=100)]
+    token: Annotated[str, Text(high=100)]
     id: UUID
 
 
@@ -174,7 +174,7 @@ def create_link(
 
     The key is None if the link already existed.
     """
-    key, now = new_key(), clock.now()
+    token, now = new_token(), clock.now()
     # SQLite stores no time zone.
     request = replace(request, until=request.until.astimezone(UTC))
 
@@ -183,11 +183,11 @@ def create_link(
         if not now < request.until <= now + timedelta(days=MAX_DAYS):
             raise invalid("until", f"Use an instant within the next {MAX_DAYS} days.")
 
-    link = Link(**vars(request), digest=digest(key), opened=0, created_at=now, creator=creator)
+    link = Link(**vars(request), digest=digest(token), opened=0, created_at=now, creator=creator)
     stored, new = create_one(
         session, link, check=check, is_replay=lambda other: matches_request(other, request)
     )
-    return stored, key if new else None
+    return stored, token if new else None
 
 
 def end_links_of(session: Session, creator: str, *where: ColumnElement[bool]) -> None:
@@ -216,9 +216,9 @@ def list_links(session: Session, tree: Tree, query: LinksQuery) -> Page[Link]:
     return page(session, statement, (Link.created_at, Link.id), query)
 
 
-def find_link(session: Session, key: str, *, lock: bool = False) -> Link:
+def find_link(session: Session, token: str, *, lock: bool = False) -> Link:
     """Return the link with this key, or raise NotFound."""
-    query = select(Link).where(Link.digest == digest(key))
+    query = select(Link).where(Link.digest == digest(token))
     link = session.scalars(query.with_for_update() if lock else query).one_or_none()
     if link is None:
         raise NotFound("The link is incomplete. Copy all of it, and open it again.")

@@ -16,7 +16,7 @@ from infra.database.queries import get_row, is_within
 from infra.errors import Conflict, Forbidden, NotFound, Unauthorized
 from infra.ids import new_id
 from infra.domain.tree import Tree
-from infra.security.url_keys import digest, new_key
+from infra.security.link_tokens import digest, new_token
 from infra.validation.fields import Text, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
@@ -63,7 +63,7 @@ class Code(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class SessionRequest(DeviceRequest):
-    """A request to start a session. `key` is a link's key or a code from another device."""
+    """A request to start a session. `token` is a link's key or a code from another device."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -134,17 +134,17 @@ SESSIONS = select(DeviceSession, Link).join(Link, Link.id == DeviceSession.link_
 WITHDRAWN = "The access of this device was withdrawn. Ask for a new link."
 
 
-def open_session(session: Session, key: str, device_id: UUID) -> tuple[DeviceSession, Link, str]:
+def open_session(session: Session, token: str, device_id: UUID) -> tuple[DeviceSession, Link, str]:
     """Start a session on a device, using a link's key or a code from another device.
 
     Returns the device session, the link and the secret for the session cookie. If the device
     already has a session for the link, that session is reused with a new secret.
     """
-    if len(key) != CODE_LENGTH:
-        link = find_link(session, key, lock=True)
+    if len(token) != CODE_LENGTH:
+        link = find_link(session, token, lock=True)
         device, secret = join_link(session, link, device_id)
         return device, link, secret
-    code = use_code(session, key, device_id)
+    code = use_code(session, token, device_id)
     link = get_row(session, Link, code.link_id, lock=True)
     link.check_valid()
     known = session.get(DeviceSession, (device_id, link.id))
@@ -170,7 +170,7 @@ def _new_device(link: Link, device_id: UUID, subject: str) -> DeviceSession:
 
 
 def _renew_secret(session: Session, device: DeviceSession) -> str:
-    secret, device.used_at = new_key(), clock.now()
+    secret, device.used_at = new_token(), clock.now()
     device.digest = digest(secret)
     session.add(device)
     return secret
@@ -270,7 +270,7 @@ def close_session(session: Session, secret: str) -> None:
     The session row is kept, because reports refer to the session's `subject`.
     """
     device = update(DeviceSession).where(DeviceSession.digest == digest(secret))
-    session.execute(device.values(digest=digest(new_key())))
+    session.execute(device.values(digest=digest(new_token())))
 
 
 CODE_ALPHABET = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789"

@@ -23,7 +23,7 @@ from services.access.sessions.use_cases import lock_member
 
 
 @dataclass(frozen=True, kw_only=True)
-class KeysRevoked(AccessFact, subject="member/{member_id}"):
+class TokensRevoked(AccessFact, subject="member/{member_id}"):
     """A member's earlier tokens ended, because an address, a post or their passkeys did.
 
     So did the links that they made as an officer, except in `kept_units` and below. With
@@ -36,7 +36,7 @@ class KeysRevoked(AccessFact, subject="member/{member_id}"):
     kept_units: list[UnitCode]
 
 
-def revoke_keys(
+def revoke_tokens(
     session: Session, tree: Tree, member_id: UUID, ended: Literal["address", "post", "account"]
 ) -> None:
     """Call this after ending the sessions or the post, so that no later token has their rights."""
@@ -51,7 +51,7 @@ def revoke_keys(
     includes_own = ended != "post"
     if includes_own:
         revoke_links(session, [member_id])
-    event = KeysRevoked(
+    event = TokensRevoked(
         member_id=member_id,
         revoked_at=clock.now(),
         includes_own=includes_own,

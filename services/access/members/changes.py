@@ -18,7 +18,7 @@ from services.access.invitations.models import Invitation
 from services.access.invitations.use_cases import event_cutoff, invite_if_needed
 from services.access.links.consultations import revoke_links
 from services.access.links.evenings import erase_creators
-from services.access.links.revocations import revoke_keys
+from services.access.links.revocations import revoke_tokens
 from services.access.posts.holders import RECIPIENT, Post
 from services.access.sessions.models import PersonSession
 from services.access.sessions.use_cases import end_sessions, lock_member
@@ -74,7 +74,7 @@ def end_mailed_sign_ins(session: Session, tree: Tree, events: Events) -> None:
         invitations = delete(Invitation).filter_by(member_id=member_id)
         session.execute(invitations.where(Invitation.cause != "setup", Invitation.created_at <= at))
     for member_id in sorted({event.data.member_id for event in events}):
-        revoke_keys(session, tree, member_id, "address")
+        revoke_tokens(session, tree, member_id, "address")
 
 
 def end_account_sign_ins(session: Session, tree: Tree, events: Events) -> None:
@@ -83,7 +83,7 @@ def end_account_sign_ins(session: Session, tree: Tree, events: Events) -> None:
         by_account = (PersonSession.member_id == member_id) & (PersonSession.method == "account")
         end_sessions(session, by_account, PersonSession.opened_at <= at)
     for member_id in sorted({event.data.member_id for event in events}):
-        revoke_keys(session, tree, member_id, "address")
+        revoke_tokens(session, tree, member_id, "address")
 
 
 def _lock_affected_members(session: Session, events: Events) -> list[tuple[UUID, datetime]]:

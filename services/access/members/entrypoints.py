@@ -10,7 +10,7 @@ from infra.rpc.internal import internal
 from infra.service import Service, subscribe
 from services.access.invitations.schemas import AppointmentData
 from services.access.invitations.use_cases import invite_appointed
-from services.access.links.revocations import revoke_keys
+from services.access.links.revocations import revoke_tokens
 from services.access.members.changes import (
     AddressData,
     LeftData,
@@ -45,7 +45,7 @@ class MemberEntrypoints(Service):
         assignments = [event for event in events if isinstance(event.data, AssignmentData)]
         if posts := cast("list[Event[AssignmentData]]", assignments):
             for member_id in sorted(sync_posts(session, posts)):
-                revoke_keys(session, self.units.tree(session), member_id, "post")
+                revoke_tokens(session, self.units.tree(session), member_id, "post")
             invite_appointed(session, self.units.tree(session), posts)
         if named := [event for event in events if isinstance(event.data, RecipientData)]:
             changes = cast("list[Event[RecipientData]]", named)
@@ -71,4 +71,4 @@ class MemberEntrypoints(Service):
         """Sign out merged members. Separate events move their posts, but not their passkeys."""
         end_sign_ins(session, events)
         for member_id in sorted({event.data.member_id for event in events}):
-            revoke_keys(session, self.units.tree(session), member_id, "account")
+            revoke_tokens(session, self.units.tree(session), member_id, "account")

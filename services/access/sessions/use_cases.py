@@ -13,7 +13,7 @@ from infra.errors import Forbidden, Unauthorized
 from infra.events.feed_table import FeedHead
 from infra.domain.tree import Tree
 from infra.security.caller import Caller
-from infra.security.url_keys import digest, new_key
+from infra.security.link_tokens import digest, new_token
 from services.access.posts.holders import Post, opens
 from services.access.sessions.browsers import BrowserHeaders, Cookie, describe_device
 from services.access.sessions.models import Method, PersonSession
@@ -54,7 +54,7 @@ def open_session(
 ) -> dict[str, str]:
     """Replace the browser's session. Returns the header that sets its cookie."""
     end_browser_session(session, settings, headers)
-    secret, now = new_key(), clock.now()
+    secret, now = new_token(), clock.now()
     opened = PersonSession(id=uuid4(), digest=digest(secret), **vars(proof))
     opened.opened_at = proof.opened_at or now
     opened.device = describe_device(headers.user_agent)

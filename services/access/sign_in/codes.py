@@ -14,7 +14,7 @@ from infra.config import Config
 from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, Language
 from infra.domain.correspondence.sign_in import AddressOwners, SecretMessage
 from infra.domain.mailed_codes import LIFETIME, MailedCode, TypedCode, clean_address, try_code
-from infra.security.url_keys import digest
+from infra.security.link_tokens import digest
 from infra.validation.text_fields import PatternText
 from services.access.sessions.browsers import Cookie
 from services.access.sessions.limits import Limit, client_address, keyed_hash

@@ -62,9 +62,9 @@ class DemoSignInRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class DemoSignInResponse:
-    """A volunteer gets the `key` of a link. The other roles get a session cookie."""
+    """A volunteer gets the `token` of a link. The other roles get a session cookie."""
 
-    key: str | None
+    token: str | None
 
 
 def read_progress(home: Path) -> float:

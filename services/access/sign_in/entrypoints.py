@@ -16,7 +16,7 @@ from infra.domain.tree import ROOT, Tree
 from infra.security.caller import Person
 from infra.security.loopback import is_local_demo
 from infra.domain.mailed_codes import wrong_code
-from infra.security.url_keys import new_key
+from infra.security.link_tokens import new_token
 from infra.validation.schema import from_attributes
 from services.access.dependencies import AccessBase
 from services.access.events import AddressConfirmed
@@ -68,7 +68,7 @@ class SignInEntrypoints(AccessBase):
         # First, so that requests during an outage do not use up the address's codes.
         status = self.get_mail_status()
         address = self.find_address_owners(body.email)
-        cookie = codes.COOKIE.read(self.settings, headers) or new_key()
+        cookie = codes.COOKIE.read(self.settings, headers) or new_token()
         with self.database.transaction() as session:
             codes.count_request(session, self.settings, address)
             message = codes.create_code(session, self.settings, cookie, address, body.language)
@@ -272,8 +272,8 @@ class SignInEntrypoints(AccessBase):
             with self.database.transaction() as session:
                 phones.close_session(session, phone_secret)
                 end_browser_session(session, self.settings, headers)
-                _, key = create_link(session, self.units.tree(session), link)
-            return with_cookie(demo_roles.DemoSignInResponse(key=key), {})
+                _, token = create_link(session, self.units.tree(session), link)
+            return with_cookie(demo_roles.DemoSignInResponse(token=token), {})
         member_id = self._find_demo_member(body.role, body.unit)
         if member_id is None:
             raise Conflict(
@@ -283,7 +283,7 @@ class SignInEntrypoints(AccessBase):
         with self.database.transaction() as session:
             phones.close_session(session, phone_secret)
             header = open_session(session, self.settings, headers, proof)
-        return with_cookie(demo_roles.DemoSignInResponse(key=None), header)
+        return with_cookie(demo_roles.DemoSignInResponse(token=None), header)
 
     def _lock_confirmed(self, session: Session) -> Person:
         person: Person = self.caller.require_person()

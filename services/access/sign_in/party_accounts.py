@@ -29,7 +29,7 @@ from infra.domain.correspondence.sign_in import MAX_CLAIM_LENGTH
 from infra.database import Base, Instant
 from infra.validation.origins import PROTECTED_URL
 from infra.security.public_keys import ALGORITHMS
-from infra.security.url_keys import digest, new_key
+from infra.security.link_tokens import digest, new_token
 from infra.validation.fields import Text
 from services.access.sessions.browsers import Cookie
 from services.access.sessions.limits import Limit
@@ -89,11 +89,11 @@ VERIFIER_BYTES = 48
 
 def new_sign_in(*, is_own_device: bool) -> tuple[SignIn, str]:
     """Return a new sign-in and the secret for its cookie."""
-    secret = new_key()
+    secret = new_token()
     sign_in = SignIn(
         digest=digest(secret),
-        state=new_key(),
-        nonce=new_key(),
+        state=new_token(),
+        nonce=new_token(),
         verifier=secrets.token_urlsafe(VERIFIER_BYTES),
         is_own_device=is_own_device,
         expires_at=clock.now() + MAX_DURATION,

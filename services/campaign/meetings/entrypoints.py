@@ -55,7 +55,7 @@ from services.campaign.meetings.attendance import (
     void_attendance,
 )
 from services.campaign.meetings.guest_links import (
-    GuestKeyRequest,
+    GuestTokenRequest,
     GuestSignup,
     GuestWithdrawalRequest,
 )
@@ -437,15 +437,15 @@ class MeetingEntrypoints(Service):
         return own_meetings.cancel_signup(session, member, signup_id, series=body.series)
 
     @route("POST", "/guest-signups/lookup", None, writes=False)
-    def get_guest_signup(self, session: Session, body: GuestKeyRequest) -> GuestSignup:
+    def get_guest_signup(self, session: Session, body: GuestTokenRequest) -> GuestSignup:
         """Show the sign-up of the guest who got a message with this key."""
-        return guest_links.get_guest_signup(session, self._guest_cipher(), body.key)
+        return guest_links.get_guest_signup(session, self._guest_cipher(), body.token)
 
     @route("POST", "/guest-signups/withdraw", None)
     def withdraw_guest_signup(self, session: Session, body: GuestWithdrawalRequest) -> GuestSignup:
         """Cancel a guest's sign-up. The seat goes to the first person on the waiting list."""
         return guest_links.withdraw_guest_signup(
-            session, self._guest_cipher(), body.key, series=body.series
+            session, self._guest_cipher(), body.token, series=body.series
         )
 
     @internal("campaign:mail")

@@ -23,16 +23,16 @@ from services.campaign.meetings.models import Activity, Signup
 from services.campaign.meetings.queries import get_activity, lock_later_dates
 from services.campaign.meetings.signups import cancel_signup
 
-WRONG_KEY = "`key` is wrong or too old. Use the whole link of your latest message."
+WRONG_TOKEN = "`token` is wrong or too old. Use the whole link of your latest message."
 
 
 @dataclass(frozen=True, kw_only=True)
-class GuestKeyRequest:
-    key: Annotated[str, Text(1, 300)]
+class GuestTokenRequest:
+    token: Annotated[str, Text(1, 300)]
 
 
 @dataclass(frozen=True, kw_only=True)
-class GuestWithdrawalRequest(GuestKeyRequest):
+class GuestWithdrawalRequest(GuestTokenRequest):
     """`series` includes the sign-ups for the later dates."""
 
     series: bool = False
@@ -70,16 +70,16 @@ def create_guest_paths(session: Session, cipher: Cipher, activity: Activity) -> 
     }
 
 
-def get_guest_signup(session: Session, cipher: Cipher, key: str) -> GuestSignup:
-    signup = _find_signup(session, cipher, key)
+def get_guest_signup(session: Session, cipher: Cipher, token: str) -> GuestSignup:
+    signup = _find_signup(session, cipher, token)
     return _describe(session, get_activity(session, signup.activity_id), signup)
 
 
 def withdraw_guest_signup(
-    session: Session, cipher: Cipher, key: str, *, series: bool = False
+    session: Session, cipher: Cipher, token: str, *, series: bool = False
 ) -> GuestSignup:
     """Cancel the key's sign-up. A repeat changes nothing."""
-    signup = _find_signup(session, cipher, key)
+    signup = _find_signup(session, cipher, token)
     activity = get_activity(session, signup.activity_id)
     lock_later_dates(session, activity)
     session.refresh(signup)
@@ -114,13 +114,13 @@ def _later_signups(
     return [(each, own) for each, own in session.execute(query)]
 
 
-def _find_signup(session: Session, cipher: Cipher, key: str) -> Signup:
+def _find_signup(session: Session, cipher: Cipher, token: str) -> Signup:
     try:
-        signup = session.get(Signup, UUID(cipher.decrypt_as(GuestToken, key.encode())["signup"]))
+        signup = session.get(Signup, UUID(cipher.decrypt_as(GuestToken, token.encode())["signup"]))
     except (InvalidToken, KeyError):
         signup = None
     if signup is None or not (signup.prospect_id or signup.member_id):
-        raise NotFound(WRONG_KEY)
+        raise NotFound(WRONG_TOKEN)
     return signup
 
 

@@ -10,7 +10,7 @@ from infra.domain.privacy.schemas import History, PersonExport, PersonRequest
 from infra.domain.privacy.sections import read_sections
 from infra.rpc.internal import internal
 from infra.service import subscribe
-from infra.service.key_revocations import KeyRevocations, RevokedKeys
+from infra.service.token_revocations import TokenRevocations, RevokedTokens
 from services.campaign.known_members import store_confirmations, store_units, void_merge
 from services.campaign.meetings.boards import EndedSeatData, SeatData, StartedSeatData
 from services.campaign.members.changes import (
@@ -28,15 +28,15 @@ from services.campaign.members.changes import (
 from services.campaign.members.privacy import SECTIONS, history_of
 from services.campaign.members.signups import announce_unmerged, follow_boards
 from services.campaign.members.unit_merges import hand_over
-from services.campaign.yearly_plan.calendars import revoke_keys_of
+from services.campaign.yearly_plan.calendars import revoke_tokens_of
 from services.campaign.yearly_plan.own_calendars import MemberCalendar
 
 
-class MemberEntrypoints(KeyRevocations):
-    def end_keys(self, session: Session, revocations: Sequence[RevokedKeys]) -> None:
+class MemberEntrypoints(TokenRevocations):
+    def revoke_link_tokens(self, session: Session, revocations: Sequence[RevokedTokens]) -> None:
         tree = self.units.tree(session)
         for each in revocations:
-            revoke_keys_of(session, tree, each.member_id, each.made_before, each.kept_units)
+            revoke_tokens_of(session, tree, each.member_id, each.made_before, each.kept_units)
             if each.includes_own:
                 MemberCalendar.revoke(session, each.member_id, each.made_before)
 

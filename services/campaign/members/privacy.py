@@ -20,7 +20,7 @@ from services.campaign.meetings.leaders import LeaderOffer
 from services.campaign.meetings.models import Activity, Signup
 from services.campaign.proposals.debate import Support
 from services.campaign.proposals.policy_inputs import PolicyInput
-from services.campaign.yearly_plan.calendars import CalendarKey
+from services.campaign.yearly_plan.calendars import CalendarToken
 from services.campaign.yearly_plan.own_calendars import MemberCalendar
 
 # Officers outside the board can export a member.
@@ -95,7 +95,7 @@ SECTIONS = {
         select(PolicyInput.text).join_from(Support, PolicyInput), Support.member_id, is_secret=True
     ),
     "calendars": Section(
-        select(CalendarKey.made_at, CalendarKey.revoked_at, CalendarKey.unit), CalendarKey.creator
+        select(CalendarToken.made_at, CalendarToken.revoked_at, CalendarToken.unit), CalendarToken.creator
     ),
     "own_calendar": Section(select(MemberCalendar.made_at), MemberCalendar.member_id),
     "units": Section(select(MemberUnit.unit), MemberUnit.member_id),

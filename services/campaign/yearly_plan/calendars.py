@@ -18,7 +18,7 @@ from infra.errors import Unauthorized
 from infra.formats.ical import Occasion, period
 from infra.ids import new_id
 from infra.domain.tree import Tree
-from infra.security.url_keys import digest, new_key
+from infra.security.link_tokens import digest, new_token
 from infra.domain.texts import ADDRESSES, TEXTS
 from infra.validation.fields import NewId, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
@@ -35,14 +35,14 @@ The same limit applies separately to yearly plan entries.
 WORDS = TEXTS["calendars"]
 
 
-class CalendarKey(Replayable):
+class CalendarToken(Replayable):
     """An access key for a unit's calendar feed, stored as a hash.
 
     Feeds use keys because calendar apps cannot send a token. `creator` is the member who made the
     key, and None for another system.
     """
 
-    __tablename__ = "calendar_key"
+    __tablename__ = "calendar_token"
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
     unit: Mapped[str] = mapped_column(String(64))
@@ -57,16 +57,16 @@ class CalendarKey(Replayable):
 
 @dataclass(frozen=True, kw_only=True)
 class CalendarQuery:
-    key: Annotated[str | None, Text(20, 100)] = None
+    token: Annotated[str | None, Text(20, 100)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
-class CalendarKeyRequest:
+class CalendarTokenRequest:
     id: NewId = field(default_factory=new_id)
 
 
 @dataclass(frozen=True, kw_only=True)
-class CalendarKeyResponse(CalendarKeyRequest):
+class CalendarTokenResponse(CalendarTokenRequest):
     """`creator` is the member who made the key, and null for another system."""
 
     unit: UnitCode
@@ -76,7 +76,7 @@ class CalendarKeyResponse(CalendarKeyRequest):
 
 
 @dataclass(frozen=True, kw_only=True)
-class CalendarKeyMade(CalendarKeyResponse):
+class CalendarTokenMade(CalendarTokenResponse):
     """A new calendar key. `address` is the calendar's path at the gateway, including the key.
 
     `address` is null if the request repeats an earlier one.
@@ -90,52 +90,52 @@ class RevokeRequest:
     pass
 
 
-def create_key(
-    session: Session, tree: Tree, unit: str, key_id: UUID, creator: UUID | None = None
-) -> tuple[CalendarKey, str | None]:
+def create_token(
+    session: Session, tree: Tree, unit: str, token_id: UUID, creator: UUID | None = None
+) -> tuple[CalendarToken, str | None]:
     """Create a calendar key. Return the stored row and the plaintext key.
 
     Only the key's hash is stored, so a repeated request gets None instead of the plaintext key.
     """
     tree.check_active_on(unit, clock.today(), "code")
-    key = new_key()
-    calendar_key, is_new = create_one(
+    token = new_token()
+    calendar_token, is_new = create_one(
         session,
-        CalendarKey(id=key_id, unit=unit, digest=digest(key), creator=creator, made_at=clock.now()),
+        CalendarToken(id=token_id, unit=unit, digest=digest(token), creator=creator, made_at=clock.now()),
         is_replay=lambda stored: stored.unit == unit,
     )
-    return calendar_key, key if is_new else None
+    return calendar_token, token if is_new else None
 
 
 def replace_creators(session: Session, member_ids: Collection[UUID], creator: UUID | None) -> None:
     """Follow a merge into `creator`, or an erasure if it is None. Both revoke the keys."""
-    theirs = update(CalendarKey).where(CalendarKey.creator.in_(member_ids))
-    session.execute(theirs.where(CalendarKey.revoked_at.is_(None)).values(revoked_at=clock.now()))
+    theirs = update(CalendarToken).where(CalendarToken.creator.in_(member_ids))
+    session.execute(theirs.where(CalendarToken.revoked_at.is_(None)).values(revoked_at=clock.now()))
     session.execute(theirs.values(creator=creator))
 
 
-def revoke_keys_of(
+def revoke_tokens_of(
     session: Session, tree: Tree, creator: UUID, made_before: datetime, kept_units: Collection[str]
 ) -> None:
-    theirs = select(CalendarKey).filter_by(creator=creator)
-    for key in session.scalars(theirs.where(CalendarKey.made_at < made_before)):
-        if not any(tree.within(key.unit, unit) for unit in kept_units):
-            key.revoke()
+    theirs = select(CalendarToken).filter_by(creator=creator)
+    for token in session.scalars(theirs.where(CalendarToken.made_at < made_before)):
+        if not any(tree.within(token.unit, unit) for unit in kept_units):
+            token.revoke()
 
 
-def check_key(session: Session, key: str, unit: str) -> None:
+def check_token(session: Session, token: str, unit: str) -> None:
     """Raise Unauthorized unless the key is valid for this unit's calendar."""
-    query = select(CalendarKey.unit).where(
-        CalendarKey.digest == digest(key), CalendarKey.revoked_at.is_(None)
+    query = select(CalendarToken.unit).where(
+        CalendarToken.digest == digest(token), CalendarToken.revoked_at.is_(None)
     )
     if session.scalar(query) != unit:
-        raise Unauthorized("The key does not open this calendar.")
+        raise Unauthorized("The link token is not valid for this calendar.")
 
 
-def list_keys(session: Session, tree: Tree, query: UnitPageQuery) -> Page[CalendarKey]:
+def list_tokens(session: Session, tree: Tree, query: UnitPageQuery) -> Page[CalendarToken]:
     """Return the calendar keys of a unit and its descendants, newest first."""
-    statement = select(CalendarKey).where(is_within(CalendarKey.unit, tree, query.unit))
-    return page(session, statement, (CalendarKey.made_at, CalendarKey.id), query)
+    statement = select(CalendarToken).where(is_within(CalendarToken.unit, tree, query.unit))
+    return page(session, statement, (CalendarToken.made_at, CalendarToken.id), query)
 
 
 def calendar_entries(

@@ -14,7 +14,7 @@ from infra.domain.tree import ROOT, Tree
 from infra.rpc.internal import internal
 from infra.security.caller import Caller
 from infra.service import Service
-from infra.service.key_revocations import check_may_create_key
+from infra.service.token_revocations import check_may_create_link_token
 from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery
 from infra.validation.schema import from_attributes
 from services.campaign.known_members import lock_merges, signed_in_member
@@ -29,15 +29,15 @@ from services.campaign.yearly_plan import (
 )
 from services.campaign.yearly_plan.adaptations import adapt_entry, entry_for_unit, plan_for_unit
 from services.campaign.yearly_plan.calendars import (
-    CalendarKey,
-    CalendarKeyMade,
-    CalendarKeyRequest,
-    CalendarKeyResponse,
+    CalendarToken,
+    CalendarTokenMade,
+    CalendarTokenRequest,
+    CalendarTokenResponse,
     CalendarQuery,
     RevokeRequest,
-    check_key,
-    create_key,
-    list_keys,
+    check_token,
+    create_token,
+    list_tokens,
 )
 from services.campaign.yearly_plan.conferences import (
     ConferenceAttendanceResponse,
@@ -320,16 +320,16 @@ class YearlyPlanEntrypoints(Service):
         return conferences.conference_of_year(session, tree, year, query.unit)
 
     @route(
-        "GET", "/units/<code>/calendar.ics", "campaign:read", keyed=True, checks_itself=("unit",)
+        "GET", "/units/<code>/calendar.ics", "campaign:read", takes_link_token=True, checks_itself=("unit",)
     )
     def get_unit_calendar(self, code: str, query: CalendarQuery) -> Raw:
         """Get a unit's calendar in iCalendar format."""
         with self.database.read_only() as session:
             tree = self.units.tree(session)
-            if query.key is None:
+            if query.token is None:
                 self.caller.must_reach(tree, code)
             else:
-                check_key(session, query.key, code)
+                check_token(session, query.token, code)
             name = tree.check_known(code, "code").name
             occasions = calendars.calendar_entries(
                 session, tree, code, self.settings.public_address
@@ -347,7 +347,7 @@ class YearlyPlanEntrypoints(Service):
         """Create an address for the caller's calendar. The former address stops working."""
         lock_merges(session)
         member = signed_in_member(session, self.caller)
-        check_may_create_key(session, self.caller)
+        check_may_create_link_token(session, self.caller)
         return MemberCalendar.replace(session, member.id)
 
     @route("DELETE", "/me/calendar", "me")
@@ -364,35 +364,35 @@ class YearlyPlanEntrypoints(Service):
             return own_calendars.open_calendar(session, body)
 
     @route("POST", "/units/<code>/calendar", "campaign:write")
-    def create_calendar_key(
-        self, session: Session, tree: Tree, code: str, body: CalendarKeyRequest
-    ) -> Created[CalendarKeyMade]:
+    def create_calendar_token(
+        self, session: Session, tree: Tree, code: str, body: CalendarTokenRequest
+    ) -> Created[CalendarTokenMade]:
         """Create a key for a unit's calendar. The URL with the key is returned only once."""
         creator = self.caller.person.member_id if self.caller.person else None
-        check_may_create_key(session, self.caller)
-        calendar_key, key = create_key(session, tree, code, body.id, creator)
-        address = None if key is None else f"/campaign/units/{code}/calendar.ics?key={key}"
+        check_may_create_link_token(session, self.caller)
+        calendar_token, token = create_token(session, tree, code, body.id, creator)
+        address = None if token is None else f"/campaign/units/{code}/calendar.ics?token={token}"
         return Created(
-            from_attributes(CalendarKeyMade, calendar_key, address=address),
-            key is not None,
+            from_attributes(CalendarTokenMade, calendar_token, address=address),
+            token is not None,
         )
 
-    @route("GET", "/calendars", "campaign:read", response=CalendarKeyResponse)
-    def list_calendar_keys(
+    @route("GET", "/calendars", "campaign:read", response=CalendarTokenResponse)
+    def list_calendar_tokens(
         self, session: Session, tree: Tree, query: UnitPageQuery
-    ) -> Page[CalendarKey]:
+    ) -> Page[CalendarToken]:
         """List the calendar keys of a unit and all units below it."""
-        return list_keys(session, tree, query)
+        return list_tokens(session, tree, query)
 
     @route(
         "POST",
         "/calendars/<uuid:calendar_id>/revoke",
         "campaign:write",
-        response=CalendarKeyResponse,
+        response=CalendarTokenResponse,
     )
-    def revoke_calendar_key(
-        self, session: Session, calendar: CalendarKey, body: RevokeRequest
-    ) -> CalendarKey:
+    def revoke_calendar_token(
+        self, session: Session, calendar: CalendarToken, body: RevokeRequest
+    ) -> CalendarToken:
         """Revoke a calendar key."""
         calendar.revoke()
         return calendar

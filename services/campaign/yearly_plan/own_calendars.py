@@ -18,14 +18,14 @@ from infra.domain.correspondence.occasions import (
 )
 from infra.database import Base, Instant, upsert_all
 from infra.errors import NotFound
-from infra.security.url_keys import digest, new_key
+from infra.security.link_tokens import digest, new_token
 from infra.validation.fields import Text
 from services.campaign.known_members import has_left, resolve_member_ids
 from services.campaign.meetings.boards import boards_of_member, is_seen_from
 from services.campaign.meetings.mail_lookups import details_of
 from services.campaign.meetings.models import Activity, Signup
 
-WRONG_KEY = "The address no longer works. Create a new one on your own page."
+WRONG_TOKEN = "The address no longer works. Create a new one on your own page."
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -60,14 +60,14 @@ class MemberCalendar(Base):
 
     @classmethod
     def replace(cls, session: Session, member_id: UUID) -> OwnCalendar:
-        key, now = new_key(), clock.now()
-        row = {"member_id": member_id, "digest": digest(key), "made_at": now}
+        token, now = new_token(), clock.now()
+        row = {"member_id": member_id, "digest": digest(token), "made_at": now}
         upsert_all(session, cls, [row], "digest", "made_at")
-        return OwnCalendar(made_at=now, address=f"/mail/me/calendar.ics?key={key}")
+        return OwnCalendar(made_at=now, address=f"/mail/me/calendar.ics?token={token}")
 
     @classmethod
-    def owner(cls, session: Session, key: str) -> UUID | None:
-        return session.scalar(select(cls.member_id).where(cls.digest == digest(key)))
+    def owner(cls, session: Session, token: str) -> UUID | None:
+        return session.scalar(select(cls.member_id).where(cls.digest == digest(token)))
 
     @classmethod
     def delete_all(cls, session: Session, member_ids: Collection[UUID]) -> None:
@@ -93,9 +93,9 @@ def list_own_activities(session: Session, member_id: UUID) -> list[OccasionDetai
 
 def open_calendar(session: Session, request: OwnActivitiesRequest) -> OwnActivities:
     """Raises NotFound if the key is unknown, or the member has left."""
-    member_id = MemberCalendar.owner(session, request.key) if request.key else request.member_id
+    member_id = MemberCalendar.owner(session, request.token) if request.token else request.member_id
     if member_id is not None:
         member_id = resolve_member_ids(session, [member_id])[member_id]
     if member_id is None or has_left(session, member_id):
-        raise NotFound(WRONG_KEY)
+        raise NotFound(WRONG_TOKEN)
     return OwnActivities(member_id=member_id, items=list_own_activities(session, member_id))

@@ -17,7 +17,7 @@ from services.mail.choices.preferences import (
     read_choices,
     save_choices,
 )
-from services.mail.choices.unsubscribe_links import ChoicesRequest, ChoicesResponse, KeyRequest
+from services.mail.choices.unsubscribe_links import ChoicesRequest, ChoicesResponse, LinkTokenRequest
 
 
 class ChoiceEntrypoints(Service):
@@ -36,24 +36,24 @@ class ChoiceEntrypoints(Service):
         return Choices(**read_choices(session, member_id))
 
     @route("POST", "/unsubscribe", None)
-    def unsubscribe(self, session: Session, query: KeyRequest) -> ChoicesResponse:
+    def unsubscribe(self, session: Session, query: LinkTokenRequest) -> ChoicesResponse:
         """Turn off the group of the message that has this key, as in RFC 8058.
 
         Mail programs send a form as the body. It is ignored, in any encoding.
         """
-        return unsubscribe_links.unsubscribe(session, query.key)
+        return unsubscribe_links.unsubscribe(session, query.token)
 
     @route("GET", "/unsubscribe", None)
     def open_unsubscribe_page(self, parameters: Mapping[str, str]) -> Raw:
         """Redirect to the page. This changes nothing, because mail scanners follow links."""
-        key = quote(parameters.get("key", "")[:100], safe="")
-        location = f"{ADDRESSES['unsubscribe']}#k={key}"
+        token = quote(parameters.get("token", "")[:100], safe="")
+        location = f"{ADDRESSES['unsubscribe']}#k={token}"
         return Raw(b"", "text/plain", 303, headers={"Location": location})
 
     @route("POST", "/choices/lookup", None, writes=False)
-    def get_choices(self, session: Session, body: KeyRequest) -> ChoicesResponse:
+    def get_choices(self, session: Session, body: LinkTokenRequest) -> ChoicesResponse:
         """Get the choices of the person who got the message with this key."""
-        return unsubscribe_links.get_choices(session, body.key)
+        return unsubscribe_links.get_choices(session, body.token)
 
     @route("PATCH", "/choices", None)
     def update_choices(self, session: Session, body: ChoicesRequest) -> ChoicesResponse:

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from infra.errors import NotFound
 from infra.events import outbox
 from infra.domain.organisation.merges import follow_merges
-from infra.security import url_keys
+from infra.security import link_tokens
 from infra.validation.fields import Text
 from infra.validation.schema import UNSET
 from services.mail.choices.preferences import (
@@ -29,18 +29,18 @@ from services.mail.messages.households import housemates_of
 from services.mail.messages.kinds import KINDS
 from services.mail.messages.models import Message
 
-URL_SAFE = Regexp(r"^[A-Za-z0-9_-]+$", error="Use the key exactly as it is in the link.")
+URL_SAFE = Regexp(r"^[A-Za-z0-9_-]+$", error="Use the token exactly as it is in the link.")
 
 
 @dataclass(frozen=True, kw_only=True)
-class KeyRequest:
-    """`key` is the key in a message's unsubscribe link."""
+class LinkTokenRequest:
+    """`token` is the key in a message's unsubscribe link."""
 
-    key: Annotated[str, Text(1, 100), URL_SAFE]
+    token: Annotated[str, Text(1, 100), URL_SAFE]
 
 
 @dataclass(frozen=True, kw_only=True)
-class ChoicesRequest(ChoicesPatch, KeyRequest):
+class ChoicesRequest(ChoicesPatch, LinkTokenRequest):
     """False turns a choice off, and true turns it on. A choice that is left out stays as it is."""
 
 
@@ -63,7 +63,7 @@ class ConsentWithdrawn(MailFact, subject="prospect/{prospect_id}"):
     address_id: UUID
 
 
-class KeyOwner(NamedTuple):
+class TokenOwner(NamedTuple):
     """`person_id` is the recipient's current id. A prospect who has joined since is a member."""
 
     person_id: UUID
@@ -72,15 +72,15 @@ class KeyOwner(NamedTuple):
     is_prospect: bool
 
 
-def get_choices(session: Session, key: str) -> ChoicesResponse:
+def get_choices(session: Session, token: str) -> ChoicesResponse:
     """Return the choices of the key's recipient. Raises NotFound for an unknown key."""
-    return _describe(session, _find_owner(session, key))
+    return _describe(session, _find_owner(session, token))
 
 
-def unsubscribe(session: Session, key: str) -> ChoicesResponse:
+def unsubscribe(session: Session, token: str) -> ChoicesResponse:
     """Turn off the group of the key's message. A message that is always sent changes nothing."""
     lock_choices(session)
-    owner = _find_owner(session, key)
+    owner = _find_owner(session, token)
     if owner.is_prospect and (address_id := owner.delivery.address_id):
         # This stops the mail that waits, until membership has erased the prospect.
         save_choices(session, owner.person_id, {"invitations": False, "mailings": False})
@@ -93,7 +93,7 @@ def unsubscribe(session: Session, key: str) -> ChoicesResponse:
 
 def update_choices(session: Session, request: ChoicesRequest) -> ChoicesResponse:
     lock_choices(session)
-    owner = _find_owner(session, request.key)
+    owner = _find_owner(session, request.token)
     values = {name: getattr(request, name) for name in CHOICES}
     changes = {name: wanted for name, wanted in values.items() if wanted is not UNSET}
     save_choices(session, owner.person_id, changes)
@@ -111,17 +111,17 @@ def unsubscribe_household(session: Session, delivery_id: UUID) -> None:
         save_choices(session, end.last_id, {"mailings": False})
 
 
-def _find_owner(session: Session, key: str) -> KeyOwner:
-    delivery = session.scalar(select(Delivery).filter_by(key_digest=url_keys.digest(key)))
+def _find_owner(session: Session, token: str) -> TokenOwner:
+    delivery = session.scalar(select(Delivery).filter_by(token_digest=link_tokens.digest(token)))
     if delivery is None or delivery.person_id is None:
-        raise NotFound("`key` is wrong or too old. Use the whole link of a newer message.")
+        raise NotFound("`token` is wrong or too old. Use the whole link of a newer message.")
     message = session.get_one(Message, delivery.message_id)
     ends = follow_merges(session, MergedPerson, [delivery.person_id])
     person_id = ends[delivery.person_id].last_id
     is_prospect = message.is_to_prospects and person_id == delivery.person_id
-    return KeyOwner(person_id, delivery, KINDS[message.kind].choice, is_prospect)
+    return TokenOwner(person_id, delivery, KINDS[message.kind].choice, is_prospect)
 
 
-def _describe(session: Session, owner: KeyOwner) -> ChoicesResponse:
+def _describe(session: Session, owner: TokenOwner) -> ChoicesResponse:
     fields: dict[str, Any] = {"group": owner.group, **read_choices(session, owner.person_id)}
     return ChoicesResponse(**fields, is_prospect=owner.is_prospect)

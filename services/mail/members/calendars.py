@@ -19,7 +19,7 @@ from services.mail.texts.phrases import PHRASES
 class OwnCalendarQuery:
     """The calendar's key, for callers without a token."""
 
-    key: Annotated[str | None, Text(20, 100)] = None
+    token: Annotated[str | None, Text(20, 100)] = None
 
 
 def fetch_own_occasions(lookups: Lookups, request: OwnActivitiesRequest) -> list[OccasionDetails]:

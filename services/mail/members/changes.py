@@ -86,16 +86,16 @@ def erase_people(session: Session, member_ids: Collection[UUID]) -> None:
     session.execute(delete(MergedPerson).where(MergedPerson.member_id.in_(ids)))
     settle_waiting(session, Delivery.person_id.in_(ids), "suppressed", "not_member")
     statement = update(Delivery).where(Delivery.person_id.in_(ids))
-    session.execute(statement.values(person_id=None, address_id=None, key_digest=None, secret=None))
+    session.execute(statement.values(person_id=None, address_id=None, token_digest=None, secret=None))
 
 
-def revoke_unsubscribe_keys(session: Session, member_id: UUID, sent_before: datetime) -> None:
+def revoke_unsubscribe_tokens(session: Session, member_id: UUID, sent_before: datetime) -> None:
     ids = _with_earlier_ids(session, [member_id])
     session.execute(delete(SharedCopy).where(SharedCopy.person_id.in_(ids)))
     theirs = Delivery.person_id.in_(ids)
     is_earlier = Delivery.sent_at.is_(None) | (Delivery.sent_at < sent_before)
-    keyed = update(Delivery).where(theirs, is_earlier, Delivery.key_digest.is_not(None))
-    session.execute(keyed.values(key_digest=None))
+    with_token = update(Delivery).where(theirs, is_earlier, Delivery.token_digest.is_not(None))
+    session.execute(with_token.values(token_digest=None))
 
 
 def _with_earlier_ids(session: Session, member_ids: Collection[UUID]) -> set[UUID]:

@@ -12,7 +12,7 @@ from infra.domain.privacy.schemas import History, PersonExport, PersonRequest
 from infra.domain.privacy.sections import read_sections
 from infra.rpc.internal import internal
 from infra.service import subscribe
-from infra.service.key_revocations import KeyRevocations, RevokedKeys
+from infra.service.token_revocations import TokenRevocations, RevokedTokens
 from services.mail.dependencies import MailBase
 from services.mail.members.calendars import (
     OwnCalendarQuery,
@@ -26,22 +26,22 @@ from services.mail.members.changes import (
     apply_merges,
     erase_people,
     merge_joined_prospects,
-    revoke_unsubscribe_keys,
+    revoke_unsubscribe_tokens,
 )
 from services.mail.members.privacy import SECTIONS, history_of
 
 
-class MemberEntrypoints(KeyRevocations, MailBase):
-    def end_keys(self, session: Session, revocations: Sequence[RevokedKeys]) -> None:
+class MemberEntrypoints(TokenRevocations, MailBase):
+    def revoke_link_tokens(self, session: Session, revocations: Sequence[RevokedTokens]) -> None:
         for each in revocations:
             if each.includes_own:
-                revoke_unsubscribe_keys(session, each.member_id, each.revoked_at)
+                revoke_unsubscribe_tokens(session, each.member_id, each.revoked_at)
 
-    @route("GET", "/me/calendar.ics", "me", keyed=True)
+    @route("GET", "/me/calendar.ics", "me", takes_link_token=True)
     def export_own_calendar(self, query: OwnCalendarQuery) -> Raw:
         """Get the activities and course sessions in which a member has a seat, as iCalendar."""
-        member_id = None if query.key else self.caller.require_person().member_id
-        request = OwnActivitiesRequest(key=query.key, member_id=member_id)
+        member_id = None if query.token else self.caller.require_person().member_id
+        request = OwnActivitiesRequest(token=query.token, member_id=member_id)
         occasions = fetch_own_occasions(self.lookups(), request)
         return Raw.tagged(render_own_calendar(occasions), CONTENT_TYPE)
 

@@ -50,7 +50,7 @@ class Delivery(Base):
 
     The id is random, because it is the return address. `person_id` is None after an erasure.
     `due_at` is the earliest time of the next attempt. `offered_id` is the course session that the
-    message offered. `key_digest` is the hash of the key in the message's unsubscribe link.
+    message offered. `token_digest` is the hash of the key in the message's unsubscribe link.
     `restarts` counts the relay's pauses that another message ended while this one waited.
 
     `secret` is an encrypted code or invitation. It is deleted when the delivery stops waiting, and
@@ -71,7 +71,7 @@ class Delivery(Base):
     sent_at: Mapped[datetime | None] = mapped_column(Instant)
     address_id: Mapped[UUID | None]
     offered_id: Mapped[UUID | None]
-    key_digest: Mapped[bytes | None] = mapped_column(LargeBinary)
+    token_digest: Mapped[bytes | None] = mapped_column(LargeBinary)
     secret: Mapped[bytes | None] = mapped_column(LargeBinary)
     expires_at: Mapped[datetime | None] = mapped_column(Instant)
 
@@ -173,14 +173,14 @@ def release(session: Session, ids: Collection[UUID]) -> None:
     session.connection().execute(update(Delivery).where(unsent).values(due_at=due_at))
 
 
-def begin(session: Session, delivery_id: UUID, address_id: UUID | None, key_digest: bytes) -> bool:
+def begin(session: Session, delivery_id: UUID, address_id: UUID | None, token_digest: bytes) -> bool:
     """Record that the message is about to leave. Returns False if it has ended or expired.
 
     Commit this before sending: a crash then leaves a delivery that is never repeated.
     """
     waiting = update(Delivery).where(Delivery.id == delivery_id, Delivery.state == "waiting")
     waiting = waiting.where(or_(Delivery.expires_at.is_(None), Delivery.expires_at > clock.now()))
-    values = {"state": SENDING, "address_id": address_id, "key_digest": key_digest}
+    values = {"state": SENDING, "address_id": address_id, "token_digest": token_digest}
     begun = waiting.values(**values, due_at=clock.now() + SENDING_TIMEOUT).returning(Delivery.id)
     return session.connection().scalar(begun) is not None
 

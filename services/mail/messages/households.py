@@ -50,13 +50,13 @@ def claim_copy(session: Session, delivery_id: UUID, recipient: Recipient) -> boo
         own.due_at = clock.now() + CHECK_INTERVAL
     else:
         settle(session, own, copy.state, copy.reason)
-        own.sent_at, own.address_id, own.key_digest = copy.sent_at, recipient.address_id, None
+        own.sent_at, own.address_id, own.token_digest = copy.sent_at, recipient.address_id, None
     return copy is None
 
 
 def _may_have_left(delivery: Delivery) -> bool:
     """Without a key, an unknown delivery only shares a copy, which a late reply can refuse."""
-    is_carrier = delivery.state == "unknown" and delivery.key_digest is not None
+    is_carrier = delivery.state == "unknown" and delivery.token_digest is not None
     return is_carrier or delivery.state in ("sent", SENDING)
 
 
@@ -70,7 +70,7 @@ def share_bounce(session: Session, delivery: Delivery) -> list[Delivery]:
         Delivery.message_id == delivery.message_id,
         Delivery.person_id.in_(housemates_of(session, delivery.id)),
         Delivery.state.in_(("sent", "unknown")),
-        Delivery.key_digest.is_(None),
+        Delivery.token_digest.is_(None),
     )
     bounced = shared.values(state=delivery.state, reason=delivery.reason)
     return list(session.scalars(bounced.returning(Delivery)))

@@ -87,7 +87,7 @@ def record_complaint(session: Session, delivery_id: UUID) -> None:
     if delivery is None or delivery.person_id is None or delivery.sent_at is None:
         return
     # Without these, the message went to an address that is not, or no longer, the person's own.
-    if delivery.address_id is None or delivery.key_digest is None:
+    if delivery.address_id is None or delivery.token_digest is None:
         return
     person_ids = [delivery.person_id, *housemates_of(session, delivery.id)]
     group = KINDS[session.get_one(Message, delivery.message_id).kind].choice

@@ -71,8 +71,8 @@ class Composer:
     files: bytes = b""
     is_to_prospects: bool = False
 
-    def compose(self, delivery_id: UUID, address: str, key: str, content: Content) -> Envelope:
-        """Build one e-mail. `key` opens the recipient's choices.
+    def compose(self, delivery_id: UUID, address: str, token: str, content: Content) -> Envelope:
+        """Build one e-mail. `token` opens the recipient's choices.
 
         Raises UnicodeError if the address cannot be written safely.
         """
@@ -97,12 +97,12 @@ class Composer:
         email.set_raw("Auto-Submitted", "auto-generated")
         site = self.settings.site
         if KINDS[self.kind].choice:
-            email.set_raw("List-Unsubscribe", f"<{site}/mail/unsubscribe?key={key}>")
+            email.set_raw("List-Unsubscribe", f"<{site}/mail/unsubscribe?token={token}>")
             email.set_raw("List-Unsubscribe-Post", "List-Unsubscribe=One-Click")
         if KINDS[self.kind].is_security:
             _set_security_body(email, self.language, text)
         else:
-            choices = f"{site}{ADDRESSES['unsubscribe']}#k={key}"
+            choices = f"{site}{ADDRESSES['unsubscribe']}#k={token}"
             phrases = PHRASES[self.language]
             label = phrases.withdraw_consent if self.is_to_prospects else phrases.choose_mail
             unit = content.values.get("unit")

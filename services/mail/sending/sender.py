@@ -18,7 +18,7 @@ from infra.database import Database
 from infra.errors import Unavailable
 from infra.observability import outages
 from infra.security.encryption import Cipher
-from infra.security.url_keys import digest, new_key
+from infra.security.link_tokens import digest, new_token
 from services.mail.choices.preferences import unsubscribed
 from services.mail.messages import deliveries
 from services.mail.messages.deliveries import Delivery
@@ -219,7 +219,7 @@ class Sender:
         recipient: Recipient,
         content: Content,
     ) -> None:
-        key, has_begun = new_key(), False
+        token, has_begun = new_token(), False
         address_id = recipient.address_id if KINDS[composer.kind].marks_address else None
 
         def begin() -> bool:
@@ -227,12 +227,12 @@ class Sender:
             with self.database.transaction() as session:
                 if composer.kind == "mailing" and not claim_copy(session, delivery_id, recipient):
                     return False
-                has_begun = deliveries.begin(session, delivery_id, address_id, digest(key))
+                has_begun = deliveries.begin(session, delivery_id, address_id, digest(token))
             self._batch.used += has_begun
             return has_begun
 
         try:
-            envelope = composer.compose(delivery_id, recipient.email, key, content)
+            envelope = composer.compose(delivery_id, recipient.email, token, content)
         except Exception as error:
             self._drop([delivery_id], _composing_failure(error, composer.kind))
             return

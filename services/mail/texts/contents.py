@@ -176,7 +176,7 @@ class ContentReader:
         occasion, ids = occasions[0], [each.person_id for each in recipients]
         if kind == "meeting":
             invitation = self._meeting_invitation(message, occasion)
-            return {each.person_id: _with_key(invitation, each) for each in recipients}
+            return {each.person_id: _with_token(invitation, each) for each in recipients}
         if kind == "leader_request":
             values = self._with_dates(self._invitation_values(occasion), occasion, occasions)
             return dict.fromkeys(ids, Content(values | {"overview_link": f"{self.site}/me"}))
@@ -334,10 +334,10 @@ def calendar_entry(
     )
 
 
-def _with_key(invitation: Content, recipient: Recipient) -> Content:
-    if recipient.invitation_key is None:
+def _with_token(invitation: Content, recipient: Recipient) -> Content:
+    if recipient.invitation_token is None:
         return invitation
-    link = f"{invitation.values['signup_link']}&i={recipient.invitation_key}"
+    link = f"{invitation.values['signup_link']}&i={recipient.invitation_token}"
     return replace(invitation, values={**invitation.values, "signup_link": link})
 
 

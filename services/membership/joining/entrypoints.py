@@ -199,7 +199,7 @@ class JoiningEntrypoints(EntrypointsBase):
         self, session: Session, body: interest_form.WithdrawalRequest
     ) -> interest_form.InterestResponse:
         """Withdraw the form request that was sent with this key. Other requests are kept."""
-        interest_form.withdraw_interest(session, body.key)
+        interest_form.withdraw_interest(session, body.token)
         return interest_form.InterestResponse()
 
     @route("POST", "/prospects/<uuid:prospect_id>/discard", "membership:welcome")
@@ -249,7 +249,7 @@ class JoiningEntrypoints(EntrypointsBase):
             with self.database.transaction() as session:
                 tree = self.unit_tree(session, lock=True)
                 application = admissions.confirm_form(
-                    session, tree, vault, application.id, body.key
+                    session, tree, vault, application.id, body.token
                 )
         return from_attributes(ApplicationStatus, application)
 
@@ -329,7 +329,7 @@ class JoiningEntrypoints(EntrypointsBase):
         """Tell once which unconfirmed member the form with this key has just made."""
         with self.database.transaction() as session:
             self.authorise_unit(session, ROOT)
-            return Joiner(member_id=forms.use_sign_in(session, body.key))
+            return Joiner(member_id=forms.use_sign_in(session, body.token))
 
     @job(3600)
     def delete_old_prospects(self) -> bool:

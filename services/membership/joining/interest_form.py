@@ -21,7 +21,7 @@ from infra.errors import Conflict, TooManyRequests
 from infra.events import outbox
 from infra.ids import new_id
 from infra.domain.tree import Tree
-from infra.security.url_keys import digest
+from infra.security.link_tokens import digest
 from infra.validation.fields import NewId, Text, UnitCode, Word
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipFact
@@ -31,7 +31,7 @@ from services.membership.joining.prospects.models import (
     OPEN_STATUSES,
     WISHES,
     WITHDRAWN,
-    InterestKey,
+    InterestToken,
     Prospect,
 )
 from services.membership.joining.prospects.retention import withdraw_prospect
@@ -42,7 +42,7 @@ from services.membership.member_details.events import Source
 from services.membership.member_details.formats import Email, Phone, fold_name
 from services.membership.member_details.vault import Vault
 
-Key = Annotated[str, Text(22, 100)]
+LinkToken = Annotated[str, Text(22, 100)]
 """A random withdrawal key that the web page generates."""
 
 
@@ -67,7 +67,7 @@ RETRY_SECONDS = 3600
 class InterestRequest:
     """A person's request to be contacted, with their consent to store the details.
 
-    `key` lets the person withdraw the request later. `activity_id` is an activity that they plan to
+    `token` lets the person withdraw the request later. `activity_id` is an activity that they plan to
     attend, and `series` includes its later dates. `conversation_id` is the conversation with a
     volunteer that led to the request. `via` is the key in a member's personal link.
 
@@ -76,7 +76,7 @@ class InterestRequest:
     """
 
     id: NewId = field(default_factory=new_id)
-    key: Key
+    token: LinkToken
     unit: UnitCode
     wish: Annotated[str, Word(*WISHES)]
     name: Annotated[str, Text(high=100)]
@@ -98,16 +98,16 @@ class InterestRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class InvitedSignupRequest:
-    """`invitation_key` is in the link of a prospect's invitation. The rest is as in the form."""
+    """`invitation_token` is in the link of a prospect's invitation. The rest is as in the form."""
 
-    invitation_key: Annotated[str, Text(high=100)]
+    invitation_token: Annotated[str, Text(high=100)]
     activity_id: UUID
     series: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
 class WithdrawalRequest:
-    key: Key
+    token: LinkToken
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -186,8 +186,8 @@ def register_interest(
             session, tree, new, vault, request.wish, recruiter=recruiter
         )
     earlier = requests_of(session, [prospect.id])
-    stored = InterestKey(
-        digest=digest(request.key),
+    stored = InterestToken(
+        digest=digest(request.token),
         prospect_id=prospect.id,
         person_mark=person_mark,
         sent_at=clock.now(),
@@ -211,9 +211,9 @@ def sign_up_invited(session: Session, vault: Vault, request: InvitedSignupReques
 
     A link can be forwarded, so it renews no consent, and changes nothing in the prospect's record.
     """
-    prospect = lock_invited(session, vault, request.invitation_key)
+    prospect = lock_invited(session, vault, request.invitation_token)
     if not use_attempt(session, vault, "invited", prospect.id.hex, MAX_DAILY_SIGNUPS_PER_MAILBOX):
-        raise _too_many("invitation_key", "The link")
+        raise _too_many("invitation_token", "The link")
     signup = ProspectSignedUp(
         prospect_id=prospect.id,
         activity_id=request.activity_id,
@@ -224,23 +224,23 @@ def sign_up_invited(session: Session, vault: Vault, request: InvitedSignupReques
 
 
 def _is_replay(session: Session, request: InterestRequest, person_mark: bytes) -> bool:
-    stored = session.get(InterestKey, digest(request.key))
+    stored = session.get(InterestToken, digest(request.token))
     if stored is None:
         return session.get(Prospect, _prospect_id(request)) is not None
     sent = (person_mark, request.wish, request.activity_id, request.series)
     if (stored.person_mark, stored.wish, stored.activity_id, stored.series) != sent:
-        message = "The key belongs to another request. Send a new key."
-        raise Conflict("token_in_use", message, {"key": [message]})
+        message = "The token belongs to another request. Send a new token."
+        raise Conflict("token_in_use", message, {"token": [message]})
     return True
 
 
 def _same_person(session: Session, person_mark: bytes) -> Prospect | None:
-    sent_before = select(InterestKey.prospect_id).where(InterestKey.person_mark == person_mark)
+    sent_before = select(InterestToken.prospect_id).where(InterestToken.person_mark == person_mark)
     query = select(Prospect).where(Prospect.id.in_(sent_before), Prospect.status.in_(OPEN_STATUSES))
     return session.scalars(query.order_by(Prospect.id).with_for_update()).first()
 
 
-def _sign_up(session: Session, request: InterestKey, earlier: list[InterestKey]) -> None:
+def _sign_up(session: Session, request: InterestToken, earlier: list[InterestToken]) -> None:
     signups = {
         (each.activity_id, each.series): each.signup_id for each in earlier if each.signup_id
     }
@@ -250,7 +250,7 @@ def _sign_up(session: Session, request: InterestKey, earlier: list[InterestKey])
     )
 
 
-def _summarise(prospect: Prospect, requests: list[InterestKey]) -> None:
+def _summarise(prospect: Prospect, requests: list[InterestToken]) -> None:
     """Update the prospect's fields from their requests, which must be sorted oldest first."""
     prospect.wish = max((each.wish for each in requests), key=WISHES.index, default=None)
     prospect.conversation_id = next(filter(None, (each.conversation_id for each in requests)), None)
@@ -271,7 +271,7 @@ def _prospect_id(request: InterestRequest) -> UUID:
     Otherwise an attacker could give a new prospect the id of a member. Withdrawing the form request
     would then erase that member.
     """
-    return uuid5(request.id, request.key)
+    return uuid5(request.id, request.token)
 
 
 def _prospect(request: InterestRequest, recruiter: str | None) -> ProspectRequest:
@@ -293,12 +293,12 @@ def _prospect(request: InterestRequest, recruiter: str | None) -> ProspectReques
     )
 
 
-def withdraw_interest(session: Session, key: str) -> None:
+def withdraw_interest(session: Session, token: str) -> None:
     """Delete the form request with this key, if it still exists.
 
     The request is already gone if the person has joined the party.
     """
-    request = session.get(InterestKey, digest(key))
+    request = session.get(InterestToken, digest(token))
     if request is not None:
         prospect = get_row(session, Prospect, request.prospect_id, lock=True)
         # Read again, because another transaction may have deleted the request before we got the
@@ -323,7 +323,7 @@ def discard_requests(session: Session, prospect: Prospect) -> None:
 
 
 def _delete_requests(
-    session: Session, prospect: Prospect, requests: list[InterestKey], deleted: list[InterestKey]
+    session: Session, prospect: Prospect, requests: list[InterestToken], deleted: list[InterestToken]
 ) -> None:
     remaining = [each for each in requests if each not in deleted]
     if not remaining and not prospect.confirmed:
@@ -400,17 +400,17 @@ def _with_same(
     return session.scalars(query.order_by(Prospect.id).with_for_update()).all()
 
 
-def requests_of(session: Session, prospect_ids: Collection[UUID]) -> list[InterestKey]:
+def requests_of(session: Session, prospect_ids: Collection[UUID]) -> list[InterestToken]:
     """Return the form requests of these prospects, oldest first."""
-    query = select(InterestKey).where(InterestKey.prospect_id.in_(prospect_ids))
-    return list(session.scalars(query.order_by(InterestKey.sent_at, InterestKey.digest)))
+    query = select(InterestToken).where(InterestToken.prospect_id.in_(prospect_ids))
+    return list(session.scalars(query.order_by(InterestToken.sent_at, InterestToken.digest)))
 
 
 def reused_prospects(session: Session, prospect_ids: Collection[UUID]) -> set[UUID]:
     """Return the prospects that have got a request with other details, by `prospect_to_reuse`."""
-    query = select(InterestKey.prospect_id).where(InterestKey.prospect_id.in_(prospect_ids))
-    has_several = func.count(InterestKey.person_mark.distinct()) > 1
-    return set(session.scalars(query.group_by(InterestKey.prospect_id).having(has_several)))
+    query = select(InterestToken.prospect_id).where(InterestToken.prospect_id.in_(prospect_ids))
+    has_several = func.count(InterestToken.person_mark.distinct()) > 1
+    return set(session.scalars(query.group_by(InterestToken.prospect_id).having(has_several)))
 
 
 def wishes_of(session: Session, prospect_ids: Collection[UUID]) -> dict[UUID, list[Wish]]:

@@ -29,12 +29,12 @@ Via = Annotated[str | None, Text(high=64)]
 class PersonalLink:
     """Add `#v=` and the key to a public page's address. The page sends it as `via`."""
 
-    key: str
+    token: str
 
 
 def get_link(vault: Vault, member_id: UUID) -> PersonalLink:
     # Hexadecimal, since chat apps cut a final `-` or `_` off a link.
-    return PersonalLink(key=aes_key_wrap(_secret(vault), member_id.bytes).hex())
+    return PersonalLink(token=aes_key_wrap(_secret(vault), member_id.bytes).hex())
 
 
 def find_recruiter(session: Session, vault: Vault, via: str | None) -> str | None:
@@ -47,22 +47,22 @@ def find_recruiter(session: Session, vault: Vault, via: str | None) -> str | Non
     return str(member.id) if member and member.status == "member" else None
 
 
-def create_invitation_key(vault: Vault, prospect_id: UUID, email_mark: bytes) -> str:
+def create_invitation_token(vault: Vault, prospect_id: UUID, email_mark: bytes) -> str:
     """Return the key with which a prospect signs up. It works while they have this address."""
     return aes_key_wrap(
         vault.index("secret", "invitation"), prospect_id.bytes + email_mark[:8]
     ).hex()
 
 
-def lock_invited(session: Session, vault: Vault, key: str) -> Prospect:
+def lock_invited(session: Session, vault: Vault, token: str) -> Prospect:
     """Return the open prospect whose invitation has this key, or raise NotFound."""
     with suppress(InvalidUnwrap, ValueError):
-        content = aes_key_unwrap(vault.index("secret", "invitation"), bytes.fromhex(key))
+        content = aes_key_unwrap(vault.index("secret", "invitation"), bytes.fromhex(token))
         prospect = session.get(Prospect, UUID(bytes=content[:16]), with_for_update=True)
         has_address = prospect and (prospect.email_mark or b"")[:8] == content[16:]
         if prospect and has_address and prospect.status in OPEN_STATUSES:
             return prospect
-    raise NotFound("`invitation_key` is wrong or too old. Sign up with `POST /interest`.")
+    raise NotFound("`invitation_token` is wrong or too old. Sign up with `POST /interest`.")
 
 
 def recruiter_of(session: Session, member: Member) -> UUID | None:

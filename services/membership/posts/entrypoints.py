@@ -10,7 +10,7 @@ from infra.domain.tree import Tree
 from infra.domain.programme.vocabulary import TASK_ROLES
 from infra.security.caller import Caller
 from infra.service.job import job
-from infra.service.key_revocations import KeyRevocations
+from infra.service.token_revocations import TokenRevocations
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.dependencies import EntrypointsBase
@@ -40,7 +40,7 @@ from services.membership.register.segments import published_numbers
 from services.membership.welcome.task_counts import TaskCounts, count_lists
 
 
-class PostEntrypoints(EntrypointsBase, KeyRevocations):
+class PostEntrypoints(EntrypointsBase, TokenRevocations):
     @classmethod
     def check_caller(cls, database: Database, caller: Caller) -> None:
         """On every route of the service, check that a person still holds the token's posts."""

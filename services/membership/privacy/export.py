@@ -19,7 +19,7 @@ from services.membership.importing.use_cases import export_import_rows
 from services.membership.joining.applications.queries import export_applications
 from services.membership.joining.petitions.signers import export_signatures
 from services.membership.joining.prospects.asks import RecruitmentContact
-from services.membership.joining.prospects.models import InterestKey, Prospect
+from services.membership.joining.prospects.models import InterestToken, Prospect
 from services.membership.joining.prospects.queries import (
     decrypt_prospect,
     prospect_ids_of,
@@ -63,9 +63,9 @@ PROSPECT_SECTIONS = {
     ),
     "form_requests": Section(
         select(
-            InterestKey.sent_at, InterestKey.wish, InterestKey.activity_id, InterestKey.wants_mail
+            InterestToken.sent_at, InterestToken.wish, InterestToken.activity_id, InterestToken.wants_mail
         ),
-        InterestKey.prospect_id,
+        InterestToken.prospect_id,
     ),
 }
 

@@ -15,7 +15,7 @@ from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.domain.tree import Tree
 from infra.domain.mailed_codes import wrong_code
-from infra.security.url_keys import digest
+from infra.security.link_tokens import digest
 from infra.validation.partial_dates import includes
 from services.membership.joining.applications.forms import has_too_many_joins, use_up_codes
 from services.membership.joining.applications.matching import (
@@ -42,7 +42,7 @@ from services.membership.register.updates import update_member
 
 
 def confirm_form(
-    session: Session, tree: Tree, vault: Vault, application_id: UUID, key: str
+    session: Session, tree: Tree, vault: Vault, application_id: UUID, token: str
 ) -> Application:
     """Confirm the form that `try_joining_code` returned. Only this key can then sign in.
 
@@ -56,7 +56,7 @@ def confirm_form(
     if application.personal is None:
         raise wrong_code()
     use_up_codes(session, application)
-    application.key_digest = digest(key)
+    application.token_digest = digest(token)
     application.set_status("waiting")
     remove_bounces(session, email_mark=application.email_mark)
     known = find_member(session, tree, vault, application)

@@ -8,7 +8,7 @@ from infra.domain.privacy.schemas import History, PersonExport, PersonRequest, S
 from infra.domain.privacy.sections import read_sections
 from infra.rpc.internal import internal
 from infra.service import subscribe
-from infra.service.key_revocations import KeyRevocations
+from infra.service.token_revocations import TokenRevocations
 from services.training.known_members import mark_erased
 from services.training.members import changes
 from services.training.members.changes import (
@@ -27,7 +27,7 @@ from services.training.obligations.schemas import JoinedSourceData
 from services.training.obligations.use_cases import open_obligations, recompute_leader_education
 
 
-class MemberEntrypoints(KeyRevocations):
+class MemberEntrypoints(TokenRevocations):
     @internal("person:export")
     def internal_export_person(self, body: PersonRequest) -> PersonExport:
         """Get everything that this service stores about a person."""

@@ -12,8 +12,8 @@ from tests.support.process import eventually
 
 
 def test_appointment_mails_invitation_that_works_once(system: System) -> None:
-    member, key = invited_member(system)
-    shown = [ok(member.preview_invitation(key)) for _ in range(4)]
+    member, token = invited_member(system)
+    shown = [ok(member.preview_invitation(token)) for _ in range(4)]
     assert [shown[0][name] for name in ("name", "role", "unit_name")] == [
         member.name,
         "registrar",
@@ -21,7 +21,7 @@ def test_appointment_mails_invitation_that_works_once(system: System) -> None:
     ]
     eventually(lambda: member.holder_state() == "invited", "the chair sees the invitation")
     origin = member.authenticator.origin
-    bodies = [{"key": key, "credential": Authenticator(origin).create(e["options"])} for e in shown]
+    bodies = [{"token": token, "credential": Authenticator(origin).create(e["options"])} for e in shown]
     with ThreadPoolExecutor(4) as pool:
         responses = pool.map(lambda body: member.post("/access/invitations/accept", body), bodies)
     assert sorted(each.status_code for each in responses) == [200, 404, 404, 404]
@@ -29,16 +29,16 @@ def test_appointment_mails_invitation_that_works_once(system: System) -> None:
 
 
 def test_refused_passkey_leaves_invitation_open(embedded: System) -> None:
-    member, key = invited_member(embedded)
+    member, token = invited_member(embedded)
     member.authenticator.flags = PRESENT
-    credential = member.authenticator.create(ok(member.preview_invitation(key))["options"])
-    refused = member.post("/access/invitations/accept", {"key": key, "credential": credential})
-    assert (refused.status_code, member.accept(key).status_code) == (422, 200)
+    credential = member.authenticator.create(ok(member.preview_invitation(token))["options"])
+    refused = member.post("/access/invitations/accept", {"token": token, "credential": credential})
+    assert (refused.status_code, member.accept(token).status_code) == (422, 200)
 
 
 def test_higher_post_needs_a_new_invitation(embedded: System) -> None:
-    member, key = invited_member(embedded)
-    ok(member.accept(key))
+    member, token = invited_member(embedded)
+    ok(member.accept(token))
     member.appoint("study_organiser", "1280")
     assert member.holder_state() == "passkey"
     member.appoint("registrar", "skane")
@@ -51,16 +51,16 @@ def test_higher_post_needs_a_new_invitation(embedded: System) -> None:
 
 
 def test_invitation_ends_with_its_post(embedded: System) -> None:
-    member, key = invited_member(embedded, unit="skane")
+    member, token = invited_member(embedded, unit="skane")
     member.appoint("registrar", "1280")
     member.step_down(member.posts[0])
-    assert (member.preview_invitation(key).status_code, member.holder_state()) == (404, "uninvited")
+    assert (member.preview_invitation(token).status_code, member.holder_state()) == (404, "uninvited")
 
 
 def test_invitation_ends_with_its_address(embedded: System) -> None:
-    member, key = invited_member(embedded)
+    member, token = invited_member(embedded)
     member.change_address()
-    assert member.preview_invitation(key).status_code == 404
+    assert member.preview_invitation(token).status_code == 404
 
 
 def test_chair_sees_that_holder_has_no_address(embedded: System) -> None:
@@ -85,7 +85,7 @@ def test_new_invitation_ends_passkeys_sessions_and_links(embedded: System) -> No
     link = ok(officer.call("POST", "access", "/links", evening))
     response = chair.call("POST", "access", "/invitations", {"member_id": officer.member_id})
     assert set(ok(response)) == {"member_id", "unit", "expires_at"}
-    refused = (officer.post("/access/me/token"), officer.use_passkey(), officer.open(link["key"]))
+    refused = (officer.post("/access/me/token"), officer.use_passkey(), officer.open(link["token"]))
     assert [each.status_code for each in refused] == [401, 404, 409]
     ok(officer.accept())
     assert officer.session()["unit"] == "1280"

@@ -23,7 +23,7 @@ def respondent(embedded: System) -> Respondent:
 def test_member_can_answer_only_once(respondent: Respondent) -> None:
     assert respondent.read()["has_answered"] is False
     assert [respondent.answer(option).status_code for option in (0, 0, 1)] == [201, 409, 409]
-    respondent.key = respondent.new_link()
+    respondent.link_token = respondent.new_link()
     assert respondent.answer(1).status_code == 409
     assert respondent.read()["has_answered"] is True
 
@@ -78,8 +78,8 @@ def test_link_is_refused_while_member_is_recorded_as_dead(respondent: Respondent
     )
     assert system.call("POST", "membership", f"{path}/leave", {**day, "reason": "death"}).ok
     system.settle()
-    for key in (respondent.new_link(), respondent.key):
-        respondent.key = key
+    for link_token in (respondent.new_link(), respondent.link_token):
+        respondent.link_token = link_token
         assert (respondent.read()["status"], respondent.answer().status_code) == (403, 403)
 
     assert system.call("POST", "membership", f"{path}/leave/void", day).ok
@@ -116,7 +116,7 @@ def test_link_remains_valid_when_rejoined_member_is_corrected(respondent: Respon
         response = system.call("POST", "membership", f"{path}/{step}", body)
         assert response.ok, response.text
     system.settle()
-    respondent.key = respondent.new_link()
+    respondent.link_token = respondent.new_link()
     assert "confirmed when it opened" in respondent.answer().text
 
     response = system.call("POST", "membership", f"{path}/correct", {"source": "recruiter"})
@@ -126,7 +126,7 @@ def test_link_remains_valid_when_rejoined_member_is_corrected(respondent: Respon
 
 
 def test_truncated_link_returns_404(respondent: Respondent) -> None:
-    respondent.key = respondent.key[:-1]
+    respondent.link_token = respondent.link_token[:-1]
     assert respondent.open().status_code == 404
 
 
@@ -151,4 +151,4 @@ def test_logs_and_events_do_not_reveal_who_answered(respondent: Respondent) -> N
     log = Path(respondent.system.running["access"].log).read_text(encoding="utf-8")
     assert "/consultations/<uuid:consultation_id>/answers" not in log
     assert respondent.member_id not in log + json.dumps(events)
-    assert respondent.key not in log
+    assert respondent.link_token not in log

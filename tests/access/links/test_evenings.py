@@ -14,11 +14,11 @@ from tests.conftest import System
 NewLink = Callable[..., dict[str, Any]]
 
 
-def test_link_key_is_returned_only_in_first_response(embedded: System, new_link: NewLink) -> None:
+def test_link_token_is_returned_only_in_first_response(embedded: System, new_link: NewLink) -> None:
     link = new_link(id=str(uuid4()))
     names = ("id", "unit", "until", "devices")
     again = embedded.call("POST", "access", "/links", {name: link[name] for name in names})
-    assert (again.status_code, again.json()) == (200, {**link, "key": None})
+    assert (again.status_code, again.json()) == (200, {**link, "token": None})
 
 
 def test_links_can_be_listed_by_creator(embedded: System, new_link: NewLink) -> None:
@@ -30,18 +30,18 @@ def test_links_can_be_listed_by_creator(embedded: System, new_link: NewLink) -> 
 
 
 def test_preview_does_not_use_up_link(embedded: System, device: Device, new_link: NewLink) -> None:
-    key = new_link()["key"]
+    token = new_link()["token"]
     for _ in range(3):
-        preview = device.preview(key).json()
+        preview = device.preview(token).json()
         assert (preview["unit_name"], preview["state"]) == ("Malmö", "open")
-    assert device.open(key).status_code == 200
-    assert Device(embedded).preview(key).json()["state"] == "used"
-    assert device.preview(key).json()["state"] == "open"
+    assert device.open(token).status_code == 200
+    assert Device(embedded).preview(token).json()["state"] == "used"
+    assert device.preview(token).json()["state"] == "open"
 
 
 def test_truncated_link_returns_404(device: Device, new_link: NewLink) -> None:
-    key = new_link()["key"][:-1]
-    for response in (device.preview(key), device.open(key)):
+    token = new_link()["token"][:-1]
+    for response in (device.preview(token), device.open(token)):
         assert response.status_code == 404
         assert "Copy all of it" in response.json()["detail"]
 
@@ -56,7 +56,7 @@ def test_link_expiry_must_be_within_next_90_days(embedded: System, days: int) ->
 
 def test_link_expiry_is_preserved_across_time_zones(device: Device, new_link: NewLink) -> None:
     until = datetime.now(TIME_ZONE).replace(microsecond=0) + timedelta(hours=1)
-    preview = device.preview(new_link(until=until.isoformat())["key"]).json()
+    preview = device.preview(new_link(until=until.isoformat())["token"]).json()
     assert datetime.fromisoformat(preview["until"]) == until
 
 
@@ -64,13 +64,13 @@ def test_revoking_link_signs_out_its_devices(
     embedded: System, device: Device, new_link: NewLink
 ) -> None:
     link = new_link(devices=2)
-    device.open(link["key"])
+    device.open(link["token"])
     device.token()
     embedded.call("POST", "access", f"/links/{link['id']}/revoke", {})
     response = device.post("/access/token")
     assert response.status_code == 403
     assert response.headers["Clear-Site-Data"] == '"storage"'
-    assert Device(embedded).open(link["key"]).status_code == 409
+    assert Device(embedded).open(link["token"]).status_code == 409
 
 
 BRANCH, NEIGHBOUR = "1256", "1257"

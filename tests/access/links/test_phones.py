@@ -12,29 +12,29 @@ NewLink = Callable[..., dict[str, Any]]
 
 
 def test_link_enforces_its_device_limit(embedded: System, new_link: NewLink) -> None:
-    key = new_link(devices=2)["key"]
-    statuses = [Device(embedded).open(key).status_code for _ in range(3)]
+    token = new_link(devices=2)["token"]
+    statuses = [Device(embedded).open(token).status_code for _ in range(3)]
     assert statuses == [200, 200, 409]
 
 
 def test_device_can_reopen_link_after_losing_cookie(device: Device, new_link: NewLink) -> None:
-    key = new_link()["key"]
-    subject = device.open(key).json()["subject"]
+    token = new_link()["token"]
+    subject = device.open(token).json()["subject"]
     device.http.cookies.clear()
     assert device.post("/access/token").status_code == 401
-    assert device.open(key).status_code == 200
+    assert device.open(token).status_code == 200
     assert device.token()["subject"] == subject
 
 
 def test_device_keeps_its_identity_when_opening_new_link(device: Device, new_link: NewLink) -> None:
-    subjects = {device.open(new_link()["key"]).json()["subject"] for _ in range(2)}
+    subjects = {device.open(new_link()["token"]).json()["subject"] for _ in range(2)}
     assert len(subjects) == 1
 
 
 def test_pairing_code_signs_in_only_one_other_device(
     embedded: System, device: Device, new_link: NewLink
 ) -> None:
-    subject = device.open(new_link()["key"]).json()["subject"]
+    subject = device.open(new_link()["token"]).json()["subject"]
     code, other = device.post("/access/codes").json()["code"], Device(embedded)
     for _ in range(2):
         # The second iteration simulates a retry after a lost response.
@@ -45,7 +45,7 @@ def test_pairing_code_signs_in_only_one_other_device(
 
 
 def test_token_is_issued_only_to_same_origin_requests(device: Device, new_link: NewLink) -> None:
-    response = device.open(new_link()["key"])
+    response = device.open(new_link()["token"])
     cookie = response.headers["Set-Cookie"]
     assert all(part in cookie for part in ("HttpOnly", "SameSite=Strict", "Path=/access/"))
     for site in ("cross-site", "same-site", "none"):
@@ -56,7 +56,7 @@ def test_token_is_issued_only_to_same_origin_requests(device: Device, new_link: 
 
 
 def test_signed_out_device_cannot_get_token(device: Device, new_link: NewLink) -> None:
-    device.open(new_link()["key"])
+    device.open(new_link()["token"])
     assert device.post("/access/leave").status_code == 200
     assert device.post("/access/token").status_code == 401
 
@@ -64,7 +64,7 @@ def test_signed_out_device_cannot_get_token(device: Device, new_link: NewLink) -
 def test_volunteer_cannot_report_or_void_conversations_of_others(
     embedded: System, device: Device, new_link: NewLink
 ) -> None:
-    device.open(new_link()["key"])
+    device.open(new_link()["token"])
     session = device.token()
     day = str(today())
     report = {"id": str(uuid4()), "unit": "1280", "arena": "door", "held_on": day}
@@ -89,7 +89,7 @@ def test_volunteer_cannot_report_or_void_conversations_of_others(
 def test_volunteer_can_report_only_on_own_areas(
     embedded: System, device: Device, new_link: NewLink
 ) -> None:
-    device.open(new_link()["key"])
+    device.open(new_link()["token"])
     session = device.token()
     until = session["until"]
 
@@ -115,7 +115,7 @@ def test_volunteer_can_report_only_on_own_areas(
 def test_pairing_codes_add_at_most_two_browsers(
     embedded: System, device: Device, new_link: NewLink
 ) -> None:
-    device.open(new_link()["key"])
+    device.open(new_link()["token"])
     statuses = []
     for _ in range(4):
         code = device.post("/access/codes").json()["code"]
@@ -134,14 +134,14 @@ def test_revoking_one_device_does_not_affect_others(
     embedded: System, device: Device, new_link: NewLink
 ) -> None:
     link, other = new_link(devices=2), Device(embedded)
-    device.open(link["key"])
-    other.open(link["key"])
+    device.open(link["token"])
+    other.open(link["token"])
     subject = device.token()["subject"]
     devices = embedded.call("GET", "access", f"/sessions?link_id={link['id']}").json()["items"]
     (lost,) = [each for each in devices if each["subject"] == subject]
     code = device.post("/access/codes").json()["code"]
     assert embedded.call("POST", "access", f"/sessions/{lost['id']}/revoke", {}).ok
     assert device.post("/access/token").headers["Clear-Site-Data"] == '"storage"'
-    for key in (code, link["key"]):
-        assert not Device(embedded).open(key).ok
+    for token in (code, link["token"]):
+        assert not Device(embedded).open(token).ok
     assert other.token()["unit"] == "1280"

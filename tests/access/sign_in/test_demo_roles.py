@@ -61,7 +61,7 @@ def test_new_role_ends_earlier_sessions(embedded: System, device: Device) -> Non
     Member(embedded, DEMO_BRANCH)
     ok(device.use_demo_role("member"))
     ok(device.post("/access/me/token"))
-    ok(device.open(ok(device.use_demo_role("volunteer"))["key"]))
+    ok(device.open(ok(device.use_demo_role("volunteer"))["token"]))
     assert device.post("/access/me/token").status_code == 401
     device.token()
     ok(device.use_demo_role("member"))

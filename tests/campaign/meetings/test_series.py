@@ -32,7 +32,7 @@ from services.campaign.members.unit_merges import hand_over
 from tests.campaign.factories.activities import NOW, activity_request
 from tests.campaign.factories.organisation import ANNA, BO
 from tests.campaign.factories.outbox import published_data
-from tests.campaign.meetings.test_guest_links import CIPHER, GUEST, key_of
+from tests.campaign.meetings.test_guest_links import CIPHER, GUEST, guest_token
 from tests.campaign.meetings.test_own_meetings import CLOSED, member
 
 pytestmark = pytest.mark.frozen(now=NOW)
@@ -227,8 +227,8 @@ def test_public_withdrawal_covers_the_series_in_any_order(session: Session, is_l
 def test_guest_withdraws_from_later_dates_and_signs_up_again(session: Session) -> None:
     dates, signup_id = plan(session, tuesdays()), new_id()
     signups.sign_up_prospect(session, dates[0].id, GUEST, signup_id, series=True)
-    key = key_of(session, dates[1])
-    assert withdraw_guest_signup(session, CIPHER, key, series=True).later_dates == 0
+    token = guest_token(session, dates[1])
+    assert withdraw_guest_signup(session, CIPHER, token, series=True).later_dates == 0
     for _ in range(2):
         signups.sign_up_prospect(session, dates[0].id, GUEST, signup_id, series=True)
     assert announced(session, "seat_released", dates) == [[1, 2, 3]]

@@ -15,7 +15,7 @@ SOON = clock.now().replace(microsecond=0) + timedelta(days=30)
 
 
 def address(campaign: Client, unit: str) -> str:
-    """Create a calendar key for the unit and return the feed's URL path."""
+    """Create a calendar token for the unit and return the feed's URL path."""
     created = campaign.send("POST", f"/units/{unit}/calendar", {})
     assert created.status_code == 201, created.text
     return str(created.json()["address"])
@@ -76,7 +76,7 @@ def test_unchanged_calendar_returns_304_for_matching_etag(campaign: Client) -> N
     assert (other.status_code, other.headers["ETag"] == tag) == (200, False)
 
 
-def test_key_gives_access_to_one_calendar_until_revoked(campaign: Client) -> None:
+def test_token_gives_access_to_one_calendar_until_revoked(campaign: Client) -> None:
     body = {"id": str(uuid4())}
     created, replayed = (
         campaign.send("POST", "/units/1280-rosengard/calendar", body) for _ in range(2)
@@ -95,10 +95,10 @@ def test_key_gives_access_to_one_calendar_until_revoked(campaign: Client) -> Non
     assert ask(campaign, path).status_code == 200
     assert ask(campaign, elsewhere).status_code == 401
     assert campaign.send("POST", "/units/1281/calendar", body).status_code == 409
-    # The key gives no access to other routes.
-    key = path.split("=")[1]
-    assert ask(campaign, f"/calendars?key={key}").status_code == 401
-    assert ask(campaign, "/activities", Authorization=f"Bearer {key}").status_code == 401
+    # The token gives no access to other routes.
+    token = path.split("=")[1]
+    assert ask(campaign, f"/calendars?token={token}").status_code == 401
+    assert ask(campaign, "/activities", Authorization=f"Bearer {token}").status_code == 401
 
     revoke = f"/calendars/{body['id']}/revoke"
     revoked = [campaign.send("POST", revoke, {}) for _ in range(2)]
@@ -112,17 +112,17 @@ def test_key_gives_access_to_one_calendar_until_revoked(campaign: Client) -> Non
     ("query", "status"),
     [
         ("", 401),
-        ("?key=" + "x" * 32, 401),
-        ("?key=", 422),
-        ("?key=x", 422),
-        ("?key=" + "x" * 101, 422),
-        ("?key=" + "x" * 31 + "%00", 422),
-        (f"?key={'x' * 32}&key={'x' * 32}", 422),
-        (f"?key={'x' * 32}&x=1", 422),
+        ("?token=" + "x" * 32, 401),
+        ("?token=", 422),
+        ("?token=x", 422),
+        ("?token=" + "x" * 101, 422),
+        ("?token=" + "x" * 31 + "%00", 422),
+        (f"?token={'x' * 32}&token={'x' * 32}", 422),
+        (f"?token={'x' * 32}&x=1", 422),
         ("?token=" + "x" * 32, 401),
     ],
 )
-def test_calendar_request_without_valid_key_is_refused(
+def test_calendar_request_without_valid_token_is_refused(
     campaign: Client, query: str, status: int
 ) -> None:
     response = ask(campaign, f"/units/1280/calendar.ics{query}")
@@ -130,13 +130,13 @@ def test_calendar_request_without_valid_key_is_refused(
     assert response.headers["Content-Type"] == "application/problem+json"
 
 
-def test_key_never_appears_in_logs_or_metrics(campaign: Client) -> None:
+def test_token_never_appears_in_logs_or_metrics(campaign: Client) -> None:
     path = address(campaign, "0180")
-    key = path.split("=")[1]
-    for url in (path, path.replace("0180", "1280"), f"/nowhere?key={key}", f"{path}&x=1"):
+    token = path.split("=")[1]
+    for url in (path, path.replace("0180", "1280"), f"/nowhere?token={token}", f"{path}&x=1"):
         ask(campaign, url)
     series = ask(campaign, "/prometheus").text
 
     log = campaign.process.log.read_text(encoding="utf-8")
     assert "/units/<code>/calendar.ics" in log
-    assert key not in log + series
+    assert token not in log + series

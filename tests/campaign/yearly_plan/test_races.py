@@ -12,7 +12,7 @@ from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.validation.query_strings import UnitPageQuery
 from services.campaign.yearly_plan.adaptations import adapt_entry, plan_for_unit
-from services.campaign.yearly_plan.calendars import calendar_entries, create_key, list_keys
+from services.campaign.yearly_plan.calendars import calendar_entries, create_token, list_tokens
 from services.campaign.yearly_plan.models import Wheel
 from services.campaign.yearly_plan.queries import entries_of_wheel, list_wheels, wheel_progress
 from services.campaign.yearly_plan.templates import (
@@ -58,7 +58,7 @@ def test_concurrent_template_versions_get_consecutive_numbers(postgresql: Databa
 def test_concurrent_identical_requests_create_one_row(postgresql: Database) -> None:
     with postgresql.transaction() as session:
         wheel_id, template_id = make_wheel(session).id, make_template(session).id
-    request, key_id, later = entry_request(template_id), uuid4(), next_wheel_request(years=1)
+    request, token_id, later = entry_request(template_id), uuid4(), next_wheel_request(years=1)
     works: list[Work] = [
         lambda session: add_entry(
             session, unit_tree_of(session), get_row(session, Wheel, wheel_id, lock=True), request
@@ -66,7 +66,7 @@ def test_concurrent_identical_requests_create_one_row(postgresql: Database) -> N
         lambda session: copy_wheel(
             session, unit_tree_of(session), get_row(session, Wheel, wheel_id, lock=True), later
         )[1],
-        lambda session: create_key(session, unit_tree_of(session), "1280", key_id)[1] is not None,
+        lambda session: create_token(session, unit_tree_of(session), "1280", token_id)[1] is not None,
     ]
     for work in works:
         assert during(postgresql, work, work).result() is False
@@ -137,4 +137,4 @@ def test_read_queries_work_on_postgresql(postgresql: Database) -> None:
         listed = list_templates(session, unit_tree, templates)
         assert listed.next is not None
         assert len(list_wheels(session, unit_tree, wheels, ["1280"]).items) == 1
-        list_keys(session, unit_tree, UnitPageQuery(unit="1280", limit=1, cursor=None))
+        list_tokens(session, unit_tree, UnitPageQuery(unit="1280", limit=1, cursor=None))

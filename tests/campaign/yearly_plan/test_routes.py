@@ -279,6 +279,6 @@ def test_invalid_request_returns_field_errors_and_stores_nothing(campaign: Clien
     assert len(campaign.get(path)[1]["entries"]) == 1
 
 
-def test_unknown_wheel_and_calendar_key_are_not_found(campaign: Client) -> None:
+def test_unknown_wheel_and_calendar_token_are_not_found(campaign: Client) -> None:
     assert campaign.post(f"/wheels/{uuid4()}/entries", entry_body(str(uuid4())))[0] == 404
     assert campaign.post(f"/calendars/{uuid4()}/revoke", {})[0] == 404

@@ -124,7 +124,7 @@ class Given:
         """Return valid query parameters for the route. `unit` defaults to `self.home`."""
         good = {"unit": self.home, "goal": "conversations"} | example_of(op).query
         if op.path == "/unsubscribe":
-            good["key"] = self.mail.unsubscribe_key
+            good["token"] = self.mail.unsubscribe_token
         return {name: value for name, value in good.items() if name in op.query}
 
 

@@ -17,7 +17,7 @@ from tests.attacks.officers import other_browser
 from tests.contract.api import HEADERS
 from tests.contract.given.base import Example, Factory, PathValues, empty
 from tests.contract.given.values import TODAY, Body
-from tests.support.answer_links import consultation_key
+from tests.support.answer_links import consultation_link_token
 from tests.support.process import TOKEN_KEY
 from tests.support.secret_mail import code_sent_to
 
@@ -33,17 +33,17 @@ class AccessFactory(Factory):
         return str(self.link()["id"])
 
     def link(self) -> Body:
-        """Create a volunteer link and return it, including its key."""
+        """Create a volunteer link and return it, including its token."""
         return self.write("POST", "/links", _link(self.given))
 
-    def key_to_answer(self) -> str:
-        """Create a link that lets `given.member_id` answer a consultation. Return its key."""
+    def answer_link_token(self) -> str:
+        """Create a link that lets `given.member_id` answer a consultation. Return its token."""
         access = self.api.system.running["access"]
-        return consultation_key(access, self.given.campaign.consultation(), self.given.member_id)
+        return consultation_link_token(access, self.given.campaign.consultation(), self.given.member_id)
 
     def cookie(self) -> str:
         """Sign in with a new volunteer link and return the session cookie."""
-        body = {"key": self.link()["key"], "id": str(uuid4())}
+        body = {"token": self.link()["token"], "id": str(uuid4())}
         response = self.api.system.call("POST", "access", "/sessions", body)
         return str(response.headers["Set-Cookie"].partition(";")[0])
 
@@ -57,10 +57,10 @@ class AccessFactory(Factory):
         """Return a new study organiser in `given.home`, who has signed in with a passkey."""
         return signed_in(self.api.system, "study_organiser", self.given.home)
 
-    def setup_key(self) -> str:
-        """Return the key of a new member's invitation."""
+    def setup_token(self) -> str:
+        """Return the token of a new member's invitation."""
         body = {"member_id": self.given.membership.member()}
-        return str(self.write("POST", "/invitations/setup", body)["key"])
+        return str(self.write("POST", "/invitations/setup", body)["token"])
 
     def party_connection(self) -> str:
         body = {**_connection(self.given), "unit": ROOT}
@@ -145,7 +145,7 @@ def _mailed_code(given: Given) -> Body:
 def _joined(given: Given) -> Body:
     confirmation = given.membership.joining_code()
     given.membership.write("POST", "/joining/confirm", confirmation)
-    return {"key": confirmation["key"]}
+    return {"token": confirmation["token"]}
 
 
 def _passkey_answer(given: Given) -> Body:
@@ -160,7 +160,7 @@ def _new_passkey(given: Given, path: str, body: Body) -> Body:
 
 
 def _acceptance(given: Given) -> Body:
-    invitation = {"key": given.access.setup_key()}
+    invitation = {"token": given.access.setup_token()}
     return {**_new_passkey(given, "/invitations/preview", invitation), "is_own_device": True}
 
 
@@ -200,14 +200,14 @@ EXAMPLES = {
     "access DELETE /connections/{name}": Example(path=_CONNECTION, replay="differs"),
     "access POST /codes": Example(partial(_signed_in, "/codes"), replay="differs"),
     "access POST /consultation-links/token": Example(
-        lambda given: {"key": given.access.key_to_answer()}, replay="differs"
+        lambda given: {"token": given.access.answer_link_token()}, replay="differs"
     ),
     "access POST /invitations": Example(
         lambda given: {"member_id": given.access.holder().member_id}, replay="differs"
     ),
     "access POST /invitations/accept": Example(_acceptance, replay="differs"),
     "access POST /invitations/preview": Example(
-        lambda given: {"key": given.access.setup_key()}, replay="differs"
+        lambda given: {"token": given.access.setup_token()}, replay="differs"
     ),
     "access POST /invitations/setup": Example(
         lambda given: {"member_id": given.membership.member()},
@@ -218,7 +218,7 @@ EXAMPLES = {
     "access POST /leave": Example(empty, replay="harmless"),
     "access POST /links": Example(_link, extra_scope="campaign:report", replay="differs"),
     "access POST /links/preview": Example(
-        lambda given: {"key": given.access.link()["key"], "id": str(uuid4())}, replay="harmless"
+        lambda given: {"token": given.access.link()["token"], "id": str(uuid4())}, replay="harmless"
     ),
     "access POST /links/{link_id}/revoke": Example(empty, replay="harmless"),
     "access POST /me/evenings/join": Example(_own_evening, replay="differs"),
@@ -253,7 +253,7 @@ EXAMPLES = {
         replay="harmless",
     ),
     "access POST /sessions": Example(
-        lambda given: {"key": given.access.link()["key"], "id": str(uuid4())}, replay="differs"
+        lambda given: {"token": given.access.link()["token"], "id": str(uuid4())}, replay="differs"
     ),
     "access POST /sessions/{session_id}/revoke": Example(
         empty, path={"session_id": lambda given: given.access.device()}, replay="harmless"

@@ -237,10 +237,10 @@ def _signup(given: Given) -> Body:
     return {"id": str(uuid4()), "member_id": given.membership.known_member(), "remote": False}
 
 
-def _guest_key(given: Given) -> Body:
+def _guest_token(given: Given) -> Body:
     path = f"/activities/{given.campaign.activity_id}/signups"
     signup = given.campaign.write("POST", path, {"prospect_id": str(uuid4())})
-    return {"key": Cipher([DATA_KEY]).encrypt({"signup": signup["id"]}).decode()}
+    return {"token": Cipher([DATA_KEY]).encrypt({"signup": signup["id"]}).decode()}
 
 
 def _attendance(given: Given) -> Body:
@@ -561,8 +561,8 @@ EXAMPLES = {
         },
         replay="harmless",
     ),
-    "campaign POST /guest-signups/lookup": Example(_guest_key, replay="harmless"),
-    "campaign POST /guest-signups/withdraw": Example(_guest_key, replay="harmless"),
+    "campaign POST /guest-signups/lookup": Example(_guest_token, replay="harmless"),
+    "campaign POST /guest-signups/withdraw": Example(_guest_token, replay="harmless"),
     "campaign DELETE /me/calendar": Example(replay="harmless"),
     "campaign POST /me/calendar": Example(empty, replay="differs"),
     "campaign POST /me/consultation-answers": Example(

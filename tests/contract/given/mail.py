@@ -9,7 +9,7 @@ from uuid import UUID, uuid4
 from infra.security.caller import Person
 from tests.contract.given.base import Example, Factory, PathValues, empty
 from tests.contract.given.values import RECENT, Body
-from tests.mail.factories import key_sent_to
+from tests.mail.factories import token_sent_to
 from tests.support.process import eventually
 
 if TYPE_CHECKING:
@@ -20,13 +20,13 @@ class MailFactory(Factory):
     service = "mail"
 
     @cached_property
-    def unsubscribe_key(self) -> str:
-        """The key of a mailing that has reached the local mailbox."""
+    def unsubscribe_token(self) -> str:
+        """The token of a mailing that has reached the local mailbox."""
         unit, address = self.given.membership.unit(), f"{uuid4().hex}@example.se"
         self.given.membership.member(unit=unit, email=address, joined_on=str(RECENT))
         self.api.system.settle()
         self.write("POST", "/mailings", {"unit": unit, "subject": "Nytt", "text": "Hej."})
-        return key_sent_to(self.api.system, address)
+        return token_sent_to(self.api.system, address)
 
     def own_mailing(self) -> None:
         """Let the only member of a new branch read its mailing to all members."""
@@ -75,7 +75,7 @@ EXAMPLES = {
     ),
     "mail PATCH /choices": Example(
         lambda given: {
-            "key": given.mail.unsubscribe_key,
+            "token": given.mail.unsubscribe_token,
             **dict.fromkeys(
                 ("reminders", "invitations", "questions", "mailings", "week", "calls"), False
             ),
@@ -83,7 +83,7 @@ EXAMPLES = {
         replay="harmless",
     ),
     "mail POST /choices/lookup": Example(
-        lambda given: {"key": given.mail.unsubscribe_key}, replay="harmless"
+        lambda given: {"token": given.mail.unsubscribe_token}, replay="harmless"
     ),
     "mail POST /invitations": Example(_invitation, conflict={"text": "Något annat."}),
     "mail POST /mailings": Example(_mailing, conflict={"subject": "Ett annat"}),

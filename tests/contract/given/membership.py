@@ -20,7 +20,7 @@ from tests.contract.given.values import (
     letters_only,
 )
 from tests.support import people
-from tests.support.answer_links import invitation_key, panel_tokens
+from tests.support.answer_links import invitation_token, panel_tokens
 from tests.support.process import eventually
 from tests.support.secret_mail import address_code_sent_to, joining_code_sent_to
 from tests.support.uploads import BUSY, WAIT_SECONDS, Uploader
@@ -122,7 +122,7 @@ class MembershipFactory(Factory):
         form = _joining(self.given) | changes
         assert self.api.system.call("POST", "membership", "/joining", form).ok
         code = joining_code_sent_to(self.api.system, form["email"])
-        return {"key": form["key"], "email": form["email"], "code": code}
+        return {"token": form["token"], "email": form["email"], "code": code}
 
     def unconfirmed_member(self, **changes: Any) -> str:
         """Join with the public form, and return the member's id."""
@@ -162,11 +162,11 @@ class MembershipFactory(Factory):
         path = f"/applications?unit={self.given.home}&limit=500"
         return str(ok(self.api.system.call("GET", "membership", path))["items"][-1]["id"])
 
-    def interest_key(self) -> str:
-        """Submit the public interest form and return the key for withdrawing the submission."""
+    def interest_token(self) -> str:
+        """Submit the public interest form and return the token for withdrawing the submission."""
         body = _interest(self.given)
         assert self.api.system.call("POST", "membership", "/interest", body).ok
-        return str(body["key"])
+        return str(body["token"])
 
     def curious_prospect(self) -> str:
         """Register one prospect via both the public form and the API, and return the id."""
@@ -424,7 +424,7 @@ def _follow_up(given: Given) -> Body:
 def _invited_signup(given: Given) -> Body:
     membership = given.api.system.running["membership"]
     return {
-        "invitation_key": invitation_key(membership, given.membership.curious_prospect()),
+        "invitation_token": invitation_token(membership, given.membership.curious_prospect()),
         "activity_id": given.campaign.activity_id,
     }
 
@@ -432,7 +432,7 @@ def _invited_signup(given: Given) -> Body:
 def _interest(given: Given) -> Body:
     return {
         "id": str(uuid4()),
-        "key": uuid4().hex,
+        "token": uuid4().hex,
         "unit": given.home,
         "wish": "know_more",
         "name": "Kim Öst",
@@ -445,7 +445,7 @@ def _interest(given: Given) -> Body:
 
 def _joining(given: Given) -> Body:
     return {
-        "key": uuid4().hex,
+        "token": uuid4().hex,
         "unit": given.home,
         # A name in common with a member would make a likely match.
         "name": f"{letters_only()} {letters_only()}",
@@ -461,7 +461,7 @@ def _joining(given: Given) -> Body:
         "language": "sv",
         "consent": True,
         "source": "digital",
-        "interest_key": uuid4().hex,
+        "interest_token": uuid4().hex,
     }
 
 
@@ -608,7 +608,7 @@ EXAMPLES = {
     "membership POST /interest": Example(_interest, replay="harmless"),
     "membership POST /interest/invited": Example(_invited_signup, replay="differs"),
     "membership POST /interest/withdraw": Example(
-        lambda given: {"key": given.membership.interest_key()}, replay="harmless"
+        lambda given: {"token": given.membership.interest_token()}, replay="harmless"
     ),
     "membership POST /joining": Example(_joining, replay="harmless"),
     "membership POST /joining/confirm": Example(

@@ -25,13 +25,13 @@ def petition(given: Given) -> str:
 
 def _form(given: Given) -> Body:
     person = {"name": letters_only(), "email": f"{uuid4().hex}@example.se", "language": "sv"}
-    form = {"key": uuid4().hex, "petition_id": petition(given), "revision": 1}
+    form = {"token": uuid4().hex, "petition_id": petition(given), "revision": 1}
     return {**form, **person, "may_contact": False, "via": "okänd"}
 
 
 def _confirmation(given: Given, form: Body) -> Body:
     given.membership.write("POST", "/signatures", form)
-    return {"key": form["key"], "code": signature_code_sent_to(given.api.system, form["email"])}
+    return {"token": form["token"], "code": signature_code_sent_to(given.api.system, form["email"])}
 
 
 def sign(given: Given) -> Body:
@@ -43,7 +43,7 @@ def sign(given: Given) -> Body:
 
 def _link(given: Given) -> Body:
     link = signature_link_sent_to(given.api.system, sign(given)["email"])
-    return {"key": link.partition("#s=")[2]}
+    return {"token": link.partition("#s=")[2]}
 
 
 def _signature(given: Given) -> str:

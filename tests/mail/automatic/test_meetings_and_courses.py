@@ -177,7 +177,7 @@ def test_each_change_of_a_series_gives_one_message(mail: MailSystem) -> None:
     )
 
     person = Person(str(uuid4()), f"{uuid4().hex}@example.se")
-    body = {"key": uuid4().hex, "unit": UNIT, "wish": "come", "consent": True, "series": True}
+    body = {"token": uuid4().hex, "unit": UNIT, "wish": "come", "consent": True, "series": True}
     body |= {"name": "Kim Öst", "email": person.email, "activity_id": first["id"]}
     assert mail.call("POST", "membership", "/interest", body).ok
     mail.wait_for_mail(person, "Du är anmäld")
@@ -196,7 +196,7 @@ def test_each_change_of_a_series_gives_one_message(mail: MailSystem) -> None:
 
 def test_prospect_from_public_page_gets_a_confirmation(mail: MailSystem) -> None:
     meeting, person = plan_meeting(mail), Person(str(uuid4()), f"{uuid4().hex}@example.se")
-    body = {"key": uuid4().hex, "unit": UNIT, "wish": "know_more", "consent": True}
+    body = {"token": uuid4().hex, "unit": UNIT, "wish": "know_more", "consent": True}
     body |= {"name": "Kim Öst", "email": person.email, "activity_id": meeting.id}
     assert mail.call("POST", "membership", "/interest", body).ok
 

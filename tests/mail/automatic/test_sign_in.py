@@ -32,7 +32,7 @@ from tests.servers.smtp import SmtpServer
 from tests.support import fork_server
 from tests.support.secret_mail import CODE
 
-INVITATION = {"kind": "post_invitation", "secret": "/start#i=KEY", "post": "chair", "unit": "1281"}
+INVITATION = {"kind": "post_invitation", "secret": "/start#i=TOKEN", "post": "chair", "unit": "1281"}
 
 
 def queue_sign_in_mail(
@@ -77,7 +77,7 @@ def test_invitation_names_post_unit_and_link(office: Office, smtp: SmtpServer) -
     office.send()
     [mail] = smtp.received(person.email)
     assert "som ordförande i Partiet i Lund" in mail.text
-    assert "https://samtal.party.example/start#i=KEY" in mail.text
+    assert "https://samtal.party.example/start#i=TOKEN" in mail.text
     assert all(each.posts.keys() >= {*POSTS} for each in PHRASES.values())
 
 

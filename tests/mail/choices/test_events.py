@@ -8,7 +8,7 @@ import requests
 
 from infra.clock import now, rfc3339, today
 from tests.mail.client import MailSystem
-from tests.mail.factories import key_in
+from tests.mail.factories import token_in
 
 pytestmark = pytest.mark.long
 
@@ -20,11 +20,11 @@ def test_one_click_stops_mailings_until_member_is_erased(mail: MailSystem) -> No
     mail.settle()
     mail.send_mailing(UNIT)
     message = mail.wait_for_mail(person, "Nytt från oss")
-    [key] = re.findall(r"/avregistrera#k=([\w-]+)", message.text)
+    [token] = re.findall(r"/avregistrera#k=([\w-]+)", message.text)
     path = "/mail/" + str(message.email["List-Unsubscribe"]).strip("<> ").partition("/mail/")[2]
     form = dict([message.email["List-Unsubscribe-Post"].split("=")])
     assert requests.post(mail.url("access") + path, data=form, timeout=90).ok
-    assert not mail.post("mail", "/choices/lookup", {"key": key})["mailings"]
+    assert not mail.post("mail", "/choices/lookup", {"token": token})["mailings"]
     for unit, count in ((UNIT, 1), ("0180", 0)):
         counts = mail.post("mail", "/audience", {"unit": unit, "member_ids": [person.id]})
         assert (counts["recipients"], counts["unsubscribed"]) == (0, count)
@@ -36,7 +36,7 @@ def test_one_click_stops_mailings_until_member_is_erased(mail: MailSystem) -> No
     mail.post("membership", f"/members/{person.id}/leave", leaving)
     mail.post("membership", f"/members/{person.id}/erase")
     mail.settle()
-    assert mail.call("POST", "mail", "/choices/lookup", {"key": key}).status_code == 404
+    assert mail.call("POST", "mail", "/choices/lookup", {"token": token}).status_code == 404
     assert mail.result(second) == {("suppressed", "unsubscribed"): 1}
 
 
@@ -46,7 +46,7 @@ def test_prospect_who_joins_keeps_choices(mail: MailSystem) -> None:
     prospect |= {"name": "Nyfiken Nilsson", "email": f"{prospect_id}@example.se"}
     prospect |= {"consent_at": rfc3339(now())}
     mail.post("membership", "/prospects", prospect)
-    choice = {"key": key_in(mail, prospect_id), "mailings": False}
+    choice = {"token": token_in(mail, prospect_id), "mailings": False}
     assert mail.call("PATCH", "mail", "/choices", choice).ok
     mail.join("2462", prospect_id=str(prospect_id))
     mail.settle()

@@ -14,7 +14,7 @@ from services.mail.choices.unsubscribe_links import (
 from services.mail.messages.kinds import KINDS
 from tests.conftest import System
 from tests.mail.client import call_without_token
-from tests.mail.factories import key_in, published_data, stored_key
+from tests.mail.factories import token_in, published_data, stored_token
 
 ASA, BO = uuid4(), uuid4()
 
@@ -25,17 +25,17 @@ ASA, BO = uuid4(), uuid4()
 def test_one_click_turns_off_only_its_own_group(
     session: Session, kind: str, off: list[str]
 ) -> None:
-    stored_key(session, BO, kind)
-    key = stored_key(session, ASA, kind)
-    assert unsubscribe(session, key) == unsubscribe(session, key)
+    stored_token(session, BO, kind)
+    token = stored_token(session, ASA, kind)
+    assert unsubscribe(session, token) == unsubscribe(session, token)
     people = {name: unsubscribed(session, name, [ASA, BO]) for name in CHOICES}
     assert people == {name: {ASA} if name in off else set() for name in CHOICES}
 
 
 def test_only_changes_of_calls_are_published(session: Session) -> None:
-    key = stored_key(session, ASA)
+    token = stored_token(session, ASA)
     for calls in (True, False, False, True):
-        choices = update_choices(session, ChoicesRequest(key=key, calls=calls, mailings=False))
+        choices = update_choices(session, ChoicesRequest(token=token, calls=calls, mailings=False))
     assert (choices.calls, choices.mailings, choices.reminders) == (True, False, True)
     assert published_data(session, "call_choice_changed") == [
         {"person_id": str(ASA), "do_not_call": True, "version": 1},
@@ -46,7 +46,7 @@ def test_only_changes_of_calls_are_published(session: Session) -> None:
 def test_schemas_name_every_choice() -> None:
     fields = get_type_hints(ChoicesResponse)
     assert set(fields) == {"group", "is_prospect", *CHOICES}
-    assert set(get_type_hints(ChoicesRequest)) == {"key", *CHOICES}
+    assert set(get_type_hints(ChoicesRequest)) == {"token", *CHOICES}
     assert get_args(get_args(fields["group"])[0]) == MAIL_CHOICES
     assert {kind.choice for kind in KINDS.values()} == {None, *MAIL_CHOICES}
 
@@ -56,8 +56,8 @@ ALL_ON = dict.fromkeys(("reminders", "invitations", "questions", "mailings", "we
 ALL_ON["is_prospect"] = False
 
 
-def choices(system: System, key: str) -> Any:
-    return call_without_token(system, "POST", "/choices/lookup", json={"key": key}).json()
+def choices(system: System, token: str) -> Any:
+    return call_without_token(system, "POST", "/choices/lookup", json={"token": token}).json()
 
 
 @pytest.mark.parametrize(
@@ -65,29 +65,29 @@ def choices(system: System, key: str) -> Any:
     [{"data": ONE_CLICK}, {"files": {name: (None, value) for name, value in ONE_CLICK.items()}}],
     ids=["form", "multipart"],
 )
-def test_one_click_needs_only_the_key(embedded: System, body: dict[str, Any]) -> None:
-    key = key_in(embedded, uuid4())
+def test_one_click_needs_only_the_token(embedded: System, body: dict[str, Any]) -> None:
+    token = token_in(embedded, uuid4())
     for _ in range(2):
-        response = call_without_token(embedded, "POST", f"/unsubscribe?key={key}", **body)
+        response = call_without_token(embedded, "POST", f"/unsubscribe?token={token}", **body)
         assert (response.status_code, response.cookies.items()) == (200, [])
-    assert choices(embedded, key) == ALL_ON | {"group": "mailings", "mailings": False}
-    assert key not in embedded.running["mail"].log.read_text("utf-8")
+    assert choices(embedded, token) == ALL_ON | {"group": "mailings", "mailings": False}
+    assert token not in embedded.running["mail"].log.read_text("utf-8")
 
 
 def test_get_redirects_to_page_and_changes_nothing(embedded: System) -> None:
-    key = key_in(embedded, uuid4())
-    response = call_without_token(embedded, "GET", f"/unsubscribe?key={key}&utm_source=scanner")
-    assert (response.status_code, response.headers["Location"]) == (303, f"/avregistrera#k={key}")
-    assert choices(embedded, key) == ALL_ON | {"group": "mailings"}
-    hostile = call_without_token(embedded, "GET", "/unsubscribe?key=%0D%0Aa:%20%C3%A5")
+    token = token_in(embedded, uuid4())
+    response = call_without_token(embedded, "GET", f"/unsubscribe?token={token}&utm_source=scanner")
+    assert (response.status_code, response.headers["Location"]) == (303, f"/avregistrera#k={token}")
+    assert choices(embedded, token) == ALL_ON | {"group": "mailings"}
+    hostile = call_without_token(embedded, "GET", "/unsubscribe?token=%0D%0Aa:%20%C3%A5")
     assert hostile.headers["Location"] == "/avregistrera#k=%0D%0Aa%3A%20%C3%A5"
 
 
-def test_unknown_key_gets_not_found_with_remedy(embedded: System) -> None:
+def test_unknown_token_gets_not_found_with_remedy(embedded: System) -> None:
     for response in (
-        call_without_token(embedded, "POST", "/unsubscribe?key=fel", data=ONE_CLICK),
-        call_without_token(embedded, "POST", "/choices/lookup", json={"key": "fel"}),
-        call_without_token(embedded, "PATCH", "/choices", json={"key": "fel", "calls": False}),
+        call_without_token(embedded, "POST", "/unsubscribe?token=fel", data=ONE_CLICK),
+        call_without_token(embedded, "POST", "/choices/lookup", json={"token": "fel"}),
+        call_without_token(embedded, "PATCH", "/choices", json={"token": "fel", "calls": False}),
     ):
         assert response.status_code == 404
         assert "newer message" in response.json()["detail"]

@@ -136,7 +136,7 @@ def test_files_follow_calendar_file_and_template_stays_plain(office: Office) -> 
     entry = calendar_entry(meeting(), "", PHRASES["sv"])
     content = Content({"title": "A", "text": "*b*"}, (entry,))
     composer = Composer(office.settings, "meeting", template, files=files)
-    received = Received(*composer.compose(uuid4(), "asa@example.se", "key", content))
+    received = Received(*composer.compose(uuid4(), "asa@example.se", "token", content))
     types = [each.get_content_type() for each in received.email.iter_attachments()]
     assert types == ["text/calendar", "application/pdf"]
     assert received.subject == "b"

@@ -17,7 +17,7 @@ from services.mail.mailings.schemas import InvitationRequest
 from services.mail.members.changes import merge_joined_prospects
 from services.mail.messages.models import new_message
 from services.mail.sending.preparation import prepare_messages
-from tests.mail.factories import published_data, stored_key, stored_message
+from tests.mail.factories import published_data, stored_token, stored_message
 from tests.mail.office import TREE, FakeLookups, Office, meeting
 from tests.servers.smtp import SmtpServer
 
@@ -33,7 +33,7 @@ def invite(office: Office) -> None:
 
 
 def test_invitation_links_to_public_page_and_withdrawal(office: Office, smtp: SmtpServer) -> None:
-    prospect = office.person(first_name=None, invitation_key="0a1b")
+    prospect = office.person(first_name=None, invitation_token="0a1b")
     invite(office)
     office.send()
     (received,) = smtp.received(prospect.email)
@@ -113,9 +113,9 @@ def test_prospects_get_no_letters(office: Office) -> None:
 @pytest.mark.parametrize("has_joined", [False, True])
 def test_one_click_withdraws_consent_until_joining(session: Session, has_joined: bool) -> None:
     prospect_id = uuid4()
-    key = stored_key(session, prospect_id, stored_message(session, audience=AUDIENCE))
+    token = stored_token(session, prospect_id, stored_message(session, audience=AUDIENCE))
     merge_joined_prospects(session, {prospect_id: uuid4()} if has_joined else {})
-    choices = unsubscribe(session, key)
+    choices = unsubscribe(session, token)
     assert (choices.mailings, choices.invitations) == (False, has_joined)
     withdrawn = [each["prospect_id"] for each in published_data(session, "consent_withdrawn")]
     assert withdrawn == ([] if has_joined else [str(prospect_id)])

@@ -147,9 +147,9 @@ def test_consultation_link_in_mail_lets_member_answer(mail: MailSystem) -> None:
         assert name in refusal.json().get("errors", {})
     mail.post("mail", "/invitations", invitation)
     text = mail.wait_for_mail(member, "Rådslag: Ska vi ses oftare?").text
-    key = re.search(r"https://samtal\.party\.example/svara#r=(\S+)", text)[1]
+    token = re.search(r"https://samtal\.party\.example/svara#r=(\S+)", text)[1]
     assert (
-        mail.post("access", "/consultation-links/token", {"key": key})["consultation_id"]
+        mail.post("access", "/consultation-links/token", {"token": token})["consultation_id"]
         == about_id
     )
 

@@ -22,4 +22,4 @@ def test_calendar_is_unavailable_while_a_service_is_down(down: str) -> None:
     lookups = Lookups({"campaign": answer, "training": answer, down: fail}, "token")
 
     with pytest.raises(Unavailable, match=f"{down} does not answer"):
-        fetch_own_occasions(lookups, OwnActivitiesRequest(key="k" * 43))
+        fetch_own_occasions(lookups, OwnActivitiesRequest(token="k" * 43))

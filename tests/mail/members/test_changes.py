@@ -17,7 +17,7 @@ from tests.mail.factories import (
     membership_event,
     published_data,
     stored_delivery,
-    stored_key,
+    stored_token,
     stored_message,
 )
 
@@ -60,25 +60,25 @@ def test_second_event_of_merge_keeps_later_choice(session: Session) -> None:
 
 def test_old_link_follows_merge_until_it_is_voided(session: Session) -> None:
     mailing = stored_message(session)
-    stored_key(session, ASA, mailing)
-    keys = stored_key(session, DUPLICATE, mailing), stored_key(session, DUPLICATE, "reminder")
+    stored_token(session, ASA, mailing)
+    tokens = stored_token(session, DUPLICATE, mailing), stored_token(session, DUPLICATE, "reminder")
     handle(session, merged(DUPLICATE, ASA))
-    unsubscribe(session, keys[0])
+    unsubscribe(session, tokens[0])
     handle(
         session,
         membership_event("merge_voided", MergeData(member_id=DUPLICATE, into_id=ASA, revision=1)),
     )
-    unsubscribe(session, keys[1])
+    unsubscribe(session, tokens[1])
     assert turned_off(session, ASA) == {"mailings"}
     assert turned_off(session, DUPLICATE) == {"reminders"}
 
 
 def test_prospect_keeps_choices_and_links_after_joining(session: Session) -> None:
-    key = stored_key(session, PROSPECT, "reminder")
+    token = stored_token(session, PROSPECT, "reminder")
     save_choices(session, PROSPECT, {"calls": False})
     handle(session, merged(DUPLICATE, ASA))
     merge_joined_prospects(session, {PROSPECT: DUPLICATE})
-    unsubscribe(session, key)
+    unsubscribe(session, token)
     assert turned_off(session, ASA) == {"calls", "reminders"}
 
 
@@ -96,11 +96,11 @@ def test_waiting_participant_mail_moves_to_new_id(session: Session) -> None:
 
 
 def test_erasure_covers_earlier_ids_and_keeps_counts(session: Session) -> None:
-    keys = {
-        person_id: stored_key(session, person_id) for person_id in (ASA, DUPLICATE, PROSPECT, BO)
+    tokens = {
+        person_id: stored_token(session, person_id) for person_id in (ASA, DUPLICATE, PROSPECT, BO)
     }
-    for key in keys.values():
-        unsubscribe(session, key)
+    for token in tokens.values():
+        unsubscribe(session, token)
     stored_delivery(session, stored_message(session), ASA, state="waiting")
     merge_joined_prospects(session, {PROSPECT: DUPLICATE})
     handle(session, erased(ASA), merged(DUPLICATE, ASA))
@@ -108,10 +108,10 @@ def test_erasure_covers_earlier_ids_and_keeps_counts(session: Session) -> None:
     assert session.scalars(select(MergedPerson)).all() == []
     others = session.scalars(select(Delivery).where(Delivery.person_id.is_distinct_from(BO))).all()
     assert sorted(each.state for each in others) == ["sent", "sent", "sent", "suppressed"]
-    assert {(each.person_id, each.address_id, each.key_digest) for each in others} == {(None,) * 3}
-    assert not get_choices(session, keys[BO]).mailings
+    assert {(each.person_id, each.address_id, each.token_digest) for each in others} == {(None,) * 3}
+    assert not get_choices(session, tokens[BO]).mailings
     with pytest.raises(NotFound):
-        get_choices(session, keys[ASA])
+        get_choices(session, tokens[ASA])
 
 
 def test_erasure_clears_creator_of_mailing(session: Session) -> None:

@@ -61,12 +61,12 @@ def test_unsubscribe_link_covers_housemate_outside_the_list(
     first, second = couple(office)
     del office.others.people[second.person_id]
     send(office, travel)
-    (key,) = re.findall(r"key=([\w-]+)", smtp.received(first.email)[0].email["List-Unsubscribe"])
+    (token,) = re.findall(r"token=([\w-]+)", smtp.received(first.email)[0].email["List-Unsubscribe"])
     with office.database.transaction() as session:
         if is_one_click:
-            unsubscribe(session, key)
+            unsubscribe(session, token)
         else:
-            update_choices(session, ChoicesRequest(key=key, mailings=False, invitations=False))
+            update_choices(session, ChoicesRequest(token=token, mailings=False, invitations=False))
         assert not unsubscribed(session, "invitations", [second.person_id])
     office.others.people[second.person_id] = second
     send(office, travel)
@@ -123,7 +123,7 @@ def test_erasure_and_retention_delete_shared_copies(
 def test_copy_that_is_refused_late_is_sent_again(session: Session, office: Office) -> None:
     first, second = couple(office)
     message = stored_message(session)
-    slow = stored_delivery(session, message, first.person_id, state="unknown", key_digest=b"key")
+    slow = stored_delivery(session, message, first.person_id, state="unknown", token_digest=b"token")
     own = stored_delivery(session, message, second.person_id, state="waiting")
     assert (claim_copy(session, own.id, second), own.state) == (False, "unknown")
     slow.state = "waiting"

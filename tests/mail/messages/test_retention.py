@@ -10,7 +10,7 @@ from services.mail.choices.unsubscribe_links import unsubscribe
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.models import Message
 from services.mail.messages.retention import delete_old_messages
-from tests.mail.factories import stored_delivery, stored_key, stored_message
+from tests.mail.factories import stored_delivery, stored_token, stored_message
 
 
 def test_retention_deletes_messages_in_batches_and_keeps_choices(session: Session) -> None:
@@ -19,7 +19,7 @@ def test_retention_deletes_messages_in_batches_and_keeps_choices(session: Sessio
         for days in (401, 399)
     )
     person_id, kept = uuid4(), stored_delivery(session, recent, uuid4())
-    unsubscribe(session, stored_key(session, person_id, old))
+    unsubscribe(session, stored_token(session, person_id, old))
     for _ in range(2):
         stored_delivery(session, old, uuid4())
     assert delete_old_messages(session, limit=2)

@@ -21,7 +21,7 @@ ARRIVED, UNREADABLE = "arrived", "unreadable"
 
 def sent(database: Database, days_ago: float = 1, kind: str = "mailing", **fields: Any) -> UUID:
     at = clock.now() - timedelta(days=days_ago)
-    defaults = {"sent_at": at, "address_id": ADDRESS, "key_digest": uuid4().bytes}
+    defaults = {"sent_at": at, "address_id": ADDRESS, "token_digest": uuid4().bytes}
     with database.transaction() as session:
         message = stored_message(session, kind)
         return stored_delivery(session, message, PERSON, **defaults | fields).id
@@ -120,7 +120,7 @@ def test_household_shares_returns_and_complaints(
     couple = [uuid4(), uuid4()]
     for own, other in (couple, couple[::-1]):
         office.person(person_id=own, email="delad@example.se", housemate_ids=[other])
-    carried = select(Delivery.id).where(Delivery.key_digest.is_not(None), Delivery.state == "sent")
+    carried = select(Delivery.id).where(Delivery.token_digest.is_not(None), Delivery.state == "sent")
     for _ in range(3):
         travel(days=2)
         office.write()
@@ -172,7 +172,7 @@ def test_repeated_complaint_keeps_a_later_choice(database: Database) -> None:
     assert turned_off(database) == set()
 
 
-@pytest.mark.parametrize("missing", ["address_id", "key_digest"])
+@pytest.mark.parametrize("missing", ["address_id", "token_digest"])
 def test_complaint_from_another_address_is_ignored(database: Database, missing: str) -> None:
     fields: dict[str, Any] = {missing: None}
     receive(database, complaint(sent(database, **fields)))

@@ -12,12 +12,12 @@ from services.mail.texts.templates import BUILT_IN, Wording
 from tests.mail.office import Office, meeting
 from tests.servers.smtp import Received, SmtpServer
 
-KEY = "k" * 32
+TOKEN = "k" * 32
 
 
 def compose(office: Office, kind: str, content: Content, template: Wording | None = None):
     composer = Composer(office.settings, kind, template or BUILT_IN["sv"][kind])
-    return Received(*composer.compose(uuid4(), "asa@example.se", KEY, content))
+    return Received(*composer.compose(uuid4(), "asa@example.se", TOKEN, content))
 
 
 @pytest.mark.parametrize(
@@ -54,7 +54,7 @@ def test_message_uses_language_of_each_recipient(office: Office, smtp: SmtpServe
 
 def test_mailing_has_unfolded_one_click_headers(office: Office) -> None:
     raw = compose(office, "mailing", Content({"subject": "Å" * 200, "text": "ö" * 5000})).raw
-    address = f"https://samtal.party.example/mail/unsubscribe?key={KEY}"
+    address = f"https://samtal.party.example/mail/unsubscribe?token={TOKEN}"
     assert f"\r\nList-Unsubscribe: <{address}>\r\n".encode() in raw
     assert b"\r\nList-Unsubscribe-Post: List-Unsubscribe=One-Click\r\n" in raw
     assert raw.isascii()
@@ -73,7 +73,7 @@ def test_each_delivery_has_its_own_return_address(office: Office) -> None:
     mail = replace(office.settings.mail, bounce_address=Address("", "studs", "party.example"))
     composer = Composer(replace(office.settings, mail=mail), "mailing", BUILT_IN["sv"]["mailing"])
     delivery_id = uuid4()
-    envelope = composer.compose(delivery_id, "asa@example.se", KEY, Content())
+    envelope = composer.compose(delivery_id, "asa@example.se", TOKEN, Content())
     assert envelope.sender == f"studs+{delivery_id.hex}@party.example"
 
 

@@ -35,7 +35,7 @@ class Form:
     def __init__(self, session: Session, vault: Vault, client: str = "", **changes: Any) -> None:
         self.session, self.vault, self.tree = session, vault, lock_tree(session)
         values: dict[str, Any] = {
-            "key": uuid4().hex,
+            "token": uuid4().hex,
             "unit": "1280",
             "consent": True,
             "birth_date": BORN,
@@ -45,14 +45,14 @@ class Form:
         self.row = session.scalars(select(Application).order_by(Application.id.desc())).all()[0]
         self.code = self.row.code(vault.index)
 
-    def confirm(self, code: str | None = None, key: str | None = None) -> str | None:
-        """Return the status, or None if the code is refused. Another browser has its own `key`."""
-        key, email = key or self.request.key, self.request.email
-        request = ConfirmationRequest(key=key, email=email, code=code or self.code)
+    def confirm(self, code: str | None = None, token: str | None = None) -> str | None:
+        """Return the status, or None if the code is refused. Another browser has its own `token`."""
+        token, email = token or self.request.token, self.request.email
+        request = ConfirmationRequest(token=token, email=email, code=code or self.code)
         row = forms.try_joining_code(self.session, self.vault, request)
         if row is None:
             return None
-        return admissions.confirm_form(self.session, self.tree, self.vault, row.id, key).status
+        return admissions.confirm_form(self.session, self.tree, self.vault, row.id, token).status
 
     def letter(self) -> ApplicantLetter:
         return letter_to(self.session, self.tree, self.vault, self.row.id)
@@ -84,9 +84,9 @@ def leave(session: Session, member_id: UUID) -> None:
 
 
 def show_interest(session: Session, vault: Vault, **changes: Any) -> str:
-    values = {"key": uuid4().hex, "unit": "1281", "wish": "come", "consent": True, **ASA, **changes}
+    values = {"token": uuid4().hex, "unit": "1281", "wish": "come", "consent": True, **ASA, **changes}
     register_interest(session, lock_tree(session), InterestRequest(**values), vault)
-    return str(values["key"])
+    return str(values["token"])
 
 
 def require_approval(session: Session, is_needed: bool = True) -> None:

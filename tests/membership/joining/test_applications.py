@@ -46,7 +46,7 @@ from tests.membership.joining.applicants import (
 )
 from tests.support.secret_mail import other_than
 
-OTHER_KEY = "k" * 32
+OTHER_TOKEN = "k" * 32
 
 
 def test_code_makes_a_member_once(session: Session, vault: Vault) -> None:
@@ -61,21 +61,21 @@ def test_code_makes_a_member_once(session: Session, vault: Vault) -> None:
     assert (form.row.personal, published(session, "member_joined")) == (None, 1)
 
 
-def test_key_of_another_form_is_refused(session: Session, vault: Vault) -> None:
+def test_token_of_another_form_is_refused(session: Session, vault: Vault) -> None:
     with pytest.raises(Conflict):
-        Form(session, vault, key=Form(session, vault).request.key, email="bo@example.se")
+        Form(session, vault, token=Form(session, vault).request.token, email="bo@example.se")
 
 
 @pytest.mark.parametrize(
-    ("guesses", "key", "status"),
-    [(4, None, "joined"), (5, None, None), (3, OTHER_KEY, "joined"), (4, OTHER_KEY, None)],
+    ("guesses", "token", "status"),
+    [(4, None, "joined"), (5, None, None), (3, OTHER_TOKEN, "joined"), (4, OTHER_TOKEN, None)],
 )
 def test_only_the_sender_has_a_fifth_attempt(
-    session: Session, vault: Vault, guesses: int, key: str | None, status: str | None
+    session: Session, vault: Vault, guesses: int, token: str | None, status: str | None
 ) -> None:
     form = Form(session, vault)
-    assert not any(form.confirm(other_than(form.code), key) for _ in range(guesses))
-    assert form.confirm(key=key) == status
+    assert not any(form.confirm(other_than(form.code), token) for _ in range(guesses))
+    assert form.confirm(token=token) == status
 
 
 def test_wrong_guess_counts_once_for_each_open_code(session: Session, vault: Vault) -> None:
@@ -88,17 +88,17 @@ def test_wrong_guess_counts_once_for_each_open_code(session: Session, vault: Vau
 
 def test_code_in_another_browser_confirms_its_own_form(session: Session, vault: Vault) -> None:
     form, strangers = Form(session, vault, city="Lund"), Form(session, vault, city="Falsk")
-    assert form.confirm(key=OTHER_KEY) == "joined"
+    assert form.confirm(token=OTHER_TOKEN) == "joined"
     assert [vault.decrypt(each.personal)["city"] for each in members(session)] == ["Lund"]
     for each in (form, strangers):
         with pytest.raises(Invalid):
-            forms.use_sign_in(session, each.request.key)
-    assert forms.use_sign_in(session, OTHER_KEY) == form.row.id
+            forms.use_sign_in(session, each.request.token)
+    assert forms.use_sign_in(session, OTHER_TOKEN) == form.row.id
 
 
 def test_code_confirms_no_form_with_another_address(session: Session, vault: Vault) -> None:
     victims, own = Form(session, vault), Form(session, vault, email="spy@example.se")
-    assert own.confirm(key=victims.request.key) is None
+    assert own.confirm(token=victims.request.token) is None
 
 
 def test_confirmation_ends_own_codes_but_not_a_relatives(session: Session, vault: Vault) -> None:
@@ -110,7 +110,7 @@ def test_confirmation_ends_own_codes_but_not_a_relatives(session: Session, vault
 
 def test_form_cleans_a_pasted_address() -> None:
     body = {
-        "key": OTHER_KEY,
+        "token": OTHER_TOKEN,
         "email": " a\u2011b@example. se\ufeff",
         "code": "1234-5678\t9012\u200b",
     }
@@ -179,7 +179,7 @@ def test_many_joins_from_one_client_wait_for_a_registrar(
 
 def test_form_added_to_a_strangers_record_does_not_take_it(session: Session, vault: Vault) -> None:
     show_interest(session, vault)
-    form = Form(session, vault, email="spy@example.se", interest_key=show_interest(session, vault))
+    form = Form(session, vault, email="spy@example.se", interest_token=show_interest(session, vault))
     assert form.confirm() == "joined"
     assert session.get_one(Member, form.row.id).prospect_id is None
 
@@ -205,10 +205,10 @@ def test_strangers_name_and_number_reveal_nothing(session: Session, vault: Vault
     assert member.name_phone_mark is None
 
 
-def test_key_gives_prospect_to_sender_and_not_to_relative(session: Session, vault: Vault) -> None:
-    key = show_interest(session, vault, email=None)
-    relative = Form(session, vault, name="Bo Öberg", interest_key=key)
-    form = Form(session, vault, interest_key=key)
+def test_token_gives_prospect_to_sender_and_not_to_relative(session: Session, vault: Vault) -> None:
+    token = show_interest(session, vault, email=None)
+    relative = Form(session, vault, name="Bo Öberg", interest_token=token)
+    form = Form(session, vault, interest_token=token)
     assert [relative.confirm(), form.confirm()] == ["joined", "waiting"]
     form.approve()
     prospect = session.scalars(select(Prospect).execution_options(populate_existing=True)).one()
@@ -278,19 +278,19 @@ def test_old_code_or_another_spellings_code_confirms_nothing(
     assert [form.confirm(old.code), form.confirm(other.code)] == [None, None]
 
 
-def test_key_signs_in_once_after_the_code(session: Session, vault: Vault) -> None:
+def test_token_signs_in_once_after_the_code(session: Session, vault: Vault) -> None:
     form = Form(session, vault)
     with pytest.raises(Invalid):
-        forms.use_sign_in(session, form.request.key)
+        forms.use_sign_in(session, form.request.token)
     form.confirm()
-    assert forms.use_sign_in(session, form.request.key) == form.row.id
+    assert forms.use_sign_in(session, form.request.token) == form.row.id
     form.confirm()
     with pytest.raises(Invalid):
-        forms.use_sign_in(session, form.request.key)
+        forms.use_sign_in(session, form.request.token)
 
 
 @pytest.mark.parametrize("case", ["member", "approved", "confirmed", "new_address", "late"])
-def test_key_signs_in_only_the_new_unconfirmed_member(
+def test_token_signs_in_only_the_new_unconfirmed_member(
     session: Session, vault: Vault, case: str
 ) -> None:
     require_approval(session, case == "approved")
@@ -307,7 +307,7 @@ def test_key_signs_in_only_the_new_unconfirmed_member(
     if case == "late":
         form.row.sent_at -= timedelta(minutes=36)
     with pytest.raises(Invalid):
-        forms.use_sign_in(session, form.request.key)
+        forms.use_sign_in(session, form.request.token)
 
 
 def test_former_member_rejoins_with_old_record_after_approval(

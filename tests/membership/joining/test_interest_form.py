@@ -50,7 +50,7 @@ class Form:
     def send(self, client: str = "", **changes: Any) -> InterestRequest:
         person = {"name": "Kim Öst", "phone": PHONE, "email": None, "consent": True}
         about = {"unit": "1280", "wish": "join", "activity_id": None, "conversation_id": None}
-        request = InterestRequest(id=uuid4(), key=uuid4().hex, **(person | about | changes))
+        request = InterestRequest(id=uuid4(), token=uuid4().hex, **(person | about | changes))
         self.send_again(request, client)
         return request
 
@@ -59,12 +59,12 @@ class Form:
             register_interest(session, lock_tree(session), request, self.vault, client)
 
     def accept(self, prospect_id: UUID) -> InvitedSignupRequest:
-        """Sign up with the key that mail gets for the prospect's invitation."""
+        """Sign up with the token that mail gets for the prospect's invitation."""
         with self.database.transaction() as session:
             lookup = RecipientsRequest(person_ids=[prospect_id], purpose="Invitation")
             (recipient,) = get_recipients(session, self.vault, lookup, "mail").recipients
         request = InvitedSignupRequest(
-            invitation_key=recipient.invitation_key or "", activity_id=uuid4()
+            invitation_token=recipient.invitation_token or "", activity_id=uuid4()
         )
         self.accept_again(request)
         return request
@@ -75,7 +75,7 @@ class Form:
 
     def withdraw(self, request: InterestRequest) -> None:
         with self.database.transaction() as session:
-            withdraw_interest(session, request.key)
+            withdraw_interest(session, request.token)
 
     def discard(self, prospect_id: UUID) -> None:
         with self.database.transaction() as session:
@@ -162,10 +162,10 @@ def test_stranger_cannot_sign_up_an_invited_prospect(form: Form) -> None:
     form.send(phone=None, email=ADDRESS, wish="come", activity_id=uuid4())
 
     assert (len(form.wishes()), form.wishes()[prospect.id]) == (2, [])
-    members_link = get_link(form.vault, prospect.id).key
-    for forged in ("", "zz", "00" * 32, members_link, request.invitation_key[:-2]):
-        with pytest.raises(NotFound, match="invitation_key"):
-            form.accept_again(replace(request, invitation_key=forged))
+    members_link = get_link(form.vault, prospect.id).token
+    for forged in ("", "zz", "00" * 32, members_link, request.invitation_token[:-2]):
+        with pytest.raises(NotFound, match="invitation_token"):
+            form.accept_again(replace(request, invitation_token=forged))
 
 
 @pytest.mark.parametrize("change", [{"email_mark": bytes(32)}, {"status": "declined"}])
@@ -291,7 +291,7 @@ def test_withdrawing_gives_a_mailbox_no_more_signups(form: Form) -> None:
     assert [name for name, _ in published_events(form.database)].count("prospect_signed_up") == 5
 
 
-def test_reusing_key_for_different_request_conflicts(form: Form) -> None:
+def test_reusing_token_for_different_request_conflicts(form: Form) -> None:
     with pytest.raises(Conflict):
         form.send_again(replace(form.send(wish="come"), wish="join"))
 
@@ -322,11 +322,11 @@ def test_request_survives_concurrent_withdrawal_by_stranger(
 ) -> None:
     form = Form(postgresql, vault)
     stranger = form.send(wish="come")
-    own = replace(stranger, id=uuid4(), key=uuid4().hex, wish="join")
+    own = replace(stranger, id=uuid4(), token=uuid4().hex, wish="join")
 
     during(
         postgresql,
-        lambda session: withdraw_interest(session, stranger.key),
+        lambda session: withdraw_interest(session, stranger.token),
         lambda session: register_interest(session, load_tree(session), own, vault),
     )
 

@@ -19,7 +19,7 @@ PHONE = "+46701740607"
 
 def register(system: System, **changes: Any) -> Any:
     person = {"name": "Kim Öst", "phone": PHONE, "wish": "join", "consent": True}
-    body = {"id": str(uuid4()), "key": uuid4().hex, "unit": UNIT, **person, **changes}
+    body = {"id": str(uuid4()), "token": uuid4().hex, "unit": UNIT, **person, **changes}
     response = system.call("POST", "membership", "/interest", body, token="x")
     assert (response.status_code, response.json()) == (200, {}), response.text
     return body
@@ -52,11 +52,11 @@ def test_sender_cannot_change_or_delete_another_prospect(embedded: System) -> No
     other = register(embedded, name="Alex Ek")
     assert {"Alex Öst", "Alex Ek"} <= set(prospects(embedded).values())
     path = "/interest/withdraw"
-    assert embedded.call("POST", "membership", path, {"key": other["key"]}).json() == {}
+    assert embedded.call("POST", "membership", path, {"token": other["token"]}).json() == {}
     left = prospects(embedded).values()
     assert "Alex Öst" in left
     assert "Alex Ek" not in left
-    assert embedded.call("POST", "membership", path, {"key": uuid4().hex}).json() == {}
+    assert embedded.call("POST", "membership", path, {"token": uuid4().hex}).json() == {}
 
 
 @pytest.mark.parametrize(
@@ -67,7 +67,7 @@ def test_invalid_form_returns_422_naming_field(
     embedded: System, changes: dict[str, object], field: str
 ) -> None:
     person = {"name": "Kim Öst", "phone": PHONE, "wish": "join", "consent": True}
-    body = {"key": uuid4().hex, "unit": UNIT, **person, **changes}
+    body = {"token": uuid4().hex, "unit": UNIT, **person, **changes}
     response = embedded.call("POST", "membership", "/interest", body)
     assert (response.status_code, list(response.json()["errors"])) == (422, [field])
 
@@ -95,7 +95,7 @@ def test_withdrawn_or_discarded_signup_is_no_longer_counted(embedded: System) ->
     assert list(prospects(embedded).values()).count("Kim Ek") == 1
     assert [curious_people(embedded, each) for each in (first, second)] == [1, 1]
 
-    assert embedded.call("POST", "membership", "/interest/withdraw", {"key": known["key"]}).ok
+    assert embedded.call("POST", "membership", "/interest/withdraw", {"token": known["token"]}).ok
     assert [curious_people(embedded, each) for each in (first, second)] == [0, 1]
 
     (spam,) = (key for key, name in prospects(embedded).items() if name == "Kim Ek")
@@ -107,7 +107,7 @@ def test_withdrawing_form_does_not_erase_member_with_same_id(embedded: System) -
     member = {"unit": UNIT, "joined_on": str(today()), "source": "digital", "name": "Kim Öst"}
     member_id = embedded.call("POST", "membership", "/members", member).json()["id"]
     form = register(embedded, name="Kim Dahl", id=member_id)
-    assert embedded.call("POST", "membership", "/interest/withdraw", {"key": form["key"]}).ok
+    assert embedded.call("POST", "membership", "/interest/withdraw", {"token": form["token"]}).ok
     embedded.settle()
     tomorrow = today() + timedelta(days=1)
     times = {"starts_at": f"{tomorrow}T17:00:00Z", "ends_at": f"{tomorrow}T19:00:00Z"}

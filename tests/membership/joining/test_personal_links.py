@@ -35,7 +35,7 @@ class Friend:
 
     def __init__(self, session: Session, vault: Vault, name: str) -> None:
         self.member = register(session, vault, name=name, email=f"{name}@example.se", phone=None)
-        self.id, self.key = str(self.member.id), get_link(vault, self.member.id).key
+        self.id, self.token = str(self.member.id), get_link(vault, self.member.id).token
 
 
 @pytest.fixture
@@ -61,21 +61,21 @@ def erase(session: Session, friend: Friend) -> None:
 
 
 def test_joining_by_link_credits_the_member(session: Session, vault: Vault, maja: Friend) -> None:
-    assert join(session, vault, via=maja.key) == ("recruiter", maja.id)
+    assert join(session, vault, via=maja.token) == ("recruiter", maja.id)
 
 
 @pytest.mark.parametrize("via", [None, "å", "x", "A" * 48, "A" * 64])
-def test_unknown_key_is_ignored(session: Session, vault: Vault, via: str | None) -> None:
+def test_unknown_token_is_ignored(session: Session, vault: Vault, via: str | None) -> None:
     assert join(session, vault, via=via) == ("digital", None)
 
 
 def test_prospect_keeps_the_first_recruiter(
     session: Session, vault: Vault, maja: Friend, omar: Friend
 ) -> None:
-    show_interest(session, vault, via=maja.key)
-    show_interest(session, vault, via=omar.key)
+    show_interest(session, vault, via=maja.token)
+    show_interest(session, vault, via=omar.token)
     leave(session, maja.member.id)
-    assert join(session, vault, via=omar.key) == ("recruiter", maja.id)
+    assert join(session, vault, via=omar.token) == ("recruiter", maja.id)
 
 
 @pytest.mark.parametrize("changes", [{}, {"name": "Åsa Annan"}, {"unit": "1280"}])
@@ -83,21 +83,21 @@ def test_stranger_cannot_claim_a_known_prospect(
     session: Session, vault: Vault, omar: Friend, changes: dict[str, str]
 ) -> None:
     show_interest(session, vault)
-    show_interest(session, vault, via=omar.key, **changes)
+    show_interest(session, vault, via=omar.token, **changes)
     assert join(session, vault) == ("digital", None)
 
 
 def test_stranger_cannot_claim_a_member(session: Session, vault: Vault, omar: Friend) -> None:
     member = register(session, vault, recruited_by=None)
-    show_interest(session, vault, via=omar.key)
-    assert Form(session, vault, via=omar.key).confirm() == "joined"
+    show_interest(session, vault, via=omar.token)
+    assert Form(session, vault, via=omar.token).confirm() == "joined"
     assert member.invited_by is None
 
 
 def test_former_member_rejoins_as_a_recruit(session: Session, vault: Vault, maja: Friend) -> None:
     member = register(session, vault, recruited_by=None)
     leave(session, member.id)
-    form = Form(session, vault, via=maja.key)
+    form = Form(session, vault, via=maja.token)
     form.confirm()
     form.approve()
     assert (member.status, member.source, member.invited_by) == ("member", "recruiter", maja.id)
@@ -106,7 +106,7 @@ def test_former_member_rejoins_as_a_recruit(session: Session, vault: Vault, maja
 def test_officer_registers_prospect_with_their_recruiter(
     session: Session, vault: Vault, maja: Friend
 ) -> None:
-    show_interest(session, vault, via=maja.key)
+    show_interest(session, vault, via=maja.token)
     prospect_id = session.scalars(select(Prospect.id)).one()
     member = register(session, vault, prospect_id=prospect_id, recruited_by=None)
     assert member.invited_by == maja.id
@@ -118,7 +118,7 @@ def test_confirmed_address_reuses_prospect_and_keeps_recruiter(
     show_interest(session, vault)
     person = {"unit": "1281", "name": ASA["name"], "email": ASA["email"]}
     for each in (maja, omar):
-        register_confirmed_prospect(session, lock_tree(session), vault, **person, via=each.key)
+        register_confirmed_prospect(session, lock_tree(session), vault, **person, via=each.token)
     assert session.scalars(select(Prospect.invited_by)).all() == [maja.id]
 
 
@@ -126,17 +126,17 @@ def test_link_follows_merge_and_ends_with_membership(
     session: Session, vault: Vault, maja: Friend, omar: Friend
 ) -> None:
     merge_members(session, vault, maja.member.id, omar.member.id, lambda _: None)
-    assert find_recruiter(session, vault, maja.key) == omar.id
+    assert find_recruiter(session, vault, maja.token) == omar.id
     leave(session, omar.member.id)
-    assert [find_recruiter(session, vault, each.key) for each in (maja, omar)] == [None, None]
+    assert [find_recruiter(session, vault, each.token) for each in (maja, omar)] == [None, None]
 
 
 def test_erased_recruiter_leaves_prospects_and_applications(
     session: Session, vault: Vault, maja: Friend
 ) -> None:
     require_approval(session)
-    show_interest(session, vault, via=maja.key)
-    form = Form(session, vault, via=maja.key)
+    show_interest(session, vault, via=maja.token)
+    form = Form(session, vault, via=maja.token)
     form.confirm()
     erase(session, maja)
     form.approve()
@@ -150,7 +150,7 @@ def test_link_reveals_neither_owner_nor_follower(
         return export_member(session, vault, maja.member.id, is_own=True)
 
     before = export_of_maja()
-    show_interest(session, vault, via=maja.key)
+    show_interest(session, vault, via=maja.token)
     prospect = session.scalars(select(Prospect)).one()
     assert maja.id not in str(export_prospect(session, vault, prospect))
     assert export_of_maja() == before
@@ -168,7 +168,7 @@ def test_later_signature_in_another_unit_gives_the_recruiter(
 ) -> None:
     show_interest(session, vault)
     person = {"unit": "skane", "name": ASA["name"], "email": ASA["email"]}
-    register_confirmed_prospect(session, lock_tree(session), vault, **person, via=maja.key)
+    register_confirmed_prospect(session, lock_tree(session), vault, **person, via=maja.token)
     assert join(session, vault) == ("digital", maja.id)
 
 
@@ -177,7 +177,7 @@ def test_former_member_rejoins_later_with_the_new_recruiter(
 ) -> None:
     member = register(session, vault, recruited_by=omar.id)
     leave(session, member.id)
-    show_interest(session, vault, via=maja.key)
+    show_interest(session, vault, via=maja.token)
     form = Form(session, vault)
     form.confirm()
     form.approve()

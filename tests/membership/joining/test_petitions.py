@@ -48,16 +48,16 @@ class Drive:
         self.petition = session.get_one(Petition, request.id)
 
     def submit(self, client: str = "", **changes: Any) -> tuple[str, str]:
-        """Send the form, and return its key and its code."""
-        values = {"key": uuid4().hex, "revision": 1, "name": ASA["name"], "email": ASA["email"]}
+        """Send the form, and return its token and its code."""
+        values = {"token": uuid4().hex, "revision": 1, "name": ASA["name"], "email": ASA["email"]}
         request = SignatureRequest(petition_id=self.petition.id, **values | changes)
         signing.submit_form(self.session, self.tree, self.vault, request, client)
-        return request.key, self.rows()[-1].code(self.vault.index)
+        return request.token, self.rows()[-1].code(self.vault.index)
 
-    def confirm(self, key: str, code: str) -> bool:
-        request = SignatureCodeRequest(key=key, code=code)
+    def confirm(self, token: str, code: str) -> bool:
+        request = SignatureCodeRequest(token=token, code=code)
         if is_right := signing.has_right_code(self.session, self.vault, request):
-            signing.confirm_form(self.session, self.tree, self.vault, key)
+            signing.confirm_form(self.session, self.tree, self.vault, token)
         return is_right
 
     def sign(self, **changes: Any) -> None:
@@ -102,12 +102,12 @@ def counts(monkeypatch: pytest.MonkeyPatch) -> Counter[tuple[str, int]]:
 
 
 def test_signature_counts_only_with_the_right_code(drive: Drive) -> None:
-    key, code = drive.submit()
-    assert not drive.confirm(key, other_than(code))
+    token, code = drive.submit()
+    assert not drive.confirm(token, other_than(code))
     assert not drive.confirm(uuid4().hex, code)
     assert (drive.petition.online, drive.names()) == (0, [])
-    assert drive.confirm(key, code)
-    assert drive.confirm(key, code)
+    assert drive.confirm(token, code)
+    assert drive.confirm(token, code)
     assert (drive.petition.online, drive.names()) == (1, [ASA["name"]])
 
 
@@ -118,9 +118,9 @@ def test_mailbox_signs_once_however_it_is_spelt(drive: Drive) -> None:
 
 
 def test_strangers_form_changes_no_signature(session: Session, drive: Drive) -> None:
-    key, _ = drive.submit("owner")
+    token, _ = drive.submit("owner")
     stranger, code = drive.submit("stranger", name="Falsk", may_contact=True)
-    assert drive.confirm(key, code)
+    assert drive.confirm(token, code)
     assert not drive.confirm(stranger, code)
     assert (drive.names(), session.scalars(select(Prospect)).all()) == ([ASA["name"]], [])
 
@@ -132,9 +132,9 @@ def test_mailbox_gets_six_mails_over_all_petitions(session: Session, vault: Vaul
     drive = Drive(session, vault)
     forms = [drive.submit(f"client {number}") for number in range(4)]
     assert published(session, "signature_submitted") == 6
-    key, unsent_code = forms[-1]
-    assert not drive.confirm(key, unsent_code)
-    assert drive.confirm(key, forms[0][1])
+    token, unsent_code = forms[-1]
+    assert not drive.confirm(token, unsent_code)
+    assert drive.confirm(token, forms[0][1])
 
 
 def test_client_limit_stops_a_robot_but_not_others(drive: Drive) -> None:
@@ -237,11 +237,11 @@ def test_mailed_link_shows_and_withdraws_the_signature(
 ) -> None:
     form = drive.submit()
     [letter] = signing.letters_to(session, vault, [drive.rows()[0].id])
-    key = letter.path.partition("#s=")[2]
+    token = letter.path.partition("#s=")[2]
     with pytest.raises(NotFound):
-        signers.describe_own(session, vault, signers.find_by_link(session, key))
+        signers.describe_own(session, vault, signers.find_by_link(session, token))
     drive.confirm(*form)
-    signature = signers.find_by_link(session, key)
+    signature = signers.find_by_link(session, token)
     assert signature
     assert signers.describe_own(session, vault, signature).email == ASA["email"]
     signers.withdraw_signature(session, signature)

@@ -36,11 +36,11 @@ def test_invented_member_exports_no_other_units_application(session: Session, va
     assert units(session, vault, invented, is_own=True) == ["1280"]
 
 
-def test_prospect_export_has_application_without_key(session: Session, vault: Vault) -> None:
+def test_prospect_export_has_application_without_token(session: Session, vault: Vault) -> None:
     show_interest(session, vault)
     Form(session, vault, street="Storgatan 1")
 
     export: Any = export_prospect(session, vault, session.scalars(select(Prospect)).one())
 
     [row] = export["applications"]
-    assert (row["street"], "interest_key" in row) == ("Storgatan 1", False)
+    assert (row["street"], "interest_token" in row) == ("Storgatan 1", False)

@@ -46,11 +46,11 @@ OLD, NEW, LOST = (Fernet.generate_key().decode() for _ in range(3))
 KEYS = Cipher([NEW, OLD])
 
 NOT_ENCRYPTED = {
-    *(f"application.{name}" for name in ("key_digest", "mailbox_mark", "client_mark")),
+    *(f"application.{name}" for name in ("token_digest", "mailbox_mark", "client_mark")),
     "bounced_address.email_mark",
     "contact_address.email_mark",
-    "interest_key.digest",
-    "interest_key.person_mark",
+    "interest_token.digest",
+    "interest_token.person_mark",
     "application.email_mark",
     "application.first_name_mark",
     "application.sign_in_mark",
@@ -71,7 +71,7 @@ NOT_ENCRYPTED = {
     "prospect.phone_mark",
     "prospect_name_word.mark",
     "petition.sender",
-    *(f"signature.{name}_digest" for name in ("key", "link")),
+    *(f"signature.{name}_digest" for name in ("token", "link")),
     *(f"signature.{name}_mark" for name in ("mailbox", "email", "first_name")),
 }
 """Binary columns that hold blind indexes or digests rather than ciphertext."""

@@ -99,7 +99,7 @@ def test_erasures_and_resets_survive_a_failed_restore(samtal: Installation, tmp_
         assert [each.id for each in session.scalars(select(Link)) if each.state == "open"] == [
             STAYS
         ]
-        revocations = select(OutboxRow.body).where(OutboxRow.name.contains("keys_revoked"))
+        revocations = select(OutboxRow.body).where(OutboxRow.name.contains("tokens_revoked"))
         assert str(RESET) in session.scalars(revocations).one()
 
 
@@ -151,7 +151,7 @@ def test_member_is_taken_out_again(samtal: Installation, tmp_path: Path) -> None
 def test_member_who_joined_after_the_backup_stays_out(samtal: Installation, tmp_path: Path) -> None:
     person: dict[str, Any] = {"name": "Åsa Öberg", "email": "asa@example.se", "unit": BRANCH}
     with transaction(samtal, "membership") as session:
-        form = JoiningRequest(key=uuid4().hex, consent=True, birth_date=date(1980, 5, 17), **person)
+        form = JoiningRequest(token=uuid4().hex, consent=True, birth_date=date(1980, 5, 17), **person)
         submit_form(session, lock_tree(session), VAULT, form, "")
         session.scalars(select(Application)).one().set_status("waiting")
     samtal.samtal("backup", tmp_path / "later")

@@ -37,7 +37,7 @@ def answer(system: System, *answers: str) -> Any:
     )
 
 
-def key_in(output: str) -> str:
+def token_in(output: str) -> str:
     return output.strip().partition("/start#i=")[2]
 
 
@@ -67,9 +67,9 @@ def test_later_import_recognises_the_first_chair(embedded: System, tmp_path: Pat
         assert text in result.stderr
     site = embedded.url("access").replace("127.0.0.1", "localhost")
     assert result.stdout.split()[-1].startswith(f"{site}/start#i=")
-    browser, key = Device(embedded), key_in(result.stdout)
-    options = ok(browser.post("/access/invitations/preview", {"key": key}))["options"]
-    body = {"key": key, "credential": Authenticator(site).create(options), "is_own_device": True}
+    browser, token = Device(embedded), token_in(result.stdout)
+    options = ok(browser.post("/access/invitations/preview", {"token": token}))["options"]
+    body = {"token": token, "credential": Authenticator(site).create(options), "is_own_device": True}
     member_id = ok(browser.post("/access/invitations/accept", body))["member_id"]
     eventually(lambda: count("members_total", "2039", year) == 1, "the chair is counted")
     assert count("members_recruited", "2039", year) == 0
@@ -93,14 +93,14 @@ def test_later_import_recognises_the_first_chair(embedded: System, tmp_path: Pat
 def test_second_run_asks_then_ends_passkeys_and_sessions(embedded: System) -> None:
     chair = Member(embedded)
     arguments = ("setup", "--name", chair.name, "--email", chair.email, "--yes")
-    ok(chair.accept(key_in(samtal(embedded, *arguments).stdout)))
+    ok(chair.accept(token_in(samtal(embedded, *arguments).stdout)))
     declined = answer(embedded, chair.name, chair.email, "n")
     assert "passkeys and sessions of theirs will end" in declined.stderr
     assert chair.session()["unit"] == "SE"
-    key = key_in(answer(embedded, chair.name, chair.email, "y").stdout)
+    token = token_in(answer(embedded, chair.name, chair.email, "y").stdout)
     assert chair.post("/access/me/token", {}).status_code == 401
     assert chair.use_passkey().status_code == 404
-    ok(chair.accept(key))
+    ok(chair.accept(token))
     assert posts_of(embedded, chair) == ["chair"]
     (wheel,) = ok(embedded.call("GET", "campaign", "/wheels?unit=1280"))["items"]
     assert wheel["published_at"]
@@ -115,7 +115,7 @@ def test_address_that_may_be_somebody_elses_is_refused(embedded: System, reason:
         leave = {"left_on": str(clock.today()), "reason": "exclusion"}
         ok(embedded.call("POST", "membership", f"/members/{member.member_id}/leave", leave))
     result = answer(embedded, "Kim Öst", member.email, "y")
-    assert (result.exit_code, key_in(result.stdout)) == (1, "")
+    assert (result.exit_code, token_in(result.stdout)) == (1, "")
     assert reason in result.stderr
     assert posts_of(embedded, member) == []
 
@@ -127,7 +127,7 @@ def test_namesake_with_another_address_is_chair_only_if_confirmed(embedded: Syst
     assert posts_of(embedded, member) == []
     member = Member(embedded, name="Tuva Namnlik")
     result = answer(embedded, member.name, f"a{member.email}", "Malmö", "y")
-    ok(member.accept(key_in(result.stdout)))
+    ok(member.accept(token_in(result.stdout)))
     assert ok(member.call("GET", "membership", "/me"))["email"] == f"a{member.email}"
     assert posts_of(embedded, member) == ["chair"]
 
@@ -142,7 +142,7 @@ def without_chair(tmp_path: Path) -> Iterator[System]:
 @pytest.mark.long
 def test_first_option_leaves_existing_chair_alone(without_chair: System) -> None:
     chair = ("--first", "--name", "Åsa Öberg", "--email", "asa@example.org", "--branch", "Lund")
-    assert key_in(samtal(without_chair, "setup", *chair).stdout)
+    assert token_in(samtal(without_chair, "setup", *chair).stdout)
     second = samtal(without_chair, "setup", *chair)
     assert second.stdout == ""
     assert "run: samtal setup" in second.stderr

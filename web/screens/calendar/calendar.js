@@ -35,7 +35,7 @@ async function revoke(id) {
   });
 }
 
-/** @param {Campaign["CalendarKeyResponse"]} key */
+/** @param {Campaign["CalendarTokenResponse"]} token */
 function row({ id, made_at }) {
   const address = addresses.get(id);
   const title = t("meetings.calendar_address", { time: formatInstant(made_at) });
@@ -48,14 +48,14 @@ function row({ id, made_at }) {
 
 /** @param {Unit} unit */
 export function openSubscription(unit) {
-  const keys = load(async () => {
+  const tokens = load(async () => {
     const all = await getAll("/campaign/calendars", { query: { unit: unit.code } });
-    return all.filter((key) => key.unit === unit.code && !key.revoked_at);
+    return all.filter((token) => token.unit === unit.code && !token.revoked_at);
   });
   return openDialog(
     t("meetings.calendar"),
     () => html`<p>${t("meetings.calendar_about")}</p>
-      ${part(keys, (active) => (active.length ? rows(active.map(row)) : nothing))}
+      ${part(tokens, (active) => (active.length ? rows(active.map(row)) : nothing))}
       <div class="buttons">${button(t("meetings.calendar_create"), () => act(() => create(unit)), { variant: "primary" })}</div>`,
   );
 }

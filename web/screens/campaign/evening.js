@@ -68,7 +68,7 @@ const shortage = (totals) =>
   totals?.free === 0 ? html`<p class="ds-alert" data-color="warning">${t("doors.no_free_area")}</p>` : nothing;
 
 export class Evening {
-  /** The link that this page created. No service can show its key again. @type {Access["LinkResponse"] | null} */
+  /** The link that this page created. No service can show its token again. @type {Access["LinkResponse"] | null} */
   #created = null;
 
   /** @param {Unit} unit */
@@ -156,7 +156,7 @@ export class Evening {
   #showCode = () =>
     openDialog(
       t("doors.code_title"),
-      () => html`<p>${t("doors.code_about")}</p>${sharedLink(`${location.origin}/start#k=${this.#created?.key}`)}`,
+      () => html`<p>${t("doors.code_about")}</p>${sharedLink(`${location.origin}/start#k=${this.#created?.token}`)}`,
     );
 
   async #end() {

@@ -2,7 +2,7 @@
 
 import { ApiError, send } from "../../api/requests.js";
 import { enterEvening } from "../../evening/entry.js";
-import { id, key, readLink } from "../../evening/link.js";
+import { id, token, readLink } from "../../evening/link.js";
 import { readState } from "../../evening/queue.js";
 import { formatEnd } from "../../evening/time.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
@@ -33,7 +33,7 @@ function linkView(link, evening) {
   const closed = CLOSED.find((state) => state === link.state);
   if (closed) return deadEnd(t(`link.${closed}`));
   const begin = () =>
-    openEvening(key ?? "", evening).catch((error) => {
+    openEvening(token ?? "", evening).catch((error) => {
       if (error instanceof ApiError) return showLink();
       throw error;
     });
@@ -46,8 +46,8 @@ function linkView(link, evening) {
 }
 
 /**
- * @param {string} secret A link's key, or a code.
+ * @param {string} secret A link's token, or a code.
  * @param {Evening} evening
  */
 export const openEvening = (secret, evening) =>
-  enterEvening(() => send("/access/sessions", { key: secret, id }), evening);
+  enterEvening(() => send("/access/sessions", { token: secret, id }), evening);

@@ -1,6 +1,6 @@
 /** The sign-in page. A volunteer with an evening's link loads none of what a person's sign-in needs. */
 
-import { firstAnswer, key } from "../../evening/link.js";
+import { firstAnswer, token } from "../../evening/link.js";
 import { refreshMark } from "../../evening/mark.js";
 import { t } from "../../texts/start/index.js";
 import { showLink } from "./evening.js";
@@ -11,7 +11,7 @@ document.body.replaceChildren();
 addEventListener("hashchange", () => location.reload());
 // Back from the provider's page, the buttons work again.
 addEventListener("pageshow", (event) => event.persisted && location.reload());
-if (key === undefined) {
+if (token === undefined) {
   await (await import("./person/page.js")).showSignIn();
 } else {
   await showLink(firstAnswer);

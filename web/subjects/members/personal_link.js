@@ -5,13 +5,13 @@ import { nothing } from "../../parts/html.js";
 import { loadOnce } from "../../parts/loading.js";
 import { shareButton } from "../../parts/share.js";
 
-/** Loads the key at once, since a phone opens its share sheet only right after a tap. */
+/** Loads the token at once, since a phone opens its share sheet only right after a tap. */
 export function personalLink() {
   const link = loadOnce(() => get("/membership/me/link", {}));
   /** @type {(label: string, page: {path: string, title: string}) => unknown} */
   return (label, { path, title }) => {
     if (!link.value) return nothing;
-    const url = `${location.origin}${path}${path.includes("#") ? "&" : "#"}v=${link.value.key}`;
+    const url = `${location.origin}${path}${path.includes("#") ? "&" : "#"}v=${link.value.token}`;
     return shareButton(label, { title, url });
   };
 }

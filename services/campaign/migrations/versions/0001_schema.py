@@ -144,7 +144,7 @@ def upgrade() -> None:
     )
     op.create_index("attendance_by_member", "attendance", ["member_id"])
     op.create_table(
-        "calendar_key",
+        "calendar_token",
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("digest", sa.LargeBinary, nullable=False),
@@ -153,9 +153,9 @@ def upgrade() -> None:
         sa.Column("revoked_at", INSTANT),
         sa.Column("sender", sa.LargeBinary),
     )
-    op.create_index("calendar_key_by_digest", "calendar_key", ["digest"], unique=True)
-    op.create_index("calendar_key_by_time", "calendar_key", ["made_at", "id"])
-    op.create_index("calendar_key_by_unit", "calendar_key", ["unit", "made_at", "id"])
+    op.create_index("calendar_token_by_digest", "calendar_token", ["digest"], unique=True)
+    op.create_index("calendar_token_by_time", "calendar_token", ["made_at", "id"])
+    op.create_index("calendar_token_by_unit", "calendar_token", ["unit", "made_at", "id"])
     op.create_table(
         "board_seat",
         sa.Column("assignment_id", sa.Uuid, primary_key=True),

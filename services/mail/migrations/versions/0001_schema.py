@@ -90,7 +90,7 @@ def upgrade() -> None:
         sa.Column("sent_at", INSTANT),
         sa.Column("address_id", sa.Uuid),
         sa.Column("offered_id", sa.Uuid),
-        sa.Column("key_digest", sa.LargeBinary),
+        sa.Column("token_digest", sa.LargeBinary),
         sa.Column("secret", sa.LargeBinary),
         sa.Column("expires_at", INSTANT),
     )
@@ -98,7 +98,7 @@ def upgrade() -> None:
     op.create_index("delivery_queue", "delivery", ["state", "priority", "due_at"])
     op.create_index("delivery_by_state", "delivery", ["message_id", "state", "reason"])
     op.create_index("delivery_by_person", "delivery", ["person_id"])
-    op.create_index("delivery_by_key", "delivery", ["key_digest"], unique=True)
+    op.create_index("delivery_by_token", "delivery", ["token_digest"], unique=True)
     op.create_table(
         "shared_copy",
         sa.Column(

@@ -113,14 +113,14 @@ class RegisterImport:
         self, rows: Sequence[RegisterRow], lookup: Lookup | None = None
     ) -> list[Member | Ambiguous | None]:
         arguments = (self.session, self.tree, self.vault, self.reaches)
-        members = find_members(*arguments, [self._with_key(row) for row in rows], lookup)
+        members = find_members(*arguments, [self._with_token(row) for row in rows], lookup)
         for n, row in enumerate(rows):
             is_new_name = members[n] is None and row.name and not row.has_key
             if is_new_name and (namesakes := find_namesakes(*arguments, row)):
                 members[n] = Ambiguous(["name"], namesakes)
         return members
 
-    def _with_key(self, row: RegisterRow) -> RegisterRow:
+    def _with_token(self, row: RegisterRow) -> RegisterRow:
         return row if row.has_key else replace(row, id=derive_id(self.tree, self.vault, row))
 
     def _join(
@@ -130,7 +130,7 @@ class RegisterImport:
         requests = {}
         for n, row in rows.items():
             try:
-                requests[n] = self._with_leave(n, self._with_key(row), None).as_join()
+                requests[n] = self._with_leave(n, self._with_token(row), None).as_join()
             except Rejected as problem:
                 outcomes[n] = Outcome(new_id(), problem=problem)
         if not requests:

@@ -16,7 +16,7 @@ from infra.domain.tree import Tree, check_open_unit
 from infra.domain.organisation.units import load_tree
 from infra.security.caller import Caller
 from infra.domain.mailed_codes import LIFETIME, MAX_ATTEMPTS, try_code
-from infra.security.url_keys import digest
+from infra.security.link_tokens import digest
 from services.membership.joining.applications.models import (
     RETENTION,
     Application,
@@ -80,21 +80,21 @@ def submit_form(
         union=request.union,
         language=request.language,
         source=request.source,
-        interest_key=digest(request.interest_key).hex() if request.interest_key else None,
+        interest_token=digest(request.interest_token).hex() if request.interest_token else None,
         via=request.via,
     )
     advisory_lock(session, AdvisoryLock.APPLICATION_FORMS)
-    if stored := lock_by_key(session, request.key):
+    if stored := lock_by_token(session, request.token):
         if stored.unit != request.unit or details_of(vault, stored) not in (details, {}):
-            message = "The key belongs to another form. Send a new key."
-            raise Conflict("token_in_use", message, {"key": [message]})
+            message = "The token belongs to another form. Send a new token."
+            raise Conflict("token_in_use", message, {"token": [message]})
         return stored.mailbox_mark is not None
     check_open_unit(tree, request.unit, HOME_KINDS)
     client_mark = vault.index("client", client)
     check_unconfirmed_limits(session, request.unit, client_mark)
     application = Application(
         id=new_id(),
-        key_digest=digest(request.key),
+        token_digest=digest(request.token),
         unit=request.unit,
         personal=vault.encrypt(details),
         email_mark=mark_of_email(vault, details),
@@ -165,8 +165,8 @@ def erase_applications(session: Session, person: Member | Prospect) -> None:
     )
 
 
-def lock_by_key(session: Session, key: str) -> Application | None:
-    query = select(Application).where(Application.key_digest == digest(key))
+def lock_by_token(session: Session, token: str) -> Application | None:
+    query = select(Application).where(Application.token_digest == digest(token))
     return session.scalar(query.with_for_update().execution_options(populate_existing=True))
 
 
@@ -210,7 +210,7 @@ def try_joining_code(
 
     Never the address's latest form, which a stranger could have sent.
     """
-    is_own = Application.key_digest == digest(request.key)
+    is_own = Application.token_digest == digest(request.token)
     own = session.scalar(select(Application).where(is_own))
     if own and own.status != "unconfirmed":
         return own
@@ -229,9 +229,9 @@ def use_up_codes(session: Session, application: Application) -> None:
     session.execute(update(Application).filter_by(**same).values(attempts=MAX_ATTEMPTS))
 
 
-def use_sign_in(session: Session, key: str) -> UUID:
+def use_sign_in(session: Session, token: str) -> UUID:
     """Return the unconfirmed member whom the form has just made. This works once."""
-    application = lock_by_key(session, key)
+    application = lock_by_token(session, token)
     if application and application.sign_in_mark:
         mark, application.sign_in_mark = application.sign_in_mark, None
         member = session.get_one(Member, application.id)
@@ -239,4 +239,4 @@ def use_sign_in(session: Session, key: str) -> UUID:
         is_as_joined = member.email_mark == mark and member.confirmed_at is None
         if is_in_time and is_as_joined and member.status == "member":
             return member.id
-    raise invalid("key", "This key signs nobody in. Sign in with a mailed code.")
+    raise invalid("token", "This token signs nobody in. Sign in with a mailed code.")

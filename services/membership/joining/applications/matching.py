@@ -19,7 +19,7 @@ from services.membership.joining.applications.models import (
     mark_of_email,
 )
 from services.membership.joining.applications.schemas import KnownMember
-from services.membership.joining.prospects.models import InterestKey, Prospect
+from services.membership.joining.prospects.models import InterestToken, Prospect
 from services.membership.joining.prospects.queries import without_members
 from services.membership.member_details.confirmation import Reason
 from services.membership.member_details.formats import (
@@ -79,10 +79,10 @@ def lock_own_prospects(session: Session, vault: Vault, details: Details) -> list
     """
     email_mark = mark_of_email(vault, details)
     is_same = Prospect.email_mark == email_mark
-    if key := details["interest_key"]:
-        is_own = InterestKey.digest == bytes.fromhex(key)
-        sent = select(InterestKey.prospect_id).where(is_own)
-        has_others = exists().where(InterestKey.prospect_id == Prospect.id, ~is_own)
+    if token := details["interest_token"]:
+        is_own = InterestToken.digest == bytes.fromhex(token)
+        sent = select(InterestToken.prospect_id).where(is_own)
+        has_others = exists().where(InterestToken.prospect_id == Prospect.id, ~is_own)
         is_same |= Prospect.id.in_(sent) & ~has_others & ~Prospect.confirmed
     query = select(Prospect).where(is_same, Prospect.personal.is_not(None)).order_by(Prospect.id)
     first_name = fold_name(details["name"]).split()[:1]

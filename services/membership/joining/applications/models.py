@@ -26,7 +26,7 @@ RETENTION = {
 
 
 class Details(TypedDict):
-    """What the applicant sent, stored as encrypted JSON. `interest_key` is a hexadecimal digest."""
+    """What the applicant sent, stored as encrypted JSON. `interest_token` is a hexadecimal digest."""
 
     name: str
     email: str
@@ -39,14 +39,14 @@ class Details(TypedDict):
     union: str | None
     language: Language
     source: str
-    interest_key: str | None
+    interest_token: str | None
     via: str | None
 
 
 class Application(MailedCode):
     """A form from somebody who wants to join. A new member gets its id, and so its access log.
 
-    `key_digest` is the hash of the key of the browser that sent or confirmed it. `personal`
+    `token_digest` is the hash of the key of the browser that sent or confirmed it. `personal`
     holds the Details until the applicant has joined. `mailbox_mark` is a blind index of the mailbox
     that got the code, and None if no mail was sent. `client_mark` is one of the sender's network
     address, and is kept for a day. An erasure finds the form by `email_mark` and `first_name_mark`.
@@ -56,7 +56,7 @@ class Application(MailedCode):
 
     __tablename__ = "application"
 
-    key_digest: Mapped[bytes] = mapped_column(LargeBinary, unique=True, index=True)
+    token_digest: Mapped[bytes] = mapped_column(LargeBinary, unique=True, index=True)
     unit: Mapped[str] = mapped_column(String(64), index=True)
     status: Mapped[str] = mapped_column(String(12))
     personal: Mapped[bytes | None] = mapped_column(LargeBinary)

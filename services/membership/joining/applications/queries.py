@@ -112,7 +112,7 @@ def export_applications(
         is_trusted = form.id == person.id or is_trusted_in(tree, author, form.unit)
         if is_trusted and tree.within(form.unit, top or ROOT):
             details = dict(details_of(vault, form))
-            details.pop("interest_key", None)
+            details.pop("interest_token", None)
             details.pop("via", None)
             row = {"sent_at": form.sent_at, "unit": form.unit, "status": form.status}
             rows.append(row | details)

@@ -10,7 +10,7 @@ from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, Language
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.mailed_codes import TypedCode
 from infra.validation.fields import Text, UnitCode
-from services.membership.joining.interest_form import Key
+from services.membership.joining.interest_form import LinkToken
 from services.membership.joining.personal_links import Via
 from services.membership.member_details.confirmation import Reason
 from services.membership.member_details.formats import Gender, PastedEmail, Phone, PostalCode
@@ -20,13 +20,13 @@ EARLIEST_BIRTH = date(1900, 1, 1)
 
 @dataclass(frozen=True, kw_only=True)
 class JoiningRequest:
-    """A person's own request to join. The page generates `key`, and confirms the form with it.
+    """A person's own request to join. The page generates `token`, and confirms the form with it.
 
-    `interest_key` is the key of an earlier `POST /interest`. It proves that this is that prospect,
+    `interest_token` is the key of an earlier `POST /interest`. It proves that this is that prospect,
     if it is the prospect's only form. `via` is the key in a member's personal link.
     """
 
-    key: Key
+    token: LinkToken
     unit: UnitCode
     name: Annotated[str, Text(high=100)]
     email: PastedEmail
@@ -42,7 +42,7 @@ class JoiningRequest:
     language: Language = DEFAULT_LANGUAGE
     consent: bool
     source: Literal["digital", "conversation"] = "digital"
-    interest_key: Key | None = None
+    interest_token: LinkToken | None = None
     via: Via = None
 
     def __post_init__(self) -> None:
@@ -67,9 +67,9 @@ class JoiningResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class ConfirmationRequest:
-    """`key` is the form's. A browser that did not send the form generates a new one."""
+    """`token` is the form's. A browser that did not send the form generates a new one."""
 
-    key: Key
+    token: LinkToken
     email: PastedEmail
     code: TypedCode
 

@@ -129,7 +129,7 @@ class PetitionEntrypoints(EntrypointsBase):
         if not is_right:
             raise wrong_code()
         with self.database.transaction() as session:
-            signing.confirm_form(session, self.unit_tree(session, lock=True), vault, body.key)
+            signing.confirm_form(session, self.unit_tree(session, lock=True), vault, body.token)
         return NoContent()
 
     @route("POST", "/signatures/lookup", None, max_body=MAX_BODY, writes=False)
@@ -137,12 +137,12 @@ class PetitionEntrypoints(EntrypointsBase):
         self, session: Session, vault: Vault, body: schemas.SignatureLinkRequest
     ) -> schemas.OwnSignature:
         """Show a signer what is stored about their signature."""
-        return signers.describe_own(session, vault, signers.find_by_link(session, body.key))
+        return signers.describe_own(session, vault, signers.find_by_link(session, body.token))
 
     @route("POST", "/signatures/withdraw", None, max_body=MAX_BODY)
     def withdraw_signature(self, session: Session, body: schemas.SignatureLinkRequest) -> NoContent:
         """Delete the signer's own signature, if it exists. It no longer counts."""
-        if signature := signers.find_by_link(session, body.key):
+        if signature := signers.find_by_link(session, body.token):
             signers.withdraw_signature(session, signature)
         return NoContent()
 

@@ -70,7 +70,7 @@ class SignerData(TypedDict):
 class Signature(MailedCode):
     """A form, which counts from `signed_on` in `counted_in`, once its code has been entered.
 
-    `personal` holds the name, the address and the choices. `key_digest` is the hash of the
+    `personal` holds the name, the address and the choices. `token_digest` is the hash of the
     browser's key, and `link_digest` that of the key in the signer's mail. A mailbox signs once, by
     `mailbox_mark`. Export and erasure find the row by `email_mark` and `first_name_mark`.
     """
@@ -79,7 +79,7 @@ class Signature(MailedCode):
 
     petition_id: Mapped[UUID] = mapped_column(index=True)
     personal: Mapped[bytes] = mapped_column(LargeBinary)
-    key_digest: Mapped[bytes] = mapped_column(LargeBinary, index=True)
+    token_digest: Mapped[bytes] = mapped_column(LargeBinary, index=True)
     link_digest: Mapped[bytes] = mapped_column(LargeBinary, index=True)
     mailbox_mark: Mapped[bytes] = mapped_column(LargeBinary, index=True)
     email_mark: Mapped[bytes] = mapped_column(LargeBinary, index=True)

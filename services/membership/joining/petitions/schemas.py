@@ -8,7 +8,7 @@ from infra.ids import new_id
 from infra.domain.mailed_codes import TypedCode
 from infra.validation.fields import Count, NewId, Text, UnitCode
 from infra.validation.schema import UNSET
-from services.membership.joining.interest_form import Key
+from services.membership.joining.interest_form import LinkToken
 from services.membership.joining.personal_links import Via
 from services.membership.joining.petitions.models import MAX_PAPER
 from services.membership.member_details.formats import PastedEmail
@@ -71,12 +71,12 @@ class OpenPetitions:
 
 @dataclass(frozen=True, kw_only=True)
 class SignatureRequest:
-    """The page generates `key`. `revision` is that of the wording that the signer has read.
+    """The page generates `token`. `revision` is that of the wording that the signer has read.
 
     With `may_contact`, the signer becomes a prospect when the address is confirmed.
     """
 
-    key: Key
+    token: LinkToken
     petition_id: UUID
     revision: Annotated[int, Count(1)]
     name: Annotated[str, Text(high=100)]
@@ -88,17 +88,17 @@ class SignatureRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class SignatureCodeRequest:
-    """`key` is the form's."""
+    """`token` is the form's."""
 
-    key: Key
+    token: LinkToken
     code: TypedCode
 
 
 @dataclass(frozen=True, kw_only=True)
 class SignatureLinkRequest:
-    """`key` is the one in the link of the signer's mail."""
+    """`token` is the one in the link of the signer's mail."""
 
-    key: Key
+    token: LinkToken
 
 
 @dataclass(frozen=True, kw_only=True)

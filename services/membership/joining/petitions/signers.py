@@ -14,7 +14,7 @@ from infra.errors import NotFound
 from infra.domain.tree import ROOT
 from infra.domain.organisation.units import Unit, load_tree
 from infra.domain.mailed_codes import LIFETIME
-from infra.security.url_keys import digest
+from infra.security.link_tokens import digest
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.membership.joining.applications.forms import has_sender
@@ -51,8 +51,8 @@ def list_signers(
     return Page(items, rows.next)
 
 
-def find_by_link(session: Session, key: str) -> Signature | None:
-    return session.scalar(select(Signature).where(Signature.link_digest == digest(key), IS_SIGNED))
+def find_by_link(session: Session, token: str) -> Signature | None:
+    return session.scalar(select(Signature).where(Signature.link_digest == digest(token), IS_SIGNED))
 
 
 def describe_own(session: Session, vault: Vault, signature: Signature | None) -> OwnSignature:

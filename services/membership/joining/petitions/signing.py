@@ -14,7 +14,7 @@ from infra.events import outbox
 from infra.ids import new_id
 from infra.domain.tree import Tree
 from infra.domain.mailed_codes import try_code, wrong_code
-from infra.security.url_keys import digest
+from infra.security.link_tokens import digest
 from infra.domain.texts import ADDRESSES
 from services.membership.joining.interest_form import RETRY_SECONDS
 from services.membership.joining.personal_links import register_confirmed_prospect
@@ -50,11 +50,11 @@ def submit_form(
         may_contact=request.may_contact,
         language=request.language,
     )
-    if stored := _find_form(session, request.key):
+    if stored := _find_form(session, request.token):
         is_same = details.items() <= vault.decrypt_as(SignerData, stored.personal).items()
         if not is_same or stored.petition_id != petition.id:
-            message = "The key belongs to another form. Send a new key."
-            raise Conflict("token_in_use", message, {"key": [message]})
+            message = "The token belongs to another form. Send a new token."
+            raise Conflict("token_in_use", message, {"token": [message]})
         return
     petition.check_open(tree)
     if request.revision != petition.revision:
@@ -69,8 +69,8 @@ def submit_form(
         id=new_id(),
         petition_id=petition.id,
         personal=vault.encrypt(details | {"via": request.via if request.may_contact else None}),
-        key_digest=digest(request.key),
-        link_digest=digest(_link_key(vault, petition.id, request.email)),
+        token_digest=digest(request.token),
+        link_digest=digest(_link_token(vault, petition.id, request.email)),
         mailbox_mark=vault.index("signer", f"{petition.id} {mailbox}"),
         email_mark=vault.index("email", request.email.casefold()),
         first_name_mark=mark_of_first_name(vault, request.name),
@@ -89,18 +89,18 @@ def _use_mail(session: Session, vault: Vault, mailbox: str, client: str) -> bool
     return use_attempt(session, vault, "signer_mailbox", mailbox, MAX_DAILY_MAILS)
 
 
-def _find_form(session: Session, key: str) -> Signature | None:
-    return session.scalar(select(Signature).filter_by(key_digest=digest(key)))
+def _find_form(session: Session, token: str) -> Signature | None:
+    return session.scalar(select(Signature).filter_by(token_digest=digest(token)))
 
 
-def _link_key(vault: Vault, petition_id: UUID, email: str) -> str:
+def _link_token(vault: Vault, petition_id: UUID, email: str) -> str:
     """Derive the key from the address, so that the link in any of its mails works."""
     return vault.index("signature.link", f"{petition_id} {email.casefold()}").hex()[:32]
 
 
 def has_right_code(session: Session, vault: Vault, request: SignatureCodeRequest) -> bool:
     """Whether the form is confirmed, or the code is one that its address got. Always commit."""
-    form = _find_form(session, request.key)
+    form = _find_form(session, request.token)
     if form is None or form.signed_on:
         return form is not None
     where = (Signature.link_digest == form.link_digest) & Signature.is_mailed & ~IS_SIGNED
@@ -108,13 +108,13 @@ def has_right_code(session: Session, vault: Vault, request: SignatureCodeRequest
     return bool(try_code(session, Signature, request.code, vault.index, where=where, is_own=is_own))
 
 
-def confirm_form(session: Session, tree: Tree, vault: Vault, key: str) -> None:
+def confirm_form(session: Session, tree: Tree, vault: Vault, token: str) -> None:
     """Count the form, whose code was right. If its mailbox has signed, it replaces the details."""
     # An erasure locks a prospect and then signatures, and this does the opposite.
     lock_identities(session)
-    signed = select(Signature.petition_id).filter_by(key_digest=digest(key))
+    signed = select(Signature.petition_id).filter_by(token_digest=digest(token))
     petition = session.scalar(select(Petition).where(Petition.id.in_(signed)).with_for_update())
-    form = _find_form(session, key)
+    form = _find_form(session, token)
     if petition is None or form is None:
         raise wrong_code()
     if form.signed_on:
@@ -124,7 +124,7 @@ def confirm_form(session: Session, tree: Tree, vault: Vault, key: str) -> None:
     via = details.pop("via")
     same_mailbox = Signature.mailbox_mark == form.mailbox_mark
     signature = session.scalar(select(Signature).where(same_mailbox, IS_SIGNED)) or form
-    for column in ("key_digest", "link_digest", "email_mark", "first_name_mark"):
+    for column in ("token_digest", "link_digest", "email_mark", "first_name_mark"):
         setattr(signature, column, getattr(form, column))
     signature.personal = vault.encrypt(details)
     if signature is form:
@@ -163,11 +163,11 @@ def letters_to(session: Session, vault: Vault, ids: list[UUID]) -> list[SignerLe
             address_id=signature.id,
             language=known_language(details["language"]),
         )
-        key = _link_key(vault, petition.id, details["email"])
+        token = _link_token(vault, petition.id, details["email"])
         letter = SignerLetter(
             recipient=recipient,
             title=petition.title,
-            path=f"{ADDRESSES['petition']}/{petition.id}#s={key}",
+            path=f"{ADDRESSES['petition']}/{petition.id}#s={token}",
             code=None if signature.signed_on else signature.code(vault.index),
             outcome=petition.outcome,
         )

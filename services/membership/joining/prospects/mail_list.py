@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.domain.correspondence.recipients import AudienceRequest
 from infra.domain.tree import Tree
-from services.membership.joining.prospects.models import OPEN_STATUSES, InterestKey, Prospect
+from services.membership.joining.prospects.models import OPEN_STATUSES, InterestToken, Prospect
 from services.membership.joining.prospects.queries import is_to_contact
 from services.membership.joining.prospects.retention import delete_prospect
 from services.membership.joining.prospects.use_cases import mark_of_mailbox
@@ -30,7 +30,7 @@ _IS_CONFIRMED = Prospect.wish.is_(None) | Prospect.confirmed
 def is_on_mail_list(session: Session, tree: Tree, request: AudienceRequest) -> ColumnElement[bool]:
     """SQL condition: the prospect is in the audience, and gets their mailbox's copy."""
     units = {code for unit in request.units for code in tree.subtree(unit)}
-    has_agreed = exists().where(InterestKey.prospect_id == Prospect.id, InterestKey.wants_mail)
+    has_agreed = exists().where(InterestToken.prospect_id == Prospect.id, InterestToken.wants_mail)
     order = (_IS_CONFIRMED.desc(), Prospect.registered_on, Prospect.id)
     rank = func.row_number().over(partition_by=Prospect.mailbox_mark, order_by=order)
     listed = select(Prospect.id, rank.label("rank")).where(

@@ -145,7 +145,7 @@ class Prospect(Base):
         return True
 
 
-class InterestKey(Base):
+class InterestToken(Base):
     """One submission of the public interest form.
 
     The sender gets a secret key for withdrawing the submission. `digest` is the hash of that key.
@@ -155,7 +155,7 @@ class InterestKey(Base):
     prospect's personal data is erased. `wants_mail` puts the prospect on the list for mail.
     """
 
-    __tablename__ = "interest_key"
+    __tablename__ = "interest_token"
 
     digest: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
     prospect_id: Mapped[UUID] = mapped_column(index=True)

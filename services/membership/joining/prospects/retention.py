@@ -12,7 +12,7 @@ from infra import clock
 from infra.events import outbox
 from services.membership.joining.prospects.asks import ASK_ORDER, RecruitmentContact
 from services.membership.joining.prospects.events import ProspectErased
-from services.membership.joining.prospects.models import DELETED, WITHDRAWN, InterestKey, Prospect
+from services.membership.joining.prospects.models import DELETED, WITHDRAWN, InterestToken, Prospect
 from services.membership.joining.prospects.queries import shares_contact_details, without_members
 from services.membership.member_details.contact_marks import delete_marks
 from services.membership.member_details.identities import erase_prospect_names
@@ -118,7 +118,7 @@ def _erase(session: Session, prospects: Collection[UUID], **others: Any) -> None
     # A withdrawal has an event of its own.
     if others.get("status") != WITHDRAWN:
         outbox.append(session, *(ProspectErased(prospect_id=each) for each in own_ids))
-    session.execute(delete(InterestKey).where(InterestKey.prospect_id.in_(prospects)))
+    session.execute(delete(InterestToken).where(InterestToken.prospect_id.in_(prospects)))
     session.execute(
         update(Prospect)
         .where(Prospect.id.in_(prospects))

@@ -23,7 +23,7 @@ from services.membership.joining.prospects.models import (
     OPEN_STATUSES,
     PUBLIC_FIELDS,
     WITHDRAWN,
-    InterestKey,
+    InterestToken,
     Prospect,
     ProspectData,
 )
@@ -260,7 +260,7 @@ def mark_joined(session: Session, members: Collection[UUID]) -> None:
     became_members = select(Member.prospect_id).where(Member.id.in_(members))
     joins = session.execute(became_members.add_columns(Member.id))
     copy_bounces(session, {old: new for old, new in joins if old is not None})
-    for model in (InterestKey, ProspectNameWord):
+    for model in (InterestToken, ProspectNameWord):
         session.execute(delete(model).where(model.prospect_id.in_(became_members)))
     session.execute(
         update(Prospect)
@@ -283,7 +283,7 @@ def mark_joined(session: Session, members: Collection[UUID]) -> None:
 def link_prospects(session: Session, prospects: Collection[Prospect], member: Member) -> None:
     """As `mark_joined`, for the locked prospects whom the member's join does not name."""
     copy_bounces(session, {each.id: member.id for each in prospects})
-    for model in (InterestKey, ProspectNameWord):
+    for model in (InterestToken, ProspectNameWord):
         session.execute(delete(model).where(model.prospect_id.in_([each.id for each in prospects])))
     for each in prospects:
         each.status, each.member_id, each.joined_on = "joined", member.id, member.joined_on

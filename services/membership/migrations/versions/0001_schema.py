@@ -336,7 +336,7 @@ def upgrade() -> None:
         sa.Column("digest", sa.LargeBinary, nullable=False),
     )
     op.create_table(
-        "interest_key",
+        "interest_token",
         sa.Column("digest", sa.LargeBinary, primary_key=True),
         sa.Column("prospect_id", sa.Uuid, nullable=False),
         sa.Column("person_mark", sa.LargeBinary, nullable=False),
@@ -348,13 +348,13 @@ def upgrade() -> None:
         sa.Column("signup_id", sa.Uuid),
         sa.Column("wants_mail", sa.Boolean, nullable=False),
     )
-    op.create_index("ix_interest_key_person_mark", "interest_key", ["person_mark"])
-    op.create_index("ix_interest_key_sent_at", "interest_key", ["sent_at"])
-    op.create_index("ix_interest_key_prospect_id", "interest_key", ["prospect_id"])
+    op.create_index("ix_interest_token_person_mark", "interest_token", ["person_mark"])
+    op.create_index("ix_interest_token_sent_at", "interest_token", ["sent_at"])
+    op.create_index("ix_interest_token_prospect_id", "interest_token", ["prospect_id"])
     op.create_table(
         "application",
         sa.Column("id", sa.Uuid, primary_key=True),
-        sa.Column("key_digest", sa.LargeBinary, nullable=False),
+        sa.Column("token_digest", sa.LargeBinary, nullable=False),
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("status", sa.String(12), nullable=False),
         sa.Column("personal", sa.LargeBinary),
@@ -367,7 +367,7 @@ def upgrade() -> None:
         sa.Column("sent_at", INSTANT, nullable=False),
         sa.Column("expires_at", INSTANT, nullable=False),
     )
-    op.create_index("ix_application_key_digest", "application", ["key_digest"], unique=True)
+    op.create_index("ix_application_token_digest", "application", ["token_digest"], unique=True)
     op.create_index("ix_application_email_mark", "application", ["email_mark"])
     op.create_index("ix_application_unit", "application", ["unit"])
     op.create_index("ix_application_mailbox_mark", "application", ["mailbox_mark"])
@@ -403,7 +403,7 @@ def upgrade() -> None:
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("petition_id", sa.Uuid, nullable=False),
         sa.Column("personal", sa.LargeBinary, nullable=False),
-        sa.Column("key_digest", sa.LargeBinary, nullable=False),
+        sa.Column("token_digest", sa.LargeBinary, nullable=False),
         sa.Column("link_digest", sa.LargeBinary, nullable=False),
         sa.Column("mailbox_mark", sa.LargeBinary, nullable=False),
         sa.Column("email_mark", sa.LargeBinary, nullable=False),
@@ -414,7 +414,7 @@ def upgrade() -> None:
         sa.Column("signed_on", sa.Date),
         sa.Column("counted_in", sa.String(64)),
     )
-    for column in ("petition_id", "key_digest", "link_digest", "mailbox_mark", "email_mark"):
+    for column in ("petition_id", "token_digest", "link_digest", "mailbox_mark", "email_mark"):
         op.create_index(f"ix_signature_{column}", "signature", [column])
     op.create_table(
         "joining_settings",

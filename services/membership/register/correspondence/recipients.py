@@ -33,7 +33,7 @@ from infra.domain.correspondence.sign_in import (
 )
 from infra.errors import NotFound
 from infra.validation.fields import Version
-from services.membership.joining.personal_links import create_invitation_key
+from services.membership.joining.personal_links import create_invitation_token
 from services.membership.joining.prospects.mail_list import withdraw_consent
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.access_log import log_access
@@ -196,8 +196,8 @@ def _reach(
         email=personal["email"] or "",
         address_id=address_id(person_id, person.email_mark),
         language=known_language(personal.get("language")),
-        invitation_key=(
-            None if person.is_member else create_invitation_key(vault, person.id, person.email_mark)
+        invitation_token=(
+            None if person.is_member else create_invitation_token(vault, person.id, person.email_mark)
         ),
     )
 

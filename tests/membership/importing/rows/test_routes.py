@@ -92,7 +92,7 @@ def test_name_with_line_break_is_refused_on_every_route(
     name = {"name": f"Bo{line_break}Bcc: x@example.org"}
     contact = {"unit": "1280", "email": "bo@example.org", **name}
     prospect = {**contact, "source": "conversation", "consent_at": "2024-03-01T12:00:00Z"}
-    interest = {**contact, "key": "k" * 32, "wish": "join", "consent": True}
+    interest = {**contact, "token": "k" * 32, "wish": "join", "consent": True}
 
     results = [
         membership.send("POST", "/members", member | name).json(),

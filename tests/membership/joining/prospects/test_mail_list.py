@@ -65,9 +65,9 @@ def test_guest_is_listed_only_by_own_choice(
 
 def test_withdrawn_request_takes_a_guest_off_the_list(session: Session, vault: Vault) -> None:
     show_interest(session, vault, activity_id=uuid4())
-    key = show_interest(session, vault)
+    token = show_interest(session, vault)
     assert len(listed(session)) == 1
-    withdraw_interest(session, key)
+    withdraw_interest(session, token)
     assert listed(session) == []
 
 

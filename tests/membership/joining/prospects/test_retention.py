@@ -12,7 +12,7 @@ from infra.errors import Conflict, Invalid, NotFound
 from infra.formats import json
 from infra.domain.organisation.units import load_tree
 from services.membership.joining.interest_form import InterestRequest, register_interest
-from services.membership.joining.prospects.models import InterestKey, Prospect
+from services.membership.joining.prospects.models import InterestToken, Prospect
 from services.membership.joining.prospects.retention import (
     delete_old_prospects,
     delete_same_person,
@@ -196,29 +196,29 @@ def fill_form(database: Database, vault: Vault) -> Prospect:
     """Submit the public interest form, and return the only prospect."""
     person = {"name": "Kim Öst", "phone": "+46701740605", "email": None, "consent": True}
     about = {"unit": "1280", "wish": "come", "activity_id": None, "conversation_id": None}
-    request = InterestRequest(id=uuid4(), key=uuid4().hex, **person, **about)
+    request = InterestRequest(id=uuid4(), token=uuid4().hex, **person, **about)
     with database.transaction() as session:
         register_interest(session, lock_tree(session), request, vault)
         return session.scalars(select(Prospect)).one()
 
 
-def count_keys(database: Database) -> int:
+def count_tokens(database: Database) -> int:
     with database.read_only() as session:
-        return session.scalars(select(func.count()).select_from(InterestKey)).one()
+        return session.scalars(select(func.count()).select_from(InterestToken)).one()
 
 
 @pytest.mark.parametrize("then", ["delete", "join"])
-def test_interest_key_is_removed_when_prospect_joins_or_expires(
+def test_interest_token_is_removed_when_prospect_joins_or_expires(
     database: Database, vault: Vault, then: str
 ) -> None:
     prospect = fill_form(database, vault)
-    assert count_keys(database) == 1
+    assert count_tokens(database) == 1
 
     if then == "delete":
         delete_old(database, clock.today() + NEXT)
     else:
         create_member(database, vault, prospect_id=prospect.id)
-    assert count_keys(database) == 0
+    assert count_tokens(database) == 0
 
 
 def test_resubmitting_form_restarts_retention_period(

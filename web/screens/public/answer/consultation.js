@@ -21,19 +21,19 @@ const TOKEN_PATH = "/access/consultation-links/token";
 /** What came of this page's answer. @type {"sending" | "waiting" | "saved" | "late" | "not_asked" | null} */
 let progress = null;
 
-/** Returns the consultation's path and a new token for it. @param {string} key */
-async function authorise(key) {
-  const { consultation_id, token } = await post(TOKEN_PATH, { body: { key }, token: null });
+/** Returns the consultation's path and a new access token for it. @param {string} linkToken */
+async function authorise(linkToken) {
+  const { consultation_id, token } = await post(TOKEN_PATH, { body: { token: linkToken }, token: null });
   return { path: { consultation_id }, token };
 }
 
 /**
- * @param {string} key
+ * @param {string} linkToken
  * @returns {Promise<Question | Ending>}
  */
-async function readQuestion(key) {
+async function readQuestion(linkToken) {
   try {
-    return await get("/campaign/consultations/{consultation_id}/question", await authorise(key));
+    return await get("/campaign/consultations/{consultation_id}/question", await authorise(linkToken));
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
     if (hasCode(error, "membership_ended", "access_ended")) return "former";
@@ -50,13 +50,13 @@ const nextTry = (seconds) =>
 
 /**
  * Sends the answer until it gets a response. The service counts only the first that arrives.
- * @param {string} key
+ * @param {string} linkToken
  * @param {{option: number}} body
  */
-async function deliver(key, body) {
+async function deliver(linkToken, body) {
   for (;;) {
     try {
-      await post("/campaign/consultations/{consultation_id}/answers", { ...(await authorise(key)), body });
+      await post("/campaign/consultations/{consultation_id}/answers", { ...(await authorise(linkToken)), body });
       return "saved";
     } catch (error) {
       // The question is read again after this, and then shows the earlier answer or the close.
@@ -71,18 +71,18 @@ async function deliver(key, body) {
 }
 
 /**
- * @param {string} key
+ * @param {string} linkToken
  * @param {string} label
  * @param {number} option
  */
-async function answer(key, label, option) {
+async function answer(linkToken, label, option) {
   const title = t("answer.your_answer", { option: label });
   if (!(await confirm({ title, consequence: t("answer.is_final"), action: t("answer.send"), isDestructive: false })))
     return;
   progress = "sending";
   redraw();
   await act(async () => {
-    progress = await deliver(key, { option });
+    progress = await deliver(linkToken, { option });
   });
   /** @type {HTMLElement | null} */ (document.querySelector(".state"))?.focus();
 }
@@ -103,10 +103,10 @@ function results({ options, answers, counts }) {
 }
 
 /**
- * @param {string} key
+ * @param {string} linkToken
  * @param {Question} question
  */
-function content(key, question) {
+function content(linkToken, question) {
   const end = formatMoment(question.closes_at);
   if (question.status === "withdrawn")
     return state(t("answer.withdrawn", { reason: question.withdrawal_reason ?? "" }));
@@ -118,7 +118,7 @@ function content(key, question) {
   }
   if (progress === "waiting") return state(t("answer.waiting"), "warning");
   if (progress) return state(t("answer.sending"));
-  const options = question.options.map((label, option) => button(label, () => answer(key, label, option)));
+  const options = question.options.map((label, option) => button(label, () => answer(linkToken, label, option)));
   const privacy = /** @type {const} */ (["numbers_only", "stored"]).map(
     (name) => html`<p class="soft">${t(`answer.privacy.${name}`)}</p>`,
   );
@@ -126,14 +126,14 @@ function content(key, question) {
     ${card({ title: t("answer.who_sees") }, privacy)}`;
 }
 
-/** @param {string} key */
-export function consultation(key) {
-  const question = load(() => readQuestion(key));
+/** @param {string} linkToken */
+export function consultation(linkToken) {
+  const question = load(() => readQuestion(linkToken));
   return () =>
     part(question, (value) => {
       if (typeof value === "string") return ending(value);
       if (progress === "not_asked") return ending(progress);
       const subtitle = t("answer.from", { unit: nameOfUnit(value.unit, value.unit_name) });
-      return page({ title: value.question, tabTitle: t("answer.title"), subtitle }, content(key, value));
+      return page({ title: value.question, tabTitle: t("answer.title"), subtitle }, content(linkToken, value));
     });
 }

@@ -11,13 +11,13 @@ await loadStyles(new URL("answer.css", import.meta.url));
 
 /** The panel's link cannot be looked up. Its length shows that it was cut, before the member has answered in vain. */
 const PANEL_TOKEN_LENGTH = 64;
-const MAX_KEY_LENGTH = 100;
+const MAX_TOKEN_LENGTH = 100;
 
 /** @type {Screen<PublicContext>} */
 export default function answer() {
   addEventListener("hashchange", () => location.reload());
-  const key = linkValue("r")?.slice(0, MAX_KEY_LENGTH);
-  const token = linkValue("p")?.slice(0, PANEL_TOKEN_LENGTH);
-  if (key) return consultation(key);
-  return token?.length === PANEL_TOKEN_LENGTH ? panel(token) : () => ending("incomplete");
+  const consultationToken = linkValue("r")?.slice(0, MAX_TOKEN_LENGTH);
+  const panelToken = linkValue("p")?.slice(0, PANEL_TOKEN_LENGTH);
+  if (consultationToken) return consultation(consultationToken);
+  return panelToken?.length === PANEL_TOKEN_LENGTH ? panel(panelToken) : () => ending("incomplete");
 }

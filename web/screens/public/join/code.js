@@ -28,10 +28,10 @@ export function readCode(values) {
   return code;
 }
 
-/** Returns whether the new member is signed in. If not, they are a member all the same. @param {string} key */
-async function signIn(key) {
+/** Returns whether the new member is signed in. If not, they are a member all the same. @param {string} token */
+async function signIn(token) {
   try {
-    await send("/access/sign-in/joining", { key });
+    await send("/access/sign-in/joining", { token });
     return true;
   } catch (error) {
     if (error instanceof ApiError || error instanceof Unreachable) return false;
@@ -41,7 +41,7 @@ async function signIn(key) {
 
 /**
  * Returns the function that draws the step.
- * @param {() => {key: string, email?: string, requestId?: string}} readForm Without `email`, the form was sent elsewhere.
+ * @param {() => {token: string, email?: string, requestId?: string}} readForm Without `email`, the form was sent elsewhere.
  * @param {(result: Membership["ApplicationStatus"], isSignedIn: boolean) => void} onConfirmed
  * @param {() => void} goBack
  */
@@ -53,10 +53,10 @@ export function codeForm(readForm, onConfirmed, goBack) {
       submit: t("join.title"),
       fields: (fields) => html`${readForm().email ? nothing : addressField(fields)}${codeField(fields)}`,
       save: async (values) => {
-        const { key, requestId, email = values.text("email") } = readForm();
-        const body = { key, email, code: readCode(values) };
+        const { token, requestId, email = values.text("email") } = readForm();
+        const body = { token, email, code: readCode(values) };
         const result = await post("/membership/joining/confirm", { body, token: null, requestId });
-        onConfirmed(result, result.status === "joined" && (await signIn(key)));
+        onConfirmed(result, result.status === "joined" && (await signIn(token)));
       },
     });
   let form = create();

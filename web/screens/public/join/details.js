@@ -21,7 +21,7 @@ const GENDERS = /** @type {const} */ (["woman", "man", "other"]);
 export class Details {
   /** What was sent, for somebody who comes back to correct it. @type {Membership["JoiningRequest"] | undefined} */
   sent;
-  /** A form that got no response is sent with the same key again. @type {{key: string, content: string} | null} */
+  /** A form that got no response is sent with the same token again. @type {{token: string, content: string} | null} */
   #unanswered = null;
 
   /**
@@ -95,7 +95,7 @@ export class Details {
     if (values.text("union") && !values.isTicked("union_consent"))
       throw new Invalid({ union_consent: t("join.no_union_consent") });
     if (!values.isTicked("consent")) throw new Invalid({ consent: t("join.no_consent") });
-    /** @type {Omit<Membership["JoiningRequest"], "key">} */
+    /** @type {Omit<Membership["JoiningRequest"], "token">} */
     const request = {
       unit: values.text("unit"),
       name: values.text("name"),
@@ -111,12 +111,12 @@ export class Details {
       consent: true,
       language,
       source: idInLink("c") ? "conversation" : "digital",
-      interest_key: receipts()[0]?.key ?? null,
+      interest_token: receipts()[0]?.token ?? null,
       via: via(),
     };
     const content = JSON.stringify(request);
-    if (this.#unanswered?.content !== content) this.#unanswered = { key: newId(), content };
-    const body = { ...request, key: this.#unanswered.key };
+    if (this.#unanswered?.content !== content) this.#unanswered = { token: newId(), content };
+    const body = { ...request, token: this.#unanswered.token };
     const requestId = newId();
     const { is_over_limit } = await post("/membership/joining", { body, token: null, requestId }).catch(explainLimit);
     this.#unanswered = null;

@@ -24,7 +24,7 @@ await loadStyles(new URL("join.css", import.meta.url));
 
 /**
  * @typedef {object} Progress
- * @property {string} key
+ * @property {string} token
  * @property {string} [requestId] The id of the form's request, which the confirmation repeats for the log.
  * @property {"sent" | Membership["ApplicationStatus"]["status"]} status
  * @property {string} [email] Only while the code is awaited, in the tab that sent the form.
@@ -100,20 +100,20 @@ export default function join({ path }) {
   // The next person at a shared screen starts afresh.
   if (readProgress()?.status !== "sent") sessionStorage.removeItem(PROGRESS);
   /** @returns {Progress} */
-  const sentElsewhere = () => ({ key: newId(), status: "sent" });
+  const sentElsewhere = () => ({ token: newId(), status: "sent" });
   if (readQuery().has("code") && !readProgress()) sessionStorage.setItem(PROGRESS, JSON.stringify(sentElsewhere()));
   if (readProgress()?.email) watchMail(redraw);
   const code = path.unit && branchCodeIn(path.unit);
   const branches = load(() => readBranches(code));
   const fee = load(() => get("/membership/joining/fee", { token: null }));
-  const details = new Details(branches, fee, code, ({ key, email }, isOverLimit, requestId) => {
-    goTo({ key, email, isOverLimit, requestId, status: "sent" });
+  const details = new Details(branches, fee, code, ({ token, email }, isOverLimit, requestId) => {
+    goTo({ token, email, isOverLimit, requestId, status: "sent" });
     watchMail(redraw);
   });
   const readForm = () => /** @type {Progress} */ (readProgress());
   const confirmation = codeForm(
     readForm,
-    (result, isSignedIn) => goTo({ key: readForm().key, ...result, isSignedIn }),
+    (result, isSignedIn) => goTo({ token: readForm().token, ...result, isSignedIn }),
     () => goTo(null),
   );
   /** @type {(all: Access["Branch"][], stated: Membership["JoiningFee"]) => Content} */

@@ -18,7 +18,7 @@ import { t } from "../../../texts/public/index.js";
 import { description, meetingFacts } from "./meetings.js";
 
 /** @typedef {Membership["InterestRequest"]["wish"]} Wish */
-/** @typedef {{key: string, unit: string, wish: Wish, meeting: Meeting | undefined, isInvited?: boolean}} Receipt */
+/** @typedef {{token: string, unit: string, wish: Wish, meeting: Meeting | undefined, isInvited?: boolean}} Receipt */
 
 const RECEIPTS = "receipts";
 
@@ -39,59 +39,59 @@ export const forgetReceipts = () => sessionStorage.removeItem(RECEIPTS);
 export const idInLink = (name) =>
   /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/.exec(linkValue(name)?.toLowerCase() ?? "")?.[0] ?? null;
 
-/** Deletes the request that was sent with the key. @param {string} key */
-export async function withdraw(key) {
-  await post("/membership/interest/withdraw", { body: { key }, token: null });
+/** Deletes the request that was sent with the token. @param {string} token */
+export async function withdraw(token) {
+  await post("/membership/interest/withdraw", { body: { token }, token: null });
   forgetVisitor();
-  sessionStorage.setItem(RECEIPTS, JSON.stringify(receipts().filter((receipt) => receipt.key !== key)));
+  sessionStorage.setItem(RECEIPTS, JSON.stringify(receipts().filter((receipt) => receipt.token !== token)));
 }
 
-/** A request that got no response. It may have arrived. @type {{id: string, key: string, content: string} | null} */
+/** A request that got no response. It may have arrived. @type {{id: string, token: string, content: string} | null} */
 let unanswered = null;
 
 /**
- * Sends the request, and returns its key. A second try replaces the first, so the visitor counts once.
- * @param {Omit<Membership["InterestRequest"], "id" | "key">} request
+ * Sends the request, and returns its token. A second try replaces the first, so the visitor counts once.
+ * @param {Omit<Membership["InterestRequest"], "id" | "token">} request
  */
 async function register(request) {
   const content = JSON.stringify(request);
   if (unanswered && unanswered.content !== content) {
-    await withdraw(unanswered.key);
+    await withdraw(unanswered.token);
     unanswered = null;
   }
-  unanswered ??= { id: newId(), key: newId(), content };
-  const { id, key } = unanswered;
+  unanswered ??= { id: newId(), token: newId(), content };
+  const { id, token } = unanswered;
   try {
-    await post("/membership/interest", { body: { ...request, id, key }, token: null });
+    await post("/membership/interest", { body: { ...request, id, token }, token: null });
   } catch (error) {
     if (error instanceof ApiError) unanswered = null;
     throw error;
   }
   unanswered = null;
-  return key;
+  return token;
 }
 
-/** The key in the link of a prospect's own invitation. */
-export const invitationKey = () => /^[0-9a-f]{64}/.exec(linkValue("i") ?? "")?.[0] ?? null;
+/** The token in the link of a prospect's own invitation. */
+export const invitationToken = () => /^[0-9a-f]{64}/.exec(linkValue("i") ?? "")?.[0] ?? null;
 
 /** @param {Receipt} receipt */
 const addReceipt = (receipt) => sessionStorage.setItem(RECEIPTS, JSON.stringify([receipt, ...receipts()]));
 
 /**
  * Signs up the prospect whom the link was mailed to. Returns false if the link no longer works.
- * @param {string} invitation_key
+ * @param {string} invitation_token
  * @param {string} unit
  * @param {Meeting} meeting
  */
-async function signUpInvited(invitation_key, unit, meeting) {
-  const body = { invitation_key, activity_id: meeting.id, series: Boolean(meeting.dates) };
+async function signUpInvited(invitation_token, unit, meeting) {
+  const body = { invitation_token, activity_id: meeting.id, series: Boolean(meeting.dates) };
   try {
     await post("/membership/interest/invited", { body, token: null });
   } catch (error) {
     if (hasCode(error, "not_found")) return false;
     throw error;
   }
-  addReceipt({ key: newId(), unit, wish: "come", meeting, isInvited: true });
+  addReceipt({ token: newId(), unit, wish: "come", meeting, isInvited: true });
   return true;
 }
 
@@ -156,8 +156,8 @@ export async function askForContact({ code: unit, name: place }, wish, meeting) 
       wants_mail: values.isTicked("wants_mail"),
       via: via(),
     };
-    const key = await register({ unit, wish, ...person, consent: true, ...origin }).catch(explainLimit);
-    addReceipt({ key, unit, wish, meeting });
+    const token = await register({ unit, wish, ...person, consent: true, ...origin }).catch(explainLimit);
+    addReceipt({ token, unit, wish, meeting });
     sessionStorage.setItem(VISITOR, JSON.stringify(person));
     isSent = true;
   };

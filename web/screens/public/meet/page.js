@@ -16,7 +16,7 @@ import { copyableLink } from "../../../parts/share.js";
 import { addresses, programme } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
 import { branchCodeIn, readBranches } from "./branches.js";
-import { answerInvitation, askForContact, idInLink, invitationKey, receipts } from "./interest.js";
+import { answerInvitation, askForContact, idInLink, invitationToken, receipts } from "./interest.js";
 import { invitation, meetingFacts, meetingList, readMeetings, seriesButton, startOf } from "./meetings.js";
 import { removal } from "./removal.js";
 import { withdrawal } from "./withdrawal.js";
@@ -26,7 +26,7 @@ await loadStyles(new URL("meet.css", import.meta.url));
 /** @typedef {Access["Branch"]} Branch */
 
 /** A link to a meeting shows its invitation, although the tab has sent something before. */
-const keyAtStart = receipts()[0]?.key;
+const tokenAtStart = receipts()[0]?.token;
 
 /** @param {Meeting} meeting */
 const isSignedUp = ({ id }) =>
@@ -44,8 +44,8 @@ const hero = (title, content) => html`<section class="hero"><h1 tabindex="-1">${
  * @param {Meeting} [meeting]
  */
 async function ask(branch, wish, meeting) {
-  const key = meeting?.id === idInLink("a") && invitationKey();
-  const needsForm = key && meeting ? await answerInvitation(key, branch.code, meeting) : true;
+  const token = meeting?.id === idInLink("a") && invitationToken();
+  const needsForm = token && meeting ? await answerInvitation(token, branch.code, meeting) : true;
   if (needsForm && !(await askForContact(branch, wish, meeting))) return;
   document.querySelector("h1")?.focus();
   scrollTo(0, 0);
@@ -70,7 +70,7 @@ function greeting(branch, sent, linked, meetings) {
   const isCalled = sent.some(({ wish }) => wish !== "come");
   const call = isCalled ? nothing : button(t("meet.wish.know_more"), () => ask(branch, "know_more"));
   const actions = html`<div class="buttons">${come}${comeToAll}${join}${call}</div>`;
-  if (isInvited && latest?.key === keyAtStart) return hero(linked.title, html`${invitation(linked)}${actions}`);
+  if (isInvited && latest?.token === tokenAtStart) return hero(linked.title, html`${invitation(linked)}${actions}`);
   if (!latest) return hero(t("meet.welcome", { place }), html`<p>${t("meet.welcome_about")}</p>${actions}`);
   const { meeting } = latest;
   const count = programme.obligations.welcome_call?.within_days;
@@ -79,13 +79,13 @@ function greeting(branch, sent, linked, meetings) {
 }
 
 /** @param {Receipt} receipt */
-function receiptCard({ key, unit, wish, meeting, isInvited }) {
+function receiptCard({ token, unit, wish, meeting, isInvited }) {
   if (meeting && isInvited)
     return card(
       { title: t("meet.signed_up") },
       html`${meetingFacts(meeting)}<p class="soft">${t("meet.confirmation")}</p>`,
     );
-  const address = `${location.origin}${addresses.meet}/${unit}#w=${key}`;
+  const address = `${location.origin}${addresses.meet}/${unit}#w=${token}`;
   return card(
     { title: t(`meet.sent.${wish}`) },
     html`${meeting ? meetingFacts(meeting) : nothing}
@@ -140,8 +140,8 @@ const unitForm = (branches) =>
 export default function meet({ path }) {
   addEventListener("hashchange", () => location.reload());
   if (linkValue("w") !== null) return removal();
-  const guestKey = linkValue("s");
-  if (guestKey !== null) return withdrawal(guestKey);
+  const guestToken = linkValue("s");
+  if (guestToken !== null) return withdrawal(guestToken);
   const code = path.unit && branchCodeIn(path.unit);
   const branches = load(async () => {
     const all = await readBranches(code);

@@ -7,14 +7,14 @@ import { t } from "../../../texts/public/index.js";
 import { idInLink, withdraw } from "./interest.js";
 
 export function removal() {
-  const key = idInLink("w");
+  const token = idInLink("w");
   const onward = button(t("meet.to_meetings"), location.pathname);
-  // The service accepts any key, so a cut link would seem to have deleted something.
-  if (!key) return () => deadEnd(t("meet.cut_link"), t("meet.cut_link_about"), onward);
+  // The service accepts any token, so a cut link would seem to have deleted something.
+  if (!token) return () => deadEnd(t("meet.cut_link"), t("meet.cut_link_about"), onward);
   let isRemoved = false;
   const remove = () =>
     act(async () => {
-      await withdraw(key);
+      await withdraw(token);
       isRemoved = true;
     });
   const buttons = html`${button(t("meet.remove"), remove, { variant: "primary", isDestructive: true })}${onward}`;

@@ -9,23 +9,23 @@ import { act } from "../../../parts/notice.js";
 import { t } from "../../../texts/public/index.js";
 import { startOf } from "./meetings.js";
 
-/** Returns null if the link is wrong or too old. @param {string} key */
-async function read(key) {
+/** Returns null if the link is wrong or too old. @param {string} token */
+async function read(token) {
   try {
-    return await post("/campaign/guest-signups/lookup", { body: { key }, token: null });
+    return await post("/campaign/guest-signups/lookup", { body: { token }, token: null });
   } catch (error) {
     if (hasCode(error, "not_found", "invalid")) return null;
     throw error;
   }
 }
 
-/** @param {string} key */
-export function withdrawal(key) {
-  const signup = load(() => read(key));
+/** @param {string} token */
+export function withdrawal(token) {
+  const signup = load(() => read(token));
   const onward = button(t("meet.to_meetings"), location.pathname);
   const withdraw = (/** @type {boolean} */ series) =>
     act(async () => {
-      await post("/campaign/guest-signups/withdraw", { body: { key, series }, token: null });
+      await post("/campaign/guest-signups/withdraw", { body: { token, series }, token: null });
     });
   /** @param {Campaign["GuestSignup"]} value */
   function view(value) {

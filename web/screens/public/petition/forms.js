@@ -40,9 +40,9 @@ export function signingForm(readPetition, onSent) {
     save: async (values) => {
       const { id: petition_id, revision } = readPetition();
       typed = { name: values.text("name"), email: values.text("email"), may_contact: values.isTicked("may_contact") };
-      const body = { ...typed, key: newId(), petition_id, revision, language, via: via() };
+      const body = { ...typed, token: newId(), petition_id, revision, language, via: via() };
       await post("/membership/signatures", { body, token: null }).catch(explainRefusal);
-      onSent({ key: body.key, email: body.email });
+      onSent({ token: body.token, email: body.email });
     },
   });
   return () => html`${form.view()}
@@ -61,7 +61,7 @@ export function codeStep(readSent, onLeft) {
       submit: t("petition.confirm"),
       fields: codeField,
       save: async (values) => {
-        const body = { key: readSent().key, code: readCode(values) };
+        const body = { token: readSent().token, code: readCode(values) };
         await post("/membership/signatures/confirm", { body, token: null }).catch(explainRefusal);
         onLeft(true);
       },

@@ -10,23 +10,23 @@ import { askAndAct } from "../../../parts/notice.js";
 import { formatDay, languageName } from "../../../texts/formats.js";
 import { t } from "../../../texts/public/index.js";
 
-/** Returns null if the link has no signature. @param {string} key */
-async function read(key) {
+/** Returns null if the link has no signature. @param {string} token */
+async function read(token) {
   try {
-    return await post("/membership/signatures/lookup", { body: { key }, token: null });
+    return await post("/membership/signatures/lookup", { body: { token }, token: null });
   } catch (error) {
     if (hasCode(error, "not_found", "invalid")) return null;
     throw error;
   }
 }
 
-/** Returns the function that draws the signature. @param {string} key */
-export function ownSignature(key) {
-  const signature = load(() => read(key));
+/** Returns the function that draws the signature. @param {string} token */
+export function ownSignature(token) {
+  const signature = load(() => read(token));
   const question = { title: t("petition.withdraw_title"), consequence: t("petition.withdraw_about") };
   const withdraw = () =>
     askAndAct({ ...question, action: t("petition.withdraw") }, async () => {
-      await post("/membership/signatures/withdraw", { body: { key }, token: null });
+      await post("/membership/signatures/withdraw", { body: { token }, token: null });
       return { done: t("petition.withdrawn") };
     });
   /** @type {(petition: Petition, own: Membership["OwnSignature"]) => unknown} */

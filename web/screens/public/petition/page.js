@@ -19,7 +19,7 @@ import { ownSignature } from "./own_signature.js";
 await Promise.all(["../join/join.css", "petition.css"].map((file) => loadStyles(new URL(file, import.meta.url))));
 
 /** @typedef {Membership["PetitionResponse"]} Petition */
-/** @typedef {{key: string, email: string}} Sent */
+/** @typedef {{token: string, email: string}} Sent */
 
 /** Returns null if there is no such petition. @param {string} petition_id */
 async function read(petition_id) {
@@ -80,8 +80,8 @@ export default function petitionPage({ path }) {
   addEventListener("hashchange", () => location.reload());
   const id = path.id?.toLowerCase() ?? "";
   const petition = load(() => read(id));
-  const linkKey = linkValue("s");
-  const own = linkKey === null ? null : ownSignature(linkKey);
+  const linkToken = linkValue("s");
+  const own = linkToken === null ? null : ownSignature(linkToken);
 
   // A phone may drop the page while its owner reads mail. The tab's storage survives that.
   const stored = `petition ${id}`;

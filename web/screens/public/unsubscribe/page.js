@@ -12,22 +12,22 @@ import { choiceCards, choose } from "../../../subjects/mail/choices.js";
 import { addresses } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
 
-const MAX_KEY_LENGTH = 100;
+const MAX_TOKEN_LENGTH = 100;
 
-/** Returns null if the link is wrong or too old. @param {string} key */
-async function read(key) {
+/** Returns null if the link is wrong or too old. @param {string} token */
+async function read(token) {
   try {
-    return key ? await post("/mail/choices/lookup", { body: { key }, token: null }) : null;
+    return token ? await post("/mail/choices/lookup", { body: { token }, token: null }) : null;
   } catch (error) {
     if (hasCode(error, "not_found")) return null;
     throw error;
   }
 }
 
-/** @type {(key: string, choices: Mail["ChoicesResponse"]) => unknown} */
-function content(key, { group, is_prospect, ...wanted }) {
+/** @type {(token: string, choices: Mail["ChoicesResponse"]) => unknown} */
+function content(token, { group, is_prospect, ...wanted }) {
   /** @type {import("../../../subjects/mail/choices.js").Save} */
-  const save = (changes) => patch("/mail/choices", { body: { key, ...changes }, token: null });
+  const save = (changes) => patch("/mail/choices", { body: { token, ...changes }, token: null });
   return html`${group ? thisKind(save, group, wanted[group]) : nothing}${choiceCards(save, wanted, group === "week")}`;
 }
 
@@ -42,11 +42,11 @@ function thisKind(save, group, isWanted) {
 /** The link stops working once the prospect is erased, so the page remembers the click. */
 let hasWithdrawn = false;
 
-/** @param {string} key */
-function withdrawal(key) {
+/** @param {string} token */
+function withdrawal(token) {
   const withdraw = () =>
     act(async () => {
-      await post("/mail/unsubscribe", { query: { key }, token: null });
+      await post("/mail/unsubscribe", { query: { token }, token: null });
       hasWithdrawn = true;
     });
   const action = button(t("choices.withdraw"), withdraw, { variant: "primary" });
@@ -56,14 +56,14 @@ function withdrawal(key) {
 /** @type {Screen<PublicContext>} */
 export default function unsubscribe() {
   addEventListener("hashchange", () => location.reload());
-  const key = linkValue("k")?.slice(0, MAX_KEY_LENGTH) ?? "";
-  const choices = load(() => read(key));
+  const token = linkValue("k")?.slice(0, MAX_TOKEN_LENGTH) ?? "";
+  const choices = load(() => read(token));
   return () => {
     if (hasWithdrawn) return page({ title: t("choices.withdrawn"), subtitle: t("choices.withdrawn_about") }, nothing);
-    if (choices.value?.is_prospect) return withdrawal(key);
+    if (choices.value?.is_prospect) return withdrawal(token);
     if (choices.value === null)
       return deadEnd(t("choices.bad_link"), t("choices.bad_link_about"), button(t("meet.to_meetings"), addresses.meet));
-    const view = part(choices, (value) => value && content(key, value));
+    const view = part(choices, (value) => value && content(token, value));
     return page({ title: t("choices.title"), subtitle: t("choices.subtitle") }, view);
   };
 }

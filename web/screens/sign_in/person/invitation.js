@@ -10,12 +10,12 @@ import { goOn, isOwnDevice, ownDeviceBox, passkeyButton, run, wayToSite } from "
 
 /**
  * Returns what an invitation gives. For one that no longer works, it shows that and returns null.
- * @param {string} key
+ * @param {string} token
  * @returns {Promise<Access["InvitationPreview"] | null>}
  */
-async function preview(key) {
+async function preview(token) {
   try {
-    return await send("/access/invitations/preview", { key });
+    return await send("/access/invitations/preview", { token });
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
     show({ view: () => deadEnd(t("invitation.closed"), t("invitation.closed_about")) });
@@ -23,14 +23,14 @@ async function preview(key) {
   }
 }
 
-/** @param {string} key */
-async function accept(key) {
+/** @param {string} token */
+async function accept(token) {
   // The challenge of the first preview may have expired while the person read.
-  const invitation = await preview(key);
+  const invitation = await preview(token);
   if (!invitation) return;
   try {
     const credential = await createPasskey(invitation.options);
-    await send("/access/invitations/accept", { key, credential, is_own_device: isOwnDevice() });
+    await send("/access/invitations/accept", { token, credential, is_own_device: isOwnDevice() });
   } catch (error) {
     if (error instanceof PasskeyError && error.reason === "cancelled") return { text: t("invitation.cancelled") };
     throw error;
@@ -38,16 +38,16 @@ async function accept(key) {
   return goOn();
 }
 
-/** @param {string} key */
-export async function showInvitation(key) {
+/** @param {string} token */
+export async function showInvitation(token) {
   /** @type {[Access["SignInOptions"], Access["InvitationPreview"] | null]} */
-  const [{ address }, invitation] = await Promise.all([send("/access/sign-in"), preview(key)]);
+  const [{ address }, invitation] = await Promise.all([send("/access/sign-in"), preview(token)]);
   if (!invitation) return;
   const [area] = areasOf(invitation.role);
   const title = area
     ? t("invitation.post", { post: postTitle(invitation.role), unit: placeOf(invitation) })
     : t("role.harassment_recipient");
-  const create = () => html`${passkeyButton(t("invitation.create"), () => run(() => accept(key)))}${ownDeviceBox()}`;
+  const create = () => html`${passkeyButton(t("invitation.create"), () => run(() => accept(token)))}${ownDeviceBox()}`;
   show({
     view: () => html`<section class="card">
       <h1>${t("invitation.title", { name: invitation.name })}</h1>

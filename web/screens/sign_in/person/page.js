@@ -14,7 +14,7 @@ import { goOn, isOwnDevice, run } from "./steps.js";
 import { welcome } from "./welcome.js";
 
 // Mail programs escape `=`, and take punctuation after a link as a part of it.
-const invitationKey = location.hash.match(/^#i(?:=|%3D)([\w-]*)/i)?.[1];
+const invitationToken = location.hash.match(/^#i(?:=|%3D)([\w-]*)/i)?.[1];
 
 const isSignedIn = () =>
   send("/access/me/token", { is_active: false }).then(
@@ -33,7 +33,7 @@ export async function showSignIn() {
 }
 
 async function chooseStep() {
-  if (invitationKey !== undefined) return showInvitation(invitationKey);
+  if (invitationToken !== undefined) return showInvitation(invitationToken);
   const outcome = readOutcome();
   const query = new URLSearchParams(location.search);
   if (outcome === "account" && query.has("confirm")) return reportConfirmation();

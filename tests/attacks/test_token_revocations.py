@@ -1,4 +1,4 @@
-"""Ending an account, an address or a post ends every key that came from it."""
+"""Ending an account, an address or a post revokes every token that came from it."""
 
 from collections.abc import Iterator
 from contextlib import closing
@@ -10,8 +10,8 @@ from tests.access.client import Member, ok
 from tests.attacks.officers import BRANCH, DISTRICT, EMBEDDED, Officers, send
 from tests.attacks.test_links import Phone
 from tests.conftest import System
-from tests.mail.factories import stored_key
-from tests.support.answer_links import consultation_key, database_of
+from tests.mail.factories import stored_token
+from tests.support.answer_links import consultation_link_token, database_of
 from tests.support.process import eventually
 
 pytestmark = EMBEDDED
@@ -42,14 +42,14 @@ def new_calendar(member: Member, service: str, path: str, unit: str | None = Non
     return member.address + str(ok(member.call("POST", service, path, {}, unit))["address"])
 
 
-def unsubscribe_key(member: Member) -> str:
+def unsubscribe_token(member: Member) -> str:
     database = database_of(member.system.running["mail"], "mail")
     with closing(database), database.transaction() as session:
-        return stored_key(session, UUID(member.member_id), "reminder")
+        return stored_token(session, UUID(member.member_id), "reminder")
 
 
 @pytest.mark.parametrize("way", ["address", "merge", "undo", "reset"])
-def test_recovering_an_account_ends_its_keys(system: System, officer: Officers, way: str) -> None:
+def test_recovering_an_account_ends_its_tokens(system: System, officer: Officers, way: str) -> None:
     member = officer("study_organiser") if way == "reset" else Member(system, BRANCH)
     other = Member(system, BRANCH, email=None)
     merge = f"/members/{other.member_id}/merge"
@@ -59,15 +59,15 @@ def test_recovering_an_account_ends_its_keys(system: System, officer: Officers, 
     ok(member.use_code())
     token = member.session()["token"]
     calendar = new_calendar(member, "campaign", "/me/calendar")
-    answer_key = consultation_key(system.running["access"], str(uuid4()), member.member_id)
+    answer_token = consultation_link_token(system.running["access"], str(uuid4()), member.member_id)
     links = {
-        "/access/consultation-links/token": answer_key,
-        "/mail/choices/lookup": unsubscribe_key(member),
+        "/access/consultation-links/token": answer_token,
+        "/mail/choices/lookup": unsubscribe_token(member),
     }
 
     def statuses() -> list[int]:
         responses = [member.post("/access/me/token"), member.http.get(calendar)]
-        responses += [member.post(path, {"key": key}) for path, key in links.items()]
+        responses += [member.post(path, {"token": link_token}) for path, link_token in links.items()]
         return [each.status_code for each in responses]
 
     assert statuses() == [200] * 4
@@ -99,7 +99,7 @@ def test_session_counts_from_the_request_for_its_code(system: System) -> None:
     assert session["opened_at"] < changed_at
 
 
-def test_ending_a_post_ends_only_its_keys(system: System, officer: Officers) -> None:
+def test_ending_a_post_ends_only_its_tokens(system: System, officer: Officers) -> None:
     holder, units = officer("programme_officer"), (DISTRICT, BRANCH)
     holder.appoint("programme_officer", DISTRICT)
     system.settle()

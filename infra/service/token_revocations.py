@@ -13,7 +13,7 @@ from infra.database import AdvisoryLock, Base, Database, Instant, advisory_lock
 from infra.errors import Unauthorized
 from infra.events.event import Event
 from infra.security.caller import Caller
-from infra.security.url_keys import digest
+from infra.security.link_tokens import digest
 from infra.service.base import Service
 from infra.service.subscribe import subscribe
 from infra.validation.fields import UnitCode
@@ -32,7 +32,7 @@ class TokenRevocation(Base):
 
 
 @dataclass(frozen=True, kw_only=True)
-class RevokedKeys:
+class RevokedTokens:
     member_id: UUID
     revoked_at: datetime
     includes_own: bool
@@ -44,31 +44,31 @@ class RevokedKeys:
         return self.revoked_at + LAST_TOKEN_PERIOD
 
 
-class KeyRevocations(Service):
+class TokenRevocations(Service):
     @classmethod
     def check_caller(cls, database: Database, caller: Caller) -> None:
         if caller.person is not None:
             with database.read_only() as session:
                 _check_token(session, caller)
 
-    @subscribe("access.keys_revoked.v1")
-    def revoke_keys(self, session: Session, events: list[Event[RevokedKeys]]) -> None:
+    @subscribe("access.tokens_revoked.v1")
+    def revoke_tokens(self, session: Session, events: list[Event[RevokedTokens]]) -> None:
         revocations = [event.data for event in events]
-        advisory_lock(session, AdvisoryLock.KEY_REVOCATIONS)
+        advisory_lock(session, AdvisoryLock.TOKEN_REVOCATIONS)
         is_old = TokenRevocation.issued_before < clock.now() - LAST_TOKEN_PERIOD
         session.execute(delete(TokenRevocation).where(is_old))
         for each in revocations:
             subject = digest(str(each.member_id))
             session.merge(TokenRevocation(digest=subject, issued_before=each.revoked_at))
-        self.end_keys(session, revocations)
+        self.revoke_link_tokens(session, revocations)
 
-    def end_keys(self, session: Session, revocations: Sequence[RevokedKeys]) -> None:
+    def revoke_link_tokens(self, session: Session, revocations: Sequence[RevokedTokens]) -> None:
         """End the keys that this service has given out."""
 
 
-def check_may_create_key(session: Session, caller: Caller) -> None:
+def check_may_create_link_token(session: Session, caller: Caller) -> None:
     """Check the token again under a lock, so that a concurrent revocation cannot miss the key."""
-    advisory_lock(session, AdvisoryLock.KEY_REVOCATIONS, shared=True)
+    advisory_lock(session, AdvisoryLock.TOKEN_REVOCATIONS, shared=True)
     if caller.person is not None:
         _check_token(session, caller)
 

@@ -1,0 +1,18 @@
+"""Secret keys in URLs, for clients that cannot send a token.
+
+A key is shown once, and only its hash is stored.
+"""
+
+import hashlib
+import secrets
+
+TOKEN_BYTES = 24
+
+
+def new_token() -> str:
+    return secrets.token_urlsafe(TOKEN_BYTES)
+
+
+def digest(token: str) -> bytes:
+    """Return the hash under which `token` is stored."""
+    return hashlib.sha256(token.encode()).digest()

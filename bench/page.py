@@ -106,7 +106,7 @@ def open_slow_page(chromium: Browser) -> Page:
 def create_link(running: Running) -> str:
     until = datetime.now(UTC) + timedelta(hours=5)
     body = {"unit": "1280", "until": until.isoformat()}
-    token = running.call("POST", "access", "/links", body).json()["token"]
+    token = running.call("POST", "access", "/canvass-links", body).json()["token"]
     return f"{running.url('access')}/start#k={token}"
 
 

@@ -22,7 +22,7 @@ from infra.security.encryption import Cipher
 from samtal.backup.archive import move
 from samtal.installation.migrate import open_database
 from services.access.connections.models import Connection
-from services.access.links.evenings import Link, gives_access
+from services.access.links.canvasses import CanvassLink, gives_access
 from services.access.links.revocations import revoke_tokens
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
 from services.membership.joining.applications.models import Application
@@ -81,7 +81,7 @@ def save(settings: Config) -> None:
 def _read(settings: Config) -> Removals:
     with open_database(settings, "access") as database, database.read_only() as session:
         keys = session.scalars(
-            select(Passkey.id).union(select(Link.id).where(gives_access()))
+            select(Passkey.id).union(select(CanvassLink.id).where(gives_access()))
         ).all()
         connections = {
             each.name: (each.scopes, each.unit, each.secret_digest.hex())
@@ -211,7 +211,7 @@ def _end_keys(session: Session, valid: set[UUID], known_until: datetime) -> int:
     removed = set(session.scalars(passkeys)) - valid
     owners = set(session.scalars(select(Passkey.member_id)))
     remove_passkeys(session, Passkey.id.in_(removed))
-    links = select(Link).where(Link.created_at <= known_until, gives_access())
+    links = select(CanvassLink).where(CanvassLink.created_at <= known_until, gives_access())
     ended = [link for link in session.scalars(links) if link.id not in valid]
     for link in ended:
         link.revoked_at = clock.now()

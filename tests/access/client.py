@@ -46,7 +46,7 @@ class Device:
         return self.post("/access/sessions", {"token": link_token, "id": self.id})
 
     def preview(self, link_token: str) -> requests.Response:
-        return self.post("/access/links/preview", {"token": link_token, "id": self.id})
+        return self.post("/access/canvass-links/preview", {"token": link_token, "id": self.id})
 
     def token(self) -> dict[str, Any]:
         response = self.post("/access/token")
@@ -155,10 +155,10 @@ class Member(Device):
     def holder_state(self) -> str:
         return str((self.holder(self.posts[-1]) or {})["state"])
 
-    def join_evening(self, link: dict[str, Any], device_id: str | None = None) -> requests.Response:
+    def join_canvass(self, link: dict[str, Any], device_id: str | None = None) -> requests.Response:
         body = {"link_id": link["id"], "device_id": device_id or self.id}
         token = self.session()["token"]
-        return self.post("/access/me/evenings/join", body, Authorization=f"Bearer {token}")
+        return self.post("/access/me/canvasses/join", body, Authorization=f"Bearer {token}")
 
     def add_passkey(self, authenticator: Authenticator) -> requests.Response:
         options = ok(self.call("POST", "access", "/me/passkeys/options", {}))["options"]

@@ -45,7 +45,7 @@ def set_progress(embedded: System) -> Iterator[Callable[[float], None]]:
 
 @pytest.fixture
 def new_link(embedded: System) -> Callable[..., dict[str, Any]]:
-    """Return a factory that creates an evening's link in Malmö.
+    """Return a factory that creates a canvass link in Malmö.
 
     Keyword arguments override the request's fields.
     """
@@ -53,7 +53,7 @@ def new_link(embedded: System) -> Callable[..., dict[str, Any]]:
     def create(**changes: object) -> dict[str, Any]:
         until = (datetime.now(UTC) + timedelta(hours=5)).isoformat()
         body = {"unit": "1280", "until": until, **changes}
-        response = embedded.call("POST", "access", "/links", body)
+        response = embedded.call("POST", "access", "/canvass-links", body)
         assert response.status_code == 201, response.text
         link: dict[str, Any] = response.json()
         return link

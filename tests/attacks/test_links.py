@@ -1,4 +1,4 @@
-"""Attacks with an evening's link, or with a phone that has opened one."""
+"""Attacks with a canvass link, or with a phone that has opened one."""
 
 from datetime import timedelta
 from typing import Any
@@ -25,17 +25,17 @@ class Phone(Device):
         super().__init__(system)
         self.system = system
         self.link: dict[str, Any] = ok(
-            system.call("POST", "access", "/links", link_request(unit), token)
+            system.call("POST", "access", "/canvass-links", link_request(unit), token)
         )
         ok(self.open(self.link["token"]))
 
     def path_to_withdraw(self, kind: str) -> str:
-        """`kind` is `links` or `sessions`."""
+        """`kind` is `canvass-links` or `sessions`."""
         listed = ok(self.system.call("GET", "access", f"/sessions?link_id={self.link['id']}"))
-        return f"/{kind}/{(self.link if kind == 'links' else listed['items'][-1])['id']}/revoke"
+        return f"/{kind}/{(self.link if kind == 'canvass-links' else listed['items'][-1])['id']}/revoke"
 
 
-@pytest.mark.parametrize("kind", ["links", "sessions"])
+@pytest.mark.parametrize("kind", ["canvass-links", "sessions"])
 def test_withdrawn_phone_leaves_no_way_back_in(system: System, kind: str) -> None:
     phone, browser = Phone(system), Device(system)
     used, unused = (ok(phone.post("/access/codes"))["code"] for _ in range(2))

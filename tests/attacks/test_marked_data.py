@@ -264,7 +264,7 @@ def open_links(site: Site, member_id: str) -> list[str]:
     """
     until = clock.rfc3339(clock.now() + timedelta(days=1))
     link = {"unit": site.unit, "until": until}
-    token = site.ask("POST", "access", "/links", link).json()["token"]
+    token = site.ask("POST", "access", "/canvass-links", link).json()["token"]
     opened = site.ask("POST", "access", "/sessions", {"token": token, "id": str(uuid4())})
     cookie = opened.headers["Set-Cookie"].partition(";")[0]
     assert site.tell("POST", "access", "/token", {}, Cookie=cookie).ok

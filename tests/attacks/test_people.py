@@ -1,4 +1,4 @@
-"""Every route is tried with the real tokens of a member, of each post and of an evening's phone.
+"""Every route is tried with the real tokens of a member, of each post and of a canvass's phone.
 
 The expected rights are written down here, so that widening a post or a route fails a test.
 """

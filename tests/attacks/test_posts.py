@@ -198,8 +198,8 @@ def test_former_chair_cannot_create_links_or_tokens_or_change_posts(
     token, phone = token_of(chair), Phone(system)
     chair.step_down()
     for request in (
-        ("access POST /links", link_request()),
-        (f"access POST {phone.path_to_withdraw('links')}", {}),
+        ("access POST /canvass-links", link_request()),
+        (f"access POST {phone.path_to_withdraw('canvass-links')}", {}),
         (f"access POST {phone.path_to_withdraw('sessions')}", {}),
         ("access POST /me/passkeys/options", {}),
         ("access POST /invitations", {"member_id": colleague.member_id}),
@@ -220,11 +220,11 @@ def test_reset_ends_all_that_a_stolen_passkey_made(system: System, officer: Offi
     ok(chair.call("POST", "access", "/invitations", {"member_id": thief.member_id}))
     assert [each.post("/access/me/token").status_code for each in (thief, browser)] == [401, 401]
     assert thief.use_passkey().status_code == 404
-    assert send(system, token, "access POST /links", link_request()).status_code == 403
+    assert send(system, token, "access POST /canvass-links", link_request()).status_code == 403
     assert phone.token()["ended"]
 
 
-@pytest.mark.parametrize("kind", ["links", "sessions"])
+@pytest.mark.parametrize("kind", ["canvass-links", "sessions"])
 def test_withdrawing_a_volunteer_leaves_their_post_alone(
     system: System, officer: Officers, kind: str
 ) -> None:

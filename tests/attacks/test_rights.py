@@ -53,7 +53,7 @@ BY_A_TOKEN_OF_ITS_OWN = {
     "/unsubscribe",
     "/choices",
     "/choices/lookup",
-    "/links/preview",
+    "/canvass-links/preview",
     "/consultation-links/token",
     "/sessions",
     "/demo-roles/sign-in",

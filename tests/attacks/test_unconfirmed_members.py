@@ -24,7 +24,7 @@ PAGES = (
     "campaign GET /me/meetings",
     "campaign GET /me/campaigns",
     "campaign GET /me/published-proposals",
-    "access GET /me/evenings",
+    "access GET /me/canvasses",
     "mail GET /me/mailings",
     "membership GET /me/contacts",
     "membership GET /me/tasks",
@@ -49,7 +49,7 @@ def plan_closed_things(given: Given, system: System) -> dict[str, dict[str, Any]
     create(system, "mail", "/mailings", subject="Nytt", text=SECRET)
     for kind, about_id in (("meeting", meeting), ("consultation", asked)):
         create(system, "mail", "/invitations", kind=kind, about_id=about_id, text=SECRET)
-    evening = create(system, "access", "/links", until=end, devices=5)
+    canvass = create(system, "access", "/canvass-links", until=end, devices=5)
     task = create(system, "membership", "/tasks", title=SECRET)
     heard = {"topic": "skola", "text": SECRET, "from": "meeting"}
     proposal = create(system, "campaign", "/policy-inputs", **heard)
@@ -59,7 +59,7 @@ def plan_closed_things(given: Given, system: System) -> dict[str, dict[str, Any]
     own = ("campaign POST /me/conversations", "campaign POST /me/policy-inputs")
     return {
         "campaign POST /me/signups": {"activity_id": meeting},
-        "access POST /me/evenings/join": {"link_id": evening, "device_id": str(uuid4())},
+        "access POST /me/canvasses/join": {"link_id": canvass, "device_id": str(uuid4())},
         f"campaign PUT /me/published-proposals/{proposal}/support": {"is_supported": True},
         "membership POST /me/tasks": {"task_id": task},
         **{name: given.body(given.api.operation(name)) for name in own},
@@ -76,7 +76,7 @@ def test_stranger_stays_outside_until_officer_confirms(given: Given, system: Sys
     ok(phone.request_code(address))
     ok(phone.verify_code(code_sent_to(system, address)))
     actions = plan_closed_things(given, system)
-    closed = re.compile(f"{SECRET}|{actions['access POST /me/evenings/join']['link_id']}")
+    closed = re.compile(f"{SECRET}|{actions['access POST /me/canvasses/join']['link_id']}")
 
     def try_all() -> tuple[list[str], list[str]]:
         system.settle()

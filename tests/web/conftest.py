@@ -179,8 +179,8 @@ def sign_in(
     return person
 
 
-def join_evening(page: Page, system: System, link: dict[str, Any]) -> None:
-    """Give the browser the session of an evening's link, without the start page."""
+def join_canvass(page: Page, system: System, link: dict[str, Any]) -> None:
+    """Give the browser the session of a canvass link, without the start page."""
     simulated = Device(system)
     ok(simulated.open(link["token"]))
     share_cookies(page, simulated)

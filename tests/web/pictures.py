@@ -1,6 +1,6 @@
 """Takes the pictures of docs/screens.md, at desk and phone width. Start `make run` first.
 
-The results of an evening at the doors have topics only from the demo's second day.
+The results of a canvass have topics only from the demo's second day.
 """
 
 import base64

@@ -39,7 +39,7 @@ def create_campaign(page: Page) -> None:
     save(page)
 
 
-def test_evening_counts_towards_campaign_until_it_is_voided(page: Page, embedded: System) -> None:
+def test_canvass_counts_towards_campaign_until_it_is_voided(page: Page, embedded: System) -> None:
     before = conversations_on_board(embedded, BRANCH)
     area = {"unit": BRANCH, "name": "Kyrkbyn", "households": 50}
     area_id = ok(embedded.call("POST", "campaign", "/areas", area))["id"]

@@ -1,4 +1,4 @@
-"""An officer prepares areas, holds an evening, and follows it up."""
+"""An officer prepares areas, holds a canvass, and follows it up."""
 
 from typing import Any
 
@@ -76,8 +76,8 @@ def test_area_is_created_changed_and_deleted_with_undo(page: Page, embedded: Sys
     expect(page.locator("h1")).to_have_text("Området finns inte")
 
 
-def start_evening(page: Page) -> str:
-    """Start an evening, close its code with Back, and return the code's address."""
+def start_canvass(page: Page) -> str:
+    """Start a canvass, close its code with Back, and return the code's address."""
     dialog = page.get_by_role("dialog")
     click(page, "Starta kvällen")
     click(dialog, "Starta kvällen")
@@ -89,7 +89,7 @@ def start_evening(page: Page) -> str:
     return address
 
 
-def test_evening_hands_out_areas_that_the_officer_follows(
+def test_canvass_hands_out_areas_that_the_officer_follows(
     browser: Browser, page: Page, embedded: System
 ) -> None:
     unit, dialog = "0761", page.get_by_role("dialog")
@@ -97,7 +97,7 @@ def test_evening_hands_out_areas_that_the_officer_follows(
     path = f"/areas/{embedded.call('POST', 'campaign', '/areas', area).json()['id']}"
     sign_in(page, embedded, unit=unit)
     page.goto("/doors")
-    address = start_evening(page)
+    address = start_canvass(page)
 
     with new_page(browser, embedded) as phone:
         phone.goto(address)

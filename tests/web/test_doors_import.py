@@ -11,7 +11,7 @@ from tests.campaign.areas.test_election_districts import square
 from tests.conftest import System
 from tests.web.conftest import check, new_page, sign_in
 from tests.web.phone import ALL_SENT
-from tests.web.test_doors import click, row_of, start_evening
+from tests.web.test_doors import click, row_of, start_canvass
 
 COLUMNS = ["Valdistriktskod", "Valdistriktsnamn", "Antal röstberättigade", "Antal röstande"]
 COLUMNS += ["Antal giltiga valsedlar", "S"]
@@ -101,7 +101,7 @@ def test_district_without_addresses_shows_outline_and_no_total(
     assert list_areas(embedded, unit) == {"Öarna": [], "Öarna (2)": []}
     page.goto("/doors")
     expect(row_of(page, "Områden", "Öarna (2)")).to_contain_text("Okänt")
-    link = start_evening(page)
+    link = start_canvass(page)
     with new_page(browser, embedded) as phone:
         phone.goto(link)
         click(phone, "Börja")

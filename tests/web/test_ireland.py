@@ -184,9 +184,9 @@ def show_code_at_door(officer: Visitor, ireland: Installation) -> str:
         {"Name": "Salthill", "Address": "1 Quay Road", "Floors": "1", "Doors per floor": "2"}
     )
     officer.save("Save the area", "Salthill is saved")
-    officer.click("Start the evening")
+    officer.click("Start the canvass")
     expect(officer.page.get_by_role("dialog")).to_be_visible()
-    officer.click("Start the evening")
+    officer.click("Start the canvass")
     expect(officer.page.get_by_role("img", name="Code with the link")).to_be_visible()
     link = officer.page.get_by_role("dialog").get_by_role("textbox").input_value()
     with ireland.visit(link) as phone:

@@ -1,4 +1,4 @@
-"""A member's own meetings, calendar, conversations and evenings, in a browser."""
+"""A member's own meetings, calendar, conversations and canvasses, in a browser."""
 
 import re
 from collections.abc import Callable
@@ -87,7 +87,7 @@ def test_meeting_has_a_description_and_somebody_to_ask(page: Page, embedded: Sys
     check(page)
 
 
-def test_member_reports_conversations_and_joins_an_evening(
+def test_member_reports_conversations_and_joins_a_canvass(
     page: Page, embedded: System, new_link: Callable[..., dict[str, Any]]
 ) -> None:
     sign_in(page, embedded, "member", BRANCH)

@@ -38,7 +38,7 @@ def test_settings_brand_public_page_and_can_be_undone(page: Page, embedded: Syst
     public = page.context.new_page()
     public.goto("/mot-oss/1280")
     expect(public.get_by_role("banner")).to_contain_text("<i>Prov</i> i Malmö")
-    expect(public.locator("img.mark")).to_have_js_property("naturalHeight", 96)
+    expect(public.locator("img.logo")).to_have_js_property("naturalHeight", 96)
     expect(public.locator(".hero")).to_have_css("background-color", "rgb(255, 213, 0)")
     check(public)
 

@@ -1,4 +1,4 @@
-"""Joining an evening at `/start`, with its link or a code."""
+"""Joining a canvass at `/start`, with its link or a code."""
 
 from collections.abc import Callable
 from typing import Any
@@ -54,7 +54,7 @@ def test_mangled_link_works_or_says_what_to_do(page: Page, new_link: NewLink) ->
         expect(page.get_by_role("alert")).to_contain_text("Länken är ofullständig")
 
 
-def test_evening_and_person_are_signed_in_side_by_side(
+def test_canvass_and_person_are_signed_in_side_by_side(
     page: Page, embedded: System, new_link: NewLink
 ) -> None:
     files: list[str] = []

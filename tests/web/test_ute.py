@@ -20,16 +20,16 @@ from tests.chaos.proxy import Network, Proxy
 from tests.conftest import System
 from tests.support.browser import OPTIONS, installed
 from tests.support.process import eventually
-from tests.web.conftest import check, join_evening, new_page
+from tests.web.conftest import check, join_canvass, new_page
 from tests.web.phone import ALL_SENT, Phone, outlast_double_tap
 
 NewLink = Callable[..., dict[str, Any]]
 
-UNIT, EVENING_UNIT = "1282", "1292"
+UNIT, CANVASS_UNIT = "1282", "1292"
 """Landskrona and Ängelholm, which no other test reports from."""
 
 HAS_ASKED = """async () => {
-  const { readState } = await import("/web/evening/queue.js");
+  const { readState } = await import("/web/canvass/queue.js");
   return (await readState("today")).hasAsked;
 }"""
 FAULTS: dict[str, Callable[[Proxy], None]] = {
@@ -55,7 +55,7 @@ def new_phone(
 
         def open_phone(link: dict[str, Any]) -> Phone:
             phone = Phone(stack.enter_context(browser.new_context()), embedded, new_proxy(), link)
-            join_evening(phone.page, embedded, link)
+            join_canvass(phone.page, embedded, link)
             # The page asks for an area by itself, once: it must not get one that a test adds later.
             with phone.page.expect_response("**/areas/hand-out"):
                 phone.page.goto(f"{phone.address}/ute")
@@ -134,9 +134,9 @@ def test_doors_count_once_while_phones_go_offline_in_turns(
 ) -> None:
     entrances = [{"label": "Storgatan 1", "floors": 2, "doors": 4}]
     for mode in ("tally", "visits"):
-        area = {"unit": EVENING_UNIT, "name": mode, "entrances": entrances, "mode": mode}
+        area = {"unit": CANVASS_UNIT, "name": mode, "entrances": entrances, "mode": mode}
         ok(embedded.call("POST", "campaign", "/areas", area))
-    link = new_link(unit=EVENING_UNIT, devices=2)
+    link = new_link(unit=CANVASS_UNIT, devices=2)
     phones = [new_phone(link) for _ in range(2)]
     outcomes = ["Samtal", "Ingen öppnade", "Tackade nej"] * 2
     for door, outcome in enumerate(outcomes):
@@ -153,7 +153,7 @@ def test_doors_count_once_while_phones_go_offline_in_turns(
     for phone in phones:
         phone.proxy.heal()
         phone.wait_until_sent()
-    [current] = ok(embedded.call("GET", "campaign", f"/areas/progress?unit={EVENING_UNIT}"))[
+    [current] = ok(embedded.call("GET", "campaign", f"/areas/progress?unit={CANVASS_UNIT}"))[
         "rounds"
     ]
     assert (current["doors"], phones[0].moved()) == (12, 4)
@@ -442,7 +442,7 @@ def test_reports_above_the_limit_are_shown_with_the_reason(phone: Phone, new_lin
 def test_withdrawn_phone_forgets_everything(phone: Phone) -> None:
     phone.proxy.cut()
     phone.tap()
-    phone.system.call("POST", "access", f"/links/{phone.link['id']}/revoke", {})
+    phone.system.call("POST", "access", f"/canvass-links/{phone.link['id']}/revoke", {})
     phone.proxy.heal()
     phone.page.goto(f"{phone.address}/ute")
     expect(phone.page.get_by_text("Åtkomsten är avstängd")).to_be_visible()
@@ -455,7 +455,7 @@ def test_report_from_before_the_first_area_can_be_undone(
 ) -> None:
     waiting: list[Route] = []
     page.route("**/areas/hand-out", waiting.append)
-    join_evening(page, embedded, new_link())
+    join_canvass(page, embedded, new_link())
     with page.expect_request("**/areas/hand-out"):
         page.goto("/ute")
     page.locator("form .primary").click()
@@ -482,7 +482,7 @@ def test_end_is_shown_in_stockholm_time_and_stops_reports(
 ) -> None:
     until = clock.now() + timedelta(hours=5)
     with new_page(browser, embedded, reuse=False) as page:
-        join_evening(page, embedded, new_link(until=clock.rfc3339(until)))
+        join_canvass(page, embedded, new_link(until=clock.rfc3339(until)))
         page.add_init_script("navigator.storage.persist = async () => console.log('persist')")
         # Then the page knows the server's time, by the clock of before.
         with page.expect_console_message(lambda message: message.text == "persist"):

@@ -1,4 +1,4 @@
-/** Requests to the services, untyped, and the token of an evening's phone. Screens use `client.js`. */
+/** Requests to the services, untyped, and the token of a canvass's phone. Screens use `client.js`. */
 
 /** @import { ErrorCode } from "./types.js" */
 import { fillNames, language } from "../texts/language.js";
@@ -142,7 +142,7 @@ export async function readAll(path, read = send) {
   return list;
 }
 
-/** Returns the evening's session of this device, with a new token. Parallel requests share one renewal. */
+/** Returns the canvass's session of this device, with a new token. Parallel requests share one renewal. */
 export function renewToken() {
   renewal ??= fetchToken().finally(() => {
     renewal = null;
@@ -174,7 +174,7 @@ export const isAboutSession = (error, code) =>
   error instanceof ApiError && error.path.endsWith("/token") && error.code === code;
 
 /**
- * As `send`, with the evening's token. `onSession` gets the session whenever the token is renewed.
+ * As `send`, with the canvass's token. `onSession` gets the session whenever the token is renewed.
  * @param {(session: Access["TokenResponse"]) => unknown} onSession
  * @param {Parameters<typeof request>} parts
  */

@@ -97,8 +97,8 @@ export async function chooseRole({ key, role, unit }, address = "/") {
  */
 async function signIn(role, unit) {
   const [{ deleteAll }, { sendQueue }] = await Promise.all([
-    import("../evening/queue.js"),
-    import("../evening/deliveries.js"),
+    import("../canvass/queue.js"),
+    import("../canvass/deliveries.js"),
   ]);
   // The volunteer's last reports need the session that is about to end.
   await sendQueue(() => {}).catch(() => {});

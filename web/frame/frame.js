@@ -8,7 +8,7 @@ import { html, nothing } from "../parts/html.js";
 import { icon } from "../parts/icon.js";
 import { setPlace, tabs } from "../parts/layout.js";
 import { notice } from "../parts/notice.js";
-import { mark, nameIn, organisation } from "../parts/organisation.js";
+import { logoImage, nameIn, organisation } from "../parts/organisation.js";
 import { pickUnit } from "../parts/pickers.js";
 import { ROUTES } from "../routes.js";
 import { t } from "../texts/common/index.js";
@@ -27,7 +27,7 @@ export const publicFrame = (view) => () =>
   <div class="public">
     ${demoBar()}
     <header>
-      <span class="brand">${mark()}${organisation.place ? nameIn(organisation.place) : (organisation.name ?? "Samtal")}</span>
+      <span class="brand">${logoImage()}${organisation.place ? nameIn(organisation.place) : (organisation.name ?? "Samtal")}</span>
       ${languageButton()}
     </header>
     <main tabindex="-1">${view()}</main>
@@ -117,7 +117,7 @@ export function officerFrame(session, unit, route, view) {
     <div class="office">
       <header class="side">
         <a class="ds-skip-link" href="#content" @click=${skipToContent}>${t("frame.skip")}</a>
-        <a class="brand" href=${addressOf("/")}>${mark()}<span>${organisation.name ?? "Samtal"}</span></a>
+        <a class="brand" href=${addressOf("/")}>${logoImage()}<span>${organisation.name ?? "Samtal"}</span></a>
         ${unitSwitch(session, unit, entries)}
         <nav class="menu" aria-label=${t("frame.menu")}>${entries.map(link)}</nav>
         ${account()}
@@ -140,7 +140,7 @@ export const memberFrame = (session, route, view) => () =>
   <div class="office own">
     <header class="side">
       <a class="ds-skip-link" href="#content" @click=${skipToContent}>${t("frame.skip")}</a>
-      <a class="brand" href="/me">${mark()}<span>${organisation.name ?? t("me.title")}</span></a>
+      <a class="brand" href="/me">${logoImage()}<span>${organisation.name ?? t("me.title")}</span></a>
       <nav class="menu" aria-label=${t("frame.menu")}>${ownEntries(route).map(link)}</nav>
       <div class="account">${languageButton()}${signOutButton()}</div>
     </header>

@@ -1,7 +1,7 @@
 /** The organisation's name, logo and colour. */
 
 import { get } from "../api/client.js";
-import { applyColour } from "../evening/colours.js";
+import { applyColour } from "../canvass/colours.js";
 import { t } from "../texts/common/index.js";
 import { html } from "./html.js";
 import { icon } from "./icon.js";
@@ -26,5 +26,5 @@ export function applyOrganisation({ name, logo, colour }) {
 export const nameIn = (place, name = organisation.name) =>
   t("frame.name_in", { name: name ?? t("frame.party"), place });
 
-export const mark = (logo = organisation.logo) =>
-  logo ? html`<img class="mark" src=${logo} alt="">` : html`<span class="mark plain">${icon("messages-square")}</span>`;
+export const logoImage = (logo = organisation.logo) =>
+  logo ? html`<img class="logo" src=${logo} alt="">` : html`<span class="logo plain">${icon("messages-square")}</span>`;

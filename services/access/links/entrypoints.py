@@ -14,13 +14,13 @@ from infra.rpc.internal import internal
 from infra.security.caller import LinkSession
 from infra.validation.schema import from_attributes
 from services.access.dependencies import AccessBase
-from services.access.links import consultations, evenings, phones
-from services.access.links.evenings import (
+from services.access.links import consultations, canvasses, phones
+from services.access.links.canvasses import (
     DeviceRequest,
-    JoinEveningRequest,
-    Link,
-    LinkPreview,
-    OwnEvening,
+    JoinCanvassRequest,
+    CanvassLink,
+    CanvassLinkPreview,
+    OwnCanvass,
     find_link,
 )
 from services.access.links.phones import DeviceSession, SessionResponse
@@ -31,10 +31,10 @@ from services.access.sessions.use_cases import check_caller, lock_member
 
 
 class LinkEntrypoints(AccessBase):
-    @route("POST", "/links", "access:invite")
-    def create_link(
-        self, session: Session, tree: Tree, body: evenings.LinkRequest
-    ) -> Created[evenings.LinkResponse]:
+    @route("POST", "/canvass-links", "access:invite")
+    def create_canvass_link(
+        self, session: Session, tree: Tree, body: canvasses.CanvassLinkRequest
+    ) -> Created[canvasses.CanvassLinkResponse]:
         """Create an evening's link. Its key is returned only in the first response.
 
         The token must also have the scope `campaign:report`, which the link passes on.
@@ -45,30 +45,30 @@ class LinkEntrypoints(AccessBase):
         if self.caller.person is not None:
             lock_member(session, self.caller.person.member_id)
         check_caller(session, self.caller)
-        link, token = evenings.create_link(session, tree, body, self.caller.subject)
-        return Created(from_attributes(evenings.LinkResponse, link, token=token), token is not None)
+        link, token = canvasses.create_link(session, tree, body, self.caller.subject)
+        return Created(from_attributes(canvasses.CanvassLinkResponse, link, token=token), token is not None)
 
-    @route("GET", "/links", "access:invite")
-    def list_links(
-        self, session: Session, tree: Tree, query: evenings.LinksQuery
-    ) -> Page[evenings.LinkResponse]:
+    @route("GET", "/canvass-links", "access:invite")
+    def list_canvass_links(
+        self, session: Session, tree: Tree, query: canvasses.CanvassLinksQuery
+    ) -> Page[canvasses.CanvassLinkResponse]:
         """List the links of a unit and its descendants, newest first."""
         check_caller(session, self.caller)
-        links = evenings.list_links(session, tree, query)
-        items = [from_attributes(evenings.LinkResponse, link, token=None) for link in links.items]
+        links = canvasses.list_links(session, tree, query)
+        items = [from_attributes(canvasses.CanvassLinkResponse, link, token=None) for link in links.items]
         return Page(items, links.next)
 
-    @route("POST", "/links/<uuid:link_id>/revoke", "access:invite")
-    def revoke_link(
-        self, session: Session, link: Link, body: evenings.RevokeRequest
-    ) -> evenings.LinkResponse:
+    @route("POST", "/canvass-links/<uuid:link_id>/revoke", "access:invite")
+    def revoke_canvass_link(
+        self, session: Session, link: CanvassLink, body: canvasses.RevokeRequest
+    ) -> canvasses.CanvassLinkResponse:
         """Revoke a link and sign out the devices that used it."""
         check_caller(session, self.caller)
         link.revoked_at = link.revoked_at or clock.now()
-        return from_attributes(evenings.LinkResponse, link, token=None)
+        return from_attributes(canvasses.CanvassLinkResponse, link, token=None)
 
-    @route("GET", "/me/evenings", "me")
-    def list_own_evenings(self) -> Page[OwnEvening]:
+    @route("GET", "/me/canvasses", "me")
+    def list_own_canvasses(self) -> Page[OwnCanvass]:
         """List the ongoing evenings in the caller's branch, newest first."""
         member = self._identify_caller()
         if not member.is_confirmed:
@@ -77,14 +77,14 @@ class LinkEntrypoints(AccessBase):
             check_caller(session, self.caller)
             tree = self.units.tree(session)
             links = session.scalars(
-                evenings.select_evenings(tree, member.unit).order_by(
-                    Link.created_at.desc(), Link.id
+                canvasses.select_canvasses(tree, member.unit).order_by(
+                    CanvassLink.created_at.desc(), CanvassLink.id
                 )
             )
-            return Page([evenings.describe_evening(tree, link) for link in links], None)
+            return Page([canvasses.describe_canvass(tree, link) for link in links], None)
 
-    @route("POST", "/me/evenings/join", "me", response=SessionResponse)
-    def join_evening(self, body: JoinEveningRequest) -> Raw:
+    @route("POST", "/me/canvasses/join", "me", response=SessionResponse)
+    def join_canvass(self, body: JoinCanvassRequest) -> Raw:
         """Start an evening's session on this phone, as its link does, and set the session cookie.
 
         The session does not name the member. A member can add three phones in twelve hours.
@@ -98,10 +98,10 @@ class LinkEntrypoints(AccessBase):
         with self.database.transaction() as session:
             check_caller(session, self.caller)
             tree = self.units.tree(session)
-            chosen = evenings.select_evenings(tree, member.unit).where(Link.id == body.link_id)
+            chosen = canvasses.select_canvasses(tree, member.unit).where(CanvassLink.id == body.link_id)
             link = session.scalar(chosen.with_for_update())
             if link is None:
-                raise NotFound("Your branch has no such evening. It may have ended.")
+                raise NotFound("Your branch has no such canvass. It may have ended.")
             if session.get(DeviceSession, (body.device_id, link.id)) is None:
                 phones.PHONE_LIMIT.count(session, self.settings, self.caller.subject)
             device, secret = phones.join_link(session, link, body.device_id)
@@ -124,14 +124,14 @@ class LinkEntrypoints(AccessBase):
         until = link.until + phones.LATE_REPORT_PERIOD
         return with_cookie(response, phones.COOKIE.header(self.settings, secret, until))
 
-    @route("POST", "/links/preview", None, writes=False)
-    def preview_link(self, session: Session, tree: Tree, body: DeviceRequest) -> LinkPreview:
+    @route("POST", "/canvass-links/preview", None, writes=False)
+    def preview_canvass_link(self, session: Session, tree: Tree, body: DeviceRequest) -> CanvassLinkPreview:
         """Show the access that a link grants, without opening the link."""
         link = find_link(session, body.token)
         is_known = session.get(DeviceSession, (body.id, link.id)) is not None
         state = "open" if is_known and link.state == "used" else link.state
         unit = tree.check_known(link.unit)
-        return from_attributes(LinkPreview, link, unit_name=unit.name, state=state)
+        return from_attributes(CanvassLinkPreview, link, unit_name=unit.name, state=state)
 
     @route("POST", "/token", None)
     def issue_token(
@@ -196,7 +196,7 @@ class LinkEntrypoints(AccessBase):
         device = session.scalar(query)
         if device is None:
             raise NotFound("There is no such session.")
-        link = self.get_reachable(session, Link, device.link_id, lock=True)
+        link = self.get_reachable(session, CanvassLink, device.link_id, lock=True)
         phones.revoke_device(session, device, link)
         return body
 

@@ -20,7 +20,7 @@ from infra.security.link_tokens import digest, new_token
 from infra.validation.fields import Text, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
-from services.access.links.evenings import DeviceRequest, Link, find_link
+from services.access.links.canvasses import DeviceRequest, CanvassLink, find_link
 from services.access.sessions.browsers import Cookie
 from services.access.sessions.limits import Limit
 
@@ -130,11 +130,11 @@ MAX_BROWSERS = 3
 PHONE_LIMIT = Limit("phones of a member", 3, timedelta(hours=12))
 """Stops one member from multiplying their report limit, or filling an evening with phones."""
 
-SESSIONS = select(DeviceSession, Link).join(Link, Link.id == DeviceSession.link_id)
+SESSIONS = select(DeviceSession, CanvassLink).join(CanvassLink, CanvassLink.id == DeviceSession.link_id)
 WITHDRAWN = "The access of this device was withdrawn. Ask for a new link."
 
 
-def open_session(session: Session, token: str, device_id: UUID) -> tuple[DeviceSession, Link, str]:
+def open_session(session: Session, token: str, device_id: UUID) -> tuple[DeviceSession, CanvassLink, str]:
     """Start a session on a device, using a link's key or a code from another device.
 
     Returns the device session, the link and the secret for the session cookie. If the device
@@ -145,7 +145,7 @@ def open_session(session: Session, token: str, device_id: UUID) -> tuple[DeviceS
         device, secret = join_link(session, link, device_id)
         return device, link, secret
     code = use_code(session, token, device_id)
-    link = get_row(session, Link, code.link_id, lock=True)
+    link = get_row(session, CanvassLink, code.link_id, lock=True)
     link.check_valid()
     known = session.get(DeviceSession, (device_id, link.id))
     if known is None:
@@ -154,7 +154,7 @@ def open_session(session: Session, token: str, device_id: UUID) -> tuple[DeviceS
     return device, link, _renew_secret(session, device)
 
 
-def join_link(session: Session, link: Link, device_id: UUID) -> tuple[DeviceSession, str]:
+def join_link(session: Session, link: CanvassLink, device_id: UUID) -> tuple[DeviceSession, str]:
     """Return the device's session for a link that the caller has locked, and its new secret."""
     device = session.get(DeviceSession, (device_id, link.id))
     if device is None:
@@ -163,7 +163,7 @@ def join_link(session: Session, link: Link, device_id: UUID) -> tuple[DeviceSess
     return device, _renew_secret(session, device)
 
 
-def _new_device(link: Link, device_id: UUID, subject: str) -> DeviceSession:
+def _new_device(link: CanvassLink, device_id: UUID, subject: str) -> DeviceSession:
     return DeviceSession(
         id=new_id(), device_id=device_id, link_id=link.id, subject=subject, opened_at=clock.now()
     )
@@ -176,7 +176,7 @@ def _renew_secret(session: Session, device: DeviceSession) -> str:
     return secret
 
 
-def _check_browsers(session: Session, link: Link, subject: str) -> None:
+def _check_browsers(session: Session, link: CanvassLink, subject: str) -> None:
     """Raise Conflict if the user may not sign in on one more browser with a code.
 
     That is the case if the user's access was revoked, or if MAX_BROWSERS is reached. The limit
@@ -198,7 +198,7 @@ def _subject_of(session: Session, device_id: UUID) -> str:
     return session.scalar(query.limit(1)) or str(uuid4())
 
 
-def describe_session(tree: Tree, device: DeviceSession, link: Link) -> SessionResponse:
+def describe_session(tree: Tree, device: DeviceSession, link: CanvassLink) -> SessionResponse:
     """Build the response that describes a session's unit and expiry."""
     unit = tree.check_known(link.unit)
     return SessionResponse(
@@ -211,7 +211,7 @@ def describe_session(tree: Tree, device: DeviceSession, link: Link) -> SessionRe
     )
 
 
-def get_session(session: Session, secret: str) -> tuple[DeviceSession, Link]:
+def get_session(session: Session, secret: str) -> tuple[DeviceSession, CanvassLink]:
     """Return the session and link for a cookie secret.
 
     Raises Unauthorized if the session is unknown or expired, and Forbidden if it was revoked.
@@ -219,7 +219,7 @@ def get_session(session: Session, secret: str) -> tuple[DeviceSession, Link]:
     """
     query = SESSIONS.where(DeviceSession.digest == digest(secret))
     row = session.execute(query).one_or_none()
-    if row is None or row.Link.until + LATE_REPORT_PERIOD <= clock.now():
+    if row is None or row.CanvassLink.until + LATE_REPORT_PERIOD <= clock.now():
         raise Unauthorized("This device is not signed in. Open a new link.")
     device, link = row
     if device.revoked_at is not None or link.revoked_at is not None:
@@ -233,24 +233,24 @@ def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[Devi
     """Return a page of the devices in a unit and its descendants, latest sign-in first."""
     device, now = DeviceSession, clock.now()
     columns = (device.id, device.subject, device.opened_at, device.used_at)
-    of_link = (Link.id.label("link_id"), Link.unit, Link.label, Link.until)
-    revoked_at = func.coalesce(device.revoked_at, Link.revoked_at)
-    state = case((revoked_at.is_not(None), "revoked"), (Link.until <= now, "ended"), else_="open")
+    of_link = (CanvassLink.id.label("link_id"), CanvassLink.unit, CanvassLink.label, CanvassLink.until)
+    revoked_at = func.coalesce(device.revoked_at, CanvassLink.revoked_at)
+    state = case((revoked_at.is_not(None), "revoked"), (CanvassLink.until <= now, "ended"), else_="open")
     # List recently ended volunteer phones too, so that an officer can still void their reports.
-    is_recent = func.coalesce(revoked_at, Link.until) > now - LATE_REPORT_PERIOD
+    is_recent = func.coalesce(revoked_at, CanvassLink.until) > now - LATE_REPORT_PERIOD
     statement = (
         select(*columns, *of_link, state.label("state"))
-        .join(Link, Link.id == device.link_id)
-        .where(is_within(Link.unit, tree, query.unit))
+        .join(CanvassLink, CanvassLink.id == device.link_id)
+        .where(is_within(CanvassLink.unit, tree, query.unit))
         .where(is_recent)
     )
     if query.link_id is not None:
-        statement = statement.where(Link.id == query.link_id)
+        statement = statement.where(CanvassLink.id == query.link_id)
     rows = page_of_rows(session, statement, (device.opened_at, device.id), query)
     return Page([from_attributes(DeviceResponse, row) for row in rows.items], rows.next)
 
 
-def revoke_device(session: Session, device: DeviceSession, link: Link) -> None:
+def revoke_device(session: Session, device: DeviceSession, link: CanvassLink) -> None:
     """Revoke a device's access.
 
     Browsers that share the device's session through a code are signed out too.

@@ -15,7 +15,7 @@ from infra.domain.tree import Tree
 from infra.validation.fields import UnitCode
 from services.access.events import AccessFact
 from services.access.links.consultations import revoke_links
-from services.access.links.evenings import Link, end_links_of
+from services.access.links.canvasses import CanvassLink, end_links_of
 from services.access.posts.holders import held_posts
 from services.access.posts.scopes import SCOPES_OF_POSTS
 from services.access.sessions.models import PersonSession
@@ -47,7 +47,7 @@ def revoke_tokens(
         session.execute(sessions.with_for_update())
     posts = [] if ended == "account" else held_posts(session, tree, member_id)
     kept = {post.unit for post in posts if "access:invite" in SCOPES_OF_POSTS.get(post.role, ())}
-    end_links_of(session, str(member_id), *(~is_within(Link.unit, tree, unit) for unit in kept))
+    end_links_of(session, str(member_id), *(~is_within(CanvassLink.unit, tree, unit) for unit in kept))
     includes_own = ended != "post"
     if includes_own:
         revoke_links(session, [member_id])

@@ -17,7 +17,7 @@ from infra.domain.tree import ROOT, Tree
 from services.access.invitations.models import Invitation
 from services.access.invitations.use_cases import event_cutoff, invite_if_needed
 from services.access.links.consultations import revoke_links
-from services.access.links.evenings import erase_creators
+from services.access.links.canvasses import erase_creators
 from services.access.links.revocations import revoke_tokens
 from services.access.posts.holders import RECIPIENT, Post
 from services.access.sessions.models import PersonSession

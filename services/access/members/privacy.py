@@ -5,7 +5,7 @@ from sqlalchemy import select
 from infra.domain.privacy.sections import Section
 from services.access.invitations.models import Invitation
 from services.access.links.consultations import ConsultationLink
-from services.access.links.evenings import Link
+from services.access.links.canvasses import CanvassLink
 from services.access.posts.holders import Post
 from services.access.sessions.models import PersonSession
 from services.access.sign_in.passkeys import Passkey
@@ -33,7 +33,7 @@ SECTIONS = {
         Invitation.member_id,
         is_secret=True,
     ),
-    "links": Section(select(Link.created_at, Link.until, Link.unit, Link.label), Link.creator),
+    "links": Section(select(CanvassLink.created_at, CanvassLink.until, CanvassLink.unit, CanvassLink.label), CanvassLink.creator),
     "consultation_links": Section(
         select(ConsultationLink.created_at, ConsultationLink.consultation_id),
         ConsultationLink.member_id,

@@ -46,7 +46,7 @@ VOLUNTEER_PAGE = "screens/volunteer/page.html"
 FRAMELESS_PAGES = {ADDRESSES["volunteer"]: VOLUNTEER_PAGE, "/start": "screens/sign_in/page.html"}
 DEMO_TAG = b'<meta name="demo" content="true">'
 PRELOADED = re.compile(
-    r"((api|frame|parts|lib/lit-html|lib/lucide)/.*|routes|evening/colours"
+    r"((api|frame|parts|lib/lit-html|lib/lucide)/.*|routes|canvass/colours"
     r"|texts/(\w+|(common|stored)/index))\.js"
 )
 """The modules that every screen needs. Browsers would otherwise find them level by level."""

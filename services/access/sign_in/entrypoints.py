@@ -21,7 +21,7 @@ from infra.validation.schema import from_attributes
 from services.access.dependencies import AccessBase
 from services.access.events import AddressConfirmed
 from services.access.links import phones
-from services.access.links.evenings import LinkRequest, create_link
+from services.access.links.canvasses import CanvassLinkRequest, create_link
 from services.access.posts.holders import held_posts, holder_ids, opens
 from services.access.sessions.browsers import (
     BrowserHeaders,
@@ -268,7 +268,7 @@ class SignInEntrypoints(AccessBase):
             raise invalid("role", "Use a role and a unit of GET /demo-roles.")
         phone_secret = phones.COOKIE.read(self.settings, headers)
         if body.role == "volunteer":
-            link = LinkRequest(unit=body.unit, until=clock.now() + demo_roles.LINK_DURATION)
+            link = CanvassLinkRequest(unit=body.unit, until=clock.now() + demo_roles.LINK_DURATION)
             with self.database.transaction() as session:
                 phones.close_session(session, phone_secret)
                 end_browser_session(session, self.settings, headers)

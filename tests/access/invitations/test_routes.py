@@ -81,8 +81,8 @@ def test_holder_who_shares_address_is_not_invited(embedded: System) -> None:
 
 def test_new_invitation_ends_passkeys_sessions_and_links(embedded: System) -> None:
     chair, officer = signed_in(embedded), signed_in(embedded, "programme_officer")
-    evening = {"unit": "1280", "until": rfc3339(now() + timedelta(hours=5))}
-    link = ok(officer.call("POST", "access", "/links", evening))
+    canvass = {"unit": "1280", "until": rfc3339(now() + timedelta(hours=5))}
+    link = ok(officer.call("POST", "access", "/canvass-links", canvass))
     response = chair.call("POST", "access", "/invitations", {"member_id": officer.member_id})
     assert set(ok(response)) == {"member_id", "unit", "expires_at"}
     refused = (officer.post("/access/me/token"), officer.use_passkey(), officer.open(link["token"]))

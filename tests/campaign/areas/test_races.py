@@ -124,8 +124,8 @@ def test_area_is_not_handed_out_twice_via_activity_and_unit(any_database: Databa
     ids = [make_area(any_database, column) for column in range(20)]
     with any_database.transaction() as session:
         fields: dict[str, Any] = {"unit": "skane", "kind": "door_knocking", "areas": ids}
-        evening = make_activity(session, **fields).id
-    requests = [three_hour_assignment(activity_id=evening), three_hour_assignment()] * 20
+        canvass = make_activity(session, **fields).id
+    requests = [three_hour_assignment(activity_id=canvass), three_hour_assignment()] * 20
 
     result = run_concurrently(
         [partial(hand_out, any_database, **{**each, "id": uuid4()}) for each in requests]

@@ -242,7 +242,7 @@ def test_hand_out_returns_409_once_all_areas_are_assigned(campaign: Client) -> N
 
 def test_activity_can_hand_out_only_its_own_areas(campaign: Client) -> None:
     area_id, _ = (post_area(campaign, unit="1264") for _ in range(2))
-    evening = {
+    canvass = {
         "unit": "1264",
         "kind": "door_knocking",
         "title": "Kvällsknackning",
@@ -251,7 +251,7 @@ def test_activity_can_hand_out_only_its_own_areas(campaign: Client) -> None:
         "ends_at": clock.rfc3339(clock.now() + timedelta(hours=2)),
         "areas": [area_id],
     }
-    _, activity = campaign.post("/activities", evening)
+    _, activity = campaign.post("/activities", canvass)
     ask = assignment_body(activity_id=activity["id"])
 
     foreign, _ = campaign.post("/areas/hand-out", ask, token=campaign.token(unit="1280"))

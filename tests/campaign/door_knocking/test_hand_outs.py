@@ -74,10 +74,10 @@ def test_area_assignment_is_linked_to_campaign_only_while_active(
 
     def plan(session: Any) -> UUID:
         campaign_id = make_campaign(session, starts_on=today, ends_on=today)
-        evening = make_activity(
+        canvass = make_activity(
             session, kind="door_knocking", areas=area_ids, campaign_id=campaign_id
         )
-        return evening.id
+        return canvass.id
 
     activity_id = in_transaction(database, plan)
 

@@ -33,7 +33,7 @@ def results(database: Database, day: date | None = ON, unit: str = "1280") -> Do
         return door_results(session, load_tree(session), unit, day)
 
 
-def play_evening(database: Database) -> DeviceVoidRequest:
+def play_canvass(database: Database) -> DeviceVoidRequest:
     """Report door by door, as a tally and without an area. Return what voids the first phone."""
     visited = make_assigned_area(database, assignee="a")
     log_batch(
@@ -53,7 +53,7 @@ def play_evening(database: Database) -> DeviceVoidRequest:
 
 
 def test_day_sums_visits_tallies_and_reports_without_an_area(database: Database) -> None:
-    play_evening(database)
+    play_canvass(database)
 
     day = results(database)
 
@@ -67,7 +67,7 @@ def test_day_sums_visits_tallies_and_reports_without_an_area(database: Database)
 
 
 def test_results_are_the_same_on_postgresql(postgresql: Database) -> None:
-    play_evening(postgresql)
+    play_canvass(postgresql)
 
     day = results(postgresql, None)
 
@@ -82,7 +82,7 @@ def test_topics_appear_and_leave_only_at_midnight(
         monkeypatch.setattr(clock, "now", lambda: START + 10 * HOUR + days_later * DAY)
         return [(each.topic, each.conversations) for each in results(database).topics]
 
-    request = play_evening(database)
+    request = play_canvass(database)
     assert topics_on(0) == []
     assert topics_on(1) == [("vård", 5), ("skola", 1)]
 

@@ -52,7 +52,7 @@ def shared_database(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Databa
     database.close()
 
 
-class Evening:
+class Canvass:
     """Sends visits to one area and tracks which of them should count."""
 
     def __init__(self, database: Database) -> None:
@@ -113,22 +113,22 @@ class Evening:
 def test_conversation_totals_stay_consistent_after_replays_and_voids(
     shared_database: Database, actions: list[tuple[str, int, str | None]]
 ) -> None:
-    evening = Evening(shared_database)
-    _, goal_before = conversation_totals(shared_database, evening.campaign_id)
+    canvass = Canvass(shared_database)
+    _, goal_before = conversation_totals(shared_database, canvass.campaign_id)
     for action, number, outcome in actions:
         if outcome is not None:
-            evening.visit(number, outcome)
+            canvass.visit(number, outcome)
         elif action == "hand out":
-            evening.hand_out()
-        elif evening.sent:
-            (evening.repeat if action == "repeat" else evening.void)(number)
+            canvass.hand_out()
+        elif canvass.sent:
+            (canvass.repeat if action == "repeat" else canvass.void)(number)
 
-    expected = evening.expected()
+    expected = canvass.expected()
     spoken = sum(each[-1] for each in expected)
-    in_campaign, goal = conversation_totals(shared_database, evening.campaign_id)
-    assert [each for each in round_totals(shared_database, evening.area_id) if each[1]] == expected
+    in_campaign, goal = conversation_totals(shared_database, canvass.campaign_id)
+    assert [each for each in round_totals(shared_database, canvass.area_id) if each[1]] == expected
     assert (in_campaign, goal - goal_before) == (spoken, spoken)
-    visited = {door for number, door, _ in evening.valid.values() if number == evening.round}
-    assert household_states(shared_database, evening.area_id).keys() - visited <= {
-        *next_doors(shared_database, evening.area_id)
+    visited = {door for number, door, _ in canvass.valid.values() if number == canvass.round}
+    assert household_states(shared_database, canvass.area_id).keys() - visited <= {
+        *next_doors(shared_database, canvass.area_id)
     }

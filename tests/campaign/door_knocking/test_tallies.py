@@ -78,11 +78,11 @@ def test_tally_cannot_be_dated_outside_its_assignment(
         make_past_assignment(session, area_id, ended_at=START + HOUR)
         # A tally assignment follows on the same day and ends at midnight in Stockholm.
         ended = START + 7 * HOUR
-        evening = make_past_assignment(
+        canvass = make_past_assignment(
             session, area_id, START + 2 * HOUR, mode="tally", ended_at=ended
         )
 
-    assert submit_tally(database, area_id, tally_request())[0].assignment_id == evening
+    assert submit_tally(database, area_id, tally_request())[0].assignment_id == canvass
     assert invalid_tally_fields(database, area_id, on=date(2026, 3, 1)) == {"on"}
     assert invalid_tally_fields(database, area_id, on=date(2026, 3, 3)) == {"on"}
 

@@ -59,7 +59,7 @@ def test_leaving_closes_own_routes_and_calendar_address(embedded: System) -> Non
         ("campaign", "/me/meetings"),
         ("campaign", "/me/conversations"),
         ("campaign", "/me/calendar"),
-        ("access", "/me/evenings"),
+        ("access", "/me/canvasses"),
     ):
         response = embedded.call("GET", service, path, token=token)
         assert (response.status_code, "left the party" in response.text) == (403, True), path

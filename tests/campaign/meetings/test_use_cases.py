@@ -125,14 +125,14 @@ def test_activity_can_use_only_areas_within_its_unit(session: Session) -> None:
     own, above = (
         create_area(session, tree, area_request(unit=unit))[0].id for unit in ("1280", "skane")
     )
-    evening: Row = {"kind": "door_knocking", "areas": [own]}
+    canvass: Row = {"kind": "door_knocking", "areas": [own]}
 
     assert (
-        make_activity(session, **evening).areas
-        == make_activity(session, unit="skane", **evening).areas
+        make_activity(session, **canvass).areas
+        == make_activity(session, unit="skane", **canvass).areas
     )
     for invalid_id in (above, ANNA):
-        assert set(invalid_fields(session, **{**evening, "areas": [own, invalid_id]})) == {"areas"}
+        assert set(invalid_fields(session, **{**canvass, "areas": [own, invalid_id]})) == {"areas"}
 
 
 def test_activities_are_open_by_default_except_decision_meetings(session: Session) -> None:

@@ -29,12 +29,12 @@ class AccessFactory(Factory):
     service = "access"
 
     @cached_property
-    def evening_id(self) -> str:
+    def canvass_id(self) -> str:
         return str(self.link()["id"])
 
     def link(self) -> Body:
         """Create a volunteer link and return it, including its token."""
-        return self.write("POST", "/links", _link(self.given))
+        return self.write("POST", "/canvass-links", _link(self.given))
 
     def answer_link_token(self) -> str:
         """Create a link that lets `given.member_id` answer a consultation. Return its token."""
@@ -109,9 +109,9 @@ def _connection(given: Given) -> Body:
     return {"name": f"system_{uuid4().hex}", "secret": uuid4().hex, **rights}
 
 
-def _own_evening(given: Given) -> Body:
+def _own_canvass(given: Given) -> Body:
     """A member can add only a few phones, so this is always the same one."""
-    return {"link_id": given.access.evening_id, "device_id": given.campaign.campaign_id}
+    return {"link_id": given.access.canvass_id, "device_id": given.campaign.campaign_id}
 
 
 def _signed_in(path: str, given: Given) -> Body:
@@ -216,12 +216,12 @@ EXAMPLES = {
     ),
     "access POST /oauth/token": Example(replay="differs"),
     "access POST /leave": Example(empty, replay="harmless"),
-    "access POST /links": Example(_link, extra_scope="campaign:report", replay="differs"),
-    "access POST /links/preview": Example(
+    "access POST /canvass-links": Example(_link, extra_scope="campaign:report", replay="differs"),
+    "access POST /canvass-links/preview": Example(
         lambda given: {"token": given.access.link()["token"], "id": str(uuid4())}, replay="harmless"
     ),
-    "access POST /links/{link_id}/revoke": Example(empty, replay="harmless"),
-    "access POST /me/evenings/join": Example(_own_evening, replay="differs"),
+    "access POST /canvass-links/{link_id}/revoke": Example(empty, replay="harmless"),
+    "access POST /me/canvasses/join": Example(_own_canvass, replay="differs"),
     "access POST /me/passkeys": Example(
         lambda given: _new_passkey(given, "/me/passkeys/options", {}), replay="differs"
     ),

@@ -18,7 +18,7 @@ from infra.database import Database
 from infra.events.outbox import OutboxRow
 from samtal.backup import restore
 from services.access.connections.models import Connection
-from services.access.links.evenings import Link
+from services.access.links.canvasses import CanvassLink
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
 from services.membership.joining.applications.forms import submit_form
 from services.membership.joining.applications.models import Application
@@ -71,7 +71,7 @@ def samtal(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Installation:
         times = {"created_at": clock.now(), "until": clock.now() + timedelta(days=1)}
         for each in (STAYS, RESET):
             add_passkey(session, each)
-            session.add(Link(id=each, digest=each.bytes, unit=BRANCH, devices=1, opened=0, **times))
+            session.add(CanvassLink(id=each, digest=each.bytes, unit=BRANCH, devices=1, opened=0, **times))
     samtal.samtal("backup", tmp_path / "night")
     with transaction(samtal, "membership") as session:
         merge_members(session, VAULT, DUPLICATE, ERASED, lambda _: None)
@@ -80,7 +80,7 @@ def samtal(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Installation:
         erase_member(session, member, reaches_all)
     with transaction(samtal, "access") as session:
         remove_passkeys(session, Passkey.member_id == RESET)
-        session.get_one(Link, RESET).until = clock.now()
+        session.get_one(CanvassLink, RESET).until = clock.now()
     return samtal
 
 
@@ -96,7 +96,7 @@ def test_erasures_and_resets_survive_a_failed_restore(samtal: Installation, tmp_
         assert len(session.scalars(events).all()) == 2
     with transaction(samtal, "access") as session:
         assert session.scalars(select(Passkey.member_id)).all() == [STAYS]
-        assert [each.id for each in session.scalars(select(Link)) if each.state == "open"] == [
+        assert [each.id for each in session.scalars(select(CanvassLink)) if each.state == "open"] == [
             STAYS
         ]
         revocations = select(OutboxRow.body).where(OutboxRow.name.contains("tokens_revoked"))

@@ -4,7 +4,7 @@
 /** @import { Area } from "./status.js" */
 import { get, getAll, remove } from "../../api/client.js";
 import { hasCode } from "../../api/requests.js";
-import { outline } from "../../evening/outline.js";
+import { outline } from "../../canvass/outline.js";
 import { addressOf } from "../../parts/address.js";
 import { loadStyles } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";

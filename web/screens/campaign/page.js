@@ -1,4 +1,4 @@
-/** The door-knocking of a unit: tonight's evening, and the areas. */
+/** The door-knocking of a unit: the ongoing canvass, and the areas. */
 
 /** @import { Screen, Unit } from "../../types.js" */
 /** @import { Area } from "./status.js" */
@@ -14,7 +14,7 @@ import { t } from "../../texts/app/index.js";
 import { formatNumber, formatShare } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
 import { openAreaForm } from "./area_form.js";
-import { Evening } from "./evening.js";
+import { Canvass } from "./canvass.js";
 import { figures } from "./figures.js";
 import { openAddressForm } from "./import/addresses.js";
 import { phoneName } from "./phone_name.js";
@@ -29,14 +29,14 @@ export default function doors({ unit, query }) {
   const status = STATUSES.find((each) => each === query.get("status"));
   const totals = load(() => get("/campaign/areas/progress", { query: { unit: unit.code } }));
   const areas = loadPages((cursor) => get("/campaign/areas", { query: { unit: unit.code, status, cursor } }));
-  const evening = new Evening(unit);
+  const canvass = new Canvass(unit);
   const table = areaTable(unit, status);
-  setInterval(() => evening.isOn && !document.hidden && reloadAll(), REFRESH_MS);
+  setInterval(() => canvass.isOn && !document.hidden && reloadAll(), REFRESH_MS);
 
   return () => {
     const sums = totals.value;
-    const isFirst = sums?.areas === 0 && !evening.isOn;
-    const actions = evening.button(isFirst ? "secondary" : "primary", sums);
+    const isFirst = sums?.areas === 0 && !canvass.isOn;
+    const actions = canvass.button(isFirst ? "secondary" : "primary", sums);
     const more = [
       button(t("addresses.title"), () => openAddressForm(unit.code)),
       button(t("phones.link"), addressOf("/doors/phones")),
@@ -50,7 +50,7 @@ export default function doors({ unit, query }) {
       : nothing;
     const list = part(areas, ({ items, more }) => table.view(items, { more, total: sums?.[status ?? "areas"] }));
     const parts = [
-      evening.view(sums),
+      canvass.view(sums),
       html`<div class="toolbar">${sums?.areas === 0 ? nothing : statusMenu(status, sums)}${paste}${add}${districts}</div>${card({}, list)}`,
     ];
     // A reader who has chosen a list came for its rows.

@@ -1,8 +1,8 @@
-import { phoneCode } from "../../evening/phone_code.js";
+import { phoneCode } from "../../canvass/phone_code.js";
 import { t } from "../../texts/app/index.js";
 
 /**
- * Names a volunteer's phone after the end of its subject, so the name is the same on every screen and evening.
+ * Names a volunteer's phone after the end of its subject, so the name is the same on every screen and canvass.
  * Other tools can assign an area to any reference, which is then shown as it is.
  * @param {string} subject
  */

@@ -8,7 +8,7 @@ import { load } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { columns } from "./cards.js";
 import { conversationsCard } from "./conversations.js";
-import { eveningCard } from "./evening.js";
+import { canvassCard } from "./canvass.js";
 import { friendsCard } from "./friends.js";
 import { guideCards } from "./guides.js";
 import { offerCard } from "./leading.js";
@@ -25,7 +25,7 @@ export default function help() {
   const friends = friendsCard();
   const [ownGuides, guides] = guideCards();
   /** @type {Card[]} */
-  const first = [eveningCard(), offerCard(), tasksCard(ownGuides), friends, onlineCards(), conversationsCard()];
+  const first = [canvassCard(), offerCard(), tasksCard(ownGuides), friends, onlineCards(), conversationsCard()];
   /** @type {Card[]} */
   const second = [shownProposalsCard(), proposalsCard(), guides, willingness, nominateCard()];
   return () =>

@@ -3,7 +3,7 @@
 /** @import { Screen } from "../../types.js" */
 /** @import { Fields } from "../../parts/fields.js" */
 import { get, put } from "../../api/client.js";
-import { textColourOn } from "../../evening/colours.js";
+import { textColourOn } from "../../canvass/colours.js";
 import { addressWith } from "../../parts/address.js";
 import { loadStyles, redraw } from "../../parts/drawing.js";
 import { Invalid } from "../../parts/errors.js";
@@ -12,7 +12,7 @@ import { html, keyed, nothing } from "../../parts/html.js";
 import { button, card, page } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { listMenu } from "../../parts/menus.js";
-import { applyOrganisation, mark, nameIn } from "../../parts/organisation.js";
+import { applyOrganisation, logoImage, nameIn } from "../../parts/organisation.js";
 import { t } from "../../texts/app/index.js";
 import { addresses, programme } from "../../texts/programme.js";
 import { connectionCards } from "./connections.js";
@@ -123,7 +123,7 @@ function preview({ name, colour, logo }) {
   return card(
     { title: t("settings.preview"), actions: html`<a href=${addresses.meet}>${t("settings.open_public")}</a>` },
     html`<div class="preview" .style=${`--brand: ${colour}; --on-brand: ${textColourOn(colour)}`}>
-      <p class="brand">${mark(logo)}${nameIn(place, name)}</p>
+      <p class="brand">${logoImage(logo)}${nameIn(place, name)}</p>
       <p class="sample"><b>${t("meet.welcome", { place })}</b>${t("meet.welcome_about")}<span>${t("meet.wish.join")}</span></p>
     </div>`,
   );

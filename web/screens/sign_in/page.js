@@ -1,9 +1,9 @@
-/** The sign-in page. A volunteer with an evening's link loads none of what a person's sign-in needs. */
+/** The sign-in page. A volunteer with a canvass link loads none of what a person's sign-in needs. */
 
-import { firstAnswer, token } from "../../evening/link.js";
-import { refreshMark } from "../../evening/mark.js";
+import { firstAnswer, token } from "../../canvass/link.js";
+import { refreshLogo } from "../../canvass/logo.js";
 import { t } from "../../texts/start/index.js";
-import { showLink } from "./evening.js";
+import { showLink } from "./canvass.js";
 import { show } from "./shell.js";
 
 document.title = `${t("start.title")} – Samtal`;
@@ -17,6 +17,6 @@ if (token === undefined) {
   await showLink(firstAnswer);
   // The phone may lose its coverage right after the start.
   if (document.querySelector(".primary"))
-    import("../../evening/offline.js").then(({ installWorker }) => installWorker()).catch(() => {});
+    import("../../canvass/offline.js").then(({ installWorker }) => installWorker()).catch(() => {});
 }
-if (document.querySelector("main")) await refreshMark().then(() => show({}));
+if (document.querySelector("main")) await refreshLogo().then(() => show({}));

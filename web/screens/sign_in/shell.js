@@ -1,6 +1,6 @@
 /** What surrounds every step of signing in. The page shows one view at a time. */
 
-import { mark, organisation } from "../../evening/mark.js";
+import { logoImage, organisation } from "../../canvass/logo.js";
 import { html, nothing, render } from "../../lib/lit-html/lit-html.js";
 import { nextLanguage, switchLanguage } from "../../texts/language.js";
 import { programme } from "../../texts/programme.js";
@@ -16,7 +16,7 @@ export function show(changes) {
   const { view, isBusy } = Object.assign(shown, changes);
   if (!view) return;
   const page = html`<header><div>
-      ${mark()}
+      ${logoImage()}
       <p><strong>${organisation?.name ?? "Samtal"}</strong></p>
       ${nextLanguage && html`<button class="quiet" lang=${nextLanguage.code} @click=${switchLanguage}>${nextLanguage.name}</button>`}
     </div></header>

@@ -1,12 +1,12 @@
 /** An area with doors to knock on. By default the server gets numbers, and in others each door. */
 
 import { ApiError, newId, sendSigned } from "../../api/requests.js";
-import { boundsOf, outline } from "../../evening/outline.js";
+import { boundsOf, outline } from "../../canvass/outline.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
 import { keepSession, sendNow } from "./sender.js";
 
-/** @import { Area, Outcome, Session, Tally, Visit } from "../../evening/types.js" */
+/** @import { Area, Outcome, Session, Tally, Visit } from "../../canvass/types.js" */
 
 /** @type {Outcome[]} */
 const OUTCOMES = ["conversation", "no_answer", "return_later", "declined"];

@@ -5,7 +5,7 @@ import { translate } from "../../texts/language.js";
 import { addresses, programme } from "../../texts/programme.js";
 import { t } from "../../texts/volunteer/index.js";
 
-/** @import { Area, Arena, Last } from "../../evening/types.js" */
+/** @import { Area, Arena, Last } from "../../canvass/types.js" */
 
 /** @type {Arena[]} */
 const ARENAS = ["door", "workplace", "neighbourhood", "own_network", "phone", "online", "member_activity"];

@@ -2,15 +2,15 @@
 
 import { IS_DEMO } from "../../api/demo.js";
 import { send } from "../../api/requests.js";
-import { mark } from "../../evening/mark.js";
-import { phoneCode } from "../../evening/phone_code.js";
-import { deleteAll, readQueue } from "../../evening/queue.js";
-import { formatEnd } from "../../evening/time.js";
+import { logoImage } from "../../canvass/logo.js";
+import { phoneCode } from "../../canvass/phone_code.js";
+import { deleteAll, readQueue } from "../../canvass/queue.js";
+import { formatEnd } from "../../canvass/time.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { nextLanguage, switchLanguage } from "../../texts/language.js";
 import { t } from "../../texts/volunteer/index.js";
 
-/** @import { Session } from "../../evening/types.js" */
+/** @import { Session } from "../../canvass/types.js" */
 
 async function signOut() {
   const count = (await readQueue()).filter((entry) => !entry.problem).length;
@@ -34,7 +34,7 @@ const demoBar = () => html`<p class="demo"><b>Demo</b><a href="/start?again">${t
  * @param {(request: () => Promise<unknown>) => void} ask runs what needs coverage, and shows the text that it returns
  */
 export const header = (session, isEnded, ask) => html`<header>${IS_DEMO ? demoBar() : nothing}<div>
-  ${mark()}
+  ${logoImage()}
   <p><strong>${session.unit_name}</strong>
     <small>${isEnded ? t("page.ended") : t("page.until", { end: formatEnd(session.until) })}</small></p>
   <button class="quiet" popovertarget="menu">${t("menu.title")}</button>

@@ -1,12 +1,12 @@
 /** What a volunteer must know about reports that wait or were refused, and about their access. */
 
-import { isStorageFull } from "../../evening/queue.js";
+import { isStorageFull } from "../../canvass/queue.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
 import { status } from "./sender.js";
 
 /**
- * @import { Conversation, Entry, Queued } from "../../evening/types.js"
+ * @import { Conversation, Entry, Queued } from "../../canvass/types.js"
  * @typedef {Queued<Conversation>} Refused
  */
 

@@ -1,8 +1,8 @@
 /** The page of volunteers who are out: it logs conversations, online and offline. */
 
 import { ApiError } from "../../api/requests.js";
-import { refreshMark } from "../../evening/mark.js";
-import { deleteAll, isConversation, readQueue, readState } from "../../evening/queue.js";
+import { refreshLogo } from "../../canvass/logo.js";
+import { deleteAll, isConversation, readQueue, readState } from "../../canvass/queue.js";
 import { html, nothing, render } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
 import { areaProgress, isDone, outcomeButtons } from "./area.js";
@@ -12,7 +12,7 @@ import { notices, queueState, refusedReports, unreachable, withdrawn } from "./n
 import { start, status } from "./sender.js";
 import * as day from "./today.js";
 
-/** @import { Area, Conversation, Entry, Queued, Session } from "../../evening/types.js" */
+/** @import { Area, Conversation, Entry, Queued, Session } from "../../canvass/types.js" */
 
 const DOUBLE_TAP_MS = 400;
 const AREA_WAIT_MS = 2000;
@@ -158,7 +158,7 @@ function stopWaiting() {
 }
 
 async function prepareOffline() {
-  const { installWorker, persistStorage } = await import("../../evening/offline.js");
+  const { installWorker, persistStorage } = await import("../../canvass/offline.js");
   await Promise.all([installWorker(), persistStorage()]);
 }
 
@@ -185,4 +185,4 @@ if (status.access === "open" && status.session && !isEnded(status.session)) awai
 await stopWaiting();
 // A phone whose access was withdrawn stores nothing.
 if (status.access !== "withdrawn") prepareOffline().catch(() => {});
-if (status.access === "open") await refreshMark().then(redraw);
+if (status.access === "open") await refreshLogo().then(redraw);

@@ -1,10 +1,10 @@
 /** Sends the queue whenever that may succeed, and knows what hinders it. */
 
 import { ApiError, isAboutSession, renewToken, Unreachable } from "../../api/requests.js";
-import { sendQueue } from "../../evening/deliveries.js";
-import { deleteAll, readQueue, saveState } from "../../evening/queue.js";
+import { sendQueue } from "../../canvass/deliveries.js";
+import { deleteAll, readQueue, saveState } from "../../canvass/queue.js";
 
-/** @import { Refusal, Session } from "../../evening/types.js" */
+/** @import { Refusal, Session } from "../../canvass/types.js" */
 
 const AFTER_TAP_SECONDS = 5;
 /** After a conversation, the volunteer may add topics. A report that was sent never changes. */

@@ -4,7 +4,7 @@ import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
 
 /**
- * @import { Area, Outcome } from "../../evening/types.js"
+ * @import { Area, Outcome } from "../../canvass/types.js"
  * @typedef {(door: string) => void} OnSelect
  */
 

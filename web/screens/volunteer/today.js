@@ -1,12 +1,12 @@
 /** What the volunteer has reported today, and the taps that change it. Each change is stored before it returns. */
 
-import { addReports, changeQueue, readState, saveState, setTopics, undoReports } from "../../evening/queue.js";
-import { dayOf } from "../../evening/time.js";
+import { addReports, changeQueue, readState, saveState, setTopics, undoReports } from "../../canvass/queue.js";
+import { dayOf } from "../../canvass/time.js";
 import { t } from "../../texts/volunteer/index.js";
 import { getArea, releaseArea, tallyReport, visitReport } from "./area.js";
 import { sendSoon, status } from "./sender.js";
 
-/** @import { Area, Arena, Conversation, Outcome, Queued, Report, Session, Today } from "../../evening/types.js" */
+/** @import { Area, Arena, Conversation, Outcome, Queued, Report, Session, Today } from "../../canvass/types.js" */
 
 /** @type {Today} */
 export let today = (await readState("today")) ?? { day: "", count: 0, last: null, area: null };

@@ -52,9 +52,9 @@ export default {
   "addresses.size": "Most doors per area",
   "addresses.size_addresses": "Most addresses in an area",
   "addresses.size_hint":
-    "For addresses whose doors are unknown. An evening is enough for about 40 houses or 4 blocks of flats.",
+    "For addresses whose doors are unknown. One canvass is enough for about 40 houses or 4 blocks of flats.",
   "addresses.size_voters":
-    "The electorate here is {count}. The suggestion assumes that the list has all their addresses, and that an evening is enough for about {voters}.",
+    "The electorate here is {count}. The suggestion assumes that the list has all their addresses, and that one canvass is enough for about {voters}.",
   "addresses.streetless": {
     one: "{count} house number in the file has no street, and is not in the list.",
     other: "{count} house numbers in the file have no street, and are not in the list.",
@@ -541,7 +541,7 @@ export default {
 
   "courses.own.has_seat": "You have a seat in another session. Withdraw from it to change.",
   "districts.about":
-    "See where many did not vote, and cut an election district into areas for an evening. First get the districts as GeoJSON from {source}.",
+    "See where many did not vote, and cut an election district into areas for a canvass. First get the districts as GeoJSON from {source}.",
   "districts.all_begun": "No district is left to suggest.",
   "districts.assumes":
     "The suggestion is the non-voters times the share of {party}. It assumes that those who stayed at home lean like their neighbours, and that nothing has changed since the election. Districts that have areas are not suggested.",
@@ -568,7 +568,7 @@ export default {
   "districts.measure.share": "Share of {party}",
   "districts.measure.turnout": "Turnout",
   "districts.next":
-    "With addresses, the district is cut into areas for an evening. Without them, the volunteer sees only the border.",
+    "With addresses, the district is cut into areas for a canvass. Without them, the volunteer sees only the border.",
   "districts.no_border": "No border",
   "districts.no_columns":
     "The file lacks the columns {columns}. Get the results by election district from {source}, for the same election as the borders.",
@@ -623,11 +623,11 @@ export default {
   "doors.at_addresses": { one: "unknown, {count} address", other: "unknown, {count} addresses" },
   "doors.border": "Border",
   "doors.by_door": "Report door by door",
-  "doors.by_door_hint": "The next evening then continues where this one ended.",
+  "doors.by_door_hint": "The next canvass then continues where this one ended.",
   "doors.change": "Change",
   "doors.change_title": "Change {name}",
   "doors.code_about": "Let the volunteers scan the code, or send the link. You can show it until you leave the page.",
-  "doors.code_title": "The evening's code",
+  "doors.code_title": "The code for the canvass",
   "doors.conversations": "Conversations",
   "doors.count_first": "First enter floors and doors for every address.",
   "doors.totals_about":
@@ -647,22 +647,22 @@ export default {
   "doors.draw": "Draw on a map",
   "doors.earlier_rounds": "Earlier rounds",
   "doors.empty.all":
-    "There are no areas yet. Paste a list of addresses, and it is divided into areas that a volunteer can cover in an evening.",
-  "doors.empty.assigned": "No area is handed out. Start the evening, and each volunteer gets one.",
+    "There are no areas yet. Paste a list of addresses, and it is divided into areas that a volunteer can cover in a canvass.",
+  "doors.empty.assigned": "No area is handed out. Start the canvass, and each volunteer gets one.",
   "doors.empty.done": "No area is done yet. Volunteers mark their areas as done on their phones.",
   "doors.empty.free": "No area is free. Add a new one, or hand one out again.",
-  "doors.end": "End the evening",
+  "doors.end": "End the canvass",
   "doors.end.done": "Finished",
   "doors.end.expired": "Time ran out",
   "doors.end.mistake": "Voided",
   "doors.end.released": "Taken back",
   "doors.end.unfinished": "Doors left",
   "doors.end_about":
-    "The code stops working, the phones lose access and their areas become free. What a phone has not sent is lost. If you wait, the evening ends by itself and nothing is lost.",
-  "doors.end_title": "End the evening now?",
-  "doors.ended": "The evening has ended.",
+    "The code stops working, the phones lose access and their areas become free. What a phone has not sent is lost. If you wait, the canvass ends by itself and nothing is lost.",
+  "doors.end_title": "End the canvass now?",
+  "doors.ended": "The canvass has ended.",
   "doors.entrance_number": "Entrance {number}",
-  "doors.evening_until": "The evening ends {time}",
+  "doors.canvass_until": "The canvass ends {time}",
   "doors.finish": "Border done",
   "doors.floor_count": { one: "{count} floor", other: "{count} floors" },
   "doors.floors": "Floors",
@@ -695,7 +695,7 @@ export default {
     "All doors are then visited again. The figures of round {round} stay, but it cannot be reopened.",
   "doors.next_round_title": "Begin round {round} in {name}?",
   "doors.no_free_area": "No area is free, so new volunteers get none. Add one, take one back or hand one out again.",
-  "doors.no_history": "Nobody has had the area yet. Start the evening to hand it out.",
+  "doors.no_history": "Nobody has had the area yet. Start the canvass to hand it out.",
   "doors.no_map": "The map could not be loaded. Save the area without it, or reload the page.",
   "doors.no_phones": "Nobody has scanned the code yet.",
   "doors.no_tiles": "The pictures of the map cannot be loaded right now.",
@@ -708,7 +708,7 @@ export default {
   "doors.per_floor_count": { one: "{count} door per floor", other: "{count} doors per floor" },
   "doors.phone": "Phone",
   "doors.phone_name": "Phone {code}",
-  "doors.phones": "The evening's phones",
+  "doors.phones": "Phones in the canvass",
   "doors.remove_entrance": "Remove the last entrance",
   "doors.reopen": "Hand out again",
   "doors.reopen_about.tally": "The next volunteer cannot see which doors they are, so say where the last one stopped.",
@@ -722,9 +722,9 @@ export default {
   "doors.save_area": "Save the area",
   "doors.saved": "{name} is saved.",
   "doors.show_code": "Show the code",
-  "doors.start": "Start the evening",
+  "doors.start": "Start the canvass",
   "doors.start_about":
-    "You get a code to show. Everybody who scans it gets an area of their own, and can report until the evening ends.",
+    "You get a code to show. Everybody who scans it gets an area of their own, and can report until the canvass ends.",
   "doors.start_over": "Draw again",
   "doors.status": "Status",
   "doors.status.assigned": "Handed out",
@@ -1844,7 +1844,7 @@ export default {
   "me.step.begin": "Start the introduction",
   "me.step.introduction": "Get to know {party.the}, and see what you can do. It takes a few minutes.",
   "me.step.see_tasks": "See open tasks",
-  "me.step.talk": "Talk about our cause with somebody you know, or join an evening at the doors.",
+  "me.step.talk": "Talk about our cause with somebody you know, or join a canvass.",
   "me.unconfirmed":
     "Your membership is confirmed once you have paid or we have talked with you. Until then you see open meetings and courses. After that you can also take tasks, knock on doors and answer new consultations.",
   "me.step.task": "Take a task, such as “{title}”.",
@@ -2270,9 +2270,9 @@ export default {
   "own_conversations.topic_hint": "The topic shows only in totals.",
   "own_conversations.where": "Where?",
 
-  "own_evening.join": "Join in",
-  "own_evening.title": "Knock on doors",
-  "own_evening.until": "Goes on until {time}",
+  "own_canvass.join": "Join in",
+  "own_canvass.title": "Knock on doors",
+  "own_canvass.until": "Goes on until {time}",
 
   "own_list.all": "Show all {count}",
 
@@ -2647,7 +2647,7 @@ export default {
     "The call is removed, and the person returns to the call list. Do this only if the refusal was recorded by mistake.",
 
   "phones.link": "Phones",
-  "phones.none": "There are no phones here. They appear when volunteers have scanned an evening’s code.",
+  "phones.none": "There are no phones here. They appear when volunteers have scanned the code for a canvass.",
   "phones.clean_up": "Clean up",
   "phones.confirm": "Confirm",
   "phones.free_areas": "Free the areas",
@@ -2741,7 +2741,7 @@ export default {
   "posts.below": "{Post.leadership} of each unit below",
   "posts.end": "End",
   "posts.end_about": "{name} stops being {post} in {unit} today, and loses that access within a minute.",
-  "posts.end_keys": "Evenings’ links and calendar addresses that were created in the post stop working too.",
+  "posts.end_keys": "Canvass links and calendar addresses that were created in the post stop working too.",
   "posts.end_own":
     "You stop being {post} in {unit} today, and lose that access within a minute. Only another {post.leadership} can give it back.",
   "posts.end_submit": "End the post",
@@ -2752,7 +2752,7 @@ export default {
   "posts.hidden_name": "Name not shown",
   "posts.invite": "New invitation",
   "posts.invite_about":
-    "{name} gets a link to create a passkey. Any passkeys, sessions, invitations and evenings’ links that they have end. Do this when the post came with a file, a phone is lost, or an invitation has expired.",
+    "{name} gets a link to create a passkey. Any passkeys, sessions, invitations and canvass links that they have end. Do this when the post came with a file, a phone is lost, or an invitation has expired.",
   "posts.invite_first": "Invite",
   "posts.invite_submit": "Send invitation",
   "posts.invite_title": "Invite {name}?",
@@ -3002,7 +3002,7 @@ export default {
   "results.earlier": "Previous day at the doors",
   "results.later": "Next day at the doors",
   "results.none":
-    "Nothing is reported from the doors on this day. Start the evening under Doors, and the results appear here.",
+    "Nothing is reported from the doors on this day. Start the canvass under Doors, and the results appear here.",
   "results.no_answer": "No answer",
   "results.declined": "Declined",
   "results.return_later": "Come back",

@@ -653,7 +653,7 @@ export default {
   "doors.end_title": "Avsluta kvällen nu?",
   "doors.ended": "Kvällen är avslutad.",
   "doors.entrance_number": "Port {number}",
-  "doors.evening_until": "Kvällen slutar {time}",
+  "doors.canvass_until": "Kvällen slutar {time}",
   "doors.finish": "Klar med gränsen",
   "doors.floor_count": { one: "{count} våning", other: "{count} våningar" },
   "doors.floors": "Våningar",
@@ -2257,9 +2257,9 @@ export default {
   "own_conversations.topic_hint": "Ämnet syns bara i summor.",
   "own_conversations.where": "Var?",
 
-  "own_evening.join": "Var med",
-  "own_evening.title": "Knacka dörr",
-  "own_evening.until": "Pågår till {time}",
+  "own_canvass.join": "Var med",
+  "own_canvass.title": "Knacka dörr",
+  "own_canvass.until": "Pågår till {time}",
 
   "own_list.all": "Visa alla {count}",
 

@@ -45,7 +45,7 @@ def upgrade() -> None:
     op.create_index("device_session_by_link", "device_session", ["link_id"])
     op.create_index("device_session_by_digest", "device_session", ["digest"], unique=True)
     op.create_table(
-        "link",
+        "canvass_link",
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("sender", sa.LargeBinary),
         sa.Column("digest", sa.LargeBinary, nullable=False),
@@ -59,9 +59,9 @@ def upgrade() -> None:
         sa.Column("activity_id", sa.Uuid),
         sa.Column("creator", sa.String(64)),
     )
-    op.create_index("ix_link_creator", "link", ["creator"])
-    op.create_index("link_by_unit", "link", ["unit", "created_at", "id"])
-    op.create_index("link_by_digest", "link", ["digest"], unique=True)
+    op.create_index("ix_canvass_link_creator", "canvass_link", ["creator"])
+    op.create_index("canvass_link_by_unit", "canvass_link", ["unit", "created_at", "id"])
+    op.create_index("canvass_link_by_digest", "canvass_link", ["digest"], unique=True)
     op.create_table(
         "organisation",
         sa.Column("unit", sa.String(64), primary_key=True),

@@ -4,7 +4,7 @@
 /** @import { District } from "./page.js" */
 import { post, put } from "../../../api/client.js";
 import { ApiError, newId } from "../../../api/requests.js";
-import { outline } from "../../../evening/outline.js";
+import { outline } from "../../../canvass/outline.js";
 import { openDialog } from "../../../parts/dialog.js";
 import { Invalid } from "../../../parts/errors.js";
 import { openForm } from "../../../parts/form.js";

@@ -2,7 +2,7 @@
 
 /** @import { Measure } from "./forms.js" */
 /** @import { District } from "./page.js" */
-import { project } from "../../../evening/outline.js";
+import { project } from "../../../canvass/outline.js";
 import { redraw } from "../../../parts/drawing.js";
 import { html, nothing, svg } from "../../../parts/html.js";
 import { button } from "../../../parts/layout.js";

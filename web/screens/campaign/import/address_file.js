@@ -1,7 +1,7 @@
 /** Turns a file of addresses into the lines of a list. It is text, or GeoJSON with OpenStreetMap's `addr:` tags. */
 
-/** @import { Borders } from "../../../evening/outline.js" */
-import { boundsOf } from "../../../evening/outline.js";
+/** @import { Borders } from "../../../canvass/outline.js" */
+import { boundsOf } from "../../../canvass/outline.js";
 import { Invalid } from "../../../parts/errors.js";
 import { t } from "../../../texts/app/index.js";
 import { compareTexts } from "../../../texts/formats.js";

@@ -16,8 +16,8 @@ import { divide, readAddresses } from "./address_list.js";
 
 /** @typedef {{area?: Area, district?: Campaign["DistrictResponse"]}} Place What the addresses lie in. */
 
-/** What one volunteer reaches in an evening. They only set the size of areas. */
-const EVENING = { doors: 60, addresses: 40, voters: 100 };
+/** What one volunteer reaches in a canvass. They only set the size of areas. */
+const CANVASS = { doors: 60, addresses: 40, voters: 100 };
 const MAX_QUOTED = 3;
 const EXAMPLES = /** @type {const} */ (["house", "even", "uneven", "flat", "unknown"]);
 
@@ -55,7 +55,7 @@ export function openAddressForm(unit, place = {}) {
 
 class Draft {
   list = "";
-  maxDoors = EVENING.doors;
+  maxDoors = CANVASS.doors;
   /** Null until the officer changes it. @type {number | null} */
   maxAddresses = null;
   /** The officer's answer about doubtful lines: `unknown` or `one`. */
@@ -103,8 +103,8 @@ class Draft {
 
   /** Blocks of flats have many voters to an address, and so get fewer addresses to an area. @param {Listed[]} listed */
   size(listed) {
-    const byVoters = Math.round((EVENING.voters * listed.length) / (this.district?.eligible ?? 1));
-    const suggested = Math.min(EVENING.addresses, Math.max(3, byVoters));
+    const byVoters = Math.round((CANVASS.voters * listed.length) / (this.district?.eligible ?? 1));
+    const suggested = Math.min(CANVASS.addresses, Math.max(3, byVoters));
     return { doors: Math.max(1, this.maxDoors), addresses: Math.max(1, this.maxAddresses ?? suggested) };
   }
 
@@ -170,7 +170,7 @@ class Draft {
     const ofAddresses = () =>
       f.input("addresses", t("addresses.size_addresses"), {
         ...{ type: "number", min: 1, max: 100, value: addresses },
-        hint: count ? t("addresses.size_voters", { count, voters: EVENING.voters }) : t("addresses.size_hint"),
+        hint: count ? t("addresses.size_voters", { count, voters: CANVASS.voters }) : t("addresses.size_hint"),
         onChange: (text) => this.update({ maxAddresses: Number(text) }),
       });
     return html`${unknown && unknown === listed.length ? nothing : ofDoors()}

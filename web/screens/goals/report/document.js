@@ -4,7 +4,7 @@
 import { loadStyles } from "../../../parts/drawing.js";
 import { html, nothing } from "../../../parts/html.js";
 import { bar, tag } from "../../../parts/layout.js";
-import { mark, organisation } from "../../../parts/organisation.js";
+import { logoImage, organisation } from "../../../parts/organisation.js";
 import { formatValue } from "../../../subjects/goals/goal_card.js";
 import { t } from "../../../texts/app/index.js";
 import { capitalise, compareTexts, formatDate, formatDay, formatInstant } from "../../../texts/formats.js";
@@ -183,7 +183,7 @@ export function reportDocument(report, frozen) {
     ${t("report.checksum")} ${frozen.checksum}</footer>`;
   return html`<article class="card report">
     <header>
-      <p class="brand">${mark()}${organisation.name ?? "Samtal"}</p>
+      <p class="brand">${logoImage()}${organisation.name ?? "Samtal"}</p>
       <h2>${t("report.heading", { year: yearsOf(report) })}</h2>
       <p class="unit">${report.has_data ? t("goals.as_of", { unit, day: formatDay(report.as_of) }) : unit}</p>
       ${report.has_data ? html`<p class="soft">${frozen ? nothing : tag(t("report.draft"), "warning")} ${state}</p>` : nothing}

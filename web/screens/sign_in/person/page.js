@@ -2,8 +2,8 @@
 
 import { IS_DEMO } from "../../../api/demo.js";
 import { ApiError, isAboutSession, send } from "../../../api/requests.js";
-import { firstAnswer } from "../../../evening/link.js";
-import { readState } from "../../../evening/queue.js";
+import { firstAnswer } from "../../../canvass/link.js";
+import { readState } from "../../../canvass/queue.js";
 import { addresses } from "../../../texts/programme.js";
 import { t } from "../../../texts/sign_in/index.js";
 import { show, showOffline } from "../shell.js";
@@ -38,11 +38,11 @@ async function chooseStep() {
   const query = new URLSearchParams(location.search);
   if (outcome === "account" && query.has("confirm")) return reportConfirmation();
   /** @type {[Access["SignInOptions"], boolean, Awaited<typeof firstAnswer>]} */
-  const [site, hasSession, [, evening]] = await Promise.all([send("/access/sign-in"), isSignedIn(), firstAnswer]);
+  const [site, hasSession, [, canvass]] = await Promise.all([send("/access/sign-in"), isSignedIn(), firstAnswer]);
   const wantsSignIn = query.has("again") || query.has("confirm") || outcome !== null;
   if (hasSession && (outcome === "account" || !wantsSignIn)) return goOn();
-  const demoView = IS_DEMO && (await (await import("./demo.js")).demoWelcome({ site, evening }));
-  const view = demoView || (() => welcome({ site, evening }));
+  const demoView = IS_DEMO && (await (await import("./demo.js")).demoWelcome({ site, canvass }));
+  const view = demoView || (() => welcome({ site, canvass }));
   if (history.state?.email !== undefined) return showCodeStep(history.state.email, view);
   if (query.has("code")) return showCodeStep(null, view);
   show({ view, notice: outcome && outcome !== "account" ? { text: t(`account.${outcome}`) } : null });

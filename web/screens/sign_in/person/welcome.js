@@ -1,18 +1,18 @@
 /** The first step: every way to sign in. */
 
-/** @import { Evening } from "../evening.js" */
+/** @import { Canvass } from "../canvass.js" */
 import { IS_DEMO } from "../../../api/demo.js";
 import { signInWithPasskey } from "../../../api/passkeys.js";
 import { html, nothing } from "../../../lib/lit-html/lit-html.js";
 import { addresses } from "../../../texts/programme.js";
 import { t } from "../../../texts/sign_in/index.js";
-import { openEvening } from "../evening.js";
+import { openCanvass } from "../canvass.js";
 import { notice, placeOf } from "../shell.js";
 import { addressField, requestCode, showCodeStep } from "./code.js";
 import { leaveForProvider } from "./party_account.js";
 import { goOn, isOwnDevice, onSubmit, ownDeviceBox, passkeyButton, run, showStep, wayToSite } from "./steps.js";
 
-/** @typedef {{site: Access["SignInOptions"], evening: Evening}} Offer */
+/** @typedef {{site: Access["SignInOptions"], canvass: Canvass}} Offer */
 
 export const intro = () =>
   html`<div class="intro"><h1 tabindex="-1">${t("start.headline")}</h1><p class="soft">${t("start.about")}</p></div>`;
@@ -22,15 +22,15 @@ export const intro = () =>
  * @param {unknown} way One more link among the others.
  */
 export function welcome(offer, way = nothing) {
-  const { site, evening } = offer;
+  const { site, canvass } = offer;
   const back = () => welcome(offer, way);
   return html`<div class="welcome">
     ${intro()}
-    ${evening ? html`<a class="card" href=${addresses.volunteer}><strong>${t("evening.go_on", { unit: placeOf(evening) })}</strong></a>` : nothing}
+    ${canvass ? html`<a class="card" href=${addresses.volunteer}><strong>${t("canvass.go_on", { unit: placeOf(canvass) })}</strong></a>` : nothing}
     ${site.has_chair || IS_DEMO ? nothing : setupCard()}
     ${signInCard(site, back)}
     <div class="others">
-      <button class="quiet" @click=${() => showStep(() => eveningCode(evening, back))}>${t("evening.have_code")}</button>
+      <button class="quiet" @click=${() => showStep(() => canvassCode(canvass, back))}>${t("canvass.have_code")}</button>
       <a href=${addresses.meet}>${t("start.curious")}</a>
       ${way}
     </div>
@@ -66,23 +66,23 @@ function signInCard({ address, has_party_accounts: hasAccounts }, back) {
   </section>`;
 }
 
-/** @type {(evening: Evening, back: () => unknown) => unknown} */
-function eveningCode(evening, back) {
+/** @type {(canvass: Canvass, back: () => unknown) => unknown} */
+function canvassCode(canvass, back) {
   /** @param {string} code */
   const useCode = (code) =>
     run(
-      () => openEvening(code.replace(/[^a-z0-9]/gi, "").toUpperCase(), evening),
-      ({ code }) => (code === "not_found" || code === "invalid" ? t("evening.wrong_code") : undefined),
+      () => openCanvass(code.replace(/[^a-z0-9]/gi, "").toUpperCase(), canvass),
+      ({ code }) => (code === "not_found" || code === "invalid" ? t("canvass.wrong_code") : undefined),
     );
   return html`<section class="card">
-    <h1>${t("evening.title")}</h1>
-    <p>${t("evening.about")}</p>
+    <h1>${t("canvass.title")}</h1>
+    <p>${t("canvass.about")}</p>
     ${notice()}
     <form @submit=${onSubmit(useCode)}>
       <label for="code">${t("code.label")}</label>
       <input id="code" class="code" required minlength="8" maxlength="12" autocapitalize="characters" autocomplete="off"
         spellcheck="false" autofocus>
-      <button class="primary">${t("evening.open")}</button>
+      <button class="primary">${t("canvass.open")}</button>
     </form>
     <div class="others"><button class="quiet" @click=${() => showStep(back)}>${t("start.back")}</button></div>
   </section>`;

@@ -1,4 +1,4 @@
-/** The organisation's mark. The device keeps it, so that it shows at once and offline. */
+/** The organisation's logo and colour. The device keeps them, so that they show at once and offline. */
 
 import { send } from "../api/requests.js";
 import { html } from "../lib/lit-html/lit-html.js";
@@ -8,8 +8,8 @@ import { readState, saveState } from "./queue.js";
 export let organisation = await readState("organisation");
 if (organisation) applyColour(organisation.colour);
 
-/** Asks the server for the current mark. Call it when the page is usable, since a logo can be large. */
-export async function refreshMark() {
+/** Asks the server for the current logo. Call it when the page is usable, since a logo can be large. */
+export async function refreshLogo() {
   try {
     /** @type {import("./types.js").State["organisation"]} */
     const current = await send("/access/organisation");
@@ -17,14 +17,14 @@ export async function refreshMark() {
     if (current) applyColour(current.colour);
     await saveState("organisation", current);
   } catch {
-    // The stored mark will do.
+    // The stored logo will do.
   }
 }
 
-export function mark() {
-  if (organisation?.logo) return html`<img class="mark" alt="" src=${organisation.logo}>`;
+export function logoImage() {
+  if (organisation?.logo) return html`<img class="logo" alt="" src=${organisation.logo}>`;
   const colour = organisation?.colour ?? "#0d6b7a";
-  return html`<svg class="mark" viewBox="-6 -6 36 36" aria-hidden="true">
+  return html`<svg class="logo" viewBox="-6 -6 36 36" aria-hidden="true">
     <rect x="-6" y="-6" width="36" height="36" rx="9" fill=${colour} />
     <path fill="none" stroke=${textColourOn(colour)} stroke-width="2" stroke-linejoin="round"
       d="M16 10a2 2 0 0 1-2 2H6l-4 3V4a2 2 0 0 1 2-2h10a2 2 0 0 1 2 2z

@@ -16,7 +16,7 @@ from tests.support import fork_server, process
 from tests.web.conftest import expect_on_board, new_page, sign_in
 from tests.web.menus import open_tab
 from tests.web.phone import ALL_SENT, outlast_double_tap
-from tests.web.test_doors import click, row_of, start_evening
+from tests.web.test_doors import click, row_of, start_canvass
 from tests.web.test_doors_import import choose_file, send_file, workbook
 
 UNIT = "0180"
@@ -101,12 +101,12 @@ def knock_offline(phone: Page, link: str, address: str, doors: list[str], topic:
     expect(phone.get_by_text(ALL_SENT, exact=True)).to_be_visible()
 
 
-def hold_evening(browser: Browser, system: System) -> None:
+def hold_canvass(browser: Browser, system: System) -> None:
     with new_page(browser, system) as page:
         sign_in(page, system, "programme_officer", UNIT)
         import_districts(page)
         make_areas(page)
-        link = start_evening(page)
+        link = start_canvass(page)
     with new_page(browser, system) as phone:
         doors = [f"Våning 2, dörr {door}" for door in (1, 2, 3)] + ["Våning 3, dörr 1"]
         knock_offline(phone, link, "Storgatan 4", doors, "skola")
@@ -140,12 +140,12 @@ def follow_up(page: Page, system: System) -> None:
 
 
 @pytest.mark.story(7)
-def test_evening_at_the_doors(
+def test_canvass_from_start_to_results(
     browser: Browser, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Topics show only after midnight, so the story restarts its own installation a day later."""
     with closing(fork_server.start(SERVICES, tmp_path)) as running:
-        hold_evening(browser, System(dict.fromkeys(SERVICES, running), "embedded"))
+        hold_canvass(browser, System(dict.fromkeys(SERVICES, running), "embedded"))
     monkeypatch.setenv(OFFSET_VARIABLE, str(offset_seconds() + DAY_SECONDS))
     with (
         time_machine.travel(clock.now().timestamp() + DAY_SECONDS),

@@ -17,15 +17,15 @@ NewLink = Callable[..., dict[str, Any]]
 def test_link_token_is_returned_only_in_first_response(embedded: System, new_link: NewLink) -> None:
     link = new_link(id=str(uuid4()))
     names = ("id", "unit", "until", "devices")
-    again = embedded.call("POST", "access", "/links", {name: link[name] for name in names})
+    again = embedded.call("POST", "access", "/canvass-links", {name: link[name] for name in names})
     assert (again.status_code, again.json()) == (200, {**link, "token": None})
 
 
 def test_links_can_be_listed_by_creator(embedded: System, new_link: NewLink) -> None:
     officer = signed_in(embedded, "programme_officer", "0767")
     body = {"unit": "0767", "until": new_link(unit="0767")["until"]}
-    own = officer.call("POST", "access", "/links", body).json()
-    links = embedded.call("GET", "access", f"/links?creator={officer.member_id}").json()["items"]
+    own = officer.call("POST", "access", "/canvass-links", body).json()
+    links = embedded.call("GET", "access", f"/canvass-links?creator={officer.member_id}").json()["items"]
     assert [link["id"] for link in links] == [own["id"]]
 
 
@@ -50,7 +50,7 @@ def test_truncated_link_returns_404(device: Device, new_link: NewLink) -> None:
 def test_link_expiry_must_be_within_next_90_days(embedded: System, days: int) -> None:
     until = (datetime.now(UTC) + timedelta(days=days)).isoformat()
     body = {"unit": "1280", "until": until}
-    response = embedded.call("POST", "access", "/links", body)
+    response = embedded.call("POST", "access", "/canvass-links", body)
     assert (response.status_code, list(response.json()["errors"])) == (422, ["until"])
 
 
@@ -66,7 +66,7 @@ def test_revoking_link_signs_out_its_devices(
     link = new_link(devices=2)
     device.open(link["token"])
     device.token()
-    embedded.call("POST", "access", f"/links/{link['id']}/revoke", {})
+    embedded.call("POST", "access", f"/canvass-links/{link['id']}/revoke", {})
     response = device.post("/access/token")
     assert response.status_code == 403
     assert response.headers["Clear-Site-Data"] == '"storage"'
@@ -76,32 +76,32 @@ def test_revoking_link_signs_out_its_devices(
 BRANCH, NEIGHBOUR = "1256", "1257"
 
 
-def test_member_joins_only_shared_evenings_of_own_branch(
+def test_member_joins_only_shared_canvasses_of_own_branch(
     embedded: System, new_link: NewLink
 ) -> None:
     member = signed_in(embedded, "member", BRANCH)
     own, revoked = (new_link(unit=BRANCH, devices=2) for _ in range(2))
-    ok(embedded.call("POST", "access", f"/links/{revoked['id']}/revoke", {}))
+    ok(embedded.call("POST", "access", f"/canvass-links/{revoked['id']}/revoke", {}))
     others = [new_link(unit=unit, devices=2) for unit in (NEIGHBOUR, "skane")]
     others += [revoked, new_link(unit=BRANCH)]
 
-    listed = {each["link_id"] for each in ok(member.call("GET", "access", "/me/evenings"))["items"]}
+    listed = {each["link_id"] for each in ok(member.call("GET", "access", "/me/canvasses"))["items"]}
     assert listed & {each["id"] for each in (own, *others)} == {own["id"]}
-    assert {member.join_evening(link).status_code for link in others} == {404}
-    ok(member.join_evening(own))
+    assert {member.join_canvass(link).status_code for link in others} == {404}
+    ok(member.join_canvass(own))
     phone = member.token()
     assert phone["unit"] == BRANCH
     assert phone["subject"] != member.member_id
 
 
-def test_phones_are_limited_per_evening_and_per_member(embedded: System, new_link: NewLink) -> None:
+def test_phones_are_limited_per_canvass_and_per_member(embedded: System, new_link: NewLink) -> None:
     member = signed_in(embedded, "member", BRANCH)
     small, large = (new_link(unit=BRANCH, devices=devices) for devices in (2, 50))
 
     statuses = [
-        member.join_evening(link, device_id).status_code
+        member.join_canvass(link, device_id).status_code
         for link, device_id in [(small, member.id)]
         + [(link, str(uuid4())) for link in (small, small, large, large)]
     ]
     assert statuses == [200, 200, 409, 200, 429]
-    ok(member.join_evening(small))
+    ok(member.join_canvass(small))

@@ -30,7 +30,7 @@ REFUSALS: dict[str, tuple[ConflictCode, str]] = {
 }
 
 
-class Link(Replayable):
+class CanvassLink(Replayable):
     """A link with which volunteers report conversations in a unit.
 
     Only the hash of the link's key is stored. `devices` is the maximum number of devices, and
@@ -38,7 +38,7 @@ class Link(Replayable):
     activity's areas. `creator` is the subject of the token that created the link.
     """
 
-    __tablename__ = "link"
+    __tablename__ = "canvass_link"
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
     digest: Mapped[bytes] = mapped_column(LargeBinary)
@@ -77,7 +77,7 @@ MAX_DEVICES = 500
 
 
 @dataclass(frozen=True, kw_only=True)
-class LinkRequest:
+class CanvassLinkRequest:
     """A request for a link with which volunteers report in a unit, for at most 90 days.
 
     `activity_id` gives volunteers access to that activity's areas. `label` is a note for the people
@@ -93,7 +93,7 @@ class LinkRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class LinkResponse(LinkRequest):
+class CanvassLinkResponse(CanvassLinkRequest):
     """An evening's link. `opened` is the number of devices that have used it.
 
     `creator` is the id of the member who created it, or the subject of another system's token.
@@ -110,7 +110,7 @@ class LinkResponse(LinkRequest):
 
 
 @dataclass(frozen=True, kw_only=True)
-class LinksQuery(UnitPageQuery):
+class CanvassLinksQuery(UnitPageQuery):
     """Filters for listing links.
 
     The `open` flag selects links by whether they still grant access.
@@ -129,7 +129,7 @@ class DeviceRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class LinkPreview:
+class CanvassLinkPreview:
     """The access that a link grants, and the link's state.
 
     The state is `open`, `used` (by other devices), `ended` or `revoked`.
@@ -147,7 +147,7 @@ class RevokeRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class OwnEvening:
+class OwnCanvass:
     """An evening in the member's branch. If it `is_full`, no new phone can join."""
 
     link_id: UUID
@@ -157,7 +157,7 @@ class OwnEvening:
 
 
 @dataclass(frozen=True, kw_only=True)
-class JoinEveningRequest:
+class JoinCanvassRequest:
     """`device_id` is the random id that identifies the phone."""
 
     link_id: UUID
@@ -168,8 +168,8 @@ MAX_DAYS = 90
 
 
 def create_link(
-    session: Session, tree: Tree, request: LinkRequest, creator: str | None = None
-) -> tuple[Link, str | None]:
+    session: Session, tree: Tree, request: CanvassLinkRequest, creator: str | None = None
+) -> tuple[CanvassLink, str | None]:
     """Create a link idempotently, and return it with its key.
 
     The key is None if the link already existed.
@@ -183,7 +183,7 @@ def create_link(
         if not now < request.until <= now + timedelta(days=MAX_DAYS):
             raise invalid("until", f"Use an instant within the next {MAX_DAYS} days.")
 
-    link = Link(**vars(request), digest=digest(token), opened=0, created_at=now, creator=creator)
+    link = CanvassLink(**vars(request), digest=digest(token), opened=0, created_at=now, creator=creator)
     stored, new = create_one(
         session, link, check=check, is_replay=lambda other: matches_request(other, request)
     )
@@ -192,47 +192,47 @@ def create_link(
 
 def end_links_of(session: Session, creator: str, *where: ColumnElement[bool]) -> None:
     """Expire a creator's links now. Volunteers can still send their queued reports."""
-    links = update(Link).filter_by(creator=creator).where(gives_access(), *where)
+    links = update(CanvassLink).filter_by(creator=creator).where(gives_access(), *where)
     session.execute(links.values(until=clock.now()))
 
 
 def erase_creators(session: Session, creators: Collection[str]) -> None:
     """End the links, and clear their creator and their label, which can contain a name."""
-    statement = update(Link).where(Link.creator.in_(creators))
+    statement = update(CanvassLink).where(CanvassLink.creator.in_(creators))
     session.execute(statement.where(gives_access()).values(until=clock.now()))
     session.execute(statement.values(creator=None, label=None))
 
 
 def gives_access() -> ColumnElement[bool]:
-    return Link.revoked_at.is_(None) & (Link.until > clock.now())
+    return CanvassLink.revoked_at.is_(None) & (CanvassLink.until > clock.now())
 
 
-def list_links(session: Session, tree: Tree, query: LinksQuery) -> Page[Link]:
+def list_links(session: Session, tree: Tree, query: CanvassLinksQuery) -> Page[CanvassLink]:
     """Return a page of the links of a unit and its descendants, newest first."""
-    statement = select(Link).where(is_within(Link.unit, tree, query.unit))
+    statement = select(CanvassLink).where(is_within(CanvassLink.unit, tree, query.unit))
     statement = statement.where(
-        agrees(gives_access(), query.open), *matches(Link, query, "creator")
+        agrees(gives_access(), query.open), *matches(CanvassLink, query, "creator")
     )
-    return page(session, statement, (Link.created_at, Link.id), query)
+    return page(session, statement, (CanvassLink.created_at, CanvassLink.id), query)
 
 
-def find_link(session: Session, token: str, *, lock: bool = False) -> Link:
+def find_link(session: Session, token: str, *, lock: bool = False) -> CanvassLink:
     """Return the link with this key, or raise NotFound."""
-    query = select(Link).where(Link.digest == digest(token))
+    query = select(CanvassLink).where(CanvassLink.digest == digest(token))
     link = session.scalars(query.with_for_update() if lock else query).one_or_none()
     if link is None:
         raise NotFound("The link is incomplete. Copy all of it, and open it again.")
     return link
 
 
-def select_evenings(tree: Tree, unit: str) -> Select[Link]:
+def select_canvasses(tree: Tree, unit: str) -> Select[CanvassLink]:
     """Select the links of the unit's branch that are for several phones."""
-    is_in_branch = Link.unit.in_(tree.branch_units(unit))
-    return select(Link).where(is_in_branch, gives_access(), Link.devices > 1)
+    is_in_branch = CanvassLink.unit.in_(tree.branch_units(unit))
+    return select(CanvassLink).where(is_in_branch, gives_access(), CanvassLink.devices > 1)
 
 
-def describe_evening(tree: Tree, link: Link) -> OwnEvening:
+def describe_canvass(tree: Tree, link: CanvassLink) -> OwnCanvass:
     name = tree.check_known(link.unit).name
-    return OwnEvening(
+    return OwnCanvass(
         link_id=link.id, unit_name=name, until=link.until, is_full=link.state == "used"
     )

@@ -1,4 +1,4 @@
-/** Opens an evening at the doors on this device. */
+/** Opens a canvass on this device. */
 
 import { addresses } from "../texts/programme.js";
 import { t } from "../texts/start/index.js";
@@ -6,14 +6,14 @@ import { id } from "./link.js";
 import { readQueue, readState, saveState } from "./queue.js";
 
 /**
- * Opens a session on this device, and then the volunteer's page. Returns a notice if the last evening's reports are in the way.
+ * Opens a session on this device, and then the volunteer's page. Returns a notice if the last canvass's reports are in the way.
  * @param {(deviceId: string) => Promise<Access["SessionResponse"]>} open
- * @param {Access["SessionResponse"] | null} evening The session that this device has already.
+ * @param {Access["SessionResponse"] | null} canvass The session that this device has already.
  * @returns {Promise<{text: string}>}
  */
-export async function enterEvening(open, evening) {
-  const count = evening ? await sendFirst() : 0;
-  if (count) return { text: t("problem.send_first", { count, unit: evening?.unit_name ?? "" }) };
+export async function enterCanvass(open, canvass) {
+  const count = canvass ? await sendFirst() : 0;
+  if (count) return { text: t("problem.send_first", { count, unit: canvass?.unit_name ?? "" }) };
   await saveState("device", id);
   const before = await readState("session");
   const session = await open(id);

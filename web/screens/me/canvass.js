@@ -1,4 +1,4 @@
-/** The evenings at the doors that go on in a member's branch. */
+/** The canvasses that go on in a member's branch. */
 
 /** @import { Explain } from "../../parts/errors.js" */
 /** @import { Card } from "./cards.js" */
@@ -11,43 +11,43 @@ import { act, reportFailure } from "../../parts/notice.js";
 import { t } from "../../texts/app/index.js";
 import { dayOf, formatInstant, formatTime, today } from "../../texts/formats.js";
 
-/** @typedef {Access["OwnEvening"]} Evening */
+/** @typedef {Access["OwnCanvass"]} Canvass */
 
 /** @type {Explain} */
 const explain = ({ code }) => (code === "not_found" ? t("refusal.canvass_link_ended") : undefined);
 
-/** Opens the volunteer's page, unless the reports of an earlier evening are in the way. @param {Evening} evening */
+/** Opens the volunteer's page, unless the reports of an earlier canvass are in the way. @param {Canvass} canvass */
 async function join({ link_id }) {
   let obstacle = "";
   await act(async () => {
-    const [{ enterEvening }, { readLink }] = await Promise.all([
-      import("../../evening/entry.js"),
-      import("../../evening/link.js"),
+    const [{ enterCanvass }, { readLink }] = await Promise.all([
+      import("../../canvass/entry.js"),
+      import("../../canvass/link.js"),
     ]);
     const [, last] = await readLink();
     const open = (/** @type {string} */ device_id) =>
-      post("/access/me/evenings/join", { body: { link_id, device_id } });
-    obstacle = (await enterEvening(open, last)).text;
+      post("/access/me/canvasses/join", { body: { link_id, device_id } });
+    obstacle = (await enterCanvass(open, last)).text;
   }, explain);
   if (obstacle) reportFailure(obstacle);
 }
 
-/** @param {Evening} evening */
-function row(evening) {
-  const { unit_name, until } = evening;
-  const about = t("own_evening.until", { time: dayOf(until) === today() ? formatTime(until) : formatInstant(until) });
-  const end = button(t("own_evening.join"), () => join(evening), { about: unit_name });
+/** @param {Canvass} canvass */
+function row(canvass) {
+  const { unit_name, until } = canvass;
+  const about = t("own_canvass.until", { time: dayOf(until) === today() ? formatTime(until) : formatInstant(until) });
+  const end = button(t("own_canvass.join"), () => join(canvass), { about: unit_name });
   return { lead: icon("door-open"), title: unit_name, about, end };
 }
 
 /** @returns {Card} */
-export function eveningCard() {
-  const evenings = load(() => get("/access/me/evenings", {}));
-  /** An evening can have several links, which end at the same time. @param {{items: Evening[]}} list */
+export function canvassCard() {
+  const canvasses = load(() => get("/access/me/canvasses", {}));
+  /** A canvass can have several links, which end at the same time. @param {{items: Canvass[]}} list */
   function view({ items }) {
     const fullFirst = items.toSorted((a, b) => Number(b.is_full) - Number(a.is_full));
     const distinct = [...new Map(fullFirst.map((each) => [each.unit_name + each.until, each])).values()];
-    return distinct.length ? card({ title: t("own_evening.title") }, rows(distinct.map(row))) : nothing;
+    return distinct.length ? card({ title: t("own_canvass.title") }, rows(distinct.map(row))) : nothing;
   }
-  return () => part(evenings, view);
+  return () => part(canvasses, view);
 }

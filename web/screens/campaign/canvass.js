@@ -1,4 +1,4 @@
-/** An evening at the doors: the links that many phones can open, and those phones. */
+/** A canvass: the links that many phones can open, and those phones. */
 
 /** @import { Unit } from "../../types.js" */
 /** @import { Area } from "./status.js" */
@@ -23,8 +23,8 @@ const USUAL_END = "21:00";
 const TWO_HOURS_MS = 2 * 3600_000;
 
 /** @param {string} unit */
-async function readEvening(unit) {
-  const open = await getAll("/access/links", { query: { unit, open: true } });
+async function readCanvass(unit) {
+  const open = await getAll("/access/canvass-links", { query: { unit, open: true } });
   const links = open.filter((link) => link.unit === unit && link.devices > 1);
   const lists = await Promise.all(links.map(({ id }) => getAll("/access/sessions", { query: { unit, link_id: id } })));
   // A phone is listed once, however many browsers and codes it has used.
@@ -42,13 +42,13 @@ function nextInstant(time) {
   return Date.parse(tonight) > Date.now() ? tonight : instantOf(addDays(today(), 1), time);
 }
 
-/** An evening that starts late gets at least an hour, and ends on the hour. */
+/** A canvass that starts late gets at least an hour, and ends on the hour. */
 function suggestEnd() {
   const soonest = Date.now() + TWO_HOURS_MS;
   return soonest < Date.parse(instantOf(today(), USUAL_END)) ? USUAL_END : `${timeOf(soonest).slice(0, 2)}:00`;
 }
 
-/** Returns the function that draws the field for the evening's end, which says what day that is. */
+/** Returns the function that draws the field for the canvass's end, which says what day that is. */
 function endField() {
   const value = suggestEnd();
   let time = value;
@@ -67,14 +67,14 @@ function endField() {
 const shortage = (totals) =>
   totals?.free === 0 ? html`<p class="ds-alert" data-color="warning">${t("doors.no_free_area")}</p>` : nothing;
 
-export class Evening {
-  /** The link that this page created. No service can show its token again. @type {Access["LinkResponse"] | null} */
+export class Canvass {
+  /** The link that this page created. No service can show its token again. @type {Access["CanvassLinkResponse"] | null} */
   #created = null;
 
   /** @param {Unit} unit */
   constructor({ code }) {
     this.unit = code;
-    this.state = load(() => readEvening(code));
+    this.state = load(() => readCanvass(code));
     /** @type {Table<Access["DeviceResponse"]>} */
     this.table = new Table({
       label: t("doors.phones"),
@@ -112,7 +112,7 @@ export class Evening {
     if (!this.isOn && !this.state.error) return nothing;
     return part(this.state, ({ links: [link], phones }) => {
       if (!link) return nothing;
-      const title = t("doors.evening_until", { time: formatNear(link.until) });
+      const title = t("doors.canvass_until", { time: formatNear(link.until) });
       const actions = button(t("doors.end"), () => this.#end(), { variant: "tertiary" });
       return card({ title, actions }, html`${shortage(totals)}${this.table.view(phones)}`);
     });
@@ -129,7 +129,7 @@ export class Evening {
   }
 
   /**
-   * Starts an evening, or adds a code to the one that ends at `until`.
+   * Starts a canvass, or adds a code to the one that ends at `until`.
    * @param {string | undefined} until
    * @param {Totals} totals
    */
@@ -147,7 +147,7 @@ export class Evening {
         ${f.input("devices", t("doors.max_phones"), { type: "number", min: 2, max: 500, value: 50 })}`,
       save: async (values) => {
         const limits = { until: until ?? nextInstant(values.text("until")), devices: values.number("devices") };
-        this.#created = await post("/access/links", { body: { unit: this.unit, ...limits } });
+        this.#created = await post("/access/canvass-links", { body: { unit: this.unit, ...limits } });
       },
     });
     if (this.#created !== before) await this.#showCode();
@@ -162,12 +162,12 @@ export class Evening {
   async #end() {
     const question = { title: t("doors.end_title"), consequence: t("doors.end_about"), action: t("doors.end") };
     await askAndAct(question, async () => {
-      const { links, phones } = await readEvening(this.unit);
-      // The areas go first: if a step fails, the evening is still there to be ended.
+      const { links, phones } = await readCanvass(this.unit);
+      // The areas go first: if a step fails, the canvass is still there to be ended.
       for (const { subject } of phones) {
         await post("/campaign/areas/take-back", { body: { unit: this.unit, assignee: subject } });
       }
-      for (const { id } of links) await post("/access/links/{link_id}/revoke", { path: { link_id: id }, body: {} });
+      for (const { id } of links) await post("/access/canvass-links/{link_id}/revoke", { path: { link_id: id }, body: {} });
       return { done: t("doors.ended") };
     });
   }

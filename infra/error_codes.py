@@ -112,7 +112,7 @@ ConflictCode = Literal[
     "conversation_too_old",
     "conversation_voided",
     "doors_in_use",
-    "household_counted",
+    "door_counted",
     "no_free_area",
     "too_many_areas",
     "workplace_in_use",

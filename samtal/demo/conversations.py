@@ -211,7 +211,7 @@ def _area(plan: Plan, branch: Branch, number: int) -> Fact:
         {
             "id": plan.id("visit", area_id, door),
             "area_id": area_id,
-            "household": _household(door),
+            "door": _door_reference(door),
             "outcome": outcome,
             "topics": _draw_topics(rng) if outcome == "conversation" else [],
         }
@@ -226,7 +226,7 @@ def _area(plan: Plan, branch: Branch, number: int) -> Fact:
     return Fact(plan.started_on, steps, counts)
 
 
-def _household(number: int) -> str:
+def _door_reference(number: int) -> str:
     floor, door = divmod(number, DOORS_PER_FLOOR)
     entrance, floor = divmod(floor, FLOORS)
     return f"{entrance + 1}.{floor + 1}.{door + 1}"

@@ -23,7 +23,7 @@ from services.campaign.yearly_plan.conferences import ConferenceRequest
 from tests.campaign.factories.activities import NOW, activity_request
 from tests.campaign.factories.organisation import ANNA
 from tests.campaign.factories.visits import (
-    make_area_with_households,
+    make_area_with_doors,
     make_past_assignment,
     submit_visits,
     visit_request,
@@ -113,7 +113,7 @@ def test_area_route_takes_wider_lock_before_the_area(
     service: CampaignService, locks: list[str], operation: str, body: object, first: str
 ) -> None:
     with service.database.transaction() as session:
-        area_id = make_area_with_households(session, 10)
+        area_id = make_area_with_doors(session, 10)
     locks.clear()
 
     getattr(service, operation)(area_id, body)
@@ -126,7 +126,7 @@ def test_report_from_a_door_is_locked_after_its_area(
     service: CampaignService, locks: list[str], operation: str
 ) -> None:
     with service.database.transaction() as session:
-        area_id = make_area_with_households(session, 10)
+        area_id = make_area_with_doors(session, 10)
         make_past_assignment(session, area_id)
         submit_visits(session, [visit_request(area_id, "1.1.1", "conversation")])
         report = session.query(Conversation).one()

@@ -41,7 +41,7 @@ def create_campaign(page: Page) -> None:
 
 def test_canvass_counts_towards_campaign_until_it_is_voided(page: Page, embedded: System) -> None:
     before = conversations_on_board(embedded, BRANCH)
-    area = {"unit": BRANCH, "name": "Kyrkbyn", "households": 50}
+    area = {"unit": BRANCH, "name": "Kyrkbyn", "door_count": 50}
     area_id = ok(embedded.call("POST", "campaign", "/areas", area))["id"]
     sign_in(page, embedded, "programme_officer", BRANCH)
     create_campaign(page)

@@ -93,7 +93,7 @@ def test_canvass_hands_out_areas_that_the_officer_follows(
     browser: Browser, page: Page, embedded: System
 ) -> None:
     unit, dialog = "0761", page.get_by_role("dialog")
-    area = {"unit": unit, "name": "Byn", "households": 40}
+    area = {"unit": unit, "name": "Byn", "door_count": 40}
     path = f"/areas/{embedded.call('POST', 'campaign', '/areas', area).json()['id']}"
     sign_in(page, embedded, unit=unit)
     page.goto("/doors")
@@ -143,7 +143,7 @@ def test_canvass_hands_out_areas_that_the_officer_follows(
 
 def test_district_reaches_all_areas_with_their_branches(page: Page, embedded: System) -> None:
     for number in range(3):
-        area = {"unit": "2303", "name": f"Område {number}", "households": 10}
+        area = {"unit": "2303", "name": f"Område {number}", "door_count": 10}
         assert embedded.call("POST", "campaign", "/areas", area).ok
     sign_in(page, embedded, unit="jamtland")
     page.route(

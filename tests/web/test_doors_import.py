@@ -137,7 +137,7 @@ def test_district_read_twice_gets_each_address_once(page: Page, embedded: System
 
 def test_addresses_divide_an_area_wholly_or_not_at_all(page: Page, embedded: System) -> None:
     unit, dialog = "0821", page.get_by_role("dialog")
-    area = {"unit": unit, "name": "Byn", "households": 800}
+    area = {"unit": unit, "name": "Byn", "door_count": 800}
     area_id = embedded.call("POST", "campaign", "/areas", area).json()["id"]
     sign_in(page, embedded, "programme_officer", unit)
     page.goto(f"/doors/areas/{area_id}")

@@ -47,7 +47,7 @@ def test_only_pages_with_the_map_may_load_tiles(embedded: System) -> None:
 
 
 def create_area(system: System, unit: str, **changes: Any) -> dict[str, Any]:
-    body = {"id": str(uuid4()), "unit": unit, "name": "Möllevången 2", "households": 200}
+    body = {"id": str(uuid4()), "unit": unit, "name": "Möllevången 2", "door_count": 200}
     response = system.call("POST", "campaign", "/areas", {**body, **changes})
     assert response.status_code == 201, response.text
     area: dict[str, Any] = response.json()

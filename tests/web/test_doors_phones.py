@@ -16,7 +16,7 @@ UNIT = "0763"
 
 
 def report_and_take_area(system: System, link_token: str) -> None:
-    area = {"unit": UNIT, "name": "Byn", "households": 9}
+    area = {"unit": UNIT, "name": "Byn", "door_count": 9}
     assert system.call("POST", "campaign", "/areas", area).ok
     report = {"unit": UNIT, "arena": "door", "held_on": str(today()), "count": 100}
     token = take_area(system, link_token)["token"]

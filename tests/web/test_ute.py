@@ -202,7 +202,7 @@ def test_undo_works_before_and_after_sending(phone: Phone) -> None:
 
 
 def test_area_counts_doors_and_conversations_outlive_it(phone: Phone) -> None:
-    area = {"id": str(uuid4()), "unit": UNIT, "name": "Centrum", "households": 40}
+    area = {"id": str(uuid4()), "unit": UNIT, "name": "Centrum", "door_count": 40}
     assert phone.system.call("POST", "campaign", "/areas", area).ok
     phone.page.get_by_role("button", name="Hämta område").click()
     progress = phone.page.locator(".area")
@@ -271,7 +271,7 @@ def test_each_door_is_reported_where_the_area_says_so(phone: Phone) -> None:
     phone.proxy.heal()
     phone.wait_until_sent()
     doors = phone.system.call("GET", "campaign", f"/areas/{area['id']}/next").json()["doors"]
-    outcomes = [(door["household"], door["outcome"]) for door in doors]
+    outcomes = [(door["door"], door["outcome"]) for door in doors]
     assert outcomes == [
         ("1.2.1", None),
         ("1.2.2", None),
@@ -352,7 +352,7 @@ def test_door_where_somebody_else_was_counts_once(phone: Phone) -> None:
     phone.proxy.cut()
     phone.page.get_by_role("button", name="Samtal", exact=True).click()
     expect(phone.page.locator("h1")).to_have_text("1 samtal i dag")
-    visit = {"area_id": area["id"], "household": "1.1.1", "outcome": "conversation"}
+    visit = {"area_id": area["id"], "door": "1.1.1", "outcome": "conversation"}
     visited_at = clock.rfc3339(clock.now())
     batch = {"items": [{**visit, "visited_at": visited_at}]}
     assert phone.system.call("POST", "campaign", "/visits/batch", batch).json()["created"] == 1
@@ -381,13 +381,13 @@ def test_undone_conversation_can_be_reported_again(phone: Phone) -> None:
 def test_high_rise_shows_each_door_and_nothing_else(phone: Phone) -> None:
     entrances = [{"label": "Turning Torso", "floors": 21, "doors": 10}]
     area = {"id": str(uuid4()), "unit": UNIT, "name": "Tornet", "entrances": entrances}
-    body = {**area, "households": 211, "mode": "visits"}
+    body = {**area, "door_count": 211, "mode": "visits"}
     assert phone.system.call("POST", "campaign", "/areas", body).ok
     query = f"unit={UNIT}&link_id={phone.link['id']}"
     [device] = phone.system.call("GET", "access", f"/sessions?{query}").json()["items"]
     assignment = {"assignee": device["subject"], "until": device["until"]}
     assert phone.system.call("POST", "campaign", f"/areas/{area['id']}/assignments", assignment).ok
-    visit = {"area_id": area["id"], "household": "Portvakten", "outcome": "return_later"}
+    visit = {"area_id": area["id"], "door": "Portvakten", "outcome": "return_later"}
     visit["visited_at"] = clock.rfc3339(clock.now())
     batch = {"items": [visit]}
     assert phone.system.call("POST", "campaign", "/visits/batch", batch).json()["created"] == 1
@@ -414,7 +414,7 @@ def test_conversation_outlives_its_door(phone: Phone) -> None:
 
 def test_reports_above_the_limit_are_shown_with_the_reason(phone: Phone, new_link: NewLink) -> None:
     sorsele = "2422"
-    area = {"unit": sorsele, "name": "Gränsen", "households": 40}
+    area = {"unit": sorsele, "name": "Gränsen", "door_count": 40}
     assert phone.system.call("POST", "campaign", "/areas", area).ok
     phone.begin(new_link(unit=sorsele))
     phone.page.get_by_role("button", name="Samtal på annan plats").click()

@@ -26,9 +26,9 @@ export async function sendQueue(onSession, onRefused = () => {}) {
 }
 
 /** @type {(entry: Entry) => entry is Queued<Visit>} */
-const isVisit = (entry) => "body" in entry && "household" in entry.body;
+const isVisit = (entry) => "body" in entry && "door" in entry.body;
 /** @type {(entry: Entry) => entry is Queued<Tally>} */
-const isTally = (entry) => "area_id" in entry && !("household" in entry.body);
+const isTally = (entry) => "area_id" in entry && !("door" in entry.body);
 
 /** @type {(error: unknown, path: string) => error is ApiError} */
 const isRefused = (error, path) => error instanceof ApiError && error.path === path && error.code !== "unauthorized";
@@ -41,7 +41,7 @@ async function sendAll(onSession, onRefused) {
   do {
     for await (const [door] of batches(1, isTally)) await sendTally(door, onSession, onRefused);
     await sendBatches("/campaign/visits/batch", isVisit, onSession, (refused) => {
-      const returned = refused.filter((entry) => entry.problem !== "household");
+      const returned = refused.filter((entry) => entry.problem !== "door");
       if (returned.length < refused.length) onRefused("doubled");
       for (const entry of returned) refuseDoor(entry, onRefused);
       return returned.flatMap(withoutArea);

@@ -20,7 +20,7 @@ from services.campaign.areas.election_districts import (
     ElectionResultsRequest,
     describe_districts,
 )
-from services.campaign.areas.households import (
+from services.campaign.areas.doors import (
     list_next_doors,
 )
 from services.campaign.areas.models import Area, AreaAssignment
@@ -52,7 +52,7 @@ class AreaEntrypoints(Service):
     @route("GET", "/areas/<uuid:area_id>", "campaign:read")
     def get_area(self, session: Session, area: Area) -> schemas.AreaDoneResponse:
         """Show an area with its assignment and its rounds."""
-        rounds = rounds_of_area(session, area.id, area.households)
+        rounds = rounds_of_area(session, area.id, area.door_count)
         return from_attributes(schemas.AreaDoneResponse, _response(session, area), rounds=rounds)
 
     @route("PATCH", "/areas/<uuid:area_id>", "campaign:write")
@@ -139,13 +139,13 @@ class AreaEntrypoints(Service):
         Households not yet visited in this round come first, followed by those marked
         `return_later`.
         """
-        households = list_next_doors(session, area, query.limit + 1)
+        next_doors = list_next_doors(session, area, query.limit + 1)
         doors = [
-            from_attributes(schemas.DoorResponse, each, household=each.reference)
-            for each in households[: query.limit]
+            from_attributes(schemas.DoorResponse, each, door=each.reference)
+            for each in next_doors[: query.limit]
         ]
         return schemas.DoorsResponse(
-            area_id=area.id, round=area.round, doors=doors, truncated=len(households) > query.limit
+            area_id=area.id, round=area.round, doors=doors, truncated=len(next_doors) > query.limit
         )
 
     @route("GET", "/areas/progress", "campaign:read")

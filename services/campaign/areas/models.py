@@ -13,7 +13,7 @@ REQUEST_FIELDS = (
     "unit",
     "name",
     "polygon",
-    "households",
+    "door_count",
     "exclusive",
     "campaign_id",
     "entrances",
@@ -44,7 +44,7 @@ class Area(Replayable):
     degrees. An area without a shape has an empty `polygon` and a bounding box out at sea. Two
     areas of the same unit cannot overlap if both have the `exclusive` flag.
 
-    `households` is None if nobody has counted the doors. `district` is the code of the election
+    `door_count` is None if nobody has counted the doors. `district` is the code of the election
     district that the area was cut from.
 
     `digest` is a hash of the create request, used to detect replays.
@@ -60,7 +60,7 @@ class Area(Replayable):
     south: Mapped[float] = mapped_column(Double)
     east: Mapped[float] = mapped_column(Double)
     north: Mapped[float] = mapped_column(Double)
-    households: Mapped[int | None]
+    door_count: Mapped[int | None]
     entrances: Mapped[list[dict[str, Any]]] = mapped_column(JSON)
     exclusive: Mapped[bool]
     round: Mapped[int]
@@ -106,14 +106,14 @@ class AreaAssignment(Replayable):
         return self.ended_at is None and self.until > now
 
 
-class Household(Base):
+class Door(Base):
     """A household in an area.
 
     `ordinal` is its position in the walking order, starting at 1 with no gaps. `round`, `outcome`
     and `visited_at` describe the latest visit. `round` is 0 until the first visit.
     """
 
-    __tablename__ = "household"
+    __tablename__ = "door"
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
     area_id: Mapped[UUID] = mapped_column(ForeignKey(Area.id))
@@ -133,7 +133,7 @@ class Visit(Replayable):
     __tablename__ = "visit"
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
-    household_id: Mapped[UUID] = mapped_column(ForeignKey(Household.id))
+    door_id: Mapped[UUID] = mapped_column(ForeignKey(Door.id))
     assignment_id: Mapped[UUID] = mapped_column(ForeignKey(AreaAssignment.id))
     round: Mapped[int]
     visited_at: Mapped[datetime] = mapped_column(Instant)

@@ -55,7 +55,7 @@ class AreaRound(Base):
 
 
 IS_CURRENT_ROUND = (AreaRound.area_id == Area.id) & (AreaRound.round == Area.round)
-_UNVISITED = Area.households - func.coalesce(AreaRound.doors, 0)
+_UNVISITED = Area.door_count - func.coalesce(AreaRound.doors, 0)
 DOORS_LEFT = case((_UNVISITED < 0, 0), else_=_UNVISITED)
 """The doors left in an area, or null. The query must outer join `AreaRound` on IS_CURRENT_ROUND."""
 
@@ -83,12 +83,12 @@ def add_progress(session: Session, increments: Iterable[RoundProgress]) -> None:
 
 
 def rounds_of_area(
-    session: Session, area_id: UUID, households: int | None
+    session: Session, area_id: UUID, door_count: int | None
 ) -> list[schemas.RoundResponse]:
     """Return the area's rounds that have recorded progress, in round order."""
     query = select(AreaRound).where(AreaRound.area_id == area_id).order_by(AreaRound.round)
     return [
-        _response(each.round, households, each.doors, each.reached, each.conversations)
+        _response(each.round, door_count, each.doors, each.reached, each.conversations)
         for each in session.scalars(query)
     ]
 
@@ -98,15 +98,15 @@ def unit_progress(session: Session, tree: Tree, unit: str) -> schemas.UnitProgre
     belongs = is_within(Area.unit, tree, unit)
     status = area_status(clock.now()).label("status")
     areas = (
-        select(status, Area.households, DOORS_LEFT.label("doors_left"))
+        select(status, Area.door_count, DOORS_LEFT.label("doors_left"))
         .outerjoin(AreaRound, IS_CURRENT_ROUND)
         .where(belongs)
         .subquery()
     )
     totals = select(
-        func.coalesce(func.sum(areas.c.households), 0),
+        func.coalesce(func.sum(areas.c.door_count), 0),
         func.coalesce(func.sum(areas.c.doors_left), 0),
-        func.count().filter(areas.c.households.is_(None)),
+        func.count().filter(areas.c.door_count.is_(None)),
         *(func.count().filter(areas.c.status == each) for each in STATUSES),
     )
     sums = [func.sum(getattr(AreaRound, name)) for name in COUNTS]
@@ -117,8 +117,8 @@ def unit_progress(session: Session, tree: Tree, unit: str) -> schemas.UnitProgre
         .group_by(AreaRound.round)
         .order_by(AreaRound.round)
     )
-    households, doors_left, uncounted, free, assigned, done = session.execute(totals).one()
-    total = None if uncounted else households
+    door_count, doors_left, uncounted, free, assigned, done = session.execute(totals).one()
+    total = None if uncounted else door_count
     return schemas.UnitProgressResponse(
         unit=unit,
         areas=free + assigned + done,
@@ -126,14 +126,14 @@ def unit_progress(session: Session, tree: Tree, unit: str) -> schemas.UnitProgre
         assigned=assigned,
         done=done,
         uncounted=uncounted,
-        households=households,
+        door_count=door_count,
         doors_left=doors_left,
         rounds=[_response(number, total, *counts) for number, *counts in session.execute(rounds)],
     )
 
 
 def _response(
-    number: int, households: int | None, doors: int, reached: int, conversations: int
+    number: int, door_count: int | None, doors: int, reached: int, conversations: int
 ) -> schemas.RoundResponse:
     return schemas.RoundResponse(
         round=number,
@@ -141,5 +141,5 @@ def _response(
         reached=reached,
         conversations=conversations,
         # A tally may count a door twice, and the number of households may have been lowered.
-        share=round(min(1.0, doors / households), 4) if households else None,
+        share=round(min(1.0, doors / door_count), 4) if door_count else None,
     )

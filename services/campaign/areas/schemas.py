@@ -24,13 +24,13 @@ from services.campaign.areas.models import MAX_ROUNDS, OUTCOMES, RELEASE_REASONS
 from services.campaign.areas.polygons import MAX_POINTS
 from services.campaign.fields import ImpersonalText
 
-MAX_LISTED_HOUSEHOLDS = 1000
+MAX_LISTED_DOORS = 1000
 MAX_REFERENCE_LENGTH = 64
-MAX_HOUSEHOLDS = 100_000
+MAX_DOOR_COUNT = 100_000
 MAX_ENTRANCES = 100
 MAX_FLOORS = 50
 MAX_DOORS_PER_FLOOR = 50
-NOTHING_TO_KNOCK = "Send the number of households, entrances or a polygon."
+NOTHING_TO_KNOCK = "Send `door_count`, `entrances` or a `polygon`."
 
 DistrictCode = Annotated[
     str, Text(high=32), Regexp(r"^[A-Za-z0-9._-]+\Z", error="Use only letters, digits and . _ -")
@@ -39,14 +39,14 @@ DistrictCode = Annotated[
 
 @dataclass(frozen=True, kw_only=True)
 class DoorsQuery:
-    limit: Annotated[int, QueryCount(1, MAX_LISTED_HOUSEHOLDS)] = 100
+    limit: Annotated[int, QueryCount(1, MAX_LISTED_DOORS)] = 100
 
 
 @dataclass(frozen=True, kw_only=True)
 class DoorResponse:
     """A household and its latest visit. `round` is 0 if it has never been visited."""
 
-    household: str
+    door: str
     round: int
     outcome: Annotated[str | None, Word(*OUTCOMES)]
     visited_at: datetime | None
@@ -80,7 +80,7 @@ class RoundResponse:
 class UnitProgressResponse:
     """`free`, `assigned` and `done` count the areas by status.
 
-    `doors_left` is the sum over each area's current round. It and `households` leave out the
+    `doors_left` is the sum over each area's current round. It and `door_count` leave out the
     `uncounted` areas, whose number of doors is unknown.
     """
 
@@ -90,7 +90,7 @@ class UnitProgressResponse:
     assigned: int
     done: int
     uncounted: int
-    households: int
+    door_count: int
     doors_left: int
     rounds: list[RoundResponse]
 
@@ -158,7 +158,7 @@ For example, household `2.3.1` is entrance 2, floor 3, door 1.
 
 @dataclass(frozen=True, kw_only=True)
 class AreaRequest:
-    """An area needs a number of `households`, a list of `entrances` or a `polygon`.
+    """An area needs a number of `door_count`, a list of `entrances` or a `polygon`.
 
     Each door of an entrance becomes a household. `mode` sets whether volunteers report each door
     (`visits`) or only totals (`tally`). `district` is the code of its election district.
@@ -168,7 +168,7 @@ class AreaRequest:
     unit: UnitCode
     name: Annotated[str, ImpersonalText()]
     polygon: GeoPolygon | None = None
-    households: Annotated[int | None, Count(1, MAX_HOUSEHOLDS)] = None
+    door_count: Annotated[int | None, Count(1, MAX_DOOR_COUNT)] = None
     entrances: Entrances = field(default_factory=list)
     exclusive: bool = True
     campaign_id: UUID | None = None
@@ -176,8 +176,8 @@ class AreaRequest:
     district: DistrictCode | None = None
 
     def __post_init__(self) -> None:
-        if not (self.households or self.entrances or self.polygon):
-            raise ValidationError(NOTHING_TO_KNOCK, "households")
+        if not (self.door_count or self.entrances or self.polygon):
+            raise ValidationError(NOTHING_TO_KNOCK, "door_count")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -190,14 +190,14 @@ class AreaChange:
 
     name: Annotated[str, ImpersonalText()] = UNSET
     polygon: GeoPolygon | None = UNSET
-    households: Annotated[int | None, Count(1, MAX_HOUSEHOLDS)] = UNSET
+    door_count: Annotated[int | None, Count(1, MAX_DOOR_COUNT)] = UNSET
     entrances: Entrances = UNSET
     campaign_id: UUID | None = UNSET
     mode: Annotated[str, Word(*MODES)] = UNSET
 
     def __post_init__(self) -> None:
-        if self.entrances == [] and self.households is UNSET:
-            raise ValidationError("Send at least one, or the number of households.", "entrances")
+        if self.entrances == [] and self.door_count is UNSET:
+            raise ValidationError("Send at least one, or the number of doors.", "entrances")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -244,13 +244,13 @@ class AreaResponse(AreaRequest):
     """An area. `status`, `doors_left` and `conversations` describe its current round.
 
     Only a `free` area is handed out. A volunteer can mark an area as `done` with doors left.
-    `households` and `doors_left` are null if nobody has counted the doors.
+    `door_count` and `doors_left` are null if nobody has counted the doors.
     """
 
     status: Annotated[str, Word(*STATUSES)]
     doors_left: int | None
     conversations: int
-    households: Annotated[int | None, Count(1)]
+    door_count: Annotated[int | None, Count(1)]
     round: Annotated[int, Count(1)]
     created_at: datetime
     assignment: AreaAssignmentResponse | None

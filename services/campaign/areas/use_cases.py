@@ -12,15 +12,15 @@ from infra.errors import Conflict, invalid
 from infra.domain.tree import Tree
 from infra.domain.organisation.units import Unit
 from infra.validation.schema import provided_fields
-from services.campaign.areas.households import (
+from services.campaign.areas.doors import (
     add_doors,
     change_entrances,
     entrances_as_json,
     entrances_of,
     has_counted_doors,
-    households_of_entrances,
+    door_count_of_entrances,
 )
-from services.campaign.areas.models import REQUEST_FIELDS, Area, AreaAssignment, Household
+from services.campaign.areas.models import REQUEST_FIELDS, Area, AreaAssignment, Door
 from services.campaign.areas.polygons import find_overlap, read_polygon
 from services.campaign.areas.queries import assigned_conflict, current_assignment
 from services.campaign.areas.schemas import (
@@ -34,7 +34,7 @@ from services.campaign.campaigns.campaigns import check_campaign
 
 
 def create_area(session: Session, tree: Tree, request: AreaRequest) -> tuple[Area, bool]:
-    households = households_of_entrances(request.entrances, request.households)
+    door_count = door_count_of_entrances(request.entrances, request.door_count)
     _check_mode(request.mode, request.entrances)
     polygon = read_polygon(request.polygon.coordinates) if request.polygon else None
     area = Area(
@@ -42,7 +42,7 @@ def create_area(session: Session, tree: Tree, request: AreaRequest) -> tuple[Are
         unit=request.unit,
         name=request.name,
         **_map_columns(request.polygon, polygon),
-        households=households,
+        door_count=door_count,
         entrances=entrances_as_json(request.entrances),
         exclusive=request.exclusive,
         campaign_id=request.campaign_id,
@@ -130,15 +130,15 @@ def change_area(session: Session, tree: Tree, area: Area, request: AreaChange) -
             _check_overlap(session, area, polygon)
         changes |= _map_columns(request.polygon, polygon)
     if "entrances" in changes:
-        change_entrances(session, area, changes.pop("entrances"), changes.get("households"))
+        change_entrances(session, area, changes.pop("entrances"), changes.get("door_count"))
     if {"mode", "entrances"} & provided_fields(request).keys():
         _check_mode(changes.get("mode", area.mode), entrances_of(area))
-    if "households" in changes and request.households is None:
-        changes["households"] = households_of_entrances(entrances_of(area), None)
+    if "door_count" in changes and request.door_count is None:
+        changes["door_count"] = door_count_of_entrances(entrances_of(area), None)
     for name, value in changes.items():
         setattr(area, name, value)
-    if not (area.households or area.entrances or area.polygon):
-        raise invalid("households", NOTHING_TO_KNOCK)
+    if not (area.door_count or area.entrances or area.polygon):
+        raise invalid("door_count", NOTHING_TO_KNOCK)
 
 
 def delete_area(session: Session, area: Area) -> None:
@@ -150,7 +150,7 @@ def delete_area(session: Session, area: Area) -> None:
         raise Conflict(
             "area_in_use", "The area has been assigned, so it cannot be deleted. Change it instead."
         )
-    session.execute(delete(Household).where(Household.area_id == area.id))
+    session.execute(delete(Door).where(Door.area_id == area.id))
     session.delete(area)
 
 

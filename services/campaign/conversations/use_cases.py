@@ -19,7 +19,7 @@ from infra.events import outbox
 from infra.domain.tree import Tree
 from infra.domain.date_checks import check_not_future
 from infra.validation.schema import from_attributes
-from services.campaign.areas.households import area_summaries
+from services.campaign.areas.doors import area_summaries
 from services.campaign.areas.progress import RoundProgress, add_progress
 from services.campaign.campaigns.campaigns import Campaign
 from services.campaign.campaigns.topics import known_topics

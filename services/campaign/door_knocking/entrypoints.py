@@ -16,8 +16,8 @@ from infra.domain.tree import Tree
 from infra.service import Service
 from infra.service.job import job
 from infra.validation.schema import from_attributes
-from services.campaign.areas.households import AreaSummary, area_summaries, get_area_summary
-from services.campaign.areas.models import AreaAssignment, Household, Visit
+from services.campaign.areas.doors import AreaSummary, area_summaries, get_area_summary
+from services.campaign.areas.models import AreaAssignment, Door, Visit
 from services.campaign.areas.schemas import AreaAssignmentResponse
 from services.campaign.conversations.permissions import (
     check_day,
@@ -149,8 +149,8 @@ class DoorKnockingEntrypoints(Service):
         self._check_own(session, visit)
         check_day(self.caller, "id", clock.day_of(min(visit.visited_at, visit.logged_at)))
         void.void_visits(session, {area.id: area}, [visit], body.reason)
-        household = session.get_one(Household, visit.household_id).reference
-        return from_attributes(schemas.VisitResponse, visit, area_id=area.id, household=household)
+        door = session.get_one(Door, visit.door_id).reference
+        return from_attributes(schemas.VisitResponse, visit, area_id=area.id, door=door)
 
     @route(
         "POST",

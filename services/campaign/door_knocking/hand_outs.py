@@ -27,12 +27,12 @@ from services.campaign.areas.assignments import (
     is_replay,
 )
 from services.campaign.areas.events import MODES
-from services.campaign.areas.households import AreaSummary, list_next_doors
+from services.campaign.areas.doors import AreaSummary, list_next_doors
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.areas.progress import IN_CURRENT_ROUND, area_status
 from services.campaign.areas.queries import campaigns_of, current_assignment, is_active
 from services.campaign.areas.schemas import (
-    MAX_LISTED_HOUSEHOLDS,
+    MAX_LISTED_DOORS,
     AreaAssignmentRequest,
     DoorResponse,
     Entrances,
@@ -111,7 +111,7 @@ class HeldAreaResponse:
     mode: Annotated[str, Word(*MODES)]
     until: datetime
     round: Annotated[int, Count(1)]
-    households: Annotated[int | None, Count(1)]
+    door_count: Annotated[int | None, Count(1)]
     polygon: GeoPolygon | None
     entrances: Entrances = field(default_factory=list)
     doors: list[DoorResponse]
@@ -199,7 +199,7 @@ def list_held_areas(
     Only areas in `unit` and its descendants are included.
     """
     query = (
-        select(AreaAssignment, Area.name, Area.households, Area.entrances, Area.polygon)
+        select(AreaAssignment, Area.name, Area.door_count, Area.entrances, Area.polygon)
         .join(Area, Area.id == AreaAssignment.area_id)
         .where(
             AreaAssignment.assignee == assignee,
@@ -212,25 +212,25 @@ def list_held_areas(
     campaigns = campaigns_of(session, [row.AreaAssignment for row in rows])
     party_topics = offered_topics(session)
     areas = []
-    for assignment, name, households, entrances, polygon in rows:
+    for assignment, name, door_count, entrances, polygon in rows:
         campaign = campaigns.get(assignment.campaign_id)
         own_topics = campaign.topics if campaign else []
         known = known_topics(session, own_topics)
-        area = AreaSummary(assignment.area_id, assignment.unit, households, assignment.round)
+        area = AreaSummary(assignment.area_id, assignment.unit, door_count, assignment.round)
         areas.append(
             from_attributes(
                 HeldAreaResponse,
                 assignment,
                 assignment_id=assignment.id,
                 name=name,
-                households=households,
+                door_count=door_count,
                 entrances=entrances,
                 polygon=polygon if polygon and not entrances else None,
                 # In `visits` mode the phone reports each door, so it needs the full list.
                 doors=_next_doors(
                     session,
                     area,
-                    MAX_DOORS if assignment.mode == "tally" else MAX_LISTED_HOUSEHOLDS,
+                    MAX_DOORS if assignment.mode == "tally" else MAX_LISTED_DOORS,
                 ),
                 campaign=campaign and from_attributes(HeldCampaign, campaign),
                 topics=[word for word in own_topics if word in known] or party_topics,
@@ -241,7 +241,7 @@ def list_held_areas(
 
 def _next_doors(session: Session, area: AreaSummary, limit: int) -> list[DoorResponse]:
     return [
-        from_attributes(DoorResponse, each, household=each.reference)
+        from_attributes(DoorResponse, each, door=each.reference)
         for each in list_next_doors(session, area, limit)
     ]
 

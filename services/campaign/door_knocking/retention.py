@@ -7,8 +7,8 @@ from uuid import UUID
 from sqlalchemy import delete, exists, func, select, update
 from sqlalchemy.orm import Session
 
-from services.campaign.areas.households import area_summaries
-from services.campaign.areas.models import AreaAssignment, Household, Visit
+from services.campaign.areas.doors import area_summaries
+from services.campaign.areas.models import AreaAssignment, Door, Visit
 from services.campaign.areas.progress import AreaRound
 
 RETENTION = timedelta(days=30)
@@ -38,11 +38,11 @@ def delete_outcomes(session: Session, now: datetime, limit: int) -> int:
 
 
 def _delete_visits(session: Session, area_id: UUID, round_number: int) -> None:
-    households = select(Household.id).where(Household.area_id == area_id)
-    visits = delete(Visit).where(Visit.household_id.in_(households), Visit.round == round_number)
+    doors = select(Door.id).where(Door.area_id == area_id)
+    visits = delete(Visit).where(Visit.door_id.in_(doors), Visit.round == round_number)
     session.execute(visits)
-    last_visited = update(Household).where(
-        Household.area_id == area_id, Household.round == round_number
+    last_visited = update(Door).where(
+        Door.area_id == area_id, Door.round == round_number
     )
     session.execute(last_visited.values(outcome=None, visited_at=None))
 

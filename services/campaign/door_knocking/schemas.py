@@ -37,7 +37,7 @@ class VisitFields:
     id: NewId = field(default_factory=new_id)
     area_id: UUID
     assignment_id: UUID | None = None
-    household: Annotated[str, ImpersonalText(high=MAX_REFERENCE_LENGTH)]
+    door: Annotated[str, ImpersonalText(high=MAX_REFERENCE_LENGTH)]
     visited_at: Annotated[
         datetime,
         Moment(

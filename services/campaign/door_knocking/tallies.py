@@ -15,7 +15,7 @@ from infra.events import outbox
 from infra.domain.tree import Tree
 from infra.domain.date_checks import check_not_future
 from infra.validation.schema import from_attributes
-from services.campaign.areas.households import AreaSummary
+from services.campaign.areas.doors import AreaSummary
 from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment
 from services.campaign.areas.progress import RoundProgress, add_progress
 from services.campaign.areas.queries import campaigns_of
@@ -91,9 +91,9 @@ def _prepare(session: Session, tree: Tree, area: AreaSummary, tally: Tally) -> N
         )
     campaign = campaigns_of(session, [assignment]).get(assignment.campaign_id)
     check_campaign_day(tree, assignment, campaign, "on", tally.on)
-    excessive = [name for name in OUTCOMES if getattr(tally, name) > area.max_households]
+    excessive = [name for name in OUTCOMES if getattr(tally, name) > area.max_door_count]
     if excessive:
-        message = f"The area has at most {area.max_households} households. Send at most as many."
+        message = f"The area has at most {area.max_door_count} doors. Send at most as many."
         raise Invalid(message, {name: [message] for name in excessive})
     tally.assignment_id = assignment.id
     tally.round = assignment.round

@@ -19,14 +19,14 @@ from infra.database.queries import rows_by_id
 from infra.errors import Conflict, Problem, invalid
 from infra.events import outbox
 from infra.domain.tree import Tree
-from services.campaign.areas.households import (
-    TOO_MANY_HOUSEHOLDS,
+from services.campaign.areas.doors import (
+    TOO_MANY_DOORS,
     AreaSummary,
-    count_households,
-    household_id,
-    new_household,
+    count_listed_doors,
+    door_id,
+    new_door,
 )
-from services.campaign.areas.models import OUTCOMES, AreaAssignment, Household, Visit
+from services.campaign.areas.models import OUTCOMES, AreaAssignment, Door, Visit
 from services.campaign.areas.progress import RoundProgress, add_progress
 from services.campaign.areas.queries import campaigns_of
 from services.campaign.conversations.use_cases import log_conversations
@@ -67,12 +67,12 @@ class Doors:
     ) -> None:
         self._session = session
         self._areas = areas
-        query = select(*Household.__table__.c).where(Household.id.in_(ids))
+        query = select(*Door.__table__.c).where(Door.id.in_(ids))
         rows = session.execute(query).mappings()
-        self._households = {row["id"]: Household(**row) for row in rows}
+        self._doors = {row["id"]: Door(**row) for row in rows}
         self._counts: dict[UUID, int] = {}
-        if len(self._households) < len(ids):
-            self._counts = count_households(session, areas)
+        if len(self._doors) < len(ids):
+            self._counts = count_listed_doors(session, areas)
         self._visits = _valid_visits(session, ids)
 
     def visit(self, request: VisitRequest, round_number: int) -> RoundProgress:
@@ -81,58 +81,58 @@ class Doors:
         A household counts once per round. A second conversation with the household in the same
         round raises Conflict.
         """
-        key = household_id(request.area_id, request.household)
+        key = door_id(request.area_id, request.door)
         visit = DoorVisit(round_number, request.visited_at, request.outcome)
         spoken = [each.round for each in self._visits[key] if each.outcome == "conversation"]
         if visit.outcome == "conversation" and round_number in spoken:
-            message = "The household had a conversation in this round before. It counts once."
-            raise Conflict("household_counted", message, {"household": [message]})
-        household = self._households.get(key) or self._add_household(request)
-        return self._change(household, [*self._visits[key], visit], round_number)
+            message = "There was already a conversation at this door in this round. It counts once."
+            raise Conflict("door_counted", message, {"door": [message]})
+        door = self._doors.get(key) or self._add_door(request)
+        return self._change(door, [*self._visits[key], visit], round_number)
 
     def remove(self, visit: Visit) -> RoundProgress:
         """Remove a visit and return the change in the round's progress (zero or negative)."""
-        visits = list(self._visits[visit.household_id])
+        visits = list(self._visits[visit.door_id])
         visits.remove(DoorVisit(visit.round, visit.visited_at, visit.outcome))
-        return self._change(self._households[visit.household_id], visits, visit.round)
+        return self._change(self._doors[visit.door_id], visits, visit.round)
 
     def _change(
-        self, household: Household, visits: list[DoorVisit], round_number: int
+        self, door: Door, visits: list[DoorVisit], round_number: int
     ) -> RoundProgress:
-        doors, reached = _count_door(self._visits[household.id], round_number)
+        doors, reached = _count_door(self._visits[door.id], round_number)
         doors_now, reached_now = _count_door(visits, round_number)
-        self._visits[household.id] = visits
+        self._visits[door.id] = visits
         last = max(visits, key=_rank, default=NEVER)
-        household.round, household.visited_at, household.outcome = last
+        door.round, door.visited_at, door.outcome = last
         # Conversations are counted from their own reports, so 0 is added here.
         return RoundProgress(
-            household.area_id, round_number, doors_now - doors, reached_now - reached, 0
+            door.area_id, round_number, doors_now - doors, reached_now - reached, 0
         )
 
-    def _add_household(self, request: VisitRequest) -> Household:
+    def _add_door(self, request: VisitRequest) -> Door:
         ordinal = self._counts[request.area_id] + 1
-        if ordinal > self._areas[request.area_id].max_households:
-            # Report the error on the `area_id` field. Phones take an error on `household` to mean a
+        if ordinal > self._areas[request.area_id].max_door_count:
+            # Report the error on the `area_id` field. Phones take an error on `door` to mean a
             # duplicate, and discard the report.
-            raise invalid("area_id", TOO_MANY_HOUSEHOLDS)
+            raise invalid("area_id", TOO_MANY_DOORS)
         self._counts[request.area_id] = ordinal
-        household = new_household(request.area_id, request.household, ordinal)
-        self._households[household.id] = household
-        return household
+        door = new_door(request.area_id, request.door, ordinal)
+        self._doors[door.id] = door
+        return door
 
     def save(self) -> None:
-        names = [column.key for column in Household.__table__.columns]
-        households = self._households.values()
-        rows = [{name: getattr(each, name) for name in names} for each in households]
-        upsert_all(self._session, Household, rows, "round", "outcome", "visited_at")
+        names = [column.key for column in Door.__table__.columns]
+        doors = self._doors.values()
+        rows = [{name: getattr(each, name) for name in names} for each in doors]
+        upsert_all(self._session, Door, rows, "round", "outcome", "visited_at")
 
 
 def _valid_visits(session: Session, ids: Collection[UUID]) -> defaultdict[UUID, list[DoorVisit]]:
     visits: defaultdict[UUID, list[DoorVisit]] = defaultdict(list)
-    query = select(Visit.household_id, Visit.round, Visit.visited_at, Visit.outcome)
-    valid = query.where(Visit.household_id.in_(ids), Visit.voided_at.is_(None))
+    query = select(Visit.door_id, Visit.round, Visit.visited_at, Visit.outcome)
+    valid = query.where(Visit.door_id.in_(ids), Visit.voided_at.is_(None))
     for row in session.execute(valid):
-        visits[row.household_id].append(DoorVisit(row.round, row.visited_at, row.outcome))
+        visits[row.door_id].append(DoorVisit(row.round, row.visited_at, row.outcome))
     return visits
 
 
@@ -182,7 +182,7 @@ def _is_replay(visit: Visit, request: VisitRequest) -> bool:
     by sending guesses.
     """
     return (
-        visit.household_id == household_id(request.area_id, request.household)
+        visit.door_id == door_id(request.area_id, request.door)
         and visit.visited_at == request.visited_at
         and visit.outcome == request.outcome
         and request.assignment_id in (None, visit.assignment_id)
@@ -253,7 +253,7 @@ class _VisitBatch:
         outcomes: dict[UUID, Visit | Problem] = {}
         accepted: list[VisitRequest] = []
         progress: list[RoundProgress] = []
-        ids = {household_id(each.area_id, each.household) for each in new}
+        ids = {door_id(each.area_id, each.door) for each in new}
         doors = Doors(self._session, self._areas, ids)
         for request in new:
             try:
@@ -273,7 +273,7 @@ class _VisitBatch:
             assignment = self._assignment_of(request)
             visits[request.id] = Visit(
                 id=request.id,
-                household_id=household_id(request.area_id, request.household),
+                door_id=door_id(request.area_id, request.door),
                 assignment_id=assignment.id,
                 round=assignment.round,
                 visited_at=request.visited_at,

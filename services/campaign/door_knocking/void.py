@@ -14,7 +14,7 @@ from infra.database.queries import get_row, is_within
 from infra.events import outbox
 from infra.domain.tree import Tree
 from infra.validation.schema import from_attributes
-from services.campaign.areas.households import AreaSummary, area_summaries
+from services.campaign.areas.doors import AreaSummary, area_summaries
 from services.campaign.areas.models import OUTCOMES, AreaAssignment, Visit
 from services.campaign.areas.progress import RoundProgress, add_progress
 from services.campaign.conversations.models import Conversation
@@ -45,7 +45,7 @@ def void_visits(
     The caller must have locked the areas.
     """
     valid = [visit for visit in visits if visit.voided_at is None]
-    doors = Doors(session, areas, {visit.household_id for visit in valid})
+    doors = Doors(session, areas, {visit.door_id for visit in valid})
     progress = [doors.remove(visit) for visit in valid]
     counts: defaultdict[tuple[UUID, date], Counter[str]] = defaultdict(Counter)
     for visit, change in zip(valid, progress, strict=True):

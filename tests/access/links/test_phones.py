@@ -96,7 +96,7 @@ def test_volunteer_can_report_only_on_own_areas(
     def send(path: str, body: object, token: str | None = session["token"]) -> Any:
         return embedded.call("POST", "campaign", path, body, token=token)
 
-    areas = [{"id": str(uuid4()), "unit": "1280", "name": "S", "households": 9} for _ in range(2)]
+    areas = [{"id": str(uuid4()), "unit": "1280", "name": "S", "door_count": 9} for _ in range(2)]
     for area in areas:
         assert send("/areas", area, None).status_code == 201
     others = {"assignee": "v-2", "until": until, "mode": "tally"}

@@ -1,4 +1,4 @@
-"""Tests for areas defined by building entrances, where each door is a household."""
+"""Tests for areas defined by building entrances."""
 
 from dataclasses import replace
 from typing import Any
@@ -11,7 +11,7 @@ from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid
 from infra.domain.organisation import units
 from infra.validation.schema import load
-from services.campaign.areas.households import get_area_summary, list_next_doors
+from services.campaign.areas.doors import get_area_summary, list_next_doors
 from services.campaign.areas.models import Area
 from services.campaign.areas.schemas import AreaChange, AreaRequest, Entrance
 from services.campaign.areas.use_cases import change_area
@@ -42,22 +42,22 @@ def invalid_fields(database: Database, **changes: Any) -> set[str]:
     return set(refused.value.errors)
 
 
-def test_each_door_is_counted_as_one_household(database: Database) -> None:
-    request = area_fields(polygon=None, households=None, entrances=TWO)
+def test_door_count_is_derived_from_entrances(database: Database) -> None:
+    request = area_fields(polygon=None, door_count=None, entrances=TWO)
 
     area, new = submit_area(database, **request)
     replay = submit_area(database, **request)
 
-    assert (new, replay[1], area.households) == (True, False, 5)
+    assert (new, replay[1], area.door_count) == (True, False, 5)
     assert next_doors(database, area.id) == ["1.1.1", "1.2.1", "2.1.1", "2.1.2", "2.1.3"]
 
 
 def test_floors_can_differ_in_their_doors(database: Database) -> None:
     entrance = {"label": "12 A, lgh 0901-0904", "floors": 3, "doors_by_floor": [0, 2, 1]}
 
-    area, _ = submit_area(database, households=None, entrances=[load(Entrance, entrance)])
+    area, _ = submit_area(database, door_count=None, entrances=[load(Entrance, entrance)])
 
-    assert (area.households, area.entrances) == (3, [entrance])
+    assert (area.door_count, area.entrances) == (3, [entrance])
     assert next_doors(database, area.id) == ["1.2.1", "1.2.2", "1.3.1"]
 
 
@@ -87,11 +87,11 @@ def test_volunteer_gets_all_doors_of_large_area(
     """
     freeze_clock(monkeypatch, NOW)
     tower = Entrance(label="Tornet", floors=25, doors=40)
-    area_id = submit_area(database, polygon=None, households=None, entrances=[tower])[0].id
+    area_id = submit_area(database, polygon=None, door_count=None, entrances=[tower])[0].id
     assign(database, area_id, assignee="volontär 7")
     with database.read_only() as session:
         (held,) = list_held_areas(session, units.load_tree(session), "1280", "volontär 7")
-    assert len(held.doors) == held.households == 1000
+    assert len(held.doors) == held.door_count == 1000
 
 
 def test_all_areas_assigned_to_volunteer_are_listed(
@@ -108,7 +108,7 @@ def test_doors_cannot_change_once_area_is_assigned_or_visited(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     freeze_clock(monkeypatch, NOW)
-    area_id = submit_area(database, polygon=None, households=None, entrances=TWO)[0].id
+    area_id = submit_area(database, polygon=None, door_count=None, entrances=TWO)[0].id
 
     def change(*entrances: Entrance) -> Area:
         with database.transaction() as session:
@@ -118,7 +118,7 @@ def test_doors_cannot_change_once_area_is_assigned_or_visited(
             return area
 
     low = Entrance(label="12 A", floors=1, doors=2)
-    assert change(low).households == 2
+    assert change(low).door_count == 2
     assert next_doors(database, area_id) == ["1.1.1", "1.1.2"]
     assign(database, area_id)
     with pytest.raises(Conflict, match="other labels"):
@@ -143,7 +143,7 @@ def test_visit_to_removed_door_is_refused_with_area_error(
     conversation is lost.
     """
     freeze_clock(monkeypatch, NOW)
-    area_id = submit_area(database, polygon=None, households=None, entrances=TWO)[0].id
+    area_id = submit_area(database, polygon=None, door_count=None, entrances=TWO)[0].id
     assign(database, area_id)
     freeze_clock(monkeypatch, NOW + HOUR)
     release(database, area_id)
@@ -161,11 +161,11 @@ def test_areas_without_polygon_never_overlap(database: Database) -> None:
     assert submit_area(database)[1]
 
 
-def test_area_with_invalid_households_or_entrances_is_refused(database: Database) -> None:
-    assert invalid_fields(database, households=4, entrances=TWO) == {"households"}
+def test_area_with_invalid_door_count_or_entrances_is_refused(database: Database) -> None:
+    assert invalid_fields(database, door_count=4, entrances=TWO) == {"door_count"}
     tower = Entrance(label="Tornet", floors=50, doors=10)
-    assert invalid_fields(database, households=None, entrances=[tower] * 3) == {"entrances"}
+    assert invalid_fields(database, door_count=None, entrances=[tower] * 3) == {"entrances"}
     assert invalid_fields(database, mode="visits") == {"mode"}
     with pytest.raises(Invalid) as refused:
         load(AreaRequest, {"unit": "1280", "name": "Rosengård"})
-    assert set(refused.value.errors) == {"households"}
+    assert set(refused.value.errors) == {"door_count"}

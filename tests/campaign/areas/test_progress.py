@@ -8,7 +8,7 @@ from tests.campaign.factories.visits import (
     DAY,
     START,
     log_batch,
-    make_area_with_households,
+    make_area_with_doors,
     make_assigned_area,
     make_past_assignment,
     visit_request,
@@ -21,9 +21,9 @@ def sums(database: Database, unit: str) -> UnitProgressResponse:
         return unit_progress(session, units.load_tree(session), unit)
 
 
-def test_progress_shows_fraction_of_households_visited_per_round(database: Database) -> None:
+def test_progress_shows_fraction_of_doors_visited_per_round(database: Database) -> None:
     with database.transaction() as session:
-        area_id = make_area_with_households(session, 3, current=2)
+        area_id = make_area_with_doors(session, 3, current=2)
         make_past_assignment(session, area_id)
         make_past_assignment(session, area_id, START + DAY, round=2)
     log_batch(
@@ -53,7 +53,7 @@ def test_visited_fraction_never_exceeds_one_after_area_shrinks(database: Databas
 def test_progress_is_summed_over_unit_and_its_descendants(database: Database) -> None:
     with database.transaction() as session:
         areas = [
-            make_area_with_households(session, 4, unit) for unit in ("1280", "1280", "1281", "0180")
+            make_area_with_doors(session, 4, unit) for unit in ("1280", "1280", "1281", "0180")
         ]
         for each in areas:
             make_past_assignment(session, each)
@@ -79,7 +79,7 @@ def test_progress_is_summed_over_unit_and_its_descendants(database: Database) ->
             assigned=0,
             done=0,
             uncounted=0,
-            households=total,
+            door_count=total,
             doors_left=total - sum(each.doors for each in rounds),
             rounds=rounds,
         )

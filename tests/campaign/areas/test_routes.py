@@ -39,7 +39,7 @@ def area_body(**changes: Any) -> Row:
         "unit": "1280",
         "name": "Rosengård",
         "polygon": square(next(COLUMNS)),
-        "households": 200,
+        "door_count": 200,
     }
     return {**body, **changes}
 
@@ -86,7 +86,7 @@ def test_area_can_be_created_assigned_released_and_restarted(campaign: Client) -
 
 
 def test_area_left_with_doors_is_done_until_reopened(campaign: Client) -> None:
-    area_id = post_area(campaign, unit="1270", households=40)
+    area_id = post_area(campaign, unit="1270", door_count=40)
     path = f"/areas/{area_id}"
 
     def hand_out() -> tuple[int, Row]:
@@ -143,10 +143,10 @@ def test_added_border_and_entrances_can_be_removed_again(campaign: Client) -> No
     before = campaign.read(path)
     entrances = [{"label": "12 A", "floors": 2, "doors": 2}]
     change = {"polygon": square(next(COLUMNS)), "entrances": entrances, "mode": "visits"}
-    assert campaign.send("PATCH", path, change).json()["households"] == 4
+    assert campaign.send("PATCH", path, change).json()["door_count"] == 4
 
     refused = campaign.send("PATCH", path, {"entrances": [], "mode": "tally"})
-    undo = {name: before[name] for name in (*change, "households")}
+    undo = {name: before[name] for name in (*change, "door_count")}
     assert campaign.send("PATCH", path, undo).ok
 
     assert set(refused.json()["errors"]) == {"entrances"}
@@ -176,7 +176,7 @@ def test_volunteer_can_report_visits_in_assigned_area(campaign: Client) -> None:
         {
             "area_id": held["area_id"],
             "assignment_id": held["assignment_id"],
-            "household": door["household"],
+            "door": door["door"],
             "visited_at": clock.rfc3339(clock.now()),
             "outcome": "conversation",
             "topics": held["topics"][:1],
@@ -190,20 +190,20 @@ def test_volunteer_can_report_visits_in_assigned_area(campaign: Client) -> None:
     assert held["topics"] == text["topics"]
     assert held["campaign"] == {"id": campaign_id, "name": "Höst", "text": text["text"]}
     doors = ["1.1.1", "1.1.2", "1.2.1", "1.2.2", "2.1.1"]
-    assert [door["household"] for door in held["doors"]] == doors
+    assert [door["door"] for door in held["doors"]] == doors
     assert (sent["created"], released[0]) == (5, 200)
     assert campaign.read(f"/campaigns/{campaign_id}/progress?unit=1262")["conversations"] == 5
     assert campaign.read("/areas/held?assignee=v-12")["items"] == []
     assert elsewhere == []
 
 
-def test_patch_updates_area_name_and_households(campaign: Client) -> None:
+def test_patch_updates_area_name_and_door_count(campaign: Client) -> None:
     body = area_body()
     _, area = campaign.post("/areas", body)
     path = f"/areas/{body['id']}"
-    changed = campaign.send("PATCH", path, {"name": "Herrgården", "households": 9})
+    changed = campaign.send("PATCH", path, {"name": "Herrgården", "door_count": 9})
 
-    assert changed.json() == {**area, "name": "Herrgården", "households": 9, "doors_left": 9}
+    assert changed.json() == {**area, "name": "Herrgården", "door_count": 9, "doors_left": 9}
     assert campaign.send("PATCH", path, {}).json() == changed.json()
     assert campaign.post("/areas", body) == (200, changed.json())
     assert campaign.send("PATCH", path, {"unit": "1281"}).status_code == 422
@@ -324,8 +324,8 @@ def test_polygon_exceeding_body_size_limit_returns_413(campaign: Client) -> None
     ("path", "body", "field"),
     [
         ("", {"name": "ring 070-174 06 05"}, "name"),
-        ("", {"households": 0}, "households"),
-        ("", {"households": 1.5}, "households"),
+        ("", {"door_count": 0}, "door_count"),
+        ("", {"door_count": 1.5}, "door_count"),
         ("assignments", {"assignee": "anna@exempel.se"}, "assignee"),
         ("assignments", {"assignee": "x" * 65}, "assignee"),
         ("assignments", {"until": "2026-01-01T10:00:00Z"}, "until"),

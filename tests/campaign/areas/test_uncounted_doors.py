@@ -18,8 +18,8 @@ COUNTED = Entrance(label="Ågatan 1", floors=2, doors=3)
 UNCOUNTED = Entrance(label="Ågatan 3")
 
 
-def test_households_follow_what_is_known_of_the_doors(database: Database) -> None:
-    area_id = make_area(database, households=800)
+def test_door_count_follows_what_is_known_of_the_doors(database: Database) -> None:
+    area_id = make_area(database, door_count=800)
 
     def change(**changes: Any) -> AreaResponse:
         with database.transaction() as session:
@@ -27,24 +27,24 @@ def test_households_follow_what_is_known_of_the_doors(database: Database) -> Non
             change_area(session, units.load_tree(session), area, AreaChange(**changes))
             return describe_areas(session, [area])[0]
 
-    assert change(entrances=[UNCOUNTED]).households is None
+    assert change(entrances=[UNCOUNTED]).door_count is None
     assert change(entrances=[COUNTED]).doors_left == 6
-    assert change(households=None).households == 6
+    assert change(door_count=None).door_count == 6
     assert change(entrances=[COUNTED, UNCOUNTED]).doors_left is None
     with pytest.raises(Invalid) as refused:
         change(mode="visits")
     assert set(refused.value.errors) == {"mode"}
-    assert change(entrances=[], households=None).households is None
+    assert change(entrances=[], door_count=None).door_count is None
     with pytest.raises(Invalid) as refused:
         change(polygon=None)
-    assert set(refused.value.errors) == {"households"}
+    assert set(refused.value.errors) == {"door_count"}
 
 
 def test_progress_leaves_uncounted_areas_out_of_doors_left(database: Database) -> None:
-    make_area(database, households=10)
-    area_id = make_area(database, 1, households=None)
+    make_area(database, door_count=10)
+    area_id = make_area(database, 1, door_count=None)
     with database.transaction() as session:
         add_progress(session, [RoundProgress(area_id, 1, 5, 2, 1)])
         progress = unit_progress(session, units.load_tree(session), "1280")
-    assert (progress.households, progress.doors_left, progress.uncounted) == (10, 10, 1)
+    assert (progress.door_count, progress.doors_left, progress.uncounted) == (10, 10, 1)
     assert [(each.doors, each.share) for each in progress.rounds] == [(5, None)]

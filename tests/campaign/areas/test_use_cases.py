@@ -114,13 +114,13 @@ def test_changed_polygon_may_overlap_its_old_shape_but_not_neighbours(database: 
 def test_replayed_create_does_not_undo_later_changes(database: Database) -> None:
     request = area_fields()
     area_id = submit_area(database, **request)[0].id
-    changes: Row = {"name": "Herrgården", "households": 7}
+    changes: Row = {"name": "Herrgården", "door_count": 7}
     update = AreaChange(**changes)
     in_transaction(database, lambda session: change(session, area_id, update))
 
     replayed, new = submit_area(database, **request)
 
-    assert (replayed.name, replayed.households, new) == ("Herrgården", 7, False)
+    assert (replayed.name, replayed.door_count, new) == ("Herrgården", 7, False)
     with pytest.raises(Conflict):
         submit_area(database, **{**request, **changes})
 

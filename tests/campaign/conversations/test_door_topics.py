@@ -1,4 +1,4 @@
-"""Tests that topics are counted by area and day and cannot be traced to a household."""
+"""Tests that topics are counted by area and day and cannot be traced to a door."""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -88,7 +88,7 @@ def test_late_report_is_counted_the_day_after_arrival(any_database: Database, at
     assert counts(any_database) == {"skola": 2, "vård": 1}
 
 
-def test_stored_topics_cannot_be_traced_to_a_household(any_database: Database) -> None:
+def test_stored_topics_cannot_be_traced_to_a_door(any_database: Database) -> None:
     area_id = make_assigned_area(any_database)
     talk(any_database, area_id, "a", "skola")
     talk(any_database, area_id, "b", "klimat")

@@ -86,7 +86,7 @@ class Phone:
 def visit(
     area_id: str, door: int, outcome: str = "conversation", at: datetime | None = None
 ) -> Body:
-    body = {"id": str(uuid4()), "area_id": area_id, "household": f"1.1.{door}", "outcome": outcome}
+    body = {"id": str(uuid4()), "area_id": area_id, "door": f"1.1.{door}", "outcome": outcome}
     return {**body, "visited_at": (at or clock.now()).isoformat()}
 
 

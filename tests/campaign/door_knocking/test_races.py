@@ -13,13 +13,13 @@ from sqlalchemy import select
 from infra.database import Database
 from infra.errors import Conflict
 from infra.domain.organisation import units
-from services.campaign.areas.households import add_households, area_summaries, get_area_summary
+from services.campaign.areas.doors import append_doors, area_summaries, get_area_summary
 from services.campaign.conversations.models import Conversation
 from services.campaign.door_knocking.schemas import VisitRequest
 from services.campaign.door_knocking.visits import log_visits
 from services.campaign.members.changes import erase_members
 from tests.campaign.factories.visits import (
-    household_states,
+    door_states,
     log_batch,
     make_assigned_area,
     published_conversations,
@@ -66,7 +66,7 @@ def test_concurrent_conversations_at_same_door_count_once(postgresql: Database) 
         results = [answer for (answer,) in run_concurrently(works)]
 
         assert results.count(True) == 1
-        assert results.count({"household"}) == VOLUNTEERS - 1
+        assert results.count({"door"}) == VOLUNTEERS - 1
         assert round_totals(postgresql, area_id) == [(1, 1, 1, 1)]
         assert published_visit_counts(postgresql, area_id) == [("2026-03-02", 0, 0, 0, 1)]
     assert count_conversations(postgresql) == before + 5
@@ -86,7 +86,7 @@ def test_concurrent_overlapping_batches_count_each_visit_once(postgresql: Databa
     assert round_totals(postgresql, area_id) == [(1, 20, 20, 20)]
     assert sum(numbers[-1] for numbers in published_visit_counts(postgresql, area_id)) == 20
     assert sorted(
-        ordinal for ordinal, *_ in household_states(postgresql, area_id).values()
+        ordinal for ordinal, *_ in door_states(postgresql, area_id).values()
     ) == list(range(1, 21))
     assert count_conversations(postgresql) == before + 20
 
@@ -123,7 +123,7 @@ def test_concurrent_visits_with_same_id_store_only_one(
 
     assert sorted(results) == [False, True]
     assert sorted(len(round_totals(postgresql, area_id)) for area_id in (one, other)) == [0, 1]
-    assert sorted(len(household_states(postgresql, area_id)) for area_id in (one, other)) == [0, 1]
+    assert sorted(len(door_states(postgresql, area_id)) for area_id in (one, other)) == [0, 1]
 
 
 def try_to_log(database: Database, request: VisitRequest) -> bool:
@@ -134,12 +134,12 @@ def try_to_log(database: Database, request: VisitRequest) -> bool:
         return False
 
 
-def test_concurrently_added_households_get_consecutive_ordinals(postgresql: Database) -> None:
+def test_concurrently_added_doors_get_consecutive_ordinals(postgresql: Database) -> None:
     area_id = make_assigned_area(postgresql, 40)
 
     def listing(names: list[str]) -> int:
         with postgresql.transaction() as session:
-            return add_households(session, get_area_summary(session, area_id, lock=True), names)
+            return append_doors(session, get_area_summary(session, area_id, lock=True), names)
 
     names = [f"h{number}" for number in range(20)]
     works: list[Callable[[], Any]] = [
@@ -153,7 +153,7 @@ def test_concurrently_added_households_get_consecutive_ordinals(postgresql: Data
     run_concurrently(works)
 
     assert sorted(
-        ordinal for ordinal, *_ in household_states(postgresql, area_id).values()
+        ordinal for ordinal, *_ in door_states(postgresql, area_id).values()
     ) == list(range(1, 41))
 
 

@@ -1,4 +1,4 @@
-"""Tests that household outcomes are deleted after 30 days, while totals remain."""
+"""Tests that door outcomes are deleted after 30 days, while totals remain."""
 
 from uuid import UUID, uuid4
 
@@ -19,7 +19,7 @@ from tests.campaign.factories.visits import (
     DAY,
     HOUR,
     START,
-    household_states,
+    door_states,
     log_batch,
     make_assigned_area,
     next_doors,
@@ -69,8 +69,8 @@ def test_outcomes_are_deleted_30_days_after_round_ends(
 
     assert [delete(database, days) for days in (29, 30, 31)] == [0, 1, 0]
 
-    assert household_states(database, area_id) == {"a": (1, 1, None), "b": (2, 1, None)}
-    assert household_states(database, recent) == {"a": (1, 1, "declined")}
+    assert door_states(database, area_id) == {"a": (1, 1, None), "b": (2, 1, None)}
+    assert door_states(database, recent) == {"a": (1, 1, "declined")}
     assert round_totals(database, area_id) == counts == [(1, 2, 2, 1)]
     with database.read_only() as session:
         assert len(session.scalars(select(Visit)).all()) == 1

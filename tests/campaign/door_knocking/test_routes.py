@@ -1,4 +1,4 @@
-"""Tests for the household, visit and tally routes."""
+"""Tests for the door, visit and tally routes."""
 
 from datetime import datetime, timedelta
 from typing import Any
@@ -8,14 +8,14 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
-from services.campaign.areas.households import add_households, get_area_summary
+from services.campaign.areas.doors import append_doors, get_area_summary
 from tests.campaign.client import Client
 from tests.campaign.factories.databases import Sample
 from tests.campaign.factories.organisation import add_sample_units
 from tests.campaign.factories.visits import (
     DAY,
     START,
-    make_area_with_households,
+    make_area_with_doors,
     make_past_assignment,
     submit_visits,
     visit_request,
@@ -47,14 +47,14 @@ def sample(areas: dict[str, str]) -> Sample:
         add_sample_units(session)
         kinds = dict.fromkeys(("visits", "batch", "bad", "undone"), "visits") | {"tally": "tally"}
         for name, mode in kinds.items():
-            area_id = make_area_with_households(session, 10)
+            area_id = make_area_with_doors(session, 10)
             areas[name] = str(area_id)
             if name == "visits":
                 references = ["hus 3 lgh 1201", "hus 3 lgh 1202"]
-                add_households(session, get_area_summary(session, area_id), references)
+                append_doors(session, get_area_summary(session, area_id), references)
             make_past_assignment(session, area_id, mode=mode, assignee=name)
         for name in ("north", "topics", "earlier"):
-            in_stockholm = make_area_with_households(session, 10, unit="0180")
+            in_stockholm = make_area_with_doors(session, 10, unit="0180")
             make_past_assignment(session, in_stockholm)
             areas[name] = str(in_stockholm)
         # A recent assignment keeps the retention job from deleting the visits during a test.
@@ -72,7 +72,7 @@ def sample(areas: dict[str, str]) -> Sample:
 
 def visit(area_id: str, /, **changes: Any) -> Row:
     """Build a valid request body for a visit."""
-    body = {"area_id": area_id, "household": "hus 3 lgh 1201", "visited_at": AT}
+    body = {"area_id": area_id, "door": "hus 3 lgh 1201", "visited_at": AT}
     return {"id": str(uuid4()), **body, "outcome": "return_later", **changes}
 
 
@@ -82,7 +82,7 @@ def test_logging_visits_updates_area_progress(campaign: Client, areas: dict[str,
     first, again = (campaign.log_visit(body) for _ in range(2))
     other = campaign.log_visit({**body, "outcome": "declined"})
     at = "2026-03-02T18:00:00Z"
-    more = visit(areas["visits"], household="hus 9", outcome="conversation", visited_at=at)
+    more = visit(areas["visits"], door="hus 9", outcome="conversation", visited_at=at)
     spoken = campaign.log_visit(more)
     twice = campaign.log_visit({**more, "id": str(uuid4())})
     _, doors = campaign.get(f"{path}/next?limit=2")
@@ -93,10 +93,10 @@ def test_logging_visits_updates_area_progress(campaign: Client, areas: dict[str,
     assert (doors["truncated"], first_door["truncated"]) == (False, True)
     statuses = [each["status"] for each in (first, again, other, spoken, twice)]
     assert statuses == ["created", "exists", "rejected", "created", "rejected"]
-    assert (set(other["errors"]), set(twice["errors"])) == ({"id"}, {"household"})
+    assert (set(other["errors"]), set(twice["errors"])) == ({"id"}, {"door"})
     assert datetime.fromisoformat(doors["doors"][1]["visited_at"]) == START
     assert (doors["area_id"], doors["round"]) == (areas["visits"], 1)
-    shown = [(door["household"], door["round"], door["outcome"]) for door in doors["doors"]]
+    shown = [(door["door"], door["round"], door["outcome"]) for door in doors["doors"]]
     assert shown == [("hus 3 lgh 1202", 0, None), ("hus 3 lgh 1201", 1, "return_later")]
     counts = {"round": 1, "doors": 2, "reached": 2, "conversations": 1, "share": 0.2}
     assert (read["rounds"], read["round"], read["assignment"]) == ([counts], 1, None)
@@ -106,7 +106,7 @@ def test_logging_visits_updates_area_progress(campaign: Client, areas: dict[str,
 
 def test_batch_returns_result_for_each_visit(campaign: Client, areas: dict[str, str]) -> None:
     good = [
-        visit(areas["batch"], household=f"hus {number}", outcome="conversation")
+        visit(areas["batch"], door=f"hus {number}", outcome="conversation")
         for number in range(2)
     ]
     north = visit(areas["north"])
@@ -122,9 +122,9 @@ def test_batch_returns_result_for_each_visit(campaign: Client, areas: dict[str, 
         set(),
         {"visited_at"},
         set(),
-        {"household"},
+        {"door"},
         {"unit"},
-        {"area_id", "household", "visited_at", "outcome"},
+        {"area_id", "door", "visited_at", "outcome"},
         set(),
     ]
     assert [results[index]["id"] for index in (0, 2, 6)] == [
@@ -139,7 +139,7 @@ def test_visits_can_be_voided_individually_or_by_device(
 ) -> None:
     undo = {"reason": "mistake"}
     one, other = (
-        visit(areas["undone"], household=name, outcome="conversation") for name in ("a", "b")
+        visit(areas["undone"], door=name, outcome="conversation") for name in ("a", "b")
     )
     for body in (one, other):
         assert campaign.log_visit(body)["status"] == "created"
@@ -151,8 +151,8 @@ def test_visits_can_be_voided_individually_or_by_device(
 
     assert [status for status, _ in voided] == [200, 200]
     assert voided[0][1] == voided[1][1]
-    assert (voided[0][1]["household"], voided[0][1]["voided_at"] is None) == ("a", False)
-    assert [door["household"] for door in doors["doors"]] == ["a"]
+    assert (voided[0][1]["door"], voided[0][1]["voided_at"] is None) == ("a", False)
+    assert [door["door"] for door in doors["doors"]] == ["a"]
     counts = {"tallies": 0, "conversations": 0}
     assert rest == [(200, {"visits": 1, **counts}), (200, {"visits": 0, **counts})]
     assert [each["doors"] for each in progress["rounds"]] == [0]
@@ -174,20 +174,20 @@ def test_posting_tally_is_idempotent(campaign: Client, areas: dict[str, str]) ->
     known = {"area_id": areas["tally"], "round": 1, **REPORTED}
     assert first[1] == {**body, **known, "assignment_id": again[1]["assignment_id"]}
     assert again[1] == first[1]
-    assert (sums["unit"], sums["areas"], sums["households"]) == ("1280", 5, 50)
+    assert (sums["unit"], sums["areas"], sums["door_count"]) == ("1280", 5, 50)
 
 
 BAD_VISITS: list[tuple[Row, set[str]]] = [
     ({"area_id": NOBODY}, {"area_id"}),
     ({"area_id": "7"}, {"area_id"}),
     ({"assignment_id": NOBODY}, {"assignment_id"}),
-    ({"household": ""}, {"household"}),
-    ({"household": "x" * 65}, {"household"}),
-    ({"household": "070-174 06 05"}, {"household"}),
-    ({"household": "anna@exempel.se"}, {"household"}),
-    ({"household": "19900101-0017"}, {"household"}),
-    ({"household": 7}, {"household"}),
-    ({"household": "hus\u0000"}, {"household"}),
+    ({"door": ""}, {"door"}),
+    ({"door": "x" * 65}, {"door"}),
+    ({"door": "070-174 06 05"}, {"door"}),
+    ({"door": "anna@exempel.se"}, {"door"}),
+    ({"door": "19900101-0017"}, {"door"}),
+    ({"door": 7}, {"door"}),
+    ({"door": "hus\u0000"}, {"door"}),
     ({"visited_at": "2026-03-02T15:49:59Z"}, {"visited_at"}),
     ({"visited_at": "2026-03-03T16:10:00Z"}, {"visited_at"}),
     ({"visited_at": "2026-03-02"}, {"visited_at"}),
@@ -252,10 +252,10 @@ def test_area_is_refused_if_unknown_or_in_another_unit(
 def test_visit_topics_are_never_shown_in_responses_or_events(
     campaign: Client, areas: dict[str, str]
 ) -> None:
-    door = {"area_id": areas["topics"], "household": "a", "visited_at": AT}
+    door = {"area_id": areas["topics"], "door": "a", "visited_at": AT}
     sent = {**door, "id": str(uuid4()), "outcome": "conversation", "topics": ["klimat", "okänt"]}
     logged, again = (campaign.log_visit(sent) for _ in range(2))
-    declined = {**sent, "id": str(uuid4()), "household": "b", "outcome": "declined"}
+    declined = {**sent, "id": str(uuid4()), "door": "b", "outcome": "declined"}
     _, batch = campaign.post("/visits/batch", {"items": [sent, declined]})
     voided = campaign.post(f"/visits/{sent['id']}/void", {})
 

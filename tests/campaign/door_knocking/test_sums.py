@@ -22,7 +22,7 @@ from tests.campaign.factories.visits import (
     DAY,
     START,
     conversation_totals,
-    household_states,
+    door_states,
     log_batch,
     make_assigned_area,
     make_past_assignment,
@@ -71,7 +71,7 @@ class Canvass:
         request = visit_request(self.area_id, door, outcome, hours)
         (result,) = log_batch(self.database, request)
         spoken = (round_number, door, "conversation") in self.valid.values()
-        assert result == ({"household"} if spoken and outcome == "conversation" else True)
+        assert result == ({"door"} if spoken and outcome == "conversation" else True)
         if result is True:
             self.sent.append(request)
             self.valid[request.id] = (round_number, door, outcome)
@@ -129,6 +129,6 @@ def test_conversation_totals_stay_consistent_after_replays_and_voids(
     assert [each for each in round_totals(shared_database, canvass.area_id) if each[1]] == expected
     assert (in_campaign, goal - goal_before) == (spoken, spoken)
     visited = {door for number, door, _ in canvass.valid.values() if number == canvass.round}
-    assert household_states(shared_database, canvass.area_id).keys() - visited <= {
+    assert door_states(shared_database, canvass.area_id).keys() - visited <= {
         *next_doors(shared_database, canvass.area_id)
     }

@@ -14,7 +14,7 @@ from tests.campaign.factories.visits import (
     START,
     invalid_tally_fields,
     log_batch,
-    make_area_with_households,
+    make_area_with_doors,
     make_assigned_area,
     make_past_assignment,
     published_conversations,
@@ -74,7 +74,7 @@ def test_tally_cannot_be_dated_outside_its_assignment(
     database: Database,
 ) -> None:
     with database.transaction() as session:
-        area_id = make_area_with_households(session, 10)
+        area_id = make_area_with_doors(session, 10)
         make_past_assignment(session, area_id, ended_at=START + HOUR)
         # A tally assignment follows on the same day and ends at midnight in Stockholm.
         ended = START + 7 * HOUR
@@ -91,7 +91,7 @@ def test_tally_with_invalid_date_unit_or_count_is_rejected(
     database: Database,
 ) -> None:
     with database.transaction() as session:
-        closed = make_area_with_households(session, unit="0181")
+        closed = make_area_with_doors(session, unit="0181")
         make_past_assignment(session, closed, mode="tally")
     area_id = make_assigned_area(
         database, 5, mode="tally", until=clock.now() + 2 * DAY, ended_at=None

@@ -1,4 +1,4 @@
-"""Tests for logging visits. Each household counts once per round."""
+"""Tests for logging visits. Each door counts once per round."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -18,9 +18,9 @@ from tests.campaign.factories.visits import (
     DAY,
     HOUR,
     START,
-    household_states,
+    door_states,
     log_batch,
-    make_area_with_households,
+    make_area_with_doors,
     make_assigned_area,
     make_past_assignment,
     next_doors,
@@ -32,7 +32,7 @@ from tests.campaign.factories.visits import (
 from tests.support.example_counts import examples
 
 
-def test_logged_visits_are_reflected_in_households_and_daily_counts(
+def test_logged_visits_are_reflected_in_doors_and_daily_counts(
     any_database: Database,
 ) -> None:
     area_id, other = make_assigned_area(any_database), make_assigned_area(any_database)
@@ -46,7 +46,7 @@ def test_logged_visits_are_reflected_in_households_and_daily_counts(
 
     assert log_batch(any_database, *sent) == [True] * 4
 
-    assert household_states(any_database, area_id) == {
+    assert door_states(any_database, area_id) == {
         "a": (1, 1, "no_answer"),
         "b": (2, 1, "conversation"),
     }
@@ -71,7 +71,7 @@ def test_replayed_visits_are_stored_once(any_database: Database) -> None:
     assert log_batch(any_database, then, first) == [False, False]
     assert log_batch(any_database, replace(first, outcome="declined")) == [set()]
 
-    assert household_states(any_database, area_id) == {"a": (1, 1, "conversation")}
+    assert door_states(any_database, area_id) == {"a": (1, 1, "conversation")}
     assert published_visit_counts(any_database, area_id) == [
         ("2026-03-02", 0, 0, 0, 1),
         ("2026-03-02", 0, 0, 1, 0),
@@ -79,7 +79,7 @@ def test_replayed_visits_are_stored_once(any_database: Database) -> None:
     assert round_totals(any_database, area_id) == [(1, 1, 1, 1)]
 
 
-def test_revisited_household_counts_once(any_database: Database) -> None:
+def test_revisited_door_counts_once(any_database: Database) -> None:
     area_id = make_assigned_area(any_database)
     sent = [
         visit_request(area_id, "a", "no_answer"),
@@ -93,13 +93,13 @@ def test_revisited_household_counts_once(any_database: Database) -> None:
     assert next_doors(any_database, area_id) == []
 
 
-def test_household_can_have_only_one_conversation_per_round(database: Database) -> None:
+def test_door_can_have_only_one_conversation_per_round(database: Database) -> None:
     area_id = make_assigned_area(database)
     two = [visit_request(area_id, "a", "conversation", hour) for hour in (2, 1)]
 
-    assert log_batch(database, *two) == [True, {"household"}]
+    assert log_batch(database, *two) == [True, {"door"}]
     assert log_batch(database, two[1], visit_request(area_id, "a", "declined", 3)) == [
-        {"household"},
+        {"door"},
         True,
     ]
     assert round_totals(database, area_id) == [(1, 1, 1, 1)]
@@ -114,7 +114,7 @@ def test_conversation_is_final_outcome_regardless_of_visit_timestamps(
     assert log_batch(database, visit_request(area_id, "a", "return_later", 2)) == [True]
     assert log_batch(database, visit_request(area_id, "a", "conversation", 1.9)) == [True]
 
-    assert household_states(database, area_id) == {"a": (1, 1, "conversation")}
+    assert door_states(database, area_id) == {"a": (1, 1, "conversation")}
     assert next_doors(database, area_id) == []
 
 
@@ -122,7 +122,7 @@ def test_late_visit_counts_towards_its_original_round(
     any_database: Database,
 ) -> None:
     with any_database.transaction() as session:
-        area_id = make_area_with_households(session, current=2)
+        area_id = make_area_with_doors(session, current=2)
         make_past_assignment(session, area_id)
         make_past_assignment(session, area_id, START + DAY, round=2)
 
@@ -130,7 +130,7 @@ def test_late_visit_counts_towards_its_original_round(
     assert log_batch(any_database, visit_request(area_id, "a", "no_answer", 1)) == [True]
     assert log_batch(any_database, visit_request(area_id, "a", "conversation", 2)) == [True]
 
-    assert household_states(any_database, area_id) == {"a": (1, 2, "declined")}
+    assert door_states(any_database, area_id) == {"a": (1, 2, "declined")}
     assert round_totals(any_database, area_id) == [(1, 1, 1, 1), (2, 1, 1, 0)]
 
 
@@ -152,18 +152,18 @@ def test_visit_with_conversation_creates_one_report(database: Database) -> None:
     assert round_totals(database, area_id) == [(1, 1, 1, 0)]
 
 
-def test_visit_cannot_add_household_to_full_area(any_database: Database) -> None:
+def test_visit_cannot_add_door_to_full_area(any_database: Database) -> None:
     area_id = make_assigned_area(any_database, 2)
     sent = [visit_request(area_id, name, "no_answer") for name in "abc"]
 
     assert log_batch(any_database, *sent) == [True, True, {"area_id"}]
     assert log_batch(any_database, visit_request(area_id, "d", "no_answer")) == [{"area_id"}]
-    assert list(household_states(any_database, area_id)) == ["a", "b"]
+    assert list(door_states(any_database, area_id)) == ["a", "b"]
 
 
 def test_visit_time_must_fall_within_an_assignment(database: Database) -> None:
     with database.transaction() as session:
-        area_id, other = make_area_with_households(session, 10), make_area_with_households(session)
+        area_id, other = make_area_with_doors(session, 10), make_area_with_doors(session)
         mine = make_past_assignment(session, area_id)
         released = make_past_assignment(
             session, area_id, START + DAY, ended_at=START + DAY + 2 * HOUR
@@ -185,7 +185,7 @@ def test_visit_time_must_fall_within_an_assignment(database: Database) -> None:
 
 def test_visit_with_invalid_time_or_area_is_rejected(database: Database) -> None:
     with database.transaction() as session:
-        closed = make_area_with_households(session, unit="0181")
+        closed = make_area_with_doors(session, unit="0181")
         make_past_assignment(session, closed)
     area_id = make_assigned_area(database, until=clock.now() + DAY, ended_at=None)
     ahead = clock.now() + timedelta(minutes=15)
@@ -223,10 +223,10 @@ STORIES = st.lists(
     max_examples=examples(25),
     suppress_health_check=[HealthCheck.too_slow, HealthCheck.function_scoped_fixture],
 )
-def test_household_state_is_independent_of_arrival_order_and_replays(
+def test_door_state_is_independent_of_arrival_order_and_replays(
     database: Database, stories: list[tuple[int, str | None]], data: st.DataObject
 ) -> None:
-    """Each item in `stories` describes the visits to one household.
+    """Each item in `stories` describes the visits to one door.
 
     An item is (number of `return_later` visits, final outcome or None).
     """
@@ -246,7 +246,7 @@ def test_household_state_is_independent_of_arrival_order_and_replays(
     assert results.count(True) == len(sent)
     assert results.count(False) == len(again)
     last = {str(door): story[-1] for door, story in enumerate(histories) if story}
-    assert {name: state[2] for name, state in household_states(database, area_id).items()} == last
+    assert {name: state[2] for name, state in door_states(database, area_id).items()} == last
     opened = [story for story in histories if story and story != ["no_answer"]]
     spoken = [story for story in histories if "conversation" in story]
     counts = [(1, len(last), len(opened), len(spoken))] if last else []

@@ -30,7 +30,7 @@ from tests.campaign.factories.visits import (
     DAY,
     START,
     conversation_totals,
-    household_states,
+    door_states,
     log_batch,
     make_assigned_area,
     next_doors,
@@ -51,7 +51,7 @@ def campaign_id(database: Database) -> UUID:
         return make_campaign(session, starts_on=date(2026, 1, 1))
 
 
-def test_voiding_visit_reverts_totals_and_household_state(
+def test_voiding_visit_reverts_totals_and_door_state(
     database: Database, campaign_id: UUID
 ) -> None:
     area_id = make_assigned_area(database, campaign_id=campaign_id)
@@ -66,12 +66,12 @@ def test_voiding_visit_reverts_totals_and_household_state(
         void_visit(database, last.id)
 
     assert round_totals(database, area_id) == [(1, 1, 1, 0)]
-    assert household_states(database, area_id) == {"a": (1, 1, "return_later")}
+    assert door_states(database, area_id) == {"a": (1, 1, "return_later")}
     assert conversation_totals(database, campaign_id) == (0, 0)
     assert log_batch(database, last) == [False]
     void_visit(database, first.id)
     assert round_totals(database, area_id) == [(1, 0, 0, 0)]
-    assert household_states(database, area_id) == {"a": (1, 0, None)}
+    assert door_states(database, area_id) == {"a": (1, 0, None)}
     assert log_batch(database, visit_request(area_id, "a", "conversation", 3)) == [True]
     assert conversation_totals(database, campaign_id) == (1, 1)
     voided = [data for name, data in published_events(database) if name == "visits_voided"]

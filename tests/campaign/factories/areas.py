@@ -63,7 +63,7 @@ def area_fields(**changes: Any) -> Row:
         "unit": "1280",
         "name": "Rosengård",
         "polygon": square(),
-        "households": 200,
+        "door_count": 200,
         "entrances": [],
         "exclusive": True,
         "campaign_id": None,

@@ -15,8 +15,8 @@ from infra.database import Database
 from infra.database.idempotent_create import Outcome
 from infra.errors import Invalid
 from infra.domain.organisation import units
-from services.campaign.areas.households import area_summaries, get_area_summary, list_next_doors
-from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment, Household, Visit
+from services.campaign.areas.doors import area_summaries, get_area_summary, list_next_doors
+from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment, Door, Visit
 from services.campaign.areas.progress import rounds_of_area
 from services.campaign.areas.schemas import AreaRequest, GeoPolygon
 from services.campaign.areas.use_cases import create_area
@@ -42,14 +42,14 @@ SQUARE = GeoPolygon(
 ON = date(2026, 3, 2)
 
 
-def make_area_with_households(
+def make_area_with_doors(
     session: Session,
     number: int = 5,
     unit: str = "1280",
     current: int = 1,
     campaign_id: UUID | None = None,
 ) -> UUID:
-    """Create an area with the given number of households, and return the area's id.
+    """Create an area with the given number of doors, and return the area's id.
 
     The `current` argument is the door-knocking round that the area is in.
     """
@@ -58,7 +58,7 @@ def make_area_with_households(
         unit="1280",
         name="Rosengård",
         polygon=SQUARE,
-        households=number,
+        door_count=number,
         entrances=[],
         exclusive=False,
         campaign_id=campaign_id,
@@ -95,22 +95,22 @@ def make_past_assignment(
 
 
 def make_assigned_area(database: Database, number: int = 5, **changes: Any) -> UUID:
-    """Create an area with households, assign it at `START`, and return the area's id."""
+    """Create an area with doors, assign it at `START`, and return the area's id."""
     with database.transaction() as session:
-        area_id = make_area_with_households(session, number)
+        area_id = make_area_with_doors(session, number)
         make_past_assignment(session, area_id, **changes)
     return area_id
 
 
 def visit_request(
-    area_id: UUID, household: str, outcome: str, hours: float = 1, **changes: Any
+    area_id: UUID, door: str, outcome: str, hours: float = 1, **changes: Any
 ) -> VisitRequest:
     """Build a request for a visit made the given number of hours after `START`."""
     request = VisitRequest(
         id=uuid4(),
         area_id=area_id,
         assignment_id=None,
-        household=household,
+        door=door,
         visited_at=START + hours * HOUR,
         outcome=outcome,
         topics=[],
@@ -135,18 +135,18 @@ def log_batch(database: Database, *requests: VisitRequest) -> list[Any]:
     return [each.created if each.problem is None else set(each.problem.errors) for each in outcomes]
 
 
-def household_states(database: Database, area_id: UUID) -> dict[str, tuple[int, int, str | None]]:
-    """Return the state of each household in the area, keyed by household reference.
+def door_states(database: Database, area_id: UUID) -> dict[str, tuple[int, int, str | None]]:
+    """Return the state of each door in the area, keyed by door reference.
 
-    A state is (position in the household list, latest round, latest outcome).
+    A state is (position in the door list, latest round, latest outcome).
     """
-    query = select(Household).where(Household.area_id == area_id).order_by(Household.ordinal)
+    query = select(Door).where(Door.area_id == area_id).order_by(Door.ordinal)
     with database.read_only() as session:
         return {h.reference: (h.ordinal, h.round, h.outcome) for h in session.scalars(query)}
 
 
 def next_doors(database: Database, area_id: UUID, limit: int = 100) -> list[str]:
-    """Return the references of the next households to visit."""
+    """Return the references of the next doors to visit."""
     with database.read_only() as session:
         items = list_next_doors(session, get_area_summary(session, area_id), limit)
         return [door.reference for door in items]
@@ -155,7 +155,7 @@ def next_doors(database: Database, area_id: UUID, limit: int = 100) -> list[str]
 def round_totals(database: Database, area_id: UUID) -> list[tuple[int, ...]]:
     """Return (round, doors, reached, conversations) for each round."""
     with database.read_only() as session:
-        items = rounds_of_area(session, area_id, get_area_summary(session, area_id).households)
+        items = rounds_of_area(session, area_id, get_area_summary(session, area_id).door_count)
     return [(each.round, each.doors, each.reached, each.conversations) for each in items]
 
 

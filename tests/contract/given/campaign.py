@@ -176,8 +176,8 @@ class CampaignFactory(Factory):
         return area_id
 
     def large_area(self, mode: str) -> Body:
-        """Create and assign an area of 100,000 households, and return the assignment."""
-        area = {**_area(self.given), "households": 100_000}
+        """Create and assign an area of 100,000 doors, and return the assignment."""
+        area = {**_area(self.given), "door_count": 100_000}
         path = f"/areas/{self.write('POST', '/areas', area)['id']}/assignments"
         return self.write("POST", path, {**_area_assignment(self.given), "mode": mode})
 
@@ -339,7 +339,7 @@ def _area(given: Given) -> Body:
         "unit": given.home,
         "name": "Rosengård",
         "polygon": {"type": "Polygon", "coordinates": [ring]},
-        "households": 200,
+        "door_count": 200,
         "entrances": [{"label": "12 A", "floors": 3, "doors": 4}],
         "exclusive": False,
         "campaign_id": given.campaign.campaign_id,
@@ -377,7 +377,7 @@ def _visit(given: Given) -> Body:
         "id": str(uuid4()),
         "area_id": given.campaign.visited["area_id"],
         "assignment_id": given.campaign.visited["id"],
-        "household": str(uuid4()),
+        "door": str(uuid4()),
         "visited_at": clock.rfc3339(clock.now()),
         "outcome": "conversation",
         "topics": ["skola"],
@@ -477,7 +477,7 @@ EXAMPLES = {
         lambda given: {
             "name": "Herrgården",
             "polygon": _area(given)["polygon"],
-            "households": 150,
+            "door_count": 150,
             "entrances": [{"label": "14 B", "floors": 3, "doors": 4}],
             "campaign_id": given.campaign.campaign_id,
             "mode": "tally",

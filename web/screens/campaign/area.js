@@ -99,16 +99,16 @@ function roundCard(area) {
  * @param {Campaign["DoorsResponse"] | undefined} next
  */
 function doorsCard(area, next) {
-  const { entrances, households, mode, polygon } = area;
+  const { entrances, door_count, mode, polygon } = area;
   /** @param {number} index */
-  const left = (index) => next?.doors.filter(({ household }) => household.startsWith(`${index + 1}.`)).length ?? 0;
+  const left = (index) => next?.doors.filter(({ door }) => door.startsWith(`${index + 1}.`)).length ?? 0;
   const addresses = entrances.map((entrance, index) => ({
     title: entrance.label,
     about: describeFloors(entrance),
     end: next && mode === "visits" ? tag(t("doors.to_knock", { count: left(index) })) : null,
   }));
   const details = facts([
-    [t("doors.households"), households ? formatNumber(households) : t("doors.unknown")],
+    [t("doors.door_count"), door_count ? formatNumber(door_count) : t("doors.unknown")],
     [t("doors.mode"), t(`doors.mode.${mode}`)],
   ]);
   const importButton = button(t("addresses.title"), () => openAddressForm(area.unit, { area }));

@@ -58,11 +58,11 @@ class Draft {
   view(f) {
     const { area, isNumber } = this;
     const name = { value: area?.name, maxLength: 200, hint: t("doors.name_hint"), invalid: t("doors.invalid_text") };
-    const households = { type: "number", min: 1, max: 100_000, value: area?.households };
+    const door_count = { type: "number", min: 1, max: 100_000, value: area?.door_count };
     const mode = { value: area?.mode === "visits", hint: t("doors.by_door_hint") };
     return html`
       ${f.input("name", t("doors.name"), name)}
-      ${isNumber ? f.input("households", t("doors.households"), { ...households, isOptional: Boolean(area?.polygon ?? this.map) }) : this.indexes().map((index) => this.entranceFields(f, index))}
+      ${isNumber ? f.input("door_count", t("doors.door_count"), { ...door_count, isOptional: Boolean(area?.polygon ?? this.map) }) : this.indexes().map((index) => this.entranceFields(f, index))}
       ${isNumber ? nothing : html`<p class="soft">${t("doors.per_floor_hint")}</p>`}
       <div class="buttons">${this.doorButtons()}</div>
       ${isNumber ? nothing : f.checkbox("mode", t("doors.by_door"), mode)}
@@ -129,7 +129,7 @@ class Draft {
    * @returns {Campaign["AreaChange"]}
    */
   readDoors(values) {
-    if (this.isNumber) return { households: values.number("households") || null };
+    if (this.isNumber) return { door_count: values.number("door_count") || null };
     const entrances = this.indexes().map((index) => {
       const [label, floors, doors] = ["label", "floors", "doors"].map((name) => `entrances.${index}.${name}`);
       if (!values.text(floors) && !values.text(doors)) return { label: values.text(label) };
@@ -154,12 +154,12 @@ class Draft {
       await post("/campaign/areas", { body: { ...body, id: this.id, unit: this.unit } });
       return { done, undo: () => remove("/campaign/areas/{area_id}", { path }) };
     }
-    const { name, households, entrances, mode, polygon } = this.area;
+    const { name, door_count, entrances, mode, polygon } = this.area;
     /** @type {Campaign["AreaChange"]} */
-    const stored = { name, households, entrances, mode, polygon };
+    const stored = { name, door_count, entrances, mode, polygon };
     const { changes, earlier } = difference(stored, /** @type {Campaign["AreaChange"]} */ (body));
     // An area without addresses needs its number of doors back.
-    const before = earlier.entrances ? { ...earlier, households } : earlier;
+    const before = earlier.entrances ? { ...earlier, door_count } : earlier;
     await patch("/campaign/areas/{area_id}", { path, body: changes });
     return { done, undo: () => patch("/campaign/areas/{area_id}", { path, body: before }) };
   }

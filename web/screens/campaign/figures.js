@@ -5,16 +5,16 @@ import { formatNumber } from "../../texts/formats.js";
 
 /**
  * The progress of one area, or of all areas of a unit.
- * @param {{households: number | null, doors_left: number | null, doors: number, conversations: number}} counts
+ * @param {{door_count: number | null, doors_left: number | null, doors: number, conversations: number}} counts
  */
-export const figures = ({ households, doors_left, doors, conversations }) => html`
+export const figures = ({ door_count, doors_left, doors, conversations }) => html`
   <dl class="door-figures">
     <div><dt>${t("doors.knocked")}</dt><dd><b>${formatNumber(doors)}</b></dd></div>
     <div><dt>${t("doors.doors_left")}</dt>
-      <dd>${households ? html`<b>${formatNumber(doors_left ?? 0)}</b> <span class="soft nowrap">${t("doors.of", { count: households })}</span>` : t("doors.unknown")}</dd></div>
+      <dd>${door_count ? html`<b>${formatNumber(doors_left ?? 0)}</b> <span class="soft nowrap">${t("doors.of", { count: door_count })}</span>` : t("doors.unknown")}</dd></div>
     <div><dt>${t("doors.at_doors")}</dt><dd><b>${formatNumber(conversations)}</b></dd></div>
   </dl>
-  ${households ? bar(1 - (doors_left ?? 0) / households) : nothing}`;
+  ${door_count ? bar(1 - (doors_left ?? 0) / door_count) : nothing}`;
 
 /** Large numbers with their labels. @param {[string, number][]} pairs */
 export const numbers = (pairs) => html`<dl class="door-figures wrapping">

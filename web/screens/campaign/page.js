@@ -60,10 +60,10 @@ export default function doors({ unit, query }) {
 }
 
 /** @param {Campaign["UnitProgressResponse"]} totals */
-function totalsCard({ households, doors_left, uncounted, rounds }) {
+function totalsCard({ door_count, doors_left, uncounted, rounds }) {
   /** @param {"doors" | "conversations"} name */
   const sum = (name) => rounds.reduce((total, round) => total + round[name], 0);
-  const counts = { households, doors_left, doors: sum("doors"), conversations: sum("conversations") };
+  const counts = { door_count, doors_left, doors: sum("doors"), conversations: sum("conversations") };
   const about = [t("doors.totals_about"), uncounted ? ` ${t("doors.totals_uncounted", { count: uncounted })}` : ""];
   return card({ title: t("doors.totals") }, html`${figures(counts)}<p class="soft">${about}</p>`);
 }
@@ -97,14 +97,14 @@ const statusCell = (area) =>
   html`${statusTag(area)} ${area.assignment ? html`<span class="soft nowrap">${phoneName(area.assignment.assignee)}</span>` : nothing}`;
 
 /** @param {Area} area */
-function doorsCell({ doors_left, households, entrances }) {
-  if (households)
-    return html`${formatNumber(doors_left ?? 0)} <span class="soft">${t("doors.of", { count: households })}</span>`;
+function doorsCell({ doors_left, door_count, entrances }) {
+  if (door_count)
+    return html`${formatNumber(doors_left ?? 0)} <span class="soft">${t("doors.of", { count: door_count })}</span>`;
   return html`<span class="soft">${entrances.length ? t("doors.at_addresses", { count: entrances.length }) : t("doors.unknown")}</span>`;
 }
 
 /** @param {Area} area */
-const shareKnocked = ({ doors_left, households }) => (households ? 1 - (doors_left ?? 0) / households : null);
+const shareKnocked = ({ doors_left, door_count }) => (door_count ? 1 - (doors_left ?? 0) / door_count : null);
 
 /** @param {Area} area */
 function progressCell(area) {

@@ -39,16 +39,16 @@ async function readHeld() {
   if (area.mode === "tally") return { ...area, doors: 0, open: [], later: [] };
   const { doorsLeft } = await import("./stairwell.js");
   const left = doorsLeft(held);
-  return { ...area, ...left, doors: left.households - left.open.length };
+  return { ...area, ...left, doors: left.door_count - left.open.length };
 }
 
 /**
  * Whether the volunteer is done with the area. They may not get it back.
  * @param {Area} area
  */
-export function isDone({ doors, households }) {
-  if (!households) return confirm(t("area.leave"));
-  const count = households - doors;
+export function isDone({ doors, door_count }) {
+  if (!door_count) return confirm(t("area.leave"));
+  const count = door_count - doors;
   return count <= 0 || confirm(t("area.doors_left", { count }));
 }
 
@@ -56,24 +56,24 @@ export function isDone({ doors, households }) {
  * Gives the area back. The next volunteer gets it if doors are left.
  * @param {Area} area
  */
-export async function releaseArea({ area_id, assignment_id, mode, doors, households }) {
+export async function releaseArea({ area_id, assignment_id, mode, doors, door_count }) {
   /** @param {Campaign["ReleaseRequest"]} body */
   const release = (body) => sendSigned(keepSession, `/campaign/areas/${area_id}/release`, body);
   // An area is done only if the server has a door of it.
   await sendNow();
   try {
-    await release({ assignment_id, reason: mode === "visits" && doors < (households ?? 0) ? "unfinished" : "done" });
+    await release({ assignment_id, reason: mode === "visits" && doors < (door_count ?? 0) ? "unfinished" : "done" });
   } catch (error) {
     if (!(error instanceof ApiError && error.errors.reason)) throw error;
     await release({ assignment_id, reason: "unfinished" });
   }
 }
 
-/** @type {(area: Area, outcome: Outcome, household: string, visited_at: string) => Visit} */
-export const visitReport = ({ area_id, assignment_id, unit }, outcome, household, visited_at) => ({
+/** @type {(area: Area, outcome: Outcome, door: string, visited_at: string) => Visit} */
+export const visitReport = ({ area_id, assignment_id, unit }, outcome, door, visited_at) => ({
   area_id,
   unit,
-  body: { area_id, assignment_id, household, visited_at, outcome },
+  body: { area_id, assignment_id, door, visited_at, outcome },
 });
 
 /** @type {(area: Area, outcome: Outcome, on: string) => Tally} */
@@ -95,15 +95,15 @@ const addresses = ({ entrances }) => html`<ul class="addresses" aria-label=${t("
 const mapLink = (polygon) => html`<a href="https://www.openstreetmap.org/?bbox=${boundsOf([polygon]).join(",")}"
   target="_blank" rel="noreferrer">${t("area.map")}</a>`;
 
-/** @type {(doors: number, households: number) => unknown} */
-const progress = (doors, households) => html`<span id="doors">${t("area.progress", { doors, households })}</span>
-  <progress aria-labelledby="doors" max=${households} value=${doors}></progress>`;
+/** @type {(doors: number, door_count: number) => unknown} */
+const progress = (doors, door_count) => html`<span id="doors">${t("area.progress", { doors, door_count })}</span>
+  <progress aria-labelledby="doors" max=${door_count} value=${doors}></progress>`;
 
 /** @param {Area} area */
 export const areaProgress = (area) => html`
   <div class="area">
     <h2>${area.name}</h2>
-    ${area.households ? progress(area.doors, area.households) : html`<span>${t("area.knocked", { count: area.doors })}</span>`}
+    ${area.door_count ? progress(area.doors, area.door_count) : html`<span>${t("area.knocked", { count: area.doors })}</span>`}
   </div>
   ${area.polygon ? outline([area.polygon], t("area.outline")) : nothing}
   ${area.polygon && !area.entrances.length ? mapLink(area.polygon) : nothing}

@@ -32,16 +32,16 @@ const floorsOf = ({ floors, doors, doors_by_floor }, number) =>
 
 /**
  * The number of doors, and of the next ones that the server lists: those nobody has visited in this round, and
- * those to come back to. Other tools may have listed households that are no door of an entrance.
+ * those to come back to. Other tools may have listed doors that belong to no entrance.
  * @param {Campaign["HeldAreaResponse"]} held
  */
 export function doorsLeft({ doors, round, entrances }) {
   const all = new Set(entrances.flatMap((entrance, index) => floorsOf(entrance, index + 1).flat()));
-  const listed = doors.filter((door) => all.has(door.household));
+  const listed = doors.filter((each) => all.has(each.door));
   return {
-    households: all.size,
-    open: listed.filter((door) => door.round !== round).map((door) => door.household),
-    later: listed.filter((door) => door.round === round).map((door) => door.household),
+    door_count: all.size,
+    open: listed.filter((each) => each.round !== round).map((each) => each.door),
+    later: listed.filter((each) => each.round === round).map((each) => each.door),
   };
 }
 

@@ -667,7 +667,7 @@ export default {
   "doors.floor_count": { one: "{count} floor", other: "{count} floors" },
   "doors.floors": "Floors",
   "doors.history": "History",
-  "doors.households": "Number of doors",
+  "doors.door_count": "Number of doors",
   "doors.how_to_draw": "Click on the map at each corner. The border snaps to the areas beside it.",
   "doors.how_to_edit": "Drag the corners to change the border, or draw it again.",
   "doors.invalid_border":

@@ -658,7 +658,7 @@ export default {
   "doors.floor_count": { one: "{count} våning", other: "{count} våningar" },
   "doors.floors": "Våningar",
   "doors.history": "Historik",
-  "doors.households": "Antal dörrar",
+  "doors.door_count": "Antal dörrar",
   "doors.how_to_draw": "Klicka på kartan vid varje hörn. Gränsen fäster vid områdena intill.",
   "doors.how_to_edit": "Dra i hörnen för att ändra gränsen, eller rita om den.",
   "doors.invalid_border": "Rita en gräns med minst tre hörn, som inte korsar sig själv, eller fortsätt utan karta.",

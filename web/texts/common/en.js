@@ -293,7 +293,7 @@ export default {
   "refusal.forbidden": "You do not have access to this.",
   "refusal.higher_passkey_needed":
     "That passkey opens higher roles than the one that you signed in with. Sign in with one that does too.",
-  "refusal.household_counted": "The household has already had a conversation in this round. It counts once.",
+  "refusal.door_counted": "There has already been a conversation at this door in this round. It counts once.",
   "refusal.id_in_use": "This has already been saved, with other details. Reload the page and have a look.",
   "refusal.id_reserved": "The message could not be saved. Reload the page and try again.",
   "refusal.import_applied": "The import has already changed the register. Upload a new file to change more.",

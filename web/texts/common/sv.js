@@ -297,7 +297,7 @@ export default {
   "refusal.forbidden": "Du har inte behörighet till det här.",
   "refusal.higher_passkey_needed":
     "Den nyckeln gäller för högre uppdrag än den som du loggade in med. Logga in med en som också gör det.",
-  "refusal.household_counted": "Hushållet har redan haft ett samtal i den här omgången. Det räknas en gång.",
+  "refusal.door_counted": "Hushållet har redan haft ett samtal i den här omgången. Det räknas en gång.",
   "refusal.id_in_use": "Det här är redan sparat, med andra uppgifter. Ladda om sidan och se efter.",
   "refusal.id_reserved": "Utskicket gick inte att spara. Ladda om sidan och försök igen.",
   "refusal.import_applied": "Inläsningen har redan ändrat registret. Ladda upp en ny fil för att ändra mer.",

@@ -28,7 +28,7 @@ export default {
   "outcome.return_later": "Come back",
   "outcome.declined": "Declined",
   "area.get": "Get an area",
-  "area.progress": "{doors} of {households} doors",
+  "area.progress": "{doors} of {door_count} doors",
   "area.knocked": { one: "{count} door knocked", other: "{count} doors knocked" },
   "area.outline": "The area's border",
   "area.map": "See the streets in OpenStreetMap",

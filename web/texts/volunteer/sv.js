@@ -28,7 +28,7 @@ export default {
   "outcome.return_later": "Kom tillbaka",
   "outcome.declined": "Tackade nej",
   "area.get": "Hämta område",
-  "area.progress": "{doors} av {households} dörrar",
+  "area.progress": "{doors} av {door_count} dörrar",
   "area.knocked": { one: "{count} dörr knackad", other: "{count} dörrar knackade" },
   "area.outline": "Områdets gräns",
   "area.map": "Se gatorna i OpenStreetMap",

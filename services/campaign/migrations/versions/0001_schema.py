@@ -77,7 +77,7 @@ def upgrade() -> None:
         sa.Column("south", sa.Double, nullable=False),
         sa.Column("east", sa.Double, nullable=False),
         sa.Column("north", sa.Double, nullable=False),
-        sa.Column("households", sa.Integer),
+        sa.Column("door_count", sa.Integer),
         sa.Column("exclusive", sa.Boolean, nullable=False),
         sa.Column("round", sa.Integer, nullable=False),
         sa.Column("created_at", INSTANT, nullable=False),
@@ -337,7 +337,7 @@ def upgrade() -> None:
         sa.Column("changed_at", INSTANT, nullable=False),
     )
     op.create_table(
-        "household",
+        "door",
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("area_id", sa.Uuid, sa.ForeignKey("area.id"), nullable=False),
         sa.Column("reference", sa.String(64), nullable=False),
@@ -346,8 +346,8 @@ def upgrade() -> None:
         sa.Column("outcome", sa.String(20)),
         sa.Column("visited_at", INSTANT),
     )
-    op.create_index("household_in_order", "household", ["area_id", "ordinal"], unique=True)
-    op.create_index("household_by_round", "household", ["area_id", "round", "ordinal"])
+    op.create_index("door_in_order", "door", ["area_id", "ordinal"], unique=True)
+    op.create_index("door_by_round", "door", ["area_id", "round", "ordinal"])
     op.create_table(
         "member_calendar",
         sa.Column("member_id", sa.Uuid, primary_key=True),
@@ -508,7 +508,7 @@ def upgrade() -> None:
     op.create_table(
         "visit",
         sa.Column("id", sa.Uuid, primary_key=True),
-        sa.Column("household_id", sa.Uuid, sa.ForeignKey("household.id"), nullable=False),
+        sa.Column("door_id", sa.Uuid, sa.ForeignKey("door.id"), nullable=False),
         sa.Column("assignment_id", sa.Uuid, sa.ForeignKey("area_assignment.id"), nullable=False),
         sa.Column("round", sa.Integer, nullable=False),
         sa.Column("visited_at", INSTANT, nullable=False),
@@ -517,7 +517,7 @@ def upgrade() -> None:
         sa.Column("sender", sa.LargeBinary),
         sa.Column("voided_at", INSTANT),
     )
-    op.create_index("visit_by_household", "visit", ["household_id"])
+    op.create_index("visit_by_door", "visit", ["door_id"])
     op.create_index("visit_by_assignment", "visit", ["assignment_id"])
     op.create_table(
         "wheel",

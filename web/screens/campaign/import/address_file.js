@@ -12,7 +12,7 @@ import { readFeatures, readText } from "./text_files.js";
 
 const MAX_TEXT_BYTES = 1_000_000;
 const MAX_MEGABYTES = 100;
-/** The values of `building` that mean one household. */
+/** The values of `building` that mean one door. */
 const HOUSES = ["house", "detached", "semidetached_house", "bungalow"];
 
 /** The address of a search for the addresses around the borders. @param {Borders} borders */

@@ -263,8 +263,8 @@ class Draft {
   async undo() {
     await this.deleteCreated();
     if (!this.area) return;
-    const { id, name, households, mode, entrances } = this.area;
-    await patch("/campaign/areas/{area_id}", { path: { area_id: id }, body: { name, households, mode, entrances } });
+    const { id, name, door_count, mode, entrances } = this.area;
+    await patch("/campaign/areas/{area_id}", { path: { area_id: id }, body: { name, door_count, mode, entrances } });
   }
 }
 

@@ -23,19 +23,19 @@ from sqlalchemy.orm import Session
 
 from infra.database import insert_ignore
 from infra.errors import Conflict, NotFound, invalid
-from services.campaign.areas.models import RETURN_LATER, Area, Household, Visit
+from services.campaign.areas.models import RETURN_LATER, Area, Door, Visit
 from services.campaign.areas.queries import current_assignment
-from services.campaign.areas.schemas import MAX_HOUSEHOLDS, MAX_LISTED_HOUSEHOLDS, Entrance
+from services.campaign.areas.schemas import MAX_DOOR_COUNT, MAX_LISTED_DOORS, Entrance
 from services.campaign.known_members import lock_merges
 
-TOO_MANY_HOUSEHOLDS = "The area has fewer households. Change the number of its households first."
+TOO_MANY_DOORS = "The area has fewer doors. Increase its `door_count` first."
 
 
 # Phones run these queries constantly, and Core tables are faster than ORM classes.
 AREAS = cast("Table", Area.__table__).c
-HOUSEHOLDS = cast("Table", Household.__table__).c
+DOORS = cast("Table", Door.__table__).c
 AREA_SUMMARIES = (
-    select(AREAS.id, AREAS.unit, AREAS.households, AREAS.round)
+    select(AREAS.id, AREAS.unit, AREAS.door_count, AREAS.round)
     .where(AREAS.id.in_(bindparam("area_ids", expanding=True)))
     # Lock rows in a fixed order to avoid deadlocks.
     .order_by(AREAS.id)
@@ -52,12 +52,12 @@ class AreaSummary:
 
     id: UUID
     unit: str
-    households: int | None
+    door_count: int | None
     round: int
 
     @property
-    def max_households(self) -> int:
-        return self.households or MAX_HOUSEHOLDS
+    def max_door_count(self) -> int:
+        return self.door_count or MAX_DOOR_COUNT
 
 
 def area_summaries(
@@ -82,13 +82,13 @@ def get_area_summary(session: Session, area_id: UUID, *, lock: bool = False) -> 
     return area
 
 
-def household_id(area_id: UUID, reference: str) -> UUID:
+def door_id(area_id: UUID, reference: str) -> UUID:
     return uuid5(area_id, reference)
 
 
-def new_household(area_id: UUID, reference: str, ordinal: int) -> Household:
-    return Household(
-        id=household_id(area_id, reference),
+def new_door(area_id: UUID, reference: str, ordinal: int) -> Door:
+    return Door(
+        id=door_id(area_id, reference),
         area_id=area_id,
         reference=reference,
         ordinal=ordinal,
@@ -98,30 +98,30 @@ def new_household(area_id: UUID, reference: str, ordinal: int) -> Household:
     )
 
 
-def add_households(session: Session, area: AreaSummary, references: Sequence[str]) -> int:
+def append_doors(session: Session, area: AreaSummary, references: Sequence[str]) -> int:
     """Append new households to an area's list and return the list's new length.
 
     The caller must have locked the area.
     """
-    references_by_id = {household_id(area.id, reference): reference for reference in references}
-    query = select(Household.id).where(Household.id.in_(references_by_id))
+    references_by_id = {door_id(area.id, reference): reference for reference in references}
+    query = select(Door.id).where(Door.id.in_(references_by_id))
     listed_ids = set(session.scalars(query))
-    count = count_households(session, [area.id])[area.id]
-    households = []
+    count = count_listed_doors(session, [area.id])[area.id]
+    doors = []
     for key, reference in references_by_id.items():
         if key not in listed_ids:
             count += 1
-            households.append(new_household(area.id, reference, count))
-    if count > area.max_households:
-        raise invalid("references", TOO_MANY_HOUSEHOLDS)
-    insert_ignore(session, Household, households)
+            doors.append(new_door(area.id, reference, count))
+    if count > area.max_door_count:
+        raise invalid("references", TOO_MANY_DOORS)
+    insert_ignore(session, Door, doors)
     return count
 
 
-def count_households(session: Session, area_ids: Iterable[UUID]) -> dict[UUID, int]:
+def count_listed_doors(session: Session, area_ids: Iterable[UUID]) -> dict[UUID, int]:
     """Return the number of listed households in each area."""
     # Reading the highest ordinal from the index is faster than counting rows.
-    last = select(func.max(Household.ordinal)).where(Household.area_id == Area.id)
+    last = select(func.max(Door.ordinal)).where(Door.area_id == Area.id)
     query = select(Area.id, last.scalar_subquery().label("last")).where(Area.id.in_(area_ids))
     return {row.id: row.last or 0 for row in session.execute(query)}
 
@@ -145,27 +145,27 @@ def _not_visited(current_round: int) -> CompoundSelect[Any]:
     # Use one subquery per earlier round. Each subquery can then read the index in order, which is
     # fast even in a large area.
     rounds = [_last_visited_in(literal(number)).subquery() for number in range(current_round)]
-    households = union_all(*(select(each) for each in rounds))
-    return households.order_by("ordinal").limit(bindparam("limit"))
+    doors = union_all(*(select(each) for each in rounds))
+    return doors.order_by("ordinal").limit(bindparam("limit"))
 
 
 @cache
 def _to_return_to() -> Select[Any]:
-    return _last_visited_in(bindparam("round")).where(HOUSEHOLDS.outcome == RETURN_LATER)
+    return _last_visited_in(bindparam("round")).where(DOORS.outcome == RETURN_LATER)
 
 
 def _last_visited_in(number: ColumnElement[int]) -> Select[Any]:
     columns = (
-        HOUSEHOLDS.reference,
-        HOUSEHOLDS.ordinal,
-        HOUSEHOLDS.round,
-        HOUSEHOLDS.outcome,
-        HOUSEHOLDS.visited_at,
+        DOORS.reference,
+        DOORS.ordinal,
+        DOORS.round,
+        DOORS.outcome,
+        DOORS.visited_at,
     )
     return (
         select(*columns)
-        .where(HOUSEHOLDS.area_id == bindparam("area_id"), HOUSEHOLDS.round == number)
-        .order_by(HOUSEHOLDS.ordinal)
+        .where(DOORS.area_id == bindparam("area_id"), DOORS.round == number)
+        .order_by(DOORS.ordinal)
         .limit(bindparam("limit"))
     )
 
@@ -192,22 +192,22 @@ def entrances_as_json(entrances: Sequence[Entrance]) -> list[dict[str, Any]]:
     ]
 
 
-def households_of_entrances(entrances: Sequence[Entrance], households: int | None) -> int | None:
+def door_count_of_entrances(entrances: Sequence[Entrance], door_count: int | None) -> int | None:
     """Return the number of households in an area, or None if it is unknown.
 
-    Without `households`, each door counts as one household. Raises Invalid if there are more doors
+    Without `door_count`, each door counts as one household. Raises Invalid if there are more doors
     than households, or too many doors.
     """
     doors = sum(sum(entrance.floor_doors) for entrance in entrances)
-    if doors > MAX_LISTED_HOUSEHOLDS:
+    if doors > MAX_LISTED_DOORS:
         message = (
-            f"Have {doors:,} doors. Create several areas of at most {MAX_LISTED_HOUSEHOLDS:,}."
+            f"Have {doors:,} doors. Create several areas of at most {MAX_LISTED_DOORS:,}."
         )
         raise invalid("entrances", message)
-    if households is not None and households < doors:
+    if door_count is not None and door_count < doors:
         message = f"The entrances have {doors} doors. Leave the number out, or send at least that."
-        raise invalid("households", message)
-    return households or (doors if has_counted_doors(entrances) else None)
+        raise invalid("door_count", message)
+    return door_count or (doors if has_counted_doors(entrances) else None)
 
 
 def has_counted_doors(entrances: Sequence[Entrance]) -> bool:
@@ -219,12 +219,12 @@ def add_doors(session: Session, area: Area, entrances: Sequence[Entrance]) -> No
 
     The caller must hold the area's row lock.
     """
-    summary = AreaSummary(area.id, area.unit, area.households, area.round)
-    add_households(session, summary, door_references(entrances))
+    summary = AreaSummary(area.id, area.unit, area.door_count, area.round)
+    append_doors(session, summary, door_references(entrances))
 
 
 def change_entrances(
-    session: Session, area: Area, entrances: Sequence[Entrance], households: int | None
+    session: Session, area: Area, entrances: Sequence[Entrance], door_count: int | None
 ) -> None:
     """Replace an area's entrances. The caller must hold the area's row lock.
 
@@ -233,7 +233,7 @@ def change_entrances(
     """
     stored = entrances_of(area)
     if [each.floor_doors for each in entrances] != [each.floor_doors for each in stored]:
-        area.households = households_of_entrances(entrances, households)
+        area.door_count = door_count_of_entrances(entrances, door_count)
     if door_references(entrances) != door_references(stored):
         _remove_doors(session, area)
         add_doors(session, area, entrances)
@@ -241,9 +241,9 @@ def change_entrances(
 
 
 def _remove_doors(session: Session, area: Area) -> None:
-    doors = Household.area_id == area.id
-    visits = select(Visit.id).where(Visit.household_id.in_(select(Household.id).where(doors)))
+    doors = Door.area_id == area.id
+    visits = select(Visit.id).where(Visit.door_id.in_(select(Door.id).where(doors)))
     is_visited = session.scalar(visits.limit(1)) is not None
     if is_visited or current_assignment(session, area.id) is not None:
         raise Conflict("doors_in_use", DOORS_IN_USE, {"entrances": [DOORS_IN_USE]})
-    session.execute(delete(Household).where(doors))
+    session.execute(delete(Door).where(doors))

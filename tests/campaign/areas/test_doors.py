@@ -1,4 +1,4 @@
-"""Tests for an area's household list and the next doors to visit."""
+"""Tests for an area's door list and the next doors to visit."""
 
 from collections.abc import Sequence
 from uuid import UUID, uuid4
@@ -7,13 +7,13 @@ import pytest
 
 from infra.database import Database
 from infra.errors import Invalid, NotFound
-from services.campaign.areas.households import add_households, get_area_summary
+from services.campaign.areas.doors import append_doors, get_area_summary
 from tests.campaign.factories.visits import (
     DAY,
     START,
-    household_states,
+    door_states,
     log_batch,
-    make_area_with_households,
+    make_area_with_doors,
     make_assigned_area,
     make_past_assignment,
     next_doors,
@@ -22,12 +22,12 @@ from tests.campaign.factories.visits import (
 
 
 def add(database: Database, area_id: UUID, references: Sequence[str]) -> int:
-    """Add households as the route does, and return how many the area now lists."""
+    """Add doors as the route does, and return how many the area now lists."""
     with database.transaction() as session:
-        return add_households(session, get_area_summary(session, area_id, lock=True), references)
+        return append_doors(session, get_area_summary(session, area_id, lock=True), references)
 
 
-def test_households_are_listed_in_order_without_duplicates(database: Database) -> None:
+def test_doors_are_listed_in_order_without_duplicates(database: Database) -> None:
     area_id, other = make_assigned_area(database), make_assigned_area(database)
 
     assert add(database, area_id, ["c", "a", "c"]) == 2
@@ -35,13 +35,13 @@ def test_households_are_listed_in_order_without_duplicates(database: Database) -
     assert add(database, area_id, ["a", "b"]) == 3
     assert add(database, other, ["a"]) == 1
 
-    assert list(household_states(database, area_id)) == ["c", "a", "b"]
-    assert [ordinal for ordinal, *_ in household_states(database, area_id).values()] == [1, 2, 3]
+    assert list(door_states(database, area_id)) == ["c", "a", "b"]
+    assert [ordinal for ordinal, *_ in door_states(database, area_id).values()] == [1, 2, 3]
     assert next_doors(database, area_id) == ["c", "a", "b"]
     assert next_doors(database, area_id, limit=2) == ["c", "a"]
 
 
-def test_added_households_cannot_exceed_area_size(database: Database) -> None:
+def test_added_doors_cannot_exceed_area_size(database: Database) -> None:
     area_id = make_assigned_area(database, 3)
     add(database, area_id, ["a", "b"])
 
@@ -49,7 +49,7 @@ def test_added_households_cannot_exceed_area_size(database: Database) -> None:
         add(database, area_id, ["b", "c", "d"])
 
     assert set(refused.value.errors) == {"references"}
-    assert list(household_states(database, area_id)) == ["a", "b"]
+    assert list(door_states(database, area_id)) == ["a", "b"]
     assert add(database, area_id, ["b", "c"]) == 3
 
 
@@ -58,7 +58,7 @@ def test_unknown_area_raises_not_found(database: Database) -> None:
         get_area_summary(session, uuid4())
 
 
-def test_unvisited_households_are_listed_before_return_visits(database: Database) -> None:
+def test_unvisited_doors_are_listed_before_return_visits(database: Database) -> None:
     area_id = make_assigned_area(database, 6)
     add(database, area_id, ["a", "b", "c", "d", "e", "f"])
 
@@ -79,7 +79,7 @@ def test_unvisited_households_are_listed_before_return_visits(database: Database
 
 def test_new_canvassing_round_lists_all_doors_again(database: Database) -> None:
     with database.transaction() as session:
-        area_id = make_area_with_households(session, 3, current=2)
+        area_id = make_area_with_doors(session, 3, current=2)
         make_past_assignment(session, area_id)
         make_past_assignment(session, area_id, START + DAY, round=2)
     add(database, area_id, ["a", "b", "c"])

@@ -1,4 +1,4 @@
 """Infrastructure shared by all services.
 
-It also contains a few business rules, which docs/contributing/layout.md lists.
+`domain` has the party's concepts, and the rest is the technical base. See infra/README.md.
 """

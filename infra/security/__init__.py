@@ -1,1 +1,1 @@
-"""Tokens and their scopes, keys, encryption, safe origins and small-cell suppression."""
+"""Tokens and their scopes, encryption, and checks of who may call."""

@@ -1,1 +1,1 @@
-"""Marshmallow fields and schemas for requests, responses and events, and checks of dates."""
+"""Marshmallow fields and schemas for requests, responses and events."""

@@ -1,1 +1,1 @@
-"""What membership asks the other services about one person, and how they look it up."""
+"""Finds one person's data in all services, and keeps small groups out of statistics."""

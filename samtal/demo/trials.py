@@ -16,7 +16,7 @@ from services.membership.welcome.trials.schemas import Group
 
 FINISHED = {
     "name": "Hjälper det att få en mentor direkt?",
-    "ways": [
+    "arms": [
         {"name": "Ringning och mentor", "instruction": "Erbjud en mentor redan när du ringer."},
         {"name": "Bara ringning"},
     ],
@@ -26,7 +26,7 @@ FINISHED = {
 }
 RUNNING = {
     "name": "Tar fler en syssla om vi frågar direkt?",
-    "ways": [
+    "arms": [
         {
             "name": "Fråga direkt",
             "instruction": "Fråga om hen vill ta en liten syssla, som att ordna fika.",
@@ -38,7 +38,7 @@ RUNNING = {
     "days": 60,
 }
 INVENTED = {
-    "drawn": (1127, 1113),
+    "enrolled": (1127, 1113),
     "opted_out": (4, 3),
     "counted": (1123, 1110),
     "called": (1011, 1004),
@@ -61,7 +61,7 @@ class FinishedTrial(Request):
             **{**self.body, "id": UUID(str(self.body["id"]))},
             started_at=clock.start_of(self.ends_on - timedelta(days=180)),
             status="finished",
-            drawn=self.body["size"],
+            enrolled=self.body["size"],
             ends_on=self.ends_on,
             groups=[asdict(group) for group in groups],
         )

@@ -72,7 +72,7 @@ class HostileBranch(RuleBasedStateMachine):
             ok(cast[post].use_passkey())
         self.rights = {post: cast[post].session()["posts"] for post in POSTS}
         self.post, self.has_imported = POSTS[0], False
-        self.drawn = self.as_operator("GET /trials?limit=1")["items"][0]["drawn"]
+        self.enrolled = self.as_operator("GET /trials?limit=1")["items"][0]["enrolled"]
 
     def show_proposal(self, supporter: Member) -> str:
         heard = {"unit": BRANCH, "topic": "skola", "text": "Mindre klasser.", "from": "meeting"}
@@ -99,7 +99,7 @@ class HostileBranch(RuleBasedStateMachine):
         assert self.attempt(post, "POST /members", body)
         assert self.attempt(post, "POST /members", body)
         self.ids.insert(0, body["id"])
-        self.drawn += 1
+        self.enrolled += 1
 
     @rule(post=OFFICERS, record=RECORDS, has_address=st.booleans())
     def change(self, post: str, record: int, has_address: bool) -> None:
@@ -231,10 +231,10 @@ class HostileBranch(RuleBasedStateMachine):
         assert not any(member_id in str(inputs) for member_id in self.ids)
 
     @invariant()
-    def trial_draws_once_and_shows_no_outcome(self) -> None:
+    def trial_enrols_once_and_shows_no_outcome(self) -> None:
         token = self.cast["chair"].session()["token"]
         [trial] = ok(send(self.system, token, "membership GET /trials?limit=1"))["items"]
-        assert (trial["drawn"], trial["difference"]) == (self.drawn, None)
+        assert (trial["enrolled"], trial["difference"]) == (self.enrolled, None)
         assert [group["with_outcome"] for group in trial["groups"]] == [None, None]
 
     def wait_for_notice(self, email: str) -> None:
@@ -282,10 +282,10 @@ class HostileBranch(RuleBasedStateMachine):
 
 @pytest.fixture(scope="module", autouse=True)
 def _trial(embedded: System) -> Iterator[None]:
-    ways = [{"name": "Mentor", "instruction": "Erbjud en mentor."}, {"name": "Som vanligt"}]
-    body = {"name": "Mentor", "ways": ways, "outcome": "stayed", "days": 90, "size": 20_000}
+    arms = [{"name": "Mentor", "instruction": "Erbjud en mentor."}, {"name": "Som vanligt"}]
+    body = {"name": "Mentor", "arms": arms, "outcome": "stayed", "days": 90, "size": 20_000}
     for each in ok(embedded.call("GET", "membership", "/trials"))["items"]:
-        if each["status"] == "drawing":
+        if each["status"] == "enrolling":
             ok(embedded.call("POST", "membership", f"/trials/{each['id']}/stop", {}))
     trial = ok(embedded.call("POST", "membership", "/trials", body))
     yield
@@ -345,7 +345,7 @@ def test_rules_hold_over_one_sequence_of_every_step(embedded: System, cast: Cast
         step()
         branch.no_right_is_gained()
         branch.support_stays_secret()
-        branch.trial_draws_once_and_shows_no_outcome()
+        branch.trial_enrols_once_and_shows_no_outcome()
         branch.no_leader_outside_is_named()
         branch.each_way_in_is_audited_and_mailed()
     assert (len(branch.accounts), branch.owed.total()) == (6, 8)

@@ -178,7 +178,7 @@ FILLERS: Mapping[type, object] = {
     int: 1,
     str: "member_education",
 }
-TRIAL = {"outcome": "attended", "ways": [{"name": "Mentor"}, {"name": "Fika"}]}
+TRIAL = {"outcome": "attended", "arms": [{"name": "Mentor"}, {"name": "Fika"}]}
 
 
 def names_somebody(column: Column[Any]) -> bool:

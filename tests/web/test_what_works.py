@@ -1,4 +1,4 @@
-"""Story 15: head office sees who stays, tries two ways of welcoming, and reads the answer."""
+"""Story 15: head office sees retention, tries two ways of welcoming, and reads the answer."""
 
 import re
 from collections.abc import Iterator
@@ -26,12 +26,12 @@ from tests.web.test_calls import press
 
 BRANCH, SIZE, DAYS = "1280", 60, 30
 QUESTION = "Hjälper en mentor?"
-WAYS = {"Första sättet": "Mentor", "Andra sättet": "Fika"}
+ARMS = {"Första sättet": "Mentor", "Andra sättet": "Fika"}
 
 
 @pytest.fixture
 def system(tmp_path: Path) -> Iterator[System]:
-    """A trial draws every new member, so the story needs an installation of its own."""
+    """A trial enrols every new member, so the story needs an installation of its own."""
     running = fork_server.start(SERVICES, tmp_path)
     chair = ["--name", "Petra Partsson", "--email", "petra@example.org", "--branch", "Stockholm"]
     fork_server.samtal(["setup", *chair], Path(running.env["SAMTAL_HOME"]), running.env)
@@ -52,11 +52,11 @@ def start_trial(page: Page) -> None:
     press(page, "Nytt försök")
     expect(page.get_by_text("1 094 personer i varje grupp")).to_be_visible()
     page.get_by_label("Vad vill ni ta reda på?").fill(QUESTION)
-    for legend, name in WAYS.items():
-        way = page.get_by_role("group", name=legend)
-        way.get_by_label("Namn").fill(name)
-        way.get_by_label("Till den som ringer").fill(f"Erbjud {name}.")
-        way.get_by_label("Stycke i välkomstmejlet").fill(f"Vi bjuder på {name}.")
+    for legend, name in ARMS.items():
+        arm = page.get_by_role("group", name=legend)
+        arm.get_by_label("Namn").fill(name)
+        arm.get_by_label("Till den som ringer").fill(f"Erbjud {name}.")
+        arm.get_by_label("Stycke i välkomstmejlet").fill(f"Vi bjuder på {name}.")
     page.get_by_label("Inom hur många dagar?").fill(str(DAYS))
     page.get_by_label("Antal som ska lottas").fill(str(SIZE))
     expect(page.get_by_text("Med färre blir svaret oftare")).to_be_visible()
@@ -66,7 +66,7 @@ def start_trial(page: Page) -> None:
 
 
 def join_and_opt_out(page: Page, phone: Page, system: System) -> None:
-    """The caller, the mail and the member's own page agree on the way."""
+    """The caller, the mail and the member's own page agree on the arm."""
     member = Member(system, BRANCH, joined_on=str(clock.today()))
     page.goto("/calls?list=newcomers")
     instruction = page.get_by_text("Försök: Erbjud")

@@ -46,10 +46,10 @@ from services.membership.welcome.calls import erase_calls
 from services.membership.welcome.contacts import erase_visibility
 from services.membership.welcome.mentorships import erase_mentorships
 from services.membership.welcome.onboarding import erase_journey
-from services.membership.welcome.trials.counting import erase_lots
+from services.membership.welcome.trials.counting import erase_random_assignments
 
 ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
-    erase_lots,
+    erase_random_assignments,
     erase_prospects,
     erase_identity_indexes,
     erase_nominations,

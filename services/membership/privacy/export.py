@@ -52,7 +52,7 @@ from services.membership.welcome.calls import export_calls
 from services.membership.welcome.contacts import export_visibility
 from services.membership.welcome.mentorships import export_mentorships
 from services.membership.welcome.onboarding import export_journey
-from services.membership.welcome.trials.lots import export_trials
+from services.membership.welcome.trials.random_assignments import export_trials
 
 ExportRows = Callable[[Session, Vault, UUID], list[Mapping[str, object]]]
 

@@ -55,7 +55,7 @@ from services.membership.member_details.schemas import (
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import Words, check_known_words, known_words
 from services.membership.register.addresses import record_quietly
-from services.membership.welcome.trials.lots import draw_lots
+from services.membership.welcome.trials.random_assignments import enrol_in_trial
 
 RECENT_DAYS = 30
 """The maximum age of a join date, in days, for callers without `membership:write`."""
@@ -203,7 +203,7 @@ def store_joins(session: Session, vault: Vault, joins: Sequence[Join]) -> None:
     insert_ignore(session, Member, members)
     index_names(session, vault, {member.id: request.name for request, member in joins})
     record_quietly(session, [member.id for member in members], "registration")
-    draw_lots(session, members)
+    enrol_in_trial(session, members)
     if former_prospects:
         mark_joined(session, [member.id for member in former_prospects])
     # Former members imported from another register are never counted, so they get no event.

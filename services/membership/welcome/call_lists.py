@@ -65,7 +65,7 @@ from services.membership.welcome.onboarding import (
     is_new_member,
     journey_steps,
 )
-from services.membership.welcome.trials.lots import ways_of
+from services.membership.welcome.trials.random_assignments import arms_of
 
 ListName = Literal["all", "newcomers", "prospects", "offers", "fees", "leaving", "done", "requests"]
 
@@ -432,7 +432,7 @@ def _describe_members(
     session = view.session
     steps, calls = journey_steps(session, ids), latest_calls(session, ids)
     tasks, mentorships = _first_tasks(session, ids), _mentorships(session, ids)
-    callers, ways = _callers(view, calls), ways_of(session, ids)
+    callers, arms = _callers(view, calls), arms_of(session, ids)
     query = select(Member, awaits_welcome(), *_marks(Member)).where(Member.id.in_(ids))
     for member, is_waiting, email_bounced, do_not_call in session.execute(query).all():
         if not tree.within(member.unit, unit):
@@ -446,7 +446,7 @@ def _describe_members(
             left=member.status != "member",
             fee_due_on=member.paid_until if has_lapsed else None,
             welcome_due_on=member.joined_on + WELCOME_WITHIN if is_waiting else None,
-            instruction=ways[member.id].instruction if member.id in ways else None,
+            instruction=arms[member.id].instruction if member.id in arms else None,
             interests=member.interests,
             introduction=steps[member.id].introduction,
             education=steps[member.id].education,

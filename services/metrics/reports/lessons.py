@@ -42,7 +42,7 @@ class LessonDifference:
 
 
 @dataclass(frozen=True, kw_only=True)
-class LessonWay:
+class LessonArm:
     name: Annotated[str, Text()]
     counted: Annotated[int, Count()]
     opted_out: Annotated[int, Count()]
@@ -54,10 +54,10 @@ class LessonTrial:
     """A trial from membership's `GET /trials`, with each group's numbers in its way."""
 
     name: Annotated[str, Text()]
-    ways: Annotated[list[LessonWay], Length(2, 2)]
+    arms: Annotated[list[LessonArm], Length(2, 2)]
     outcome: Literal["did_introduction", "attended", "took_task", "paid", "stayed"]
     days: Annotated[int, Count()]
-    status: Literal["drawing", "waiting", "finished", "stopped"]
+    status: Literal["enrolling", "waiting", "finished", "stopped"]
     ends_on: date | None = None
     difference: LessonDifference | None = None
 

@@ -245,7 +245,7 @@ class MembershipFactory(Factory):
         return str(self.write("POST", "/trials", _trial(self.given))["id"])
 
     def own_trial(self) -> None:
-        """Let a member who was just drawn read their own trials."""
+        """Let a member who was just enrolled read their own trials."""
         self.trial()
         person = Person(UUID(self.member(joined_on=str(TODAY))), uuid4())
         self.api.stand_ins["membership GET /me/trials"] = person
@@ -380,12 +380,12 @@ def _task(given: Given) -> Body:
 
 
 def _trial(given: Given) -> Body:
-    """Only one trial draws at a time, so this stops the one before."""
+    """Only one trial enrols at a time, so this stops the one before."""
     for each in given.api.system.call("GET", "membership", "/trials").json()["items"]:
-        if each["status"] == "drawing":
+        if each["status"] == "enrolling":
             given.membership.write("POST", f"/trials/{each['id']}/stop", {})
-    ways = [{"name": "Som vanligt"}, {"name": "Fika", "instruction": "Bjud.", "mail_text": "Kom!"}]
-    plan = {"ways": ways, "outcome": "attended", "days": 90, "size": 100}
+    arms = [{"name": "Som vanligt"}, {"name": "Fika", "instruction": "Bjud.", "mail_text": "Kom!"}]
+    plan = {"arms": arms, "outcome": "attended", "days": 90, "size": 100}
     return {"id": str(uuid4()), "name": "Mentor direkt", **plan}
 
 

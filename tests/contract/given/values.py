@@ -34,7 +34,7 @@ LESSONS = {
     "trials": [
         {
             "name": "Mentor",
-            "ways": [
+            "arms": [
                 {"name": "Samtal och mentor", "counted": 70, "opted_out": 1, "with_outcome": 56},
                 {"name": "Bara samtal", "counted": 80, "opted_out": 0, "with_outcome": 48},
             ],

@@ -163,8 +163,8 @@ def test_every_text_has_english() -> None:
             for field in fields & request.body.keys() if request.path not in PEOPLE else ():
                 value = request.body[field]
                 yield from value if isinstance(value, tuple) else [value]
-            ways: Any = request.body.get("ways", ())
-            yield from (text for way in ways for text in way.values())
+            arms: Any = request.body.get("arms", ())
+            yield from (text for arm in arms for text in arm.values())
 
     english = orjson.loads((PROJECT / "web/demo/en.json").read_bytes())
     assert set(texts()) == set(english)

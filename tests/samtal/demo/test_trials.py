@@ -22,6 +22,6 @@ def test_finished_trial_is_stored_once_and_has_effect(tmp_path: Path) -> None:
             fact.steps[0](client)
         with database.read_only() as session:
             trial = describe_trial(session, session.scalars(select(Trial)).one())
-    assert sum(group.drawn for group in trial.groups) == trial.size
+    assert sum(group.enrolled for group in trial.groups) == trial.size
     assert trial.difference
     assert trial.difference.verdict == "first"

@@ -1,4 +1,4 @@
-/** Tells a member about the trial that they were drawn for, and lets them leave it. */
+/** Tells a member about the trial that they are enrolled in, and lets them leave it. */
 
 import { getAll, post } from "../../api/client.js";
 import { confirm } from "../../parts/dialog.js";
@@ -19,13 +19,13 @@ async function optOut() {
 }
 
 /** @param {Membership["OwnTrial"]} trial */
-function view({ name, way, outcome, last_day, opted_out }) {
+function view({ name, arm, outcome, last_day, opted_out }) {
   const title = t("trials.me.title");
   if (opted_out) return card({ title }, html`<p>${t("trials.me.has_left", { name })}</p>`);
   const counted = t("trials.me.counted", { outcome: t(`trials.choice.${outcome}`), day: formatDay(last_day) });
   return card(
     { title },
-    html`<p>${t("trials.me.about", { name, way })}</p><p>${counted}</p>
+    html`<p>${t("trials.me.about", { name, arm })}</p><p>${counted}</p>
       <div class="buttons">${button(t("trials.me.leave"), optOut)}</div>`,
   );
 }

@@ -168,7 +168,7 @@ export default {
   "label.organisation": "Förbund",
   "label.paid_until": "Betalt till",
   "label.outcome": "Utfall",
-  "label.drawn_on": "Lottad",
+  "label.enrolled_on": "Lottad",
   "label.last_day": "Sista dag",
   "label.opted_out": "Har avstått",
   "label.panel_wave": "Omgång",

@@ -48,7 +48,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.posts.holders import find_sharing
 from services.membership.register.addresses import AddressChange, FormerAddressData
-from services.membership.welcome.trials.lots import ways_of
+from services.membership.welcome.trials.random_assignments import arms_of
 
 REPORTING = "Reporting a change of address"
 
@@ -116,7 +116,7 @@ def get_recipients(
         despite_death=request.despite_death,
     )
     households = _find_households(session, people.values())
-    texts = {each: way.mail_text for each, way in ways_of(session, people).items()}
+    texts = {each: arm.mail_text for each, arm in arms_of(session, people).items()}
     recipients, unreachable = [], []
     for person_id in dict.fromkeys(request.person_ids):
         outcome = _reach(vault, person_id, people.get(person_id), request.despite_bounce)

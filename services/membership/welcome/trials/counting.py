@@ -14,8 +14,8 @@ from services.membership.member_details.member import Member, PastMembership
 from services.membership.posts.models import Assignment
 from services.membership.welcome.calls import TALKED_ANSWERS, MemberCall
 from services.membership.welcome.onboarding import CompletedTraining
-from services.membership.welcome.trials.lots import select_lots
-from services.membership.welcome.trials.models import Lot, Trial
+from services.membership.welcome.trials.random_assignments import select_assignments
+from services.membership.welcome.trials.models import RandomAssignment, Trial
 from services.membership.welcome.trials.schemas import Group
 
 FLAGS = ("opted_out", "was_called", "was_reached", "has_address", "has_outcome")
@@ -27,21 +27,21 @@ Person = Row[*tuple[Any, ...]]
 def count_groups(session: Session, trial: Trial, *, with_outcomes: bool = False) -> list[Group]:
     """Count everybody in the group that they drew, whether or not the way was followed."""
     outcome = _has_outcome(trial.outcome) if with_outcomes else false()
-    people = _read_people(session, outcome, Lot.trial_id == trial.id)
-    stored = select(Lot.way, *(getattr(Lot, name) for name in FLAGS))
+    people = _read_people(session, outcome, RandomAssignment.trial_id == trial.id)
+    stored = select(RandomAssignment.arm, *(getattr(RandomAssignment, name) for name in FLAGS))
     erased = session.execute(stored.filter_by(trial_id=trial.id, member_id=None)).all()
     groups = []
-    for way in range(len(trial.ways)):
-        drawn = [each for each in (*people, *erased) if each.way == way]
-        counted = [each for each in drawn if not each.opted_out]
+    for arm in range(len(trial.arms)):
+        enrolled = [each for each in (*people, *erased) if each.arm == arm]
+        counted = [each for each in enrolled if not each.opted_out]
         group = Group(
-            drawn=len(drawn),
-            opted_out=len(drawn) - len(counted),
+            enrolled=len(enrolled),
+            opted_out=len(enrolled) - len(counted),
             counted=len(counted),
             called=sum(each.was_called for each in counted),
             reached=sum(each.was_reached for each in counted),
             with_address=sum(each.has_address for each in counted),
-            erased=sum(each.way == way for each in erased),
+            erased=sum(each.arm == arm for each in erased),
             with_outcome=sum(each.has_outcome for each in counted) if with_outcomes else None,
         )
         groups.append(group)
@@ -50,29 +50,29 @@ def count_groups(session: Session, trial: Trial, *, with_outcomes: bool = False)
 
 def note_payments(session: Session) -> None:
     """Mark the members who have paid while their days run."""
-    is_new = (Trial.outcome == "paid", ~Lot.has_outcome, ~Lot.opted_out, _has_outcome("paid"))
-    paid = session.scalars(select_lots(Lot.id).where(*is_new)).all()
+    is_new = (Trial.outcome == "paid", ~RandomAssignment.has_outcome, ~RandomAssignment.opted_out, _has_outcome("paid"))
+    paid = session.scalars(select_assignments(RandomAssignment.id).where(*is_new)).all()
     for ids in in_chunks(paid, UPDATE_BATCH_SIZE):
-        session.execute(update(Lot).where(Lot.id.in_(ids)).values(has_outcome=True))
+        session.execute(update(RandomAssignment).where(RandomAssignment.id.in_(ids)).values(has_outcome=True))
 
 
-def erase_lots(session: Session, member_id: UUID) -> None:
+def erase_random_assignments(session: Session, member_id: UUID) -> None:
     """Keep the member in their group's counts, without anything that points to them.
 
     Dropping them would flatter the way that makes people leave. Call this before their calls,
     courses and tasks are erased.
     """
     is_own = Member.id == member_id
-    lots = session.execute(select_lots(Lot.id, Trial).where(is_own)).all()
-    for trial in {trial for _, trial in lots}:
-        outcome = _has_outcome(trial.outcome) & ~Lot.opted_out
-        [person] = _read_people(session, outcome, is_own, Lot.trial_id == trial.id)
+    assignments = session.execute(select_assignments(RandomAssignment.id, Trial).where(is_own)).all()
+    for trial in {trial for _, trial in assignments}:
+        outcome = _has_outcome(trial.outcome) & ~RandomAssignment.opted_out
+        [person] = _read_people(session, outcome, is_own, RandomAssignment.trial_id == trial.id)
         flags = {name: getattr(person, name) for name in FLAGS}
-        cleared = dict.fromkeys(("member_id", "number", "drawn_on", "last_day"))
-        session.execute(update(Lot).filter_by(id=person.id).values(**flags, **cleared))
-    if lots:
-        later = (Lot.id.in_([lot_id for lot_id, _ in lots]), Lot.member_id.is_not(None))
-        session.execute(delete(Lot).where(*later))
+        cleared = dict.fromkeys(("member_id", "number", "enrolled_on", "last_day"))
+        session.execute(update(RandomAssignment).filter_by(id=person.id).values(**flags, **cleared))
+    if assignments:
+        later = (RandomAssignment.id.in_([assignment_id for assignment_id, _ in assignments]), RandomAssignment.member_id.is_not(None))
+        session.execute(delete(RandomAssignment).where(*later))
 
 
 def _read_people(
@@ -81,10 +81,10 @@ def _read_people(
     """Return FLAGS for each person's first lot, or for the lot with which they opted out."""
     call = (MemberCall.member_id, MemberCall.called_on, ~MemberCall.voided)
     has_address = Member.email_mark.is_not(None) & ~has_bounced(Member.id, Member.email_mark)
-    query = select_lots(
-        Lot.id,
-        Lot.way,
-        Lot.opted_out,
+    query = select_assignments(
+        RandomAssignment.id,
+        RandomAssignment.arm,
+        RandomAssignment.opted_out,
         Member.id.label("member_id"),
         _in_time(*call).label("was_called"),
         _in_time(*call, MemberCall.answer.in_(TALKED_ANSWERS)).label("was_reached"),
@@ -101,27 +101,27 @@ def _read_people(
 def _has_outcome(outcome: str) -> ColumnElement[bool]:
     done = CompletedTraining
     completion = (done.member_id, done.completed_on, done.count > 0)
-    is_running = Lot.last_day >= clock.today()
-    is_paid = Member.paid_until.is_not(None) & (Member.paid_until >= Lot.drawn_on)
+    is_running = RandomAssignment.last_day >= clock.today()
+    is_paid = Member.paid_until.is_not(None) & (Member.paid_until >= RandomAssignment.enrolled_on)
     # A rejoin clears `paid_until`, but takes no payment back.
-    has_rejoined = Member.previous_left_on.is_not(None) & (Member.previous_left_on >= Lot.drawn_on)
+    has_rejoined = Member.previous_left_on.is_not(None) & (Member.previous_left_on >= RandomAssignment.enrolled_on)
     # A meeting on the day of the draw is mostly the one at which the member joined.
-    is_later_meeting = (done.kind == "activity") & (done.completed_on > Lot.drawn_on)
+    is_later_meeting = (done.kind == "activity") & (done.completed_on > RandomAssignment.enrolled_on)
     was_member = exists().where(PastMembership.member_id == Member.id, _covers(PastMembership))
     return {
         "did_introduction": _in_time(*completion, done.kind == "digital_introduction"),
         "attended": _in_time(*completion, is_later_meeting),
         "took_task": _in_time(Assignment.member_id, Assignment.started_on, ~Assignment.voided),
-        "paid": or_(is_paid & is_running, Lot.has_outcome & (is_paid | has_rejoined)),
+        "paid": or_(is_paid & is_running, RandomAssignment.has_outcome & (is_paid | has_rejoined)),
         "stayed": _covers(Member) | was_member,
     }[outcome]
 
 
 def _in_time(member_id: Any, day: Any, *rules: ColumnElement[bool]) -> ColumnElement[bool]:
     """The days run from the draw, so a corrected joining day cannot move them."""
-    return exists().where(member_id == Member.id, day.between(Lot.drawn_on, Lot.last_day), *rules)
+    return exists().where(member_id == Member.id, day.between(RandomAssignment.enrolled_on, RandomAssignment.last_day), *rules)
 
 
 def _covers(membership: type[Member | PastMembership]) -> ColumnElement[bool]:
-    is_open = or_(membership.left_on.is_(None), membership.left_on > Lot.last_day)
-    return (membership.joined_on <= Lot.last_day) & is_open
+    is_open = or_(membership.left_on.is_(None), membership.left_on > RandomAssignment.last_day)
+    return (membership.joined_on <= RandomAssignment.last_day) & is_open

@@ -11,7 +11,7 @@ from infra.validation.query_strings import Paging
 from services.membership.dependencies import EntrypointsBase
 from services.membership.member_details.queries import get_own_member
 from services.membership.register.own_pages.details import EmptyRequest, acting_for_self
-from services.membership.welcome.trials import lots, use_cases
+from services.membership.welcome.trials import random_assignments, use_cases
 from services.membership.welcome.trials.models import Trial
 from services.membership.welcome.trials.schemas import (
     JoiningRate,
@@ -51,18 +51,18 @@ class TrialEntrypoints(EntrypointsBase):
     def get_joining_rate(self, session: Session) -> JoiningRate:
         """Count the party's recent new members, to tell how long a trial would take."""
         self.authorise_unit(session, ROOT)
-        return lots.measure_joining_rate(session)
+        return random_assignments.measure_joining_rate(session)
 
     @route("GET", "/me/trials", "me")
     def list_my_trials(self, session: Session) -> Page[OwnTrial]:
         """List the running trial that the member who has signed in was drawn for, if any."""
-        return Page(lots.list_own_trials(session, get_own_member(session).id), None)
+        return Page(random_assignments.list_own_trials(session, get_own_member(session).id), None)
 
     @route("POST", "/me/trials/opt-out", "me")
     def opt_out_of_trials(self, session: Session, body: EmptyRequest) -> EmptyRequest:
         """Leave the trial for good. Nobody else can choose this for a member."""
         with acting_for_self(session) as member:
-            lots.opt_out(session, member.id)
+            random_assignments.opt_out(session, member.id)
         return body
 
     @job(300)

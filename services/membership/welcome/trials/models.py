@@ -8,8 +8,8 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable
 
-Status = Literal["drawing", "waiting", "finished", "stopped"]
-RUNNING: tuple[Status, ...] = ("drawing", "waiting")
+Status = Literal["enrolling", "waiting", "finished", "stopped"]
+RUNNING: tuple[Status, ...] = ("enrolling", "waiting")
 
 
 class Trial(Replayable):
@@ -22,33 +22,33 @@ class Trial(Replayable):
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
     name: Mapped[str] = mapped_column(String(200))
-    ways: Mapped[list[dict[str, Any]]] = mapped_column(JSON)
+    arms: Mapped[list[dict[str, Any]]] = mapped_column(JSON)
     outcome: Mapped[str] = mapped_column(String(20))
     days: Mapped[int]
     size: Mapped[int]
     started_at: Mapped[datetime] = mapped_column(Instant)
     status: Mapped[str] = mapped_column(String(10))
-    drawn: Mapped[int]
+    enrolled: Mapped[int]
     ends_on: Mapped[date | None]
     groups: Mapped[list[dict[str, Any]]] = mapped_column(JSON)
 
 
-class Lot(Base):
-    """The way that a new member drew, as an index of `Trial.ways`. The trial's end deletes it.
+class RandomAssignment(Base):
+    """The way that a new member drew, as an index of `Trial.arms`. The trial's end deletes it.
 
     A merge leaves the row with the duplicate, so undoing the merge needs no change here.
     An erasure keeps only the way and the flags. Until then, `has_outcome` is kept only for a
     payment, which has no day of its own.
     """
 
-    __tablename__ = "trial_lot"
+    __tablename__ = "random_assignment"
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
     trial_id: Mapped[UUID] = mapped_column(ForeignKey("trial.id"), index=True)
     member_id: Mapped[UUID | None] = mapped_column(ForeignKey("member.id"), unique=True)
     number: Mapped[int | None]
-    way: Mapped[int]
-    drawn_on: Mapped[date | None]
+    arm: Mapped[int]
+    enrolled_on: Mapped[date | None]
     last_day: Mapped[date | None]
     opted_out: Mapped[bool] = mapped_column(default=False)
     was_called: Mapped[bool] = mapped_column(default=False)

@@ -15,7 +15,7 @@ Outcome = Literal["did_introduction", "attended", "took_task", "paid", "stayed"]
 
 
 @dataclass(frozen=True, kw_only=True)
-class Way:
+class TrialArm:
     """What a group gets in addition to the ordinary welcome.
 
     The caller sees `instruction`. The welcome mail has `mail_text` after its greeting.
@@ -32,17 +32,17 @@ class TrialRequest:
 
     id: NewId = field(default_factory=new_id)
     name: str
-    ways: Annotated[list[Way], Length(2, 2)]
+    arms: Annotated[list[TrialArm], Length(2, 2)]
     outcome: Outcome
     days: Annotated[int, Count(7, 730)]
     size: Annotated[int, Count(40, 20_000)]
 
     def __post_init__(self) -> None:
-        if len({way.name for way in self.ways}) == 1:
-            raise ValidationError("The ways have the same name. Rename one.", "ways")
-        if len({(way.instruction, way.mail_text) for way in self.ways}) == 1:
-            message = "The ways are the same. Give one its own `instruction` or `mail_text`."
-            raise ValidationError(message, "ways")
+        if len({arm.name for arm in self.arms}) == 1:
+            raise ValidationError("The arms have the same name. Rename one.", "arms")
+        if len({(arm.instruction, arm.mail_text) for arm in self.arms}) == 1:
+            message = "The arms are the same. Give one its own `instruction` or `mail_text`."
+            raise ValidationError(message, "arms")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -54,7 +54,7 @@ class Group:
     it tells who left. `with_outcome` is null unless the trial has a result.
     """
 
-    drawn: int
+    enrolled: int
     opted_out: int
     counted: int
     called: int
@@ -66,18 +66,18 @@ class Group:
 
 @dataclass(frozen=True, kw_only=True)
 class TrialResponse:
-    """`groups` has the order of `ways`. `ends_on` is null until the last member is drawn.
+    """`groups` has the order of `arms`. `ends_on` is null until the last member is drawn.
 
     Only a finished trial has a `difference`, and only if each group counts at least five people.
     """
 
     id: UUID
     name: str
-    ways: list[Way]
+    arms: list[TrialArm]
     outcome: Outcome
     days: int
     size: int
-    drawn: int
+    enrolled: int
     status: Status
     started_on: date
     ends_on: date | None
@@ -98,8 +98,8 @@ class OwnTrial:
     """A running trial, and the name of the way that the member drew."""
 
     name: str
-    way: str
+    arm: str
     outcome: Outcome
-    drawn_on: date
+    enrolled_on: date
     last_day: date
     opted_out: bool

@@ -17,8 +17,8 @@ from services.membership.member_details.identities import lock_identities
 from services.membership.welcome.calls import WELCOME_WITHIN
 from services.membership.welcome.trials.comparison import compare_shares
 from services.membership.welcome.trials.counting import count_groups, note_payments
-from services.membership.welcome.trials.models import RUNNING, Lot, Trial
-from services.membership.welcome.trials.schemas import Group, TrialRequest, TrialResponse, Way
+from services.membership.welcome.trials.models import RUNNING, RandomAssignment, Trial
+from services.membership.welcome.trials.schemas import Group, TrialRequest, TrialResponse, TrialArm
 
 
 def start_trial(session: Session, request: TrialRequest) -> tuple[Trial, bool]:
@@ -27,12 +27,12 @@ def start_trial(session: Session, request: TrialRequest) -> tuple[Trial, bool]:
     def check() -> None:
         if request.outcome == "did_introduction" and not PROGRAMME.introduction:
             raise invalid("outcome", "The programme has no introduction. Choose another outcome.")
-        if not WELCOME_WITHIN and any(way.instruction for way in request.ways):
-            raise invalid("ways", "The programme has no welcome call. Leave out `instruction`.")
-        if session.scalar(select(Trial.id).filter_by(status="drawing")):
+        if not WELCOME_WITHIN and any(arm.instruction for arm in request.arms):
+            raise invalid("arms", "The programme has no welcome call. Leave out `instruction`.")
+        if session.scalar(select(Trial.id).filter_by(status="enrolling")):
             raise Conflict(
                 "other_trial_enrolling",
-                "Another trial is drawing members. Wait until it is full, or stop it.",
+                "Another trial is enrolling members. Wait until it is full, or stop it.",
             )
 
     def is_replay(stored: Trial) -> bool:
@@ -40,7 +40,7 @@ def start_trial(session: Session, request: TrialRequest) -> tuple[Trial, bool]:
 
     lock_identities(session)
     plan = asdict(request)
-    trial = Trial(**plan, started_at=clock.now(), status="drawing", drawn=0, groups=[])
+    trial = Trial(**plan, started_at=clock.now(), status="enrolling", enrolled=0, groups=[])
     return create_one(session, trial, check=check, is_replay=is_replay)
 
 
@@ -74,7 +74,7 @@ def advance_trials(session: Session) -> None:
 
 def _freeze(session: Session, trial: Trial, status: str, groups: list[Group]) -> None:
     trial.status, trial.groups = status, [asdict(group) for group in groups]
-    session.execute(delete(Lot).filter_by(trial_id=trial.id))
+    session.execute(delete(RandomAssignment).filter_by(trial_id=trial.id))
 
 
 def describe_trial(session: Session, trial: Trial) -> TrialResponse:
@@ -86,7 +86,7 @@ def describe_trial(session: Session, trial: Trial) -> TrialResponse:
     return from_attributes(
         TrialResponse,
         trial,
-        ways=[Way(**way) for way in trial.ways],
+        arms=[TrialArm(**arm) for arm in trial.arms],
         started_on=clock.day_of(trial.started_at),
         groups=groups,
         difference=compare_shares(*shares) if shares else None,

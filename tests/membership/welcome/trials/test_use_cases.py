@@ -1,4 +1,4 @@
-"""Runs trials from the draw to the frozen result, with the register's own use cases."""
+"""Runs trials from enrolment to the frozen result, with the register's own use cases."""
 
 import secrets
 from collections.abc import Callable
@@ -28,10 +28,10 @@ from services.membership.register.memberships import RejoinRequest, rejoin_membe
 from services.membership.register.merges import merge_members, void_merge
 from services.membership.welcome.calls import MemberCall
 from services.membership.welcome.onboarding import AttendedData, apply_attendance
-from services.membership.welcome.trials import lots, use_cases
+from services.membership.welcome.trials import random_assignments, use_cases
 from services.membership.welcome.trials.comparison import compare_shares
-from services.membership.welcome.trials.models import Lot, Trial
-from services.membership.welcome.trials.schemas import TrialRequest, TrialResponse, Way
+from services.membership.welcome.trials.models import RandomAssignment, Trial
+from services.membership.welcome.trials.schemas import TrialRequest, TrialResponse, TrialArm
 from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import assignment_request, create_assignment
 from tests.membership.factories.journeys import (
@@ -50,8 +50,8 @@ from tests.membership.factories.members import (
 )
 
 START, NEXT_DAY = date(2026, 3, 2), date(2026, 3, 3)
-MENTOR = Way(name="Mentor", instruction="Offer a mentor.", mail_text="You can have a mentor.")
-USUAL = Way(name="As usual")
+MENTOR = TrialArm(name="Mentor", instruction="Offer a mentor.", mail_text="You can have a mentor.")
+USUAL = TrialArm(name="As usual")
 COIN = secrets.randbelow
 
 
@@ -60,13 +60,13 @@ def day(number: int) -> date:
 
 
 def plan(**changes: Any) -> TrialRequest:
-    values = {"name": "Mentors", "ways": [MENTOR, USUAL], "outcome": "attended"}
+    values = {"name": "Mentors", "arms": [MENTOR, USUAL], "outcome": "attended"}
     return TrialRequest(**{**values, "days": 30, "size": 12, **changes})
 
 
 @dataclass
 class Party:
-    """The lots alternate, so members with an even index draw MENTOR."""
+    """The assignments alternate, so members with an even index get MENTOR."""
 
     database: Database
     vault: Vault
@@ -98,13 +98,13 @@ class Party:
     def result(self) -> list[tuple[int | None, int]]:
         return [(each.with_outcome, each.counted) for each in self.read(day(60)).groups]
 
-    def ways(self, *ids: UUID) -> list[Way | None]:
+    def arms(self, *ids: UUID) -> list[TrialArm | None]:
         with self.database.read_only() as session:
-            return list(map(lots.ways_of(session, ids).get, ids))
+            return list(map(random_assignments.arms_of(session, ids).get, ids))
 
     def opt_out(self, member_id: UUID) -> None:
         with self.database.transaction() as session:
-            lots.opt_out(session, member_id)
+            random_assignments.opt_out(session, member_id)
 
     def merge(self, member_id: UUID, into_id: UUID) -> None:
         with self.database.transaction() as session:
@@ -148,7 +148,7 @@ def party(make_party: MakeParty, database: Database) -> Party:
     return make_party(database)
 
 
-def test_joiner_is_drawn_once_despite_replay_correction_and_rejoin(party: Party) -> None:
+def test_joiner_is_enrolled_once_despite_replay_correction_and_rejoin(party: Party) -> None:
     party.start()
     request = join_request(joined_on=day(-3))
     for _ in range(2):
@@ -161,23 +161,23 @@ def test_joiner_is_drawn_once_despite_replay_correction_and_rejoin(party: Party)
     party.today = day(1)
     party.rejoin(member.id)
 
-    assert (party.read().drawn, party.ways(member.id)) == (1, [MENTOR])
+    assert (party.read().enrolled, party.arms(member.id)) == (1, [MENTOR])
 
 
-def test_chosen_id_does_not_decide_the_lot(party: Party, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_chosen_id_does_not_decide_the_arm(party: Party, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(secrets, "randbelow", COIN)
     party.start()
-    member, ways = create_member(party.database, party.vault), set()
+    member, arms = create_member(party.database, party.vault), set()
     member.joined_on = START
     for _ in range(40):
         with party.database.transaction() as session, session.begin_nested() as attempt:
-            lots.draw_lots(session, [member])
-            ways.add(lots.ways_of(session, [member.id])[member.id].name)
+            random_assignments.enrol_in_trial(session, [member])
+            arms.add(random_assignments.arms_of(session, [member.id])[member.id].name)
             attempt.rollback()
-    assert (len(ways), party.read().drawn) == (2, 0)
+    assert (len(arms), party.read().enrolled) == (2, 0)
 
 
-def test_imported_backdated_and_former_members_are_not_drawn(party: Party) -> None:
+def test_imported_backdated_and_former_members_are_not_enrolled(party: Party) -> None:
     party.start()
     with party.database.transaction() as session:
         rows = {number: join_request(joined_on=START) for number in range(20)}
@@ -189,10 +189,10 @@ def test_imported_backdated_and_former_members_are_not_drawn(party: Party) -> No
         {"joined_on": day(-2), "left_on": day(-1), "reason": "unpaid"},
     ]
     create_members(party.database, party.vault, *(join_request(**each) for each in others))
-    assert party.read().drawn == 0
+    assert party.read().enrolled == 0
 
     create_member(party.database, party.vault, joined_on=day(-30))
-    assert party.read().drawn == 1
+    assert party.read().enrolled == 1
 
 
 def test_result_appears_after_last_members_days_and_freezes(party: Party) -> None:
@@ -202,7 +202,7 @@ def test_result_appears_after_last_members_days_and_freezes(party: Party) -> Non
     assert party.read(day(50)).ends_on is None
     last, too_late = party.join(2)
     party.attend(last, too_late, on=day(80))
-    assert party.ways(early[0], last, too_late) == [None, USUAL, None]
+    assert party.arms(early[0], last, too_late) == [None, USUAL, None]
 
     waiting = party.read(day(80))
     assert (waiting.status, waiting.ends_on, waiting.difference) == ("waiting", day(81), None)
@@ -215,7 +215,7 @@ def test_result_appears_after_last_members_days_and_freezes(party: Party) -> Non
     party.erase(early[1])
     assert party.read(day(90)) == finished
     with party.database.transaction() as session:
-        assert session.scalars(select(Lot)).all() == []
+        assert session.scalars(select(RandomAssignment)).all() == []
         with pytest.raises(Conflict):
             use_cases.stop_trial(session, finished.id)
 
@@ -297,11 +297,11 @@ def test_erased_member_counts_and_opted_out_does_not(
     party.opt_out(objector)
     party.erase(erased)
     with party.database.read_only() as session:
-        lot = session.scalars(select(Lot).filter_by(member_id=None)).one()
-        assert (lot.number, lot.drawn_on, lot.last_day) == (None, None, None)
+        assignment = session.scalars(select(RandomAssignment).filter_by(member_id=None)).one()
+        assert (assignment.number, assignment.enrolled_on, assignment.last_day) == (None, None, None)
 
     assert party.result() == [(1, 6), (0, 5)]
-    counts = [(each.drawn, each.opted_out, each.erased) for each in party.read().groups]
+    counts = [(each.enrolled, each.opted_out, each.erased) for each in party.read().groups]
     assert counts == [(6, 0, 1), (6, 1, 0)]
 
 
@@ -315,18 +315,18 @@ def test_opting_out_restores_ordinary_welcome_and_is_exported(party: Party) -> N
     assert [each.welcome_text for each in texts] == [MENTOR.mail_text, None]
     with party.database.transaction() as session:
         export: Any = export_member(session, party.vault, member)
-    assert [(row["way"], row["opted_out"]) for row in export["trials"]] == [("Mentor", True)]
+    assert [(row["arm"], row["opted_out"]) for row in export["trials"]] == [("Mentor", True)]
 
 
-def test_merge_keeps_first_lot_and_void_restores_both(party: Party) -> None:
+def test_merge_keeps_first_assignment_and_void_restores_both(party: Party) -> None:
     old = create_member(party.database, party.vault).id
     party.start(size=14)
     first, second, third, fourth, _, sixth, *_ = party.join(14)
     party.merge(first, second)
     party.merge(third, old)
     party.merge(fourth, sixth)
-    assert party.ways(second, old) == [MENTOR, MENTOR]
-    assert [each.drawn for each in party.read().groups] == [7, 5]
+    assert party.arms(second, old) == [MENTOR, MENTOR]
+    assert [each.enrolled for each in party.read().groups] == [7, 5]
 
     party.void_merge(fourth)
     party.attend(second, old)
@@ -334,7 +334,7 @@ def test_merge_keeps_first_lot_and_void_restores_both(party: Party) -> None:
     assert party.result() == [(2, 7), (0, 6)]
 
 
-def test_voided_rejoin_leaves_each_lot_with_its_record(party: Party) -> None:
+def test_voided_rejoin_leaves_each_assignment_with_its_record(party: Party) -> None:
     """Only the void of a merge takes a join back. A first join can only be corrected."""
     party.start(outcome="stayed")
     former, new, undated, *_ = party.join(12)
@@ -349,14 +349,14 @@ def test_voided_rejoin_leaves_each_lot_with_its_record(party: Party) -> None:
     assert party.result() == [(5, 6), (6, 6)]
 
 
-def test_later_lot_does_not_outlast_first_after_merge(party: Party) -> None:
+def test_later_assignment_does_not_outlast_first_after_merge(party: Party) -> None:
     party.start()
     [first] = party.join(1)
     party.today = day(10)
     [second] = party.join(1)
     party.merge(second, first)
     party.today = day(31)
-    assert party.ways(first) == [None]
+    assert party.arms(first) == [None]
 
 
 def test_voided_merge_returns_introduction_to_its_group(party: Party) -> None:
@@ -372,7 +372,7 @@ def test_instruction_needs_welcome_call(party: Party, monkeypatch: pytest.Monkey
     monkeypatch.setattr(use_cases, "WELCOME_WITHIN", timedelta(0))
     with pytest.raises(Invalid):
         party.start()
-    party.start(ways=[replace(MENTOR, instruction=None), USUAL])
+    party.start(arms=[replace(MENTOR, instruction=None), USUAL])
 
 
 def test_group_below_five_shows_no_outcome(party: Party) -> None:
@@ -382,7 +382,7 @@ def test_group_below_five_shows_no_outcome(party: Party) -> None:
     assert (party.read().status, party.read().difference) == ("finished", None)
 
 
-def test_stopped_trial_has_no_result_and_frees_the_draw(party: Party) -> None:
+def test_stopped_trial_has_no_result_and_lets_another_enrol(party: Party) -> None:
     trial_id = party.start()
     ids = party.join(11)
     party.attend(*ids)
@@ -390,19 +390,19 @@ def test_stopped_trial_has_no_result_and_frees_the_draw(party: Party) -> None:
         party.start()
     with party.database.transaction() as session:
         use_cases.stop_trial(session, trial_id)
-    assert party.ways(ids[0], *party.join(1)) == [None, None]
+    assert party.arms(ids[0], *party.join(1)) == [None, None]
     party.start()
     assert (party.result(), party.read().status) == ([(None, 6), (None, 5)], "stopped")
 
 
-def test_plan_cannot_change_and_needs_two_ways(party: Party) -> None:
+def test_plan_cannot_change_and_needs_two_arms(party: Party) -> None:
     trial_id = party.start()
     assert party.start(id=trial_id) == trial_id
     with pytest.raises(Conflict):
         party.start(id=trial_id, outcome="paid")
     for other in (replace(MENTOR, name="Other"), replace(USUAL, name=MENTOR.name)):
         with pytest.raises(ValidationError):
-            plan(ways=[MENTOR, other])
+            plan(arms=[MENTOR, other])
 
 
 def test_joining_rate_starts_at_first_new_member(
@@ -416,7 +416,7 @@ def test_joining_rate_starts_at_first_new_member(
     for number in (0, 29, 90):
         party.today = day(number)
         with party.database.read_only() as session:
-            rates.append(tuple(vars(lots.measure_joining_rate(session)).values()))
+            rates.append(tuple(vars(random_assignments.measure_joining_rate(session)).values()))
     assert rates == [(3, 14), (3, 30), (0, 90)]
 
 
@@ -430,10 +430,10 @@ def test_useless_calls_mislead_naive_comparison_but_not_trial(
     ids = party.join(400)
     reached, came = set(), set()
     with party.database.transaction() as session:
-        ways = lots.ways_of(session, ids)
+        arms = random_assignments.arms_of(session, ids)
         for each in ids:
             answers, comes = (0.9, 0.7) if rng.random() < 0.3 else (0.15, 0.1)
-            if ways[each] == MENTOR and rng.random() < answers:
+            if arms[each] == MENTOR and rng.random() < answers:
                 call = {"called_on": START, "answer": "reached", "recorded_at": clock.now()}
                 session.add(MemberCall(id=uuid4(), member_id=each, who="test", **call))
                 reached.add(each)

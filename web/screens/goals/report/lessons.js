@@ -22,10 +22,10 @@ async function readTrials(from, to) {
   const trials = await getAll("/membership/trials", { query: {} });
   return trials
     .filter(({ started_on, ends_on }) => started_on <= to && (ends_on ?? to) >= from)
-    .map(({ name, ways, groups, outcome, days, status, ends_on, difference }) => ({
+    .map(({ name, arms, groups, outcome, days, status, ends_on, difference }) => ({
       ...{ name, outcome, days, status, ends_on, difference },
-      ways: groups.map(({ counted, opted_out, with_outcome }, index) => ({
-        name: ways[index]?.name ?? "",
+      arms: groups.map(({ counted, opted_out, with_outcome }, index) => ({
+        name: arms[index]?.name ?? "",
         counted,
         opted_out,
         with_outcome,
@@ -84,12 +84,12 @@ function retention({ curves, curves_as_of }) {
 /** @param {Lessons["trials"][number]} trial */
 function trialResult(trial) {
   const { headline, sentence } = describeResult(trial);
-  const rows = trial.ways.flatMap(({ name, counted, with_outcome }) =>
+  const rows = trial.arms.flatMap(({ name, counted, with_outcome }) =>
     typeof with_outcome === "number" && counted
       ? [[name, `${formatShare(with_outcome / counted)} (${partOf(with_outcome, counted)})`]]
       : [],
   );
-  return html`<h4>${trial.name}</h4><p>${headline === trial.name ? nothing : `${headline}. `}${sentence} ${describeOptOuts(trial, trial.ways)}</p>
+  return html`<h4>${trial.name}</h4><p>${headline === trial.name ? nothing : `${headline}. `}${sentence} ${describeOptOuts(trial, trial.arms)}</p>
     ${table([describeOutcome(trial), t("goals.value")], rows, "figures")}`;
 }
 

@@ -21,11 +21,11 @@ await loadStyles(new URL("trials.css", import.meta.url));
 const outOf = (count, total) => t("trials.out_of", { part: formatNumber(count), total: formatNumber(total) });
 
 /** @param {Trial} trial */
-const groupsOf = ({ ways, groups }) =>
-  groups.flatMap((group, index) => (ways[index] ? [{ ...ways[index], ...group }] : []));
+const groupsOf = ({ arms, groups }) =>
+  groups.flatMap((group, index) => (arms[index] ? [{ ...arms[index], ...group }] : []));
 
 /** @param {Trial} trial */
-const isRunning = ({ status }) => status === "drawing" || status === "waiting";
+const isRunning = ({ status }) => status === "enrolling" || status === "waiting";
 
 /** @param {Trial} trial */
 const statusTag = (trial) =>
@@ -44,7 +44,7 @@ function figures(trial) {
     const figure = html`<b>${formatShare(count / counted)}</b> <small class="soft">${outOf(count, counted)}</small>`;
     return [barRow(name, figure, count / counted)];
   });
-  const progress = barRow(t("trials.drawn"), outOf(trial.drawn, trial.size), trial.drawn / trial.size);
+  const progress = barRow(t("trials.enrolled"), outOf(trial.enrolled, trial.size), trial.enrolled / trial.size);
   return html`<div><b>${describeOutcome(trial)}</b><ul class="shares">${results.length ? results : progress}</ul></div>`;
 }
 
@@ -55,7 +55,7 @@ const groupDetails = (group) => html`<section class="stack">
   ${facts([
     [t("trials.instruction"), group.instruction],
     [t("trials.mail_text"), group.mail_text],
-    [t("trials.drawn"), formatNumber(group.drawn)],
+    [t("trials.enrolled"), formatNumber(group.enrolled)],
     [t("trials.called"), outOf(group.called, group.counted)],
     [t("trials.reached"), outOf(group.reached, group.counted)],
     [t("trials.with_address"), outOf(group.with_address, group.counted)],
@@ -98,7 +98,7 @@ function trialCard(trial, mayDecide) {
     {},
     html`<div class="columns trial">
       <div class="stack">
-        <p>${statusTag(trial)} ${isRunning(trial) ? nothing : html`<small class="soft">${t("trials.were_drawn", { count: trial.drawn })}</small>`}</p>
+        <p>${statusTag(trial)} ${isRunning(trial) ? nothing : html`<small class="soft">${t("trials.were_enrolled", { count: trial.enrolled })}</small>`}</p>
         <h2>${headline}</h2>
         <p>${sentence} ${describeOptOuts(trial, trial.groups)}</p>
       </div>
@@ -132,7 +132,7 @@ function trialsView(trials, mayDecide) {
 export function trialCards({ session }) {
   const mayDecide = session.unit.kind === "party" && session.scopes.includes("membership:appoint");
   const trials = load(() => getAll("/membership/trials", {}));
-  const mayStart = () => mayDecide && trials.value?.every(({ status }) => status !== "drawing");
+  const mayStart = () => mayDecide && trials.value?.every(({ status }) => status !== "enrolling");
   return {
     actions: () => (mayStart() ? button(t("trials.new"), startTrial, { variant: "primary", icon: "plus" }) : null),
     view: () => part(trials, (all) => trialsView(all, mayDecide)),

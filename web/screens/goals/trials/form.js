@@ -20,35 +20,35 @@ const MAX_YEARS = 10;
 const HAS_CALL = Boolean(programme.obligations.welcome_call);
 
 /** @type {(fields: Fields, index: number) => unknown} */
-const wayFields = (fields, index) => html`<fieldset class="stack way">
-  <legend class="ds-label">${t(index ? "trials.second_way" : "trials.first_way")}</legend>
-  ${fields.input(`ways.${index}.name`, t("trials.way_name"), { maxLength: 60 })}
-  ${HAS_CALL ? fields.textarea(`ways.${index}.instruction`, t("trials.instruction"), { isOptional: true, maxLength: 500, rows: 2 }) : nothing}
-  ${fields.textarea(`ways.${index}.mail_text`, t("trials.mail_text"), { isOptional: true, maxLength: 2000, rows: 2 })}
+const armFields = (fields, index) => html`<fieldset class="stack arm">
+  <legend class="ds-label">${t(index ? "trials.second_arm" : "trials.first_arm")}</legend>
+  ${fields.input(`arms.${index}.name`, t("trials.arm_name"), { maxLength: 60 })}
+  ${HAS_CALL ? fields.textarea(`arms.${index}.instruction`, t("trials.instruction"), { isOptional: true, maxLength: 500, rows: 2 }) : nothing}
+  ${fields.textarea(`arms.${index}.mail_text`, t("trials.mail_text"), { isOptional: true, maxLength: 2000, rows: 2 })}
 </fieldset>`;
 
 /** @param {Values} values */
-function readWays(values) {
+function readArms(values) {
   const read = (/** @type {number} */ index) => ({
-    name: values.text(`ways.${index}.name`),
-    instruction: values.optional(`ways.${index}.instruction`),
-    mail_text: values.optional(`ways.${index}.mail_text`),
+    name: values.text(`arms.${index}.name`),
+    instruction: values.optional(`arms.${index}.instruction`),
+    mail_text: values.optional(`arms.${index}.mail_text`),
   });
   const [first, second] = [read(0), read(1)];
-  if (first.name === second.name) throw new Invalid({ "ways.1.name": t("trials.same_name") });
+  if (first.name === second.name) throw new Invalid({ "arms.1.name": t("trials.same_name") });
   if (first.instruction === second.instruction && first.mail_text === second.mail_text)
-    throw new Invalid({ [HAS_CALL ? "ways.0.instruction" : "ways.0.mail_text"]: t("trials.same_way") });
+    throw new Invalid({ [HAS_CALL ? "arms.0.instruction" : "arms.0.mail_text"]: t("trials.same_arm") });
   return [first, second];
 }
 
 /** @type {(size: number, days: number, rate: Membership["JoiningRate"]) => string} */
 function describeDuration(size, days, rate) {
   if (!rate.joiners) return t("trials.no_rate");
-  const drawing = Math.ceil((size * rate.days) / rate.joiners);
+  const enrolling = Math.ceil((size * rate.days) / rate.joiners);
   const pace = t("trials.rate", { count: rate.joiners, days: rate.days });
-  if (drawing > MAX_YEARS * 365) return `${pace} ${t("trials.too_long", { years: MAX_YEARS })}`;
-  const day = formatDay(addDays(today(), drawing + days + 1));
-  return `${pace} ${t("trials.duration", { count: Math.ceil(drawing / 7), day })}`;
+  if (enrolling > MAX_YEARS * 365) return `${pace} ${t("trials.too_long", { years: MAX_YEARS })}`;
+  const day = formatDay(addDays(today(), enrolling + days + 1));
+  return `${pace} ${t("trials.duration", { count: Math.ceil(enrolling / 7), day })}`;
 }
 
 export function startTrial() {
@@ -94,8 +94,8 @@ export function startTrial() {
     submit: t("trials.start"),
     fields: (fields) => html`
       ${fields.input("name", t("trials.name"), { maxLength: 200, hint: t("trials.name_hint") })}
-      <p class="soft">${t("trials.ways_hint")}</p>
-      <div class="columns roomy">${wayFields(fields, 0)}${wayFields(fields, 1)}</div>
+      <p class="soft">${t("trials.arms_hint")}</p>
+      <div class="columns roomy">${armFields(fields, 0)}${armFields(fields, 1)}</div>
       <div class="columns roomy">
         ${fields.select("outcome", t("trials.outcome"), choices)}
         ${fields.input("days", t("trials.days"), { ...numeric("days"), ...DAYS, value: 90 })}
@@ -105,7 +105,7 @@ export function startTrial() {
     save: async (values) => {
       const outcome = outcomes.find((each) => each === values.text("outcome")) ?? "attended";
       const numbers = { days: values.number("days"), size: values.number("size") };
-      const body = { id, name: values.text("name"), ways: readWays(values), outcome, ...numbers };
+      const body = { id, name: values.text("name"), arms: readArms(values), outcome, ...numbers };
       await post("/membership/trials", { body });
       return { done: t("trials.started") };
     },

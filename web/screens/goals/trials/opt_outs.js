@@ -1,9 +1,9 @@
-/** Those who opt out are not counted, which flatters a way that drives the least keen away. */
+/** Those who opt out are not counted, which flatters a arm that drives the least keen away. */
 
-/** @typedef {Omit<Metrics["LessonWay"], "name">} Group */
+/** @typedef {Omit<Metrics["LessonArm"], "name">} Group */
 
 /**
- * Whether the verdict would fall if the better way's opt-outs all lacked the outcome, and the other's all had it.
+ * Whether the verdict would fall if the better arm's opt-outs all lacked the outcome, and the other's all had it.
  * @param {Metrics["LessonTrial"]["difference"]} difference
  * @param {Group[]} groups
  */

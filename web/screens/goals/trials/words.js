@@ -6,7 +6,7 @@ import { t } from "../../../texts/app/index.js";
 import { formatDay, formatNumber } from "../../../texts/formats.js";
 import { mayBeDueToOptOuts } from "./opt_outs.js";
 
-/** @typedef {Omit<Metrics["LessonTrial"], "ways"> & {ways: {name: string}[]}} Trial The part that a frozen report keeps. */
+/** @typedef {Omit<Metrics["LessonTrial"], "arms"> & {arms: {name: string}[]}} Trial The part that a frozen report keeps. */
 
 /** @param {Trial} trial */
 export const describeOutcome = ({ outcome, days }) => t(`trials.outcome.${outcome}`, { days: formatNumber(days) });
@@ -19,19 +19,19 @@ export const describeOptOuts = ({ difference }, groups) =>
 const points = (share) => formatNumber(Number((share * 100).toFixed(Math.abs(share) < 0.01 ? 1 : 0)) || 0);
 
 /** @param {Trial} trial */
-function describeFinished({ ways, outcome, difference }) {
+function describeFinished({ arms, outcome, difference }) {
   const tooFew = t("trials.too_few");
   if (!difference) return { headline: tooFew, sentence: t("trials.small_groups") };
   const { value, low, high, verdict } = difference;
-  const [first = "", second = ""] = ways.map((way) => way.name);
+  const [first = "", second = ""] = arms.map((arm) => arm.name);
   if (verdict === "too_few")
     return {
       headline: tooFew,
       sentence: t("trials.unclear", { first, second, fewer: points(-low), more: points(high) }),
     };
-  const [way, from, to] = verdict === "first" ? [first, low, high] : [second, -high, -low];
+  const [arm, from, to] = verdict === "first" ? [first, low, high] : [second, -high, -low];
   return {
-    headline: t(`trials.more.${outcome}`, { way }),
+    headline: t(`trials.more.${outcome}`, { arm }),
     sentence: t("trials.difference", { value: points(Math.abs(value)), low: points(from), high: points(to) }),
   };
 }

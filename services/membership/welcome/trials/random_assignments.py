@@ -12,8 +12,8 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.validation.schema import from_attributes
 from services.membership.member_details.member import Member
-from services.membership.welcome.trials.models import Lot, Trial
-from services.membership.welcome.trials.schemas import JoiningRate, OwnTrial, Way
+from services.membership.welcome.trials.models import RandomAssignment, Trial
+from services.membership.welcome.trials.schemas import JoiningRate, OwnTrial, TrialArm
 
 WELCOME_PERIOD = timedelta(days=30)
 """A join that is registered later than this gets no welcome mail, so it is not drawn."""
@@ -21,7 +21,7 @@ WELCOME_PERIOD = timedelta(days=30)
 MIN_RATE_DAYS, MAX_RATE_DAYS = 14, 90
 
 
-def draw_lots(session: Session, members: Sequence[Member]) -> None:
+def enrol_in_trial(session: Session, members: Sequence[Member]) -> None:
     """Draw records that this transaction has just created. It must hold `lock_identities`.
 
     A record is created once, so no replay, correction or rejoin draws again. Each lot is a new toss
@@ -34,16 +34,16 @@ def draw_lots(session: Session, members: Sequence[Member]) -> None:
         if each.status == "member" and each.joined_on >= today - WELCOME_PERIOD
         if each.imported_on is None and each.source != "import"
     ]
-    trial = session.scalar(select(Trial).filter_by(status="drawing")) if joiners else None
+    trial = session.scalar(select(Trial).filter_by(status="enrolling")) if joiners else None
     if trial is None:
         return
     last_day = today + timedelta(days=trial.days)
-    for member in joiners[: trial.size - trial.drawn]:
-        trial.drawn += 1
-        lot = Lot(id=uuid4(), trial_id=trial.id, member_id=member.id, number=trial.drawn)
-        lot.way, lot.drawn_on, lot.last_day = secrets.randbelow(2), today, last_day
-        session.add(lot)
-    if trial.drawn == trial.size:
+    for member in joiners[: trial.size - trial.enrolled]:
+        trial.enrolled += 1
+        assignment = RandomAssignment(id=uuid4(), trial_id=trial.id, member_id=member.id, number=trial.enrolled)
+        assignment.arm, assignment.enrolled_on, assignment.last_day = secrets.randbelow(2), today, last_day
+        session.add(assignment)
+    if trial.enrolled == trial.size:
         trial.status, trial.ends_on = "waiting", last_day + timedelta(days=1)
     session.flush()
 
@@ -64,25 +64,25 @@ def measure_joining_rate(session: Session) -> JoiningRate:
     return JoiningRate(joiners=session.execute(query).scalar_one(), days=days)
 
 
-def select_lots(*columns: Any) -> Select[*tuple[Any, ...]]:
+def select_assignments(*columns: Any) -> Select[*tuple[Any, ...]]:
     """Select from lots, earliest first, each joined with the `Member` who remains after merges."""
-    chain = select(Lot.id, Lot.member_id).cte("chain", recursive=True)
+    chain = select(RandomAssignment.id, RandomAssignment.member_id).cte("chain", recursive=True)
     step = select(chain.c.id, Member.merged_into).join_from(
         chain, Member, Member.id == chain.c.member_id
     )
     chain = chain.union_all(step.where(Member.merged_into.is_not(None)))
     remains: ColumnElement[bool] = (Member.id == chain.c.member_id) & Member.merged_into.is_(None)
     query = select(*columns).select_from(chain).join(Member, remains)
-    query = query.join(Lot, Lot.id == chain.c.id).join(Trial, Trial.id == Lot.trial_id)
-    return query.order_by(Trial.started_at, Lot.number)
+    query = query.join(RandomAssignment, RandomAssignment.id == chain.c.id).join(Trial, Trial.id == RandomAssignment.trial_id)
+    return query.order_by(Trial.started_at, RandomAssignment.number)
 
 
-def ways_of(session: Session, member_ids: Collection[UUID]) -> dict[UUID, Way]:
+def arms_of(session: Session, member_ids: Collection[UUID]) -> dict[UUID, TrialArm]:
     """Return the way of each member whose days are running."""
     return {
-        member_id: Way(**trial.ways[lot.way])
-        for member_id, lot, trial in reversed(_counted_lots(session, member_ids))
-        if not lot.opted_out and lot.last_day and lot.last_day >= clock.today()
+        member_id: TrialArm(**trial.arms[assignment.arm])
+        for member_id, assignment, trial in reversed(_counted_assignments(session, member_ids))
+        if not assignment.opted_out and assignment.last_day and assignment.last_day >= clock.today()
     }
 
 
@@ -90,27 +90,27 @@ def list_own_trials(session: Session, member_id: UUID) -> list[OwnTrial]:
     """Only a merge can give a member a second trial."""
     return [
         from_attributes(
-            OwnTrial, lot, name=trial.name, way=trial.ways[lot.way]["name"], outcome=trial.outcome
+            OwnTrial, assignment, name=trial.name, arm=trial.arms[assignment.arm]["name"], outcome=trial.outcome
         )
-        for _, lot, trial in _counted_lots(session, [member_id])
+        for _, assignment, trial in _counted_assignments(session, [member_id])
     ]
 
 
-def _counted_lots(session: Session, member_ids: Collection[UUID]) -> list[tuple[UUID, Lot, Trial]]:
+def _counted_assignments(session: Session, member_ids: Collection[UUID]) -> list[tuple[UUID, RandomAssignment, Trial]]:
     """Return each member's first lot in each trial, or the lot with which they opted out."""
-    counted: dict[tuple[UUID, UUID], tuple[UUID, Lot, Trial]] = {}
-    query = select_lots(Member.id, Lot, Trial).where(Member.id.in_(member_ids))
-    for member_id, lot, trial in session.execute(query):
+    counted: dict[tuple[UUID, UUID], tuple[UUID, RandomAssignment, Trial]] = {}
+    query = select_assignments(Member.id, RandomAssignment, Trial).where(Member.id.in_(member_ids))
+    for member_id, assignment, trial in session.execute(query):
         key = (member_id, trial.id)
-        if key not in counted or lot.opted_out > counted[key][1].opted_out:
-            counted[key] = (member_id, lot, trial)
+        if key not in counted or assignment.opted_out > counted[key][1].opted_out:
+            counted[key] = (member_id, assignment, trial)
     return list(counted.values())
 
 
 def opt_out(session: Session, member_id: UUID) -> None:
     """Give the member the ordinary welcome, and leave their outcome out. This is final."""
-    ids = session.scalars(select_lots(Lot.id).where(Member.id == member_id)).all()
-    session.execute(update(Lot).where(Lot.id.in_(ids)).values(opted_out=True, has_outcome=False))
+    ids = session.scalars(select_assignments(RandomAssignment.id).where(Member.id == member_id)).all()
+    session.execute(update(RandomAssignment).where(RandomAssignment.id.in_(ids)).values(opted_out=True, has_outcome=False))
 
 
 def export_trials(session: Session, _: object, member_id: UUID) -> list[Mapping[str, object]]:

@@ -95,8 +95,8 @@ def test_chain_of_merges_warns_nominee_and_appointing_chair(
     wait_for_notices(embedded, nora.email, "slogs ihop")
     assert audited(chair, registrar, nora.member_id) == ["member_merged"]
     warnings = call(chair, f"GET /members/{last}/address")["warnings"]
-    assert [(each["way"], each["by_name"]) for each in warnings] == [
-        (way, registrar.name) for way in ("registration", "merge", "merge_void")
+    assert [(each["cause"], each["by_name"]) for each in warnings] == [
+        (cause, registrar.name) for cause in ("registration", "merge", "merge_void")
     ]
 
 

@@ -213,7 +213,7 @@ EVENTS: dict[str, Body] = {
         "change_id": "id",
         "member_id": "id",
         "had_address": bool,
-        "way": ("edit", "import", "merge", "merge_void", "number_added", "number_changed"),
+        "cause": ("edit", "import", "merge", "merge_void", "number_added", "number_changed"),
     },
     "membership.list_exported.v1": {"unit": "unit", "day": "day", "chair_ids": list},
     "membership.recipient_changed.v1": {"member_id": "id", "is_recipient": bool},

@@ -37,7 +37,7 @@ class LeftData(MemberData):
 
 @dataclass(frozen=True, kw_only=True)
 class AddressData(MemberData):
-    way: str
+    cause: str
 
 
 @dataclass(frozen=True, kw_only=True)

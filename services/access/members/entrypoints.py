@@ -57,8 +57,8 @@ class MemberEntrypoints(Service):
     def sign_out_former_addresses(self, session: Session, events: list[Event[AddressData]]) -> None:
         """A first number ends nothing, since no account signed in as the member before."""
         tree = self.units.tree(session)
-        addresses = [event for event in events if not event.data.way.startswith("number_")]
-        numbers = [event for event in events if event.data.way == "number_changed"]
+        addresses = [event for event in events if not event.data.cause.startswith("number_")]
+        numbers = [event for event in events if event.data.cause == "number_changed"]
         end_mailed_sign_ins(session, tree, addresses)
         end_account_sign_ins(session, tree, numbers)
 

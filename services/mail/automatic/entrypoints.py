@@ -148,7 +148,7 @@ class AutomaticMailEntrypoints(MailBase):
             change = event.data
             if change.had_address:
                 # Not under the member's id, whose mail a merge moves and an erasure stops.
-                kind = TO_FORMER_ADDRESSES.get(change.way, "address_changed")
+                kind = TO_FORMER_ADDRESSES.get(change.cause, "address_changed")
                 queue_notice(session, event, kind, [change.change_id])
 
     @subscribe("access.passkey_registered.v1")

@@ -94,7 +94,7 @@ class AddressRequestData:
 class AddressData:
     change_id: UUID
     had_address: bool
-    way: str
+    cause: str
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -37,7 +37,7 @@ SECTIONS = {
     "imported": Section(
         select(Import.created_at, Import.unit, Import.rows.label("count")), Import.who
     ),
-    "changed_addresses": Section(select(AddressChange.at, AddressChange.way), AddressChange.who),
+    "changed_addresses": Section(select(AddressChange.at, AddressChange.cause), AddressChange.who),
     # Without readings of harassment reports, which would reveal that there are any.
     "readings": Section(
         select(Access.what, Access.purpose, _COUNT)

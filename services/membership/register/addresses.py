@@ -32,20 +32,20 @@ from services.membership.posts.holders import APPOINT_SCOPE, IS_HOLDER, is_share
 from services.membership.posts.report_recipients import close_reports
 from services.membership.register.duplicates import merged_ids_of
 
-Way = Literal["edit", "import", "merge", "merge_void"]
-NumberWay = Literal["number_added", "number_changed"]
+Cause = Literal["edit", "import", "merge", "merge_void"]
+NumberCause = Literal["number_added", "number_changed"]
 """These change the number that party accounts are matched on, and leave the address as it is."""
 
-QuietWay = Literal["registration", "joining", "details"]
+NoNoticeCause = Literal["registration", "joining", "details"]
 """These open nobody's account, but can make a record pass for somebody else's."""
 
 UNSHARED = "unshared"
 """The way of a row which says that another member left this member's address."""
 
-AUDIT_KIND_OF_WAY = {
+AUDIT_KIND_OF_CAUSE = {
     "merge": "member_merged",
     "merge_void": "merge_voided",
-    **dict.fromkeys(get_args(NumberWay), "number_changed"),
+    **dict.fromkeys(get_args(NumberCause), "number_changed"),
 }
 
 WARNING_PERIOD = timedelta(days=90)
@@ -82,7 +82,7 @@ class AddressChange(Base):
     at: Mapped[datetime] = mapped_column(Instant)
     who: Mapped[str | None] = mapped_column(Text)
     appoints_in: Mapped[str | None] = mapped_column(String(64))
-    way: Mapped[str] = mapped_column(String(20))
+    cause: Mapped[str] = mapped_column(String(20))
     former: Mapped[bytes | None] = mapped_column(LargeBinary)
 
 
@@ -102,7 +102,7 @@ class AddressRequest(MailedCode):
 class RecordWarning:
     """A change in the last 90 days by somebody who could not appoint in the caller's unit."""
 
-    way: Annotated[str, Word(*get_args(Way), *get_args(NumberWay), *get_args(QuietWay))]
+    cause: Annotated[str, Word(*get_args(Cause), *get_args(NumberCause), *get_args(NoNoticeCause))]
     at: datetime
     by_name: str | None
 
@@ -123,7 +123,7 @@ class AddressResponse:
     is_shared: bool
     was_shared: bool
     has_bounced: bool
-    set_in: Annotated[str, Word("registration", *get_args(Way))]
+    set_in: Annotated[str, Word("registration", *get_args(Cause))]
     set_at: datetime | None
     set_by: Annotated[str, Word("member", "person", "system")]
     set_by_name: str | None
@@ -142,7 +142,7 @@ class AddressChanged(MembershipFact, subject="member/{member_id}"):
     change_id: UUID
     member_id: UUID
     had_address: bool
-    way: Annotated[str, Word(*get_args(Way), *get_args(NumberWay))]
+    cause: Annotated[str, Word(*get_args(Cause), *get_args(NumberCause))]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -159,17 +159,17 @@ def address_of(personal: PersonalData) -> str:
 
 
 def record_change(
-    session: Session, vault: Vault, member: Member, notified: PersonalData, way: Way | NumberWay
+    session: Session, vault: Vault, member: Member, notified: PersonalData, cause: Cause | NumberCause
 ) -> None:
     """Store, audit and publish a change. Mail reports it to the address in `notified`.
 
     A person who changes somebody else's record must have just confirmed who they are.
     """
-    about, change = context.current(), _new_change(member.id, way)
-    if way in AUDIT_KIND_OF_WAY or about.caller != str(member.id):
+    about, change = context.current(), _new_change(member.id, cause)
+    if cause in AUDIT_KIND_OF_CAUSE or about.caller != str(member.id):
         if about.person is not None:
             about.person.require_confirmation()
-        record(session, AUDIT_KIND_OF_WAY.get(way, "address_changed"), member.unit, [member.id])
+        record(session, AUDIT_KIND_OF_CAUSE.get(cause, "address_changed"), member.unit, [member.id])
         close_reports(session, member.id, "address")
     if email := notified.get("email"):
         former = FormerAddressData(email=email, language=notified.get("language"), unit=member.unit)
@@ -179,7 +179,7 @@ def record_change(
     session.execute(update(AddressRequest).filter_by(member_id=member.id).values(wanted=None))
     outbox.append(
         session,
-        AddressChanged(change_id=change.id, member_id=member.id, had_address=bool(email), way=way),
+        AddressChanged(change_id=change.id, member_id=member.id, had_address=bool(email), cause=cause),
     )
 
 
@@ -190,43 +190,43 @@ def record_unsharing(session: Session, vault: Vault, member: Member, former: str
     """
     query = select(Member.id).filter_by(unit=member.unit, email_mark=vault.index("email", former))
     session.add_all(
-        AddressChange(id=new_id(), member_id=each, at=clock.now(), way=UNSHARED)
+        AddressChange(id=new_id(), member_id=each, at=clock.now(), cause=UNSHARED)
         for each in session.scalars(query.where(IS_HOLDER)).all()
     )
 
 
-def record_merge(session: Session, vault: Vault, member: Member, target: Member, way: Way) -> None:
+def record_merge(session: Session, vault: Vault, member: Member, target: Member, cause: Cause) -> None:
     """Record a merge or its undoing for both records, while each has its own details."""
     own, other = vault.decrypt(member.personal), vault.decrypt(target.personal)
-    record_change(session, vault, member, own, way)
+    record_change(session, vault, member, own, cause)
     record_change(
-        session, vault, target, {} if address_of(own) == address_of(other) else other, way
+        session, vault, target, {} if address_of(own) == address_of(other) else other, cause
     )
     who, ids = context.current().caller or "service:membership", [member.id, target.id]
-    log_access(session, who=who, members=ids, purpose=TEXTS["purposes"][way], what="patch")
+    log_access(session, who=who, members=ids, purpose=TEXTS["purposes"][cause], what="patch")
 
 
-def record_quietly(session: Session, member_ids: Collection[UUID], way: QuietWay) -> None:
+def record_change_without_notice(session: Session, member_ids: Collection[UUID], cause: NoNoticeCause) -> None:
     """Store a change only for the warning at an appointment, if any chair would get one."""
-    if _appoints_in(way) != ROOT:
-        insert_ignore(session, AddressChange, [_new_change(each, way) for each in member_ids])
+    if _appoints_in(cause) != ROOT:
+        insert_ignore(session, AddressChange, [_new_change(each, cause) for each in member_ids])
 
 
-def _new_change(member_id: UUID, way: Way | NumberWay | QuietWay) -> AddressChange:
+def _new_change(member_id: UUID, cause: Cause | NumberCause | NoNoticeCause) -> AddressChange:
     return AddressChange(
         id=new_id(),
         member_id=member_id,
         at=clock.now(),
         who=context.current().caller,
-        appoints_in=_appoints_in(way),
-        way=way,
+        appoints_in=_appoints_in(cause),
+        cause=cause,
     )
 
 
-def _appoints_in(way: Way | NumberWay | QuietWay) -> str | None:
+def _appoints_in(cause: Cause | NumberCause | NoNoticeCause) -> str | None:
     """The operator and party-wide systems rank as the party's chair. Anybody can use the form."""
     about = context.current()
-    if way == "joining":
+    if cause == "joining":
         return None
     if about.person is None and about.unit in (None, ROOT):
         return ROOT
@@ -249,7 +249,7 @@ def export_address_changes(
         {
             "at": each.at,
             "who": each.who,
-            "way": each.way,
+            "cause": each.cause,
             "former": vault.decrypt_as(FormerAddressData, each.former or b"").get("email"),
         }
         for each in session.scalars(query.order_by(AddressChange.at, AddressChange.id))
@@ -280,7 +280,7 @@ def read_address(session: Session, vault: Vault, member: Member, who: str) -> Ad
     is_theirs = AddressChange.member_id.in_(merged_ids_of(session, member.id))
     query = select(AddressChange).where(is_theirs).order_by(AddressChange.at, AddressChange.id)
     changes = session.scalars(query).all()
-    change = next((each for each in reversed(changes) if each.way in get_args(Way)), None)
+    change = next((each for each in reversed(changes) if each.cause in get_args(Cause)), None)
     since = changes[changes.index(change) :] if change else changes
     subject = (change.who if change else member.registered_by) or ""
     author = session.get(Member, UUID(subject)) if HEX_ID.match(subject) else None
@@ -292,13 +292,13 @@ def read_address(session: Session, vault: Vault, member: Member, who: str) -> Ad
     return AddressResponse(
         email=vault.decrypt(member.personal).get("email"),
         is_shared=is_shared(session, member.id),
-        was_shared=any(each.way == UNSHARED for each in since),
+        was_shared=any(each.cause == UNSHARED for each in since),
         has_bounced=is_marked(session, member),
-        set_in=change.way if change else "registration",
+        set_in=change.cause if change else "registration",
         set_at=change.at if change else None,
         set_by="system" if author is None else "member" if author.id == member.id else "person",
         set_by_name=name,
-        warnings=_warnings(session, vault, [each for each in changes if each.way != UNSHARED]),
+        warnings=_warnings(session, vault, [each for each in changes if each.cause != UNSHARED]),
     )
 
 
@@ -308,14 +308,14 @@ def _warnings(
     """Return each author's latest change of each way, so that no later change hides one."""
     peers = load_tree(session).path(context.current().unit or ROOT)
     latest = {
-        (each.way, UUID(each.who) if each.who and HEX_ID.match(each.who) else None): each.at
+        (each.cause, UUID(each.who) if each.who and HEX_ID.match(each.who) else None): each.at
         for each in changes
         if each.at > clock.now() - WARNING_PERIOD
         and each.appoints_in not in peers
-        and (each.way, each.who) != ("edit", str(each.member_id))
+        and (each.cause, each.who) != ("edit", str(each.member_id))
     }
     names = Names(session, vault, (author_id for _, author_id in latest))
     return [
-        RecordWarning(way=way, at=at, by_name=names.of_actor(author_id))
-        for (way, author_id), at in latest.items()
+        RecordWarning(cause=cause, at=at, by_name=names.of_actor(author_id))
+        for (cause, author_id), at in latest.items()
     ]

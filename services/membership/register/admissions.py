@@ -34,7 +34,7 @@ from services.membership.member_details.identities import Erased, lock_identitie
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch, MemberRequest, UnionRequest
 from services.membership.member_details.vault import Vault
-from services.membership.register.addresses import record_quietly
+from services.membership.register.addresses import record_change_without_notice
 from services.membership.register.joins import JoinRules, prepare_joins, store_joins
 from services.membership.register.memberships import RejoinRequest, rejoin_member
 from services.membership.register.merges import POSTAL_ADDRESS
@@ -116,7 +116,7 @@ def _admit(
     if not created:
         return
     store_joins(session, vault, [new])
-    record_quietly(session, [member.id], "joining")
+    record_change_without_notice(session, [member.id], "joining")
     link_prospects(session, prospects[1:], member)
     session.add_all(
         LikelyMatch(member_id=member.id, earlier_id=each.id, reasons=reasons)

@@ -54,7 +54,7 @@ from services.membership.member_details.schemas import (
 )
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import Words, check_known_words, known_words
-from services.membership.register.addresses import record_quietly
+from services.membership.register.addresses import record_change_without_notice
 from services.membership.welcome.trials.random_assignments import enrol_in_trial
 
 RECENT_DAYS = 30
@@ -202,7 +202,7 @@ def store_joins(session: Session, vault: Vault, joins: Sequence[Join]) -> None:
         inherit_recruiters(session, former_prospects)
     insert_ignore(session, Member, members)
     index_names(session, vault, {member.id: request.name for request, member in joins})
-    record_quietly(session, [member.id for member in members], "registration")
+    record_change_without_notice(session, [member.id for member in members], "registration")
     enrol_in_trial(session, members)
     if former_prospects:
         mark_joined(session, [member.id for member in former_prospects])

@@ -20,7 +20,7 @@ from services.membership.member_details.formats import normalise_personal_number
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.posts.holders import has_posts
-from services.membership.register.addresses import NumberWay, record_change
+from services.membership.register.addresses import NumberCause, record_change
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -77,8 +77,8 @@ def record_number_change(
     Call `check_may_change` first.
     """
     if (former := _number_of(vault, before)) != _number_of(vault, after):
-        way: NumberWay = "number_changed" if former else "number_added"
-        record_change(session, vault, member, before, way)
+        cause: NumberCause = "number_changed" if former else "number_added"
+        record_change(session, vault, member, before, cause)
 
 
 def check_holder_keeps_number(

@@ -31,10 +31,10 @@ from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.member_details.vocabulary import check_words
 from services.membership.posts.holders import check_may_change
 from services.membership.register.addresses import (
-    Way,
+    Cause,
     address_of,
     record_change,
-    record_quietly,
+    record_change_without_notice,
     record_unsharing,
 )
 from services.membership.register.fee_system.changes import note_update
@@ -49,7 +49,7 @@ address from the party's next import.
 
 
 def update_member(
-    session: Session, member: Member, changes: MemberPatch, vault: Vault, way: Way = "edit"
+    session: Session, member: Member, changes: MemberPatch, vault: Vault, cause: Cause = "edit"
 ) -> Member:
     """Set the fields provided in `changes`. None removes a value.
 
@@ -60,12 +60,12 @@ def update_member(
     if member.status not in ("member", "left"):
         raise Conflict("member_erased_or_merged", "The member has been erased or merged.")
     member.check_no_code_name()
-    with nullcontext() if way == "import" else note_update(session, vault, member):
-        _update(session, member, changes, vault, way)
+    with nullcontext() if cause == "import" else note_update(session, vault, member):
+        _update(session, member, changes, vault, cause)
     return member
 
 
-def _update(session: Session, member: Member, changes: MemberPatch, vault: Vault, way: Way) -> None:
+def _update(session: Session, member: Member, changes: MemberPatch, vault: Vault, cause: Cause) -> None:
     check_words(session, changes, member)
     check_personal_dates(changes)
     check_not_before(
@@ -90,14 +90,14 @@ def _update(session: Session, member: Member, changes: MemberPatch, vault: Vault
         member.personal = vault.encrypt(personal)
         record_number_change(session, vault, member, stored, personal)
         if address_of(stored) != address_of(personal):
-            record_change(session, vault, member, stored, way)
+            record_change(session, vault, member, stored, cause)
             record_unsharing(session, vault, member, address_of(stored))
         before = personal_values(stored)
         changed = {name for name, value in personal.items() if value != before.get(name)}
         if "name" in changed or (
             changed - {"email"} and context.current().caller != str(member.id)
         ):
-            record_quietly(session, [member.id], "details")
+            record_change_without_notice(session, [member.id], "details")
 
 
 def changes_personal_data(changes: MemberPatch) -> bool:

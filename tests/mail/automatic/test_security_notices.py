@@ -29,7 +29,7 @@ def handle(office: Office, data: Any, days_ago: int = 0) -> None:
 
 
 def change_address(
-    office: Office, prefix: str = "", *, had_address: bool = True, way: str = "edit"
+    office: Office, prefix: str = "", *, had_address: bool = True, cause: str = "edit"
 ) -> Any:
     """Return the member with the new address, and with the former one."""
     member, change_id = office.person(reply_to="styrelsen@example.se"), uuid4()
@@ -38,7 +38,7 @@ def change_address(
     )
     handle(
         office,
-        AddressData(change_id=change_id, had_address=had_address, way=way),
+        AddressData(change_id=change_id, had_address=had_address, cause=cause),
     )
     return member, former
 
@@ -52,9 +52,9 @@ def test_changed_address_is_reported_to_former_address(office: Office, smtp: Smt
     assert not smtp.received(member.email)
 
 
-@pytest.mark.parametrize("way", ["number_added", "number_changed"])
-def test_number_is_reported_to_address(office: Office, smtp: SmtpServer, way: str) -> None:
-    _, former = change_address(office, way=way)
+@pytest.mark.parametrize("cause", ["number_added", "number_changed"])
+def test_number_is_reported_to_address(office: Office, smtp: SmtpServer, cause: str) -> None:
+    _, former = change_address(office, cause=cause)
     [mail] = smtp.received(former.email)
     assert "Kontot som har det numret kan logga in som du" in mail.text
 
@@ -73,7 +73,7 @@ def test_first_address_causes_no_notice(office: Office, smtp: SmtpServer) -> Non
 
 def test_deleted_former_address_suppresses_the_notice(office: Office) -> None:
     member = office.person()
-    handle(office, AddressData(change_id=member.person_id, had_address=True, way="edit"))
+    handle(office, AddressData(change_id=member.person_id, had_address=True, cause="edit"))
     assert office.state_of(member) == ("suppressed", "no_address")
 
 

@@ -57,23 +57,23 @@ def exported(do: Changes, member_id: UUID) -> Any:
         return export_member(session, do.vault, member_id)["address_changes"]
 
 
-WAYS: dict[str, Callable[[Changes, UUID], object]] = {
+CAUSES: dict[str, Callable[[Changes, UUID], object]] = {
     "edit": lambda do, member_id: do.edit(member_id, email=NEW),
     "import": lambda do, member_id: do.apply_row(member_id, email=NEW),
     "merge": lambda do, member_id: do.merge(member_id, do.join(email=NEW)),
 }
 
 
-@pytest.mark.parametrize("way", WAYS)
-def test_change_names_its_author_and_reaches_the_old_address(do: Changes, way: str) -> None:
+@pytest.mark.parametrize("cause", CAUSES)
+def test_change_names_its_author_and_reaches_the_old_address(do: Changes, cause: str) -> None:
     member_id, registrar = do.join(email=OLD), do.join(name="Rut Register")
 
     with acting(registrar, "1280", "registrar"):
-        WAYS[way](do, member_id)
+        CAUSES[cause](do, member_id)
 
     event, remaining = reported(do)[0], UUID(reported(do)[-1]["member_id"])
     now = address(do, remaining)
-    assert (now.email, now.set_in) == (NEW, way)
+    assert (now.email, now.set_in) == (NEW, cause)
     assert (now.set_by, now.set_by_name) == ("person", "Rut Register")
     do.leave(remaining)
     do.erase(remaining)
@@ -154,8 +154,8 @@ def test_lower_officers_changes_warn_for_90_days(
     do.merge(duplicate, member_id := do.join())
 
     with acting(uuid4(), "skane", "chair"):
-        ways = [each.way for each in address(do, member_id).warnings]
-        assert ways == (["registration", "details"] if is_lower else [])
+        causes = [each.cause for each in address(do, member_id).warnings]
+        assert causes == (["registration", "details"] if is_lower else [])
         with do.database.transaction() as session:
             session.execute(update(AddressChange).values(at=clock.now() - WARNING_PERIOD))
         assert address(do, member_id).warnings == []

@@ -45,8 +45,8 @@ def audited(do: Changes) -> list[UUID | None]:
         return [*session.scalars(select(AuditEntry.member_id).filter_by(kind="number_changed"))]
 
 
-def number_ways(do: Changes) -> list[str]:
-    return [each["way"] for each in reported(do) if each["way"].startswith("number")]
+def number_causes(do: Changes) -> list[str]:
+    return [each["cause"] for each in reported(do) if each["cause"].startswith("number")]
 
 
 def test_account_matches_current_member_on_configured_field(do: Changes) -> None:
@@ -90,9 +90,9 @@ def test_first_number_is_audited_mailed_and_warned_of(do: Changes, way: str) -> 
     with acting(uuid4(), "1280", "registrar"):
         WAYS[way](do, member_id)
 
-    assert (audited(do), number_ways(do)) == ([member_id], ["number_added"])
+    assert (audited(do), number_causes(do)) == ([member_id], ["number_added"])
     assert former_address(do, reported(do)[-1]) == OWN
-    assert "number_added" in [each.way for each in address(do, member_id).warnings]
+    assert "number_added" in [each.cause for each in address(do, member_id).warnings]
 
 
 @pytest.mark.parametrize("way", WAYS)
@@ -121,7 +121,7 @@ def test_treasurers_file_gives_no_holder_or_recipient_a_number(do: Changes) -> N
 
     assert [owner(do, each) for each in (*people, "1")] == [None, None, None, member_id, numbered]
     assert (audited(do), former_address(do, reported(do)[-1])) == ([member_id], OWN)
-    assert "number_added" in [each.way for each in address(do, member_id).warnings]
+    assert "number_added" in [each.cause for each in address(do, member_id).warnings]
 
 
 def test_notice_of_number_goes_to_former_address(do: Changes) -> None:
@@ -129,7 +129,7 @@ def test_notice_of_number_goes_to_former_address(do: Changes) -> None:
 
     do.edit(member_id, email="thief@example.se", member_number="666")
 
-    assert number_ways(do) == ["number_changed"]
+    assert number_causes(do) == ["number_changed"]
     assert [former_address(do, each) for each in reported(do)] == [OWN, OWN]
 
 
@@ -139,7 +139,7 @@ def test_voided_merge_reports_number_as_changed(do: Changes) -> None:
 
     do.void_merge(duplicate)
 
-    assert number_ways(do) == ["number_added", "number_changed"]
+    assert number_causes(do) == ["number_added", "number_changed"]
     assert (audited(do), owner(do, "666")) == ([target, target], duplicate)
 
 

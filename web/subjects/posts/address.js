@@ -29,9 +29,9 @@ function origin({ set_in, set_at, set_by, set_by_name }) {
 
 /** @param {Address} address */
 function lowerChanges({ warnings }) {
-  const lines = warnings.map(({ way, at, by_name }) => {
+  const lines = warnings.map(({ cause, at, by_name }) => {
     const words = { time: formatInstant(at), who: by_name ?? t("posts.address.by_unknown") };
-    return html`<li>${t(`posts.address.${way}`, words)}</li>`;
+    return html`<li>${t(`posts.address.${cause}`, words)}</li>`;
   });
   return html`<div class="ds-alert" data-color="warning">
     <p><b>${t("posts.address.lower")}</b></p>

@@ -1,4 +1,4 @@
-/** Those who opt out are not counted, which flatters a arm that drives the least keen away. */
+/** Those who opt out are not counted, which flatters an arm that drives the least keen away. */
 
 /** @typedef {Omit<Metrics["LessonArm"], "name">} Group */
 

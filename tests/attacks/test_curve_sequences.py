@@ -1,4 +1,4 @@
-"""A branch changes its members in any order, and no curve of who stays shows a few leavers."""
+"""A branch changes its members in any order, and no retention curve shows a few leavers."""
 
 from collections import Counter
 from collections.abc import Iterator

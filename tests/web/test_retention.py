@@ -1,4 +1,4 @@
-"""Who stays and how templates do, on their pages and in a frozen report."""
+"""Retention and how templates do, on their pages and in a frozen report."""
 
 from collections.abc import Iterator
 from contextlib import closing

@@ -1,4 +1,4 @@
-"""Tests the curves of who stays."""
+"""Tests the retention curves."""
 
 from datetime import date
 from typing import Any

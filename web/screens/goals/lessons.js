@@ -1,4 +1,4 @@
-/** What works: trials, who stays and templates, and a year's path from curious to active and its topics. */
+/** What works: trials, retention and templates, and a year's path from curious to active and its topics. */
 
 /** @import { Context, Screen } from "../../types.js" */
 import { get, getAll } from "../../api/client.js";

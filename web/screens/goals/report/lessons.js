@@ -1,4 +1,4 @@
-/** The report's sections on who stays, trials and templates. Metrics has none of these, so the page reads them. */
+/** The report's sections on retention, trials and templates. Metrics has none of these, so the page reads them. */
 
 /** @import { Context } from "../../../types.js" */
 import { getAll } from "../../../api/client.js";

@@ -36,7 +36,7 @@ from tests.contract.given.petitions import closed_petition
 from tests.contract.given.values import LONG_AGO, RECENT, TODAY, TOMORROW, Body
 from tests.contract.stored import Stored
 from tests.mail.factories import token_sent_to, stored_delivery, stored_token, stored_message
-from tests.membership.factories.mail import mark_address
+from tests.membership.factories.mail import flag_address
 from tests.servers import PostgresServer, RabbitServer
 from tests.support.answer_links import database_of
 from tests.support.harassment import send_morning_notices
@@ -634,7 +634,7 @@ def drive_bounce(given: Given) -> None:
         to_prospects = stored_message(session, audience={"member_list": "prospects"})
         unsubscribe(session, stored_token(session, uuid4(), to_prospects))
     member = Member(given.api.system)
-    mark_address(given.api.system, member.member_id)
+    flag_address(given.api.system, member.member_id)
     assert member.use_code().ok
 
 

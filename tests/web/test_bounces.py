@@ -1,4 +1,4 @@
-"""The mark on an address is seen, and can be removed."""
+"""The bounce flag on an e-mail address is seen, and can be removed."""
 
 from uuid import uuid4
 
@@ -7,7 +7,7 @@ from playwright.sync_api import Page, expect
 from infra.clock import now, rfc3339
 from tests.access.client import Member, ok
 from tests.conftest import System
-from tests.membership.factories.mail import mark_address
+from tests.membership.factories.mail import flag_address
 from tests.support.process import eventually
 from tests.support.secret_mail import address_code_sent_to
 from tests.web.conftest import check, sign_in
@@ -16,9 +16,9 @@ from tests.web.test_me import expect_notice, press
 BRANCH, WARNING = "2463", "har kommit tillbaka flera gånger"
 
 
-def test_member_removes_the_mark_with_a_code(page: Page, embedded: System) -> None:
+def test_member_removes_the_flag_with_a_code(page: Page, embedded: System) -> None:
     member = sign_in(page, embedded, "member", BRANCH)
-    mark_address(embedded, member.member_id)
+    flag_address(embedded, member.member_id)
     for path in ("/me", "/me/details"):
         page.goto(path)
         expect(page.get_by_text(WARNING)).to_contain_text(member.email)
@@ -33,17 +33,17 @@ def test_member_removes_the_mark_with_a_code(page: Page, embedded: System) -> No
     expect(page.get_by_text(WARNING)).to_have_count(0)
 
 
-def test_sign_in_code_removes_the_mark(embedded: System) -> None:
+def test_sign_in_code_removes_the_flag(embedded: System) -> None:
     member = Member(embedded, BRANCH)
-    mark_address(embedded, member.member_id)
+    flag_address(embedded, member.member_id)
     ok(member.use_code())
     eventually(
         lambda: not ok(member.call("GET", "membership", "/me"))["email_bounced"],
-        "the mark is removed",
+        "the flag is removed",
     )
 
 
-def test_officer_removes_the_mark(page: Page, embedded: System) -> None:
+def test_officer_removes_the_flag(page: Page, embedded: System) -> None:
     body = {"unit": BRANCH, "name": "Rut Retur", "email": f"{uuid4().hex}@example.se"}
     body |= {"source": "conversation", "consent_at": rfc3339(now())}
     people = {
@@ -52,7 +52,7 @@ def test_officer_removes_the_mark(page: Page, embedded: System) -> None:
     }
     sign_in(page, embedded, unit=BRANCH)
     for kind, person_id in people.items():
-        mark_address(embedded, person_id)
+        flag_address(embedded, person_id)
         page.goto(f"/{kind}/{person_id}")
         expect(page.get_by_text(WARNING)).to_be_visible()
         check(page)

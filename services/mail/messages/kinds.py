@@ -10,31 +10,31 @@ class Kind(NamedTuple):
     """A lower `priority` is sent first. `choice` turns the kind off, if anything does.
 
     A message that `is_security` has a fixed text and no link to the choices, and is sent also to
-    an address that has bounced. Its own bounce counts for a mark only if it `marks_address`.
+    an address that has bounced. Its own bounce counts for a mark only if it `flags_address`.
     """
 
     priority: int
     choice: str | None = None
     is_security: bool = False
-    marks_address: bool = True
+    flags_address: bool = True
 
 
 KINDS = {
     # Anyone can request a code, and a mark would reveal that the address is a member's.
-    "sign_in_code": Kind(CODE, is_security=True, marks_address=False),
+    "sign_in_code": Kind(CODE, is_security=True, flags_address=False),
     # A bot can request these, so they must not delay sign-in codes.
-    "joining": Kind(INVITATION, is_security=True, marks_address=False),
-    "signature_code": Kind(INVITATION, is_security=True, marks_address=False),
-    "address_code": Kind(INVITATION, is_security=True, marks_address=False),
-    "joining_declined": Kind(URGENT, is_security=True, marks_address=False),
+    "joining": Kind(INVITATION, is_security=True, flags_address=False),
+    "signature_code": Kind(INVITATION, is_security=True, flags_address=False),
+    "address_code": Kind(INVITATION, is_security=True, flags_address=False),
+    "joining_declined": Kind(URGENT, is_security=True, flags_address=False),
     "post_invitation": Kind(INVITATION, is_security=True),
-    "address_changed": Kind(URGENT, is_security=True, marks_address=False),
-    "number_changed": Kind(URGENT, is_security=True, marks_address=False),
-    "member_merged": Kind(URGENT, is_security=True, marks_address=False),
-    "merge_voided": Kind(URGENT, is_security=True, marks_address=False),
+    "address_changed": Kind(URGENT, is_security=True, flags_address=False),
+    "number_changed": Kind(URGENT, is_security=True, flags_address=False),
+    "member_merged": Kind(URGENT, is_security=True, flags_address=False),
+    "merge_voided": Kind(URGENT, is_security=True, flags_address=False),
     "passkey_registered": Kind(URGENT, is_security=True),
     # Officers see marks, and must not learn that a report has arrived.
-    "report_waiting": Kind(URGENT, is_security=True, marks_address=False),
+    "report_waiting": Kind(URGENT, is_security=True, flags_address=False),
     "recipient_reset": Kind(URGENT, is_security=True),
     "large_read": Kind(URGENT, is_security=True),
     "list_exported": Kind(URGENT, is_security=True),
@@ -54,7 +54,7 @@ KINDS = {
     "panel": Kind(BULK, "questions"),
     "mailing": Kind(BULK, "mailings"),
     # A signer has no choices, but a link that deletes their address.
-    "petition_outcome": Kind(BULK, is_security=True, marks_address=False),
+    "petition_outcome": Kind(BULK, is_security=True, flags_address=False),
 }
 
 TO_FORMER_ADDRESSES = {

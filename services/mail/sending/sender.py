@@ -220,7 +220,7 @@ class Sender:
         content: Content,
     ) -> None:
         token, has_begun = new_token(), False
-        address_id = recipient.address_id if KINDS[composer.kind].marks_address else None
+        address_id = recipient.address_id if KINDS[composer.kind].flags_address else None
 
         def begin() -> bool:
             nonlocal has_begun
@@ -253,8 +253,8 @@ class Sender:
         # A message in the local mailbox has reached nobody.
         has_left = reason is None or self.settings.plays_demo
         with self.database.transaction() as session:
-            is_marked = deliveries.mark_sent(session, delivery_id, reason)
-            if is_marked and has_left and content.offered_id:
+            was_recorded = deliveries.mark_sent(session, delivery_id, reason)
+            if was_recorded and has_left and content.offered_id:
                 delivery = session.get_one(Delivery, delivery_id)
                 deliveries.record_offer(session, delivery, content.offered_id)
 

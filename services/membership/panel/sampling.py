@@ -18,7 +18,7 @@ from infra.ids import new_id
 from infra.domain.organisation.apportion import apportion
 from infra.domain.tree import ROOT, Tree
 from infra.domain.privacy.cell_suppression import MIN_PANEL_ANSWERS
-from services.membership.member_details.contact_marks import has_bounced
+from services.membership.member_details.contact_flags import has_bounced
 from services.membership.member_details.member import Member
 from services.membership.panel.events import PanelSampleDrawn
 from services.membership.panel.models import Drawn, Tally, Wave

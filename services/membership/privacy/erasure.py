@@ -20,7 +20,7 @@ from services.membership.joining.prospects.retention import (
 )
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.confirmation import erase_matches
-from services.membership.member_details.contact_marks import erase_marks
+from services.membership.member_details.contact_flags import erase_flags
 from services.membership.member_details.events import MemberErased
 from services.membership.member_details.identities import (
     erase_identity_indexes,
@@ -63,7 +63,7 @@ ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     erase_calls,
     erase_journey,
     erase_panel,
-    erase_marks,
+    erase_flags,
     erase_matches,
     erase_details,
     erase_address_changes,

@@ -27,7 +27,7 @@ from services.membership.joining.prospects.queries import (
 )
 from services.membership.joining.prospects.retention import export_prospects
 from services.membership.member_details.audit_log import export_audit
-from services.membership.member_details.contact_marks import export_marks
+from services.membership.member_details.contact_flags import export_flags
 from services.membership.member_details.member import (
     COLUMNS,
     Member,
@@ -83,7 +83,7 @@ ProspectExportResponse = make_dataclass(
     "ProspectExportResponse",
     [
         ("prospect", Mapping[str, object]),
-        *((name, Rows) for name in (*PROSPECT_SECTIONS, *FORMS, "contact_marks", "access_log")),
+        *((name, Rows) for name in (*PROSPECT_SECTIONS, *FORMS, "contact_flags", "access_log")),
         *_OF_EVERY_EXPORT,
     ],
 )
@@ -121,7 +121,7 @@ EXPORTS: Mapping[str, ExportRows] = {
     "journey": export_journey,
     "panel": export_panel,
     "trials": export_trials,
-    "contact_marks": export_marks,
+    "contact_flags": export_flags,
     "merges": export_details,
     "access_log": export_accesses,
     "audit": export_audit,
@@ -163,7 +163,7 @@ def export_member(
             row for each in records for row in export(session, vault, each, is_own=is_own)
         ]
     as_prospect = without_members(session, prospect_ids_of(session, ids))
-    for name, earlier in _marks_and_log(session, vault, as_prospect).items():
+    for name, earlier in _flags_and_log(session, vault, as_prospect).items():
         rows[name] = [*earlier, *rows[name]]
     if not is_own:
         readings = [each for each in rows["access_log"] if is_by_officer(each)]
@@ -181,14 +181,14 @@ def export_prospect(session: Session, vault: Vault, prospect: Prospect) -> Mappi
         "prospect": {**fields, "personal": decrypt_prospect(vault, prospect)},
         **read_sections(session, PROSPECT_SECTIONS, PersonRequest(ids=[prospect.id])),
         **by_day({name: export(session, vault, prospect) for name, export in FORMS.items()}),
-        **by_day(_marks_and_log(session, vault, without_members(session, [prospect.id]))),
+        **by_day(_flags_and_log(session, vault, without_members(session, [prospect.id]))),
     }
 
 
-def _marks_and_log(session: Session, vault: Vault, ids: Collection[UUID]) -> dict[str, Rows]:
+def _flags_and_log(session: Session, vault: Vault, ids: Collection[UUID]) -> dict[str, Rows]:
     return {
         name: [row for each in ids for row in EXPORTS[name](session, vault, each)]
-        for name in ("contact_marks", "access_log")
+        for name in ("contact_flags", "access_log")
     }
 
 

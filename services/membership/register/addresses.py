@@ -24,7 +24,7 @@ from infra.validation.fields import HEX_ID, Word
 from services.membership.events import MembershipFact
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.audit_log import record
-from services.membership.member_details.contact_marks import is_marked
+from services.membership.member_details.contact_flags import is_flagged
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import EmailData, PersonalData, Vault
 from services.membership.member_details.views import Names
@@ -293,7 +293,7 @@ def read_address(session: Session, vault: Vault, member: Member, who: str) -> Ad
         email=vault.decrypt(member.personal).get("email"),
         is_shared=is_shared(session, member.id),
         was_shared=any(each.cause == UNSHARED for each in since),
-        has_bounced=is_marked(session, member),
+        has_bounced=is_flagged(session, member),
         set_in=change.cause if change else "registration",
         set_at=change.at if change else None,
         set_by="system" if author is None else "member" if author.id == member.id else "person",

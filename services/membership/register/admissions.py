@@ -29,7 +29,7 @@ from services.membership.joining.personal_links import find_recruiter
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.use_cases import link_prospects
 from services.membership.member_details.confirmation import LikelyMatch, confirm_member
-from services.membership.member_details.contact_marks import remove_bounces
+from services.membership.member_details.contact_flags import remove_bounces
 from services.membership.member_details.identities import Erased, lock_identities
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch, MemberRequest, UnionRequest

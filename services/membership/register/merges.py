@@ -26,7 +26,7 @@ from services.membership.member_details.confirmation import (
     copy_matches,
     release_confirmation,
 )
-from services.membership.member_details.contact_marks import merge_bounces
+from services.membership.member_details.contact_flags import merge_bounces
 from services.membership.member_details.events import MemberMerged, MembershipVoided, MergeVoided
 from services.membership.member_details.identities import (
     LIKELY_INDEXES,

@@ -18,7 +18,7 @@ from infra.domain.programme.current import PROGRAMME
 from infra.validation.fields import UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
-from services.membership.member_details.contact_marks import refuses_calls
+from services.membership.member_details.contact_flags import refuses_calls
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import contact_of

@@ -41,7 +41,7 @@ from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.joining.prospects.queries import is_to_contact
 from services.membership.joining.prospects.schemas import Wish
 from services.membership.member_details.access_log import Acted
-from services.membership.member_details.contact_marks import has_bounced, refuses_calls
+from services.membership.member_details.contact_flags import has_bounced, refuses_calls
 from services.membership.member_details.member import Member
 from services.membership.member_details.views import ContactResponse, MemberView, Names, contact_of
 from services.membership.posts.models import Assignment
@@ -395,7 +395,7 @@ def _describe_prospects(
 ) -> Iterator[PersonToCall]:
     wishes, asks = wishes_of(view.session, ids), latest_asks(view.session, ids)
     callers = _callers(view, asks)
-    query = select(Prospect, *_marks(Prospect)).where(Prospect.id.in_(ids))
+    query = select(Prospect, *_flags(Prospect)).where(Prospect.id.in_(ids))
     for prospect, email_bounced, do_not_call in view.session.execute(query).all():
         if not tree.within(prospect.unit, unit):
             continue
@@ -433,7 +433,7 @@ def _describe_members(
     steps, calls = journey_steps(session, ids), latest_calls(session, ids)
     tasks, mentorships = _first_tasks(session, ids), _mentorships(session, ids)
     callers, arms = _callers(view, calls), arms_of(session, ids)
-    query = select(Member, awaits_welcome(), *_marks(Member)).where(Member.id.in_(ids))
+    query = select(Member, awaits_welcome(), *_flags(Member)).where(Member.id.in_(ids))
     for member, is_waiting, email_bounced, do_not_call in session.execute(query).all():
         if not tree.within(member.unit, unit):
             continue
@@ -474,7 +474,7 @@ def _callers(view: MemberView, calls: Mapping[UUID, Acted]) -> dict[UUID, str | 
     return {person_id: names.of(call.actor_id) for person_id, call in calls.items()}
 
 
-def _marks(model: type[Member | Prospect]) -> tuple[ColumnElement[bool], ColumnElement[bool]]:
+def _flags(model: type[Member | Prospect]) -> tuple[ColumnElement[bool], ColumnElement[bool]]:
     return has_bounced(model.id, model.email_mark), refuses_calls(model.id)
 
 

@@ -37,8 +37,8 @@ def receive(database: Database, *reports: bytes) -> None:
     record_notifications(database, BOUNCE_ADDRESS, dict(enumerate(reports)))
 
 
-def marks(database: Database) -> list[int]:
-    """Return how many days ago the evidence of each published mark begins."""
+def flags(database: Database) -> list[int]:
+    """Return how many days ago the evidence of each published flag begins."""
     with database.read_only() as session:
         events = published_data(session, "address_bounced")
     return [(clock.now() - datetime.fromisoformat(each["since"])).days for each in events]
@@ -64,19 +64,19 @@ def turned_off(database: Database, person_id: UUID = PERSON) -> set[str]:
         pytest.param({9: "5.1.1", 7: "5.7.1", 5: "5.1.1", 1: "5.1.1"}, [9], id="block between"),
     ],
 )
-def test_address_is_marked_after_three_occasions(
+def test_address_is_flagged_after_three_occasions(
     database: Database, history: dict[float, str], expected: list[int]
 ) -> None:
     for days_ago, status in history.items():
         delivery_id = sent(database, days_ago)
         if status != ARRIVED:
             receive(database, *[report(delivery_id, status)] * 3)
-    assert marks(database) == expected
+    assert flags(database) == expected
 
 
-@pytest.mark.parametrize(("arrived", "marked"), [(0, 0), (5, 0), (20, 6)])
-def test_message_that_mostly_came_back_marks_nobody(
-    database: Database, arrived: int, marked: int
+@pytest.mark.parametrize(("arrived", "flagged"), [(0, 0), (5, 0), (20, 6)])
+def test_message_that_mostly_came_back_flags_nobody(
+    database: Database, arrived: int, flagged: int
 ) -> None:
     people = [uuid4() for _ in range(6 + arrived)]
     for days_ago in (9, 5, 1):
@@ -85,33 +85,33 @@ def test_message_that_mostly_came_back_marks_nobody(
             message = stored_message(session)
             ids = [stored_delivery(session, message, each, **fields).id for each in people]
         receive(database, *(report(each, "4.4.1") for each in ids[arrived:]))
-    assert len(marks(database)) == marked
+    assert len(flags(database)) == flagged
 
 
 def test_late_reports_count_in_any_order(database: Database) -> None:
     first, second, third, _unanswered = (sent(database, days) for days in (9, 7, 5, 1))
     receive(database, report(third), report(first), report(second))
-    assert marks(database) == [9]
+    assert flags(database) == [9]
 
 
 def test_returns_from_a_former_address_do_not_count(database: Database) -> None:
     ids = [sent(database, 9, address_id=uuid4()), sent(database, 5), sent(database, 1)]
     receive(database, *map(report, ids))
-    assert marks(database) == []
+    assert flags(database) == []
 
 
-def test_relay_refusals_on_three_days_mark_the_address(
+def test_relay_refusals_on_three_days_flag_the_address(
     office: Office, travel: Callable[..., None]
 ) -> None:
     office.person("nobody")
     for _ in range(3):
-        assert marks(office.database) == []
+        assert flags(office.database) == []
         travel(days=2)
         office.write()
         office.send()
         travel(seconds=11)
         office.send()
-    assert len(marks(office.database)) == 1
+    assert len(flags(office.database)) == 1
 
 
 def test_household_shares_returns_and_complaints(
@@ -129,7 +129,7 @@ def test_household_shares_returns_and_complaints(
             delivery_id = session.scalars(carried).one()
         receive(office.database, report(delivery_id))
     receive(office.database, complaint(delivery_id))
-    assert len(marks(office.database)) == 2
+    assert len(flags(office.database)) == 2
     assert [turned_off(office.database, each) for each in couple] == [{"mailings"}] * 2
 
 
@@ -147,7 +147,7 @@ def test_forged_reports_change_nothing(database: Database) -> None:
         receive(database, report(each), complaint(each))
     with database.read_only() as session:
         assert {session.get_one(Delivery, each).state for each in unsent} == {"waiting"}
-    assert (marks(database), turned_off(database)) == ([], set())
+    assert (flags(database), turned_off(database)) == ([], set())
 
 
 @pytest.mark.parametrize(

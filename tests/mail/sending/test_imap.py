@@ -97,7 +97,7 @@ def state_of(database: Database, delivery: Delivery) -> tuple[str, str | None]:
         return stored.state, stored.reason
 
 
-def test_failures_bounce_and_one_report_marks_nobody(database: Database, folder: Folder) -> None:
+def test_failures_bounce_and_one_report_flags_nobody(database: Database, folder: Folder) -> None:
     expected = {
         **dict.fromkeys(("postfix", "microsoft"), ("bounced", "no_such_address")),
         "gmail_full": ("bounced", "returned"),

@@ -49,7 +49,7 @@ def bounce(database: Database, vault: Vault, person_id: UUID) -> None:
     handle_bounces(database, bounce_of(database, vault, person_id))
 
 
-def mark_address(system: System, person_id: str) -> None:
+def flag_address(system: System, person_id: str) -> None:
     """Like `bounce`, in the database of a running system."""
     with closing(database_of(system.running["membership"], "membership")) as database:
         bounce(database, Vaults(Cipher([DATA_KEY])).open(database), UUID(person_id))

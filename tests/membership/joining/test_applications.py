@@ -23,7 +23,7 @@ from services.membership.joining.applications.queries import list_waiting
 from services.membership.joining.applications.schemas import ConfirmationRequest
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.confirmation import confirm_member
-from services.membership.member_details.contact_marks import BouncedAddress, is_marked
+from services.membership.member_details.contact_flags import BouncedAddress, is_flagged
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
@@ -131,7 +131,7 @@ def test_unconfirmed_form_expires_and_is_deleted(
         form.letter()
     monkeypatch.setattr(clock, "now", lambda: now + timedelta(days=1, minutes=1))
     forms.delete_expired(session)
-    kept = session.execute(select(Application.id, Application.client_mark))
+    kept = session.execute(select(Application.id, Application.client_flag))
     assert [tuple(each) for each in kept] == [(waiting.row.id, None)]
 
 
@@ -197,12 +197,12 @@ def test_strangers_name_and_number_reveal_nothing(session: Session, vault: Vault
     form = Form(session, vault, email="spy@example.se")
     assert form.confirm(form.letter().code) == "joined"
     member = session.get_one(Member, form.row.id)
-    assert (member.prospect_id, member.name_phone_mark) == (None, None)
+    assert (member.prospect_id, member.name_phone_flag) == (None, None)
     assert vault.decrypt(member.personal)["phone"] == ASA["phone"]
     own = Person(member_id=member.id, session_id=uuid4())
     with context.working_on(context.NOTHING.of("member", "1280", own)):
         update_member(session, locked(session, Member, member.id), MemberPatch(city="Malmö"), vault)
-    assert member.name_phone_mark is None
+    assert member.name_phone_flag is None
 
 
 def test_token_gives_prospect_to_sender_and_not_to_relative(session: Session, vault: Vault) -> None:
@@ -322,14 +322,14 @@ def test_former_member_rejoins_with_old_record_after_approval(
     assert vault.decrypt(member.personal)["phone"] == "+46701740606"
 
 
-def test_joining_code_removes_the_mark(session: Session, vault: Vault) -> None:
+def test_joining_code_removes_the_flag(session: Session, vault: Vault) -> None:
     member = register(session, vault)
-    session.add(BouncedAddress(person_id=member.id, email_mark=member.email_mark))
+    session.add(BouncedAddress(person_id=member.id, email_mark=member.email_flag))
     leave(session, member.id)
     form = Form(session, vault)
-    assert is_marked(session, member)
+    assert is_flagged(session, member)
     form.confirm()
-    assert not is_marked(session, member)
+    assert not is_flagged(session, member)
 
 
 def test_person_erased_on_their_first_day_waits(session: Session, vault: Vault) -> None:

@@ -12,7 +12,7 @@ from infra import clock
 from infra.database import Database
 from infra.errors import NotFound
 from services.membership.member_details.access_log import Access
-from services.membership.member_details.contact_marks import BouncedAddress
+from services.membership.member_details.contact_flags import BouncedAddress
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.export import export_member

@@ -27,7 +27,7 @@ function explainLimit(error) {
 }
 
 /**
- * Without `email`, the code was asked for earlier. The code may be for the present address, if that is marked.
+ * Without `email`, the code was asked for earlier. The code may be for the present address, if that is flagged.
  * @type {(session: Session, me: Membership["MeResponse"], email?: string) => unknown}
  */
 export function askForCode({ method }, me, email) {
@@ -57,17 +57,17 @@ export function askForCode({ method }, me, email) {
 }
 
 /**
- * With `marked`, the form offers to confirm that address, in which the member may also find a typing error.
- * @type {(session: Session, me: Membership["MeResponse"], marked?: string) => Promise<void>}
+ * With `flagged`, the form offers to confirm that address, in which the member may also find a typing error.
+ * @type {(session: Session, me: Membership["MeResponse"], flagged?: string) => Promise<void>}
  */
-export async function changeAddress(session, me, marked) {
+export async function changeAddress(session, me, flagged) {
   let email = "";
   const look = { ...PASTED_ADDRESS, hint: t("me.address_hint"), invalid: t("me.address_invalid") };
   const form = new Form({
     submit: t("me.send_code"),
     fields: (fields) =>
-      marked
-        ? fields.input("email", t("me.email"), { ...look, hint: t("me.marked_hint"), value: marked })
+      flagged
+        ? fields.input("email", t("me.email"), { ...look, hint: t("me.flagged_hint"), value: flagged })
         : fields.input("email", t("me.new_address"), look),
     explain,
     save: async (values) => {
@@ -76,7 +76,7 @@ export async function changeAddress(session, me, marked) {
     },
   });
   const hasCode = await openDialog(
-    t(marked ? "me.confirm_own_address" : "me.change_address"),
+    t(flagged ? "me.confirm_own_address" : "me.change_address"),
     (close) => html`${form.view(close)}
       <div>${button(t("mailed_code.have"), () => close(true), { variant: "tertiary" })}</div>`,
   );

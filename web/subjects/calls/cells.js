@@ -50,10 +50,10 @@ function contactLink({ contact, do_not_call: doNotCall, email_bounced: hasBounce
  * @param {Person} person
  */
 export function contactCell(person) {
-  const marks = [];
-  if (person.do_not_call) marks.push(tag(t("calls.do_not_call"), "danger"));
-  if (person.email_bounced) marks.push(tag(t("calls.bounced"), "warning"));
-  return html`${contactLink(person)}${tags(marks)}`;
+  const flags = [];
+  if (person.do_not_call) flags.push(tag(t("calls.do_not_call"), "danger"));
+  if (person.email_bounced) flags.push(tag(t("calls.bounced"), "warning"));
+  return html`${contactLink(person)}${tags(flags)}`;
 }
 
 /** @param {string} when */

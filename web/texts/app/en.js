@@ -1740,7 +1740,7 @@ export default {
   "me.bounced":
     "Mail to {email} has come back several times, so we have stopped writing to it. You get no invitations, and no notice if a meeting is cancelled.",
   "me.address_works": "The address works",
-  "me.marked_hint": "Check the spelling. We send a code there, to see that mail arrives.",
+  "me.flagged_hint": "Check the spelling. We send a code there, to see that mail arrives.",
   "me.other_address": "Use another address",
   "me.confirm_own_address": "Confirm your address",
   "me.address_confirmed": "The address is confirmed. You get our mail again.",

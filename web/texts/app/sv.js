@@ -1733,7 +1733,7 @@ export default {
   "me.bounced":
     "Mejl till {email} har kommit tillbaka flera gånger, så vi har slutat skriva dit. Du får inga inbjudningar, och inget besked om ett möte ställs in.",
   "me.address_works": "Adressen fungerar",
-  "me.marked_hint": "Kontrollera stavningen. Vi skickar en kod dit, för att se att mejlen kommer fram.",
+  "me.flagged_hint": "Kontrollera stavningen. Vi skickar en kod dit, för att se att mejlen kommer fram.",
   "me.other_address": "Använd en annan adress",
   "me.confirm_own_address": "Bekräfta din adress",
   "me.address_confirmed": "Adressen är bekräftad. Du får våra mejl igen.",

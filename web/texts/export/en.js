@@ -38,7 +38,7 @@ export default {
   "title.answered_consultations": "Open consultations that you have answered",
   "title.consultation_links": "Links to consultations",
   "title.contact_addresses": "Where your e-mail address is the contact address",
-  "title.contact_marks": "Notes about contact",
+  "title.contact_flags": "Notes about contact",
   "title.conversations": "Conversations that you reported",
   "title.counted_asks": "Counted asks",
   "title.deliveries": "Messages to you",

@@ -38,7 +38,7 @@ export default {
   "title.answered_consultations": "Pågående rådslag som du har svarat i",
   "title.consultation_links": "Svarslänkar till rådslag",
   "title.contact_addresses": "Där din e-postadress är kontaktadress",
-  "title.contact_marks": "Noteringar om kontakt",
+  "title.contact_flags": "Noteringar om kontakt",
   "title.conversations": "Samtal du har rapporterat",
   "title.counted_asks": "Räknade förfrågningar",
   "title.deliveries": "Meddelanden till dig",

@@ -14,7 +14,7 @@ from services.membership.joining.prospects.asks import ASK_ORDER, RecruitmentCon
 from services.membership.joining.prospects.events import ProspectErased
 from services.membership.joining.prospects.models import DELETED, WITHDRAWN, InterestToken, Prospect
 from services.membership.joining.prospects.queries import shares_contact_details, without_members
-from services.membership.member_details.contact_marks import delete_marks
+from services.membership.member_details.contact_flags import delete_flags
 from services.membership.member_details.identities import erase_prospect_names
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import Reaches
@@ -114,7 +114,7 @@ def export_prospects(session: Session, _: Vault, member_id: UUID) -> list[Mappin
 def _erase(session: Session, prospects: Collection[UUID], **others: Any) -> None:
     erase_prospect_names(session, prospects)
     own_ids = without_members(session, prospects)
-    delete_marks(session, own_ids)
+    delete_flags(session, own_ids)
     # A withdrawal has an event of its own.
     if others.get("status") != WITHDRAWN:
         outbox.append(session, *(ProspectErased(prospect_id=each) for each in own_ids))

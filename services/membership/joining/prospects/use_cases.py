@@ -29,7 +29,7 @@ from services.membership.joining.prospects.models import (
 )
 from services.membership.joining.prospects.schemas import ProspectPatch, ProspectRequest
 from services.membership.member_details.attempts import mailbox_of
-from services.membership.member_details.contact_marks import copy_bounces
+from services.membership.member_details.contact_flags import copy_bounces
 from services.membership.member_details.formats import fold_name
 from services.membership.member_details.identities import ProspectNameWord, replace_prospect_name
 from services.membership.member_details.member import Member

@@ -19,7 +19,7 @@ from infra.domain.tree import ROOT, Tree
 from infra.domain.programme.vocabulary import ELECTED_POST
 from services.membership.joining.prospects.mail_list import is_on_mail_list
 from services.membership.joining.prospects.models import Prospect
-from services.membership.member_details.contact_marks import has_bounced
+from services.membership.member_details.contact_flags import has_bounced
 from services.membership.member_details.member import Member
 from services.membership.panel.models import Drawn
 from services.membership.posts.models import Assignment

@@ -31,7 +31,7 @@ from infra.service import subscribe
 from services.membership.dependencies import EntrypointsBase
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import check_prospect
-from services.membership.member_details.contact_marks import remove_bounces
+from services.membership.member_details.contact_flags import remove_bounces
 from services.membership.member_details.member import Member
 from services.membership.organisation.contact_addresses import (
     add_reply_addresses,

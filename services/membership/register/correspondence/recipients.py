@@ -37,7 +37,7 @@ from services.membership.joining.personal_links import create_invitation_token
 from services.membership.joining.prospects.mail_list import withdraw_consent
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.access_log import log_access
-from services.membership.member_details.contact_marks import (
+from services.membership.member_details.contact_flags import (
     BouncedAddress,
     CallChoice,
     has_bounced,

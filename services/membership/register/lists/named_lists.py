@@ -26,7 +26,7 @@ from infra.validation.fields import HEX_ID, UnitCode, Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import from_attributes
-from services.membership.member_details.contact_marks import has_bounced, refuses_calls
+from services.membership.member_details.contact_flags import has_bounced, refuses_calls
 from services.membership.member_details.events import LEAVE_REASONS
 from services.membership.member_details.member import HOME_KINDS, Member
 from services.membership.member_details.vault import Vault
@@ -256,8 +256,8 @@ def describe_members(
     session: Session, tree: Tree, vault: Vault, ids: Sequence[UUID], *, with_details: bool
 ) -> list[ListedMember]:
     """Describe members whom the caller may see, in the order of `ids`. The route logs it."""
-    marks = has_bounced(Member.id, Member.email_mark), refuses_calls(Member.id)
-    query = select(Member, _next_step(), *marks).outerjoin(Journey, Journey.member_id == Member.id)
+    flags = has_bounced(Member.id, Member.email_mark), refuses_calls(Member.id)
+    query = select(Member, _next_step(), *flags).outerjoin(Journey, Journey.member_id == Member.id)
     query = query.where(Member.id.in_(ids))
     described = {}
     for member, next_step, email_bounced, do_not_call in session.execute(query):

@@ -15,7 +15,7 @@ from infra.domain.tree import Tree
 from infra.validation.fields import Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes
-from services.membership.member_details.contact_marks import is_marked
+from services.membership.member_details.contact_flags import is_flagged
 from services.membership.member_details.formats import Gender, Phone, PostalCode, VocabularyWords
 from services.membership.member_details.member import Member
 from services.membership.member_details.queries import get_own_member
@@ -97,7 +97,7 @@ def acting_for_self(session: Session) -> Iterator[Member]:
 def describe_self(session: Session, vault: Vault, tree: Tree, member: Member) -> MeResponse:
     personal = vault.decrypt(member.personal)
     details: dict[str, object] = {name: personal.get(name) for name in OWN_FIELDS}
-    details["email_bounced"] = is_marked(session, member)
+    details["email_bounced"] = is_flagged(session, member)
     unit_name = tree.check_known(member.unit).name
     return from_attributes(
         MeResponse, member, joined_on=member.joined, unit_name=unit_name, **details

@@ -18,7 +18,7 @@ from infra.events import outbox
 from infra.ids import new_id
 from infra.domain.mailed_codes import TypedCode, try_code
 from services.membership.member_details.attempts import mailbox_of, use_attempt
-from services.membership.member_details.contact_marks import is_marked, remove_bounces
+from services.membership.member_details.contact_flags import is_flagged, remove_bounces
 from services.membership.member_details.formats import PastedEmail
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch
@@ -50,7 +50,7 @@ def request_address(session: Session, vault: Vault, member: Member, email: str) 
     """Have a code mailed to a new or a marked address. The member must be locked."""
     if not _is_present(vault, member, email):
         check_may_change(session, member)
-    elif not is_marked(session, member):
+    elif not is_flagged(session, member):
         raise invalid("email", "This is your present address. Write the new one.")
     is_recent = AddressRequest.sent_at > clock.now() - REQUEST_RETENTION
     recent = select(func.count()).where(AddressRequest.member_id == member.id, is_recent)

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.chunks import in_chunks
-from services.membership.member_details.contact_marks import has_bounced
+from services.membership.member_details.contact_flags import has_bounced
 from services.membership.member_details.member import Member, PastMembership
 from services.membership.posts.models import Assignment
 from services.membership.welcome.calls import TALKED_ANSWERS, MemberCall

@@ -1,4 +1,4 @@
-"""Tests the marks that mail's events leave on members and prospects."""
+"""Tests the flags that mail's events leave on members and prospects."""
 
 from dataclasses import replace
 from datetime import date, timedelta
@@ -12,7 +12,7 @@ from infra.database import Database
 from infra.errors import Invalid
 from infra.domain.organisation.units import load_tree
 from services.membership.joining.prospects.retention import withdraw_prospect
-from services.membership.member_details.contact_marks import (
+from services.membership.member_details.contact_flags import (
     BouncedAddress,
     CallChoice,
     remove_bounces,
@@ -43,8 +43,8 @@ from tests.membership.factories.members import create_member, leave, seed_member
 from tests.membership.factories.prospects import create_prospect
 
 
-def marks(database: Database, person_id: UUID) -> set[str]:
-    """Return the marks that the call list shows for the person."""
+def flags(database: Database, person_id: UUID) -> set[str]:
+    """Return the flags that the call list shows for the person."""
     with database.read_only() as session:
         view = MemberView(session, "test", None, None, whole=False)
         (person,) = describe_people(view, load_tree(session), "SE", [person_id], "list")
@@ -62,7 +62,7 @@ def change_address(database: Database, vault: Vault, member_id: UUID) -> None:
         update_identity_indexes(session, vault, member_id, {"email": f"{uuid4()}@example.se"})
 
 
-def test_bounced_address_is_marked_and_gets_no_mail(any_database: Database, vault: Vault) -> None:
+def test_bounced_address_is_flagged_and_gets_no_mail(any_database: Database, vault: Vault) -> None:
     member_id = seed_member(any_database, vault, email="delad@example.se")
     relative = seed_member(any_database, vault, email="delad@example.se")
     ids = (member_id, create_prospect(any_database, vault).id)
@@ -70,14 +70,14 @@ def test_bounced_address_is_marked_and_gets_no_mail(any_database: Database, vaul
 
     handle_bounces(any_database, *bounces, *bounces)
 
-    assert [marks(any_database, each) for each in ids] == [{"email_bounced"}] * 2
+    assert [flags(any_database, each) for each in ids] == [{"email_bounced"}] * 2
     unreachable = recipients(any_database, vault, *ids).unreachable
     assert [each.obstacle for each in unreachable] == ["bounced_before"] * 2
     page = audience(any_database, member_ids=[member_id, relative])
     assert (page.bounced_before, page.reachable) == ([member_id], [relative])
 
 
-def test_new_address_is_not_marked_in_either_order(database: Database, vault: Vault) -> None:
+def test_new_address_is_not_flagged_in_either_order(database: Database, vault: Vault) -> None:
     early, late = seed_member(database, vault), seed_member(database, vault)
     bounce(database, vault, early)
     late_bounce = bounce_of(database, vault, late)
@@ -89,7 +89,7 @@ def test_new_address_is_not_marked_in_either_order(database: Database, vault: Va
     assert audience(database).reachable == sorted([early, late])
 
 
-def test_only_later_mail_brings_a_removed_mark_back(any_database: Database, vault: Vault) -> None:
+def test_only_later_mail_brings_a_removed_flag_back(any_database: Database, vault: Vault) -> None:
     member_id = seed_member(any_database, vault)
     earlier = bounce_of(any_database, vault, member_id)
     handle_bounces(any_database, earlier)
@@ -97,12 +97,12 @@ def test_only_later_mail_brings_a_removed_mark_back(any_database: Database, vaul
         remove_bounces(session, person_id=member_id)
 
     handle_bounces(any_database, earlier)
-    assert marks(any_database, member_id) == set()
+    assert flags(any_database, member_id) == set()
     handle_bounces(any_database, replace(earlier, since=clock.now()))
-    assert marks(any_database, member_id) == {"email_bounced"}
+    assert flags(any_database, member_id) == {"email_bounced"}
 
 
-def test_code_removes_the_marks_of_its_address_only(database: Database, vault: Vault) -> None:
+def test_code_removes_the_flags_of_its_address_only(database: Database, vault: Vault) -> None:
     couple = [seed_member(database, vault, email="delad@example.se") for _ in range(2)]
     moved = seed_member(database, vault)
     proofs = [bounce_of(database, vault, each) for each in (couple[0], moved)]
@@ -132,16 +132,16 @@ def test_bounce_follows_join_and_merge_in_either_order(database: Database, vault
         if is_late:
             handle_bounces(database, event)
 
-        assert marks(database, target) == {"email_bounced"}
+        assert flags(database, target) == {"email_bounced"}
 
 
 def test_highest_version_of_call_choice_wins(any_database: Database, vault: Vault) -> None:
     member_id = seed_member(any_database, vault)
 
     choose_calls(any_database, member_id, 1, 3, 2, 3)
-    assert marks(any_database, member_id) == {"do_not_call"}
+    assert flags(any_database, member_id) == {"do_not_call"}
     choose_calls(any_database, member_id, 4, 1)
-    assert marks(any_database, member_id) == set()
+    assert flags(any_database, member_id) == set()
 
 
 def test_do_not_call_leaves_the_lists_to_call(database: Database, vault: Vault) -> None:
@@ -154,14 +154,14 @@ def test_do_not_call_leaves_the_lists_to_call(database: Database, vault: Vault) 
 
     for person_id in (member_id, veteran_id, prospect_id):
         choose_calls(database, person_id, 1)
-    assert (lists(database), marks(database, prospect_id)) == ({}, {"do_not_call"})
+    assert (lists(database), flags(database, prospect_id)) == ({}, {"do_not_call"})
 
     for person_id in (member_id, veteran_id, prospect_id):
         choose_calls(database, person_id, 2)
     assert lists(database) == before
 
 
-def test_marks_are_exported_and_stay_erased(database: Database, vault: Vault) -> None:
+def test_flags_are_exported_and_stay_erased(database: Database, vault: Vault) -> None:
     member_id, prospect_id = seed_member(database, vault), create_prospect(database, vault).id
     bounces = [bounce_of(database, vault, each) for each in (member_id, prospect_id)]
 
@@ -174,7 +174,7 @@ def test_marks_are_exported_and_stay_erased(database: Database, vault: Vault) ->
     assert count_rows(database) == 4
     leave(database, member_id, clock.today())
     with database.transaction() as session:
-        exported = export_member(session, vault, member_id)["contact_marks"]
+        exported = export_member(session, vault, member_id)["contact_flags"]
         erase_member(session, locked(session, Member, member_id), lambda _: True)
         withdraw_prospect(session, prospect_id)
     report()
@@ -186,7 +186,7 @@ def test_marks_are_exported_and_stay_erased(database: Database, vault: Vault) ->
     assert count_rows(database) == 0
 
 
-def test_prospect_with_members_id_cannot_erase_marks(database: Database, vault: Vault) -> None:
+def test_prospect_with_members_id_cannot_erase_flags(database: Database, vault: Vault) -> None:
     member_id = seed_member(database, vault)
     choose_calls(database, member_id, 1)
     create_prospect(database, vault, id=member_id)
@@ -194,7 +194,7 @@ def test_prospect_with_members_id_cannot_erase_marks(database: Database, vault: 
     with database.transaction() as session:
         withdraw_prospect(session, member_id)
 
-    assert marks(database, member_id) == {"do_not_call"}
+    assert flags(database, member_id) == {"do_not_call"}
 
 
 def test_prospect_with_members_id_cannot_join(database: Database, vault: Vault) -> None:

@@ -1,4 +1,4 @@
-/** The mark on an address from which mail comes back. */
+/** The bounce flag on an e-mail address from which mail comes back. */
 
 /** @import { Content } from "../../../types.js" */
 import { nothing } from "../../../parts/html.js";

@@ -46,15 +46,15 @@ def has_bounced(
     )
 
 
-def is_marked(session: Session, member: Member) -> bool:
+def is_flagged(session: Session, member: Member) -> bool:
     query = select(has_bounced(Member.id, Member.email_mark)).where(Member.id == member.id)
     return bool(session.scalar(query))
 
 
 def remove_bounces(session: Session, **where: UUID | bytes | None) -> None:
     """An officer vouches for a `person_id`. A code proves an `email_mark`, whoever has it."""
-    marked = update(BouncedAddress).filter_by(removed_at=None, **where)
-    session.execute(marked.values(removed_at=clock.now()))
+    flagged = update(BouncedAddress).filter_by(removed_at=None, **where)
+    session.execute(flagged.values(removed_at=clock.now()))
 
 
 def refuses_calls(person_id: InstrumentedAttribute[UUID]) -> ColumnElement[bool]:
@@ -81,16 +81,16 @@ def merge_bounces(session: Session, from_id: UUID, into_id: UUID) -> None:
     copy_bounces(session, {from_id: into_id})
 
 
-def delete_marks(session: Session, person_ids: Collection[UUID]) -> None:
+def delete_flags(session: Session, person_ids: Collection[UUID]) -> None:
     for model in (BouncedAddress, CallChoice):
         session.execute(delete(model).where(model.person_id.in_(person_ids)))
 
 
-def erase_marks(session: Session, member_id: UUID) -> None:
-    delete_marks(session, [member_id])
+def erase_flags(session: Session, member_id: UUID) -> None:
+    delete_flags(session, [member_id])
 
 
-def export_marks(session: Session, _vault: object, member_id: UUID) -> list[Mapping[str, object]]:
+def export_flags(session: Session, _vault: object, member_id: UUID) -> list[Mapping[str, object]]:
     """Return a row for each address that bounced, and one for the choice about calls."""
     bounces = session.scalars(select(BouncedAddress).where(BouncedAddress.person_id == member_id))
     rows: list[Mapping[str, object]] = [

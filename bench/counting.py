@@ -45,7 +45,7 @@ class Contender(NamedTuple):
     command: tuple[str | Path, ...]
     queue: str = "peer"
     database: str = "peer"
-    clear_marks: str = "TRUNCATE handled_event"
+    clear_markers: str = "TRUNCATE processed_event"
 
 
 CONTENDERS = {
@@ -53,7 +53,7 @@ CONTENDERS = {
         (sys.executable, "-m", "samtal", "run", "metrics"),
         queue="metrics.subscription",
         database="metrics",
-        clear_marks="DELETE FROM handled WHERE source = 'campaign'",
+        clear_markers="DELETE FROM processed_events WHERE source = 'campaign'",
     ),
     "pika": Contender((sys.executable, PEERS / "pika_consumer.py")),
     "nodejs": Contender(("node", PEERS / "nodejs/consumer.js")),
@@ -138,7 +138,7 @@ def count(system: System, contender: Contender, events: list[Event]) -> float:
         database.autocommit = True
         channel, cursor = broker.channel(), database.cursor()
         cursor.execute("TRUNCATE day_counter, year_counter")
-        cursor.execute(contender.clear_marks)
+        cursor.execute(contender.clear_markers)
         cursor.execute("CHECKPOINT")
         middle = len(events) // 2
         messages = [*events[:middle], *events[:DUPLICATES], *events[middle:]]

@@ -1,5 +1,5 @@
 -- The peers' tables. The counters are the same as those of metrics.
-CREATE TABLE handled_event (event_id uuid PRIMARY KEY);
+CREATE TABLE processed_event (event_id uuid PRIMARY KEY);
 CREATE TABLE day_counter (
     unit varchar(64), measure varchar(60), day date, value bigint NOT NULL, own bigint NOT NULL,
     PRIMARY KEY (unit, measure, day)

@@ -11,7 +11,7 @@ from nameko.containers import ServiceContainer  # noqa: E402
 from nameko.events import event_handler  # noqa: E402
 from sqlalchemy import create_engine, text  # noqa: E402
 
-MARK_HANDLED = text("INSERT INTO handled_event VALUES (:id) ON CONFLICT DO NOTHING")
+MARK_PROCESSED = text("INSERT INTO processed_event VALUES (:id) ON CONFLICT DO NOTHING")
 INCREMENT_DAYS = text("""
     INSERT INTO day_counter AS old
     SELECT code, :measure, :day, :count, CASE code WHEN :unit THEN :count ELSE 0 END
@@ -40,7 +40,7 @@ class Counting:
         day, measure = date.fromisoformat(data["held_on"]), f"conversations.{data['arena']}"
         values = {**data, "units": units, "measure": measure, "day": day, "year": day.year}
         with engine.begin() as connection:
-            if connection.execute(MARK_HANDLED, {"id": event["id"]}).rowcount:
+            if connection.execute(MARK_PROCESSED, {"id": event["id"]}).rowcount:
                 connection.execute(INCREMENT_DAYS, values)
                 connection.execute(INCREMENT_YEARS, values)
 

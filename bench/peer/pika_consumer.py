@@ -10,8 +10,8 @@ import psycopg2
 BATCH_SIZE = 5000
 IDLE_SECONDS = 0.02
 
-MARK_HANDLED = """
-    INSERT INTO handled_event SELECT unnest(%s::uuid[])
+MARK_PROCESSED = """
+    INSERT INTO processed_event SELECT unnest(%s::uuid[])
     ON CONFLICT DO NOTHING RETURNING event_id"""
 # Rows are locked in key order, so that replicas cannot deadlock.
 INCREMENT = """
@@ -40,7 +40,7 @@ def array(values):
 
 def count(cursor, parents, events):
     by_id = {event["id"]: event["data"] for event in events}
-    cursor.execute(MARK_HANDLED, [array(by_id)])
+    cursor.execute(MARK_PROCESSED, [array(by_id)])
     own, totals = Counter(), Counter()
     for (event_id,) in cursor.fetchall():
         data = by_id[event_id]

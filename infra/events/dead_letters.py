@@ -175,7 +175,7 @@ def discard(session: Session, subscription: str, selection: Selection) -> int:
             if (event := _event_of(row.type, row.body))
         ]
     # Mark all events in one call, so locks are taken in the same order as in event handling.
-    inbox.mark_handled(session, subscription, events)
+    inbox.mark_processed(session, subscription, events)
     return len(ids)
 
 

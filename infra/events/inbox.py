@@ -24,10 +24,10 @@ Key = tuple[str, str, int]
 """Identifies one row of the deduplication bitmap as (source, epoch, block number)."""
 
 
-class Handled(Base):
+class ProcessedEvents(Base):
     """A bitmap that records which of 1,024 consecutive feed positions have been handled."""
 
-    __tablename__ = "handled"
+    __tablename__ = "processed_events"
 
     subscription: Mapped[str] = mapped_column(String(80), primary_key=True)
     source: Mapped[str] = mapped_column(String(40), primary_key=True)
@@ -37,26 +37,26 @@ class Handled(Base):
 
 
 # These statements are built once, because building them takes longer than running them.
-HANDLED = cast("Table", Handled.__table__)
-FEED_COLUMNS = tuple_(HANDLED.c.source, HANDLED.c.epoch)
+PROCESSED_EVENTS = cast("Table", ProcessedEvents.__table__)
+FEED_COLUMNS = tuple_(PROCESSED_EVENTS.c.source, PROCESSED_EVENTS.c.epoch)
 FEED_PARAMETERS = tuple_(bindparam("source", type_=String), bindparam("epoch", type_=String))
-BLOCKS = select(HANDLED).where(HANDLED.c.subscription == bindparam("subscription"))
+BLOCKS = select(PROCESSED_EVENTS).where(PROCESSED_EVENTS.c.subscription == bindparam("subscription"))
 LAST_BLOCK = BLOCKS.order_by(
-    HANDLED.c.source.desc(), HANDLED.c.epoch.desc(), HANDLED.c.block.desc()
+    PROCESSED_EVENTS.c.source.desc(), PROCESSED_EVENTS.c.epoch.desc(), PROCESSED_EVENTS.c.block.desc()
 ).limit(1)
 LAST_BLOCK_OF_PREVIOUS_FEED = LAST_BLOCK.where(FEED_COLUMNS < FEED_PARAMETERS)
 LOCK_BLOCKS = (
     BLOCKS.where(
-        HANDLED.c.source == bindparam("source"),
-        HANDLED.c.epoch == bindparam("epoch"),
-        HANDLED.c.block.in_(bindparam("numbers", expanding=True)),
+        PROCESSED_EVENTS.c.source == bindparam("source"),
+        PROCESSED_EVENTS.c.epoch == bindparam("epoch"),
+        PROCESSED_EVENTS.c.block.in_(bindparam("numbers", expanding=True)),
     )
-    .order_by(HANDLED.c.block)
+    .order_by(PROCESSED_EVENTS.c.block)
     .with_for_update()
 )
 
 
-def mark_handled(
+def mark_processed(
     session: Session, subscription: str, events: Iterable[Event[Any]]
 ) -> list[Event[Any]]:
     """Mark `events` handled and return the new ones, in order and without duplicates.
@@ -72,17 +72,17 @@ def mark_handled(
             blocks[key][byte] |= mask
             changed.add(key)
             new.append(event)
-    upsert_all(session, Handled, [_row(subscription, key, blocks[key]) for key in changed], "bits")
+    upsert_all(session, ProcessedEvents, [_row(subscription, key, blocks[key]) for key in changed], "bits")
     return new
 
 
-def handled(session: Session, subscription: str, events: Sequence[Event[Any]]) -> list[Event[Any]]:
+def processed(session: Session, subscription: str, events: Sequence[Event[Any]]) -> list[Event[Any]]:
     keys = {_place(event.source, event.epoch, event.position)[0] for event in events}
     blocks = _read_blocks(session, subscription, keys)
-    return [e for e in events if is_marked(blocks, e.source, e.epoch, e.position)]
+    return [e for e in events if is_processed(blocks, e.source, e.epoch, e.position)]
 
 
-def is_marked(
+def is_processed(
     blocks: Mapping[Key, bytes | bytearray], source: str, epoch: str, position: int
 ) -> bool:
     key, byte, mask = _place(source, epoch, position)
@@ -93,18 +93,18 @@ def blocks_after(
     session: Session, subscription: str, feeds: Iterable[Feed], position: int
 ) -> dict[Key, bytes]:
     """Return the deduplication bitmaps that cover the given position and later ones."""
-    query = select(Handled).where(
-        Handled.subscription == subscription,
-        tuple_(Handled.source, Handled.epoch).in_(feeds),
-        Handled.block >= position // BLOCK_POSITIONS,
+    query = select(ProcessedEvents).where(
+        ProcessedEvents.subscription == subscription,
+        tuple_(ProcessedEvents.source, ProcessedEvents.epoch).in_(feeds),
+        ProcessedEvents.block >= position // BLOCK_POSITIONS,
     )
     return {(row.source, row.epoch, row.block): row.bits for row in session.scalars(query)}
 
 
-def lock_marks(session: Session) -> None:
+def lock_markers(session: Session) -> None:
     """Lock the deduplication table against other writers until the commit."""
     if session.get_bind().dialect.name == "postgresql":
-        session.execute(text("LOCK TABLE handled IN EXCLUSIVE MODE"))
+        session.execute(text("LOCK TABLE processed_events IN EXCLUSIVE MODE"))
 
 
 def last_positions(session: Session, subscription: str) -> dict[Feed, int]:
@@ -119,10 +119,10 @@ def last_positions(session: Session, subscription: str) -> dict[Feed, int]:
     return positions
 
 
-def merge_marks(session: Session, subscription: str, rows: Sequence[Handled]) -> None:
+def merge_markers(session: Session, subscription: str, rows: Sequence[ProcessedEvents]) -> None:
     """Merge the given deduplication bitmaps into those of `subscription`.
 
-    The bitmaps can come from another subscription. Call `lock_marks` first.
+    The bitmaps can come from another subscription. Call `lock_markers` first.
     """
     added = {(row.source, row.epoch, row.block): row.bits for row in rows}
     blocks = _read_blocks(session, subscription, set(added))
@@ -132,7 +132,7 @@ def merge_marks(session: Session, subscription: str, rows: Sequence[Handled]) ->
         after = bytes(a | b for a, b in zip(before, bits, strict=True))
         if after != before:
             changed.append(_row(subscription, key, after))
-    upsert_all(session, Handled, changed, "bits")
+    upsert_all(session, ProcessedEvents, changed, "bits")
 
 
 def _place(source: str, epoch: str, position: int) -> tuple[Key, int, int]:
@@ -145,7 +145,7 @@ def _lock_blocks(session: Session, subscription: str, keys: set[Key]) -> dict[Ke
     blocks = _read_blocks(session, subscription, keys)
     if missing := keys - blocks.keys():
         rows = [_row(subscription, key, _BLANK) for key in sorted(missing)]
-        insert_ignore(session, Handled, rows, "block")
+        insert_ignore(session, ProcessedEvents, rows, "block")
         blocks = _read_blocks(session, subscription, keys)
     return blocks
 
@@ -162,8 +162,8 @@ def _read_blocks(session: Session, subscription: str, keys: set[Key]) -> dict[Ke
     return blocks
 
 
-def _row(subscription: str, key: Key, bits: bytes | bytearray) -> Handled:
+def _row(subscription: str, key: Key, bits: bytes | bytearray) -> ProcessedEvents:
     source, epoch, block = key
-    return Handled(
+    return ProcessedEvents(
         subscription=subscription, source=source, epoch=epoch, block=block, bits=bytes(bits)
     )

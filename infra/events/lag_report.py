@@ -94,9 +94,9 @@ class LagReport:
                 positions = self._last_positions(session, source)
                 last = _last_handled(positions, head)
                 start = max(0, last - GAP_WINDOW)
-                marks = inbox.blocks_after(session, self.subscription.name, positions, start)
+                markers = inbox.blocks_after(session, self.subscription.name, positions, start)
                 unread = self._unread(session, source, head, start)
-            count, oldest = self._count_missing(source, head, start, marks)
+            count, oldest = self._count_missing(source, head, start, markers)
             if unread:
                 oldest = self.feeds[source].read(unread.start, 1).entries
         except (OSError, KeyError):
@@ -119,7 +119,7 @@ class LagReport:
         return range(start, until if cursor.behind else 0)
 
     def _count_missing(
-        self, source: str, head: Page, after: int, marks: Mapping[inbox.Key, bytes]
+        self, source: str, head: Page, after: int, markers: Mapping[inbox.Key, bytes]
     ) -> tuple[int, list[Entry]]:
         """Count the unhandled events whose position is greater than `after`.
 
@@ -128,13 +128,13 @@ class LagReport:
         """
         count, oldest = 0, list[Entry]()
         while after < head.head and count < MAX_MISSING:
-            entries, after = self._read_missing(source, after, marks)
+            entries, after = self._read_missing(source, after, markers)
             count += len(entries)
             oldest = oldest or entries[:1]
         return count + max(0, head.head - after), oldest
 
     def _read_missing(
-        self, source: str, after: int, marks: Mapping[inbox.Key, bytes]
+        self, source: str, after: int, markers: Mapping[inbox.Key, bytes]
     ) -> tuple[list[Entry], int]:
         """Read one page of the feed, and return `(unhandled_events, resume_position)`.
 
@@ -143,7 +143,7 @@ class LagReport:
         time.sleep(0)  # Lets other requests run between two pages of a local feed.
         page = self.feeds[source].read(after, BATCH_SIZE, self.subscription.routing_keys(source))
         entries = [
-            e for e in page.entries if not inbox.is_marked(marks, source, e.epoch, e.position)
+            e for e in page.entries if not inbox.is_processed(markers, source, e.epoch, e.position)
         ]
         if not entries:
             return [], page.next

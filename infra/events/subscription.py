@@ -164,7 +164,7 @@ class Subscription:
 
     def _handle_new(self, session: Session, events: list[Event[Any]]) -> ByType:
         """Handle the events that are not duplicates, and return them."""
-        new = inbox.mark_handled(session, self.name, events)
+        new = inbox.mark_processed(session, self.name, events)
         # Group by type first, which is faster than hashing a handler for each event.
         by_type: ByType = {}
         for event in new:

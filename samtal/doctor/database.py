@@ -40,7 +40,7 @@ CONNECTION_ADVICE = (
 PostgreSQL gives no error codes for failed connections, so the text is matched.
 """
 
-WRITTEN_TABLES = ("outbox", "feed", "handled", "dead_letter")
+WRITTEN_TABLES = ("outbox", "feed", "processed_events", "dead_letter")
 MAX_PUBLISHING_SECONDS = 30.0
 
 

@@ -19,7 +19,7 @@ from tests.chaos.stage import stage, watched
 from tests.chaos.traffic import traffic
 from tests.chaos.truth import Truth
 
-MUTATIONS = ("no-marks", "ack-first", "send-again")
+MUTATIONS = ("no-markers", "ack-first", "send-again")
 
 
 def main() -> int:

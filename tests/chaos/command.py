@@ -1,7 +1,7 @@
 """Runs the `samtal` command with the stage's clock, and optionally with a deliberate bug.
 
 The fork server runs this file. The first argument names the bug, which the chaos suite is expected
-to detect. For example, `no-marks run metrics` runs the metrics service with the "no-marks" bug.
+to detect. For example, `no-markers run metrics` runs the metrics service with the "no-markers" bug.
 """
 
 import os
@@ -41,15 +41,15 @@ def hurry_mail() -> None:
     deliveries.LEASE = deliveries.SENDING_TIMEOUT = deliveries.FIRST_RETRY = timedelta(seconds=2)
 
 
-def no_marks() -> None:
+def no_markers() -> None:
     """Inject a bug that treats duplicate events as new."""
-    marking = inbox.mark_handled
+    marking = inbox.mark_processed
 
     def mark(session: Session, subscription: str, events: Sequence[Event[Any]]) -> list[Event[Any]]:
         marking(session, subscription, events)
         return list(events)
 
-    inbox.mark_handled = mark
+    inbox.mark_processed = mark
 
 
 def ack_first() -> None:
@@ -77,7 +77,7 @@ def send_again() -> None:
 
 MUTATIONS: dict[str, Callable[[], None]] = {
     "as-promised": lambda: None,
-    "no-marks": no_marks,
+    "no-markers": no_markers,
     "ack-first": ack_first,
     "send-again": send_again,
 }

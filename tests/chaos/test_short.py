@@ -95,7 +95,7 @@ def killed_while_counting(short: Short, seed: int) -> None:
     short.stage.settle()
     counting = psycopg2.connect(short.stage.database.url("metrics"))
     with counting.cursor() as cursor:
-        cursor.execute("LOCK TABLE handled")
+        cursor.execute("LOCK TABLE processed_events")
         with traffic(short.stage.urls, short.stage.token, short.truth, seed) as busy:
             eventually(lambda: busy.asked[0] > 20, "something is reported")
         eventually(lambda: is_held_up(cursor), "a transaction of metrics waits")
@@ -124,6 +124,6 @@ def test_chaos_suite_detects_lost_events(short: Short) -> None:
 
 
 def test_suite_detects_double_counting_when_deduplication_is_disabled(short: Short) -> None:
-    short.mutate("no-marks")
+    short.mutate("no-markers")
     messages.twice(short.stage, Random(SEED), PACE)
     eventually(lambda: lost_and_double(short.differences())[1] > 0, "doubles are noticed")

@@ -28,7 +28,7 @@ PLUMBING = {
     "feed_1",
     "published",
     "returned",
-    "handled",
+    "processed_events",
     "cursor",
     "webhook_position",
     # A daily job counts the segments, and it may run during a test.

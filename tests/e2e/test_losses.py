@@ -100,7 +100,7 @@ def test_service_does_not_ack_messages_of_another_service(platform: Platform, be
     both = platform.host(["training", "metrics"], platform.ports)
     platform.running |= {"training": both, "metrics": both}
     with closing(psycopg2.connect(platform.database.url("metrics"))) as held:
-        held.cursor().execute("LOCK TABLE handled")
+        held.cursor().execute("LOCK TABLE processed_events")
         platform.join()
         platform.report(8)
         eventually(lambda: platform.is_current("training"), "training is current")

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from infra.database import Base, Database
 from infra.events.event import Event, data_class_of
 from infra.events.feed_table import Entry, Page
-from infra.events.inbox import Handled
+from infra.events.inbox import ProcessedEvents
 from infra.events.subscription import Handle, Handler, Subscription
 from infra.service.subscribe import Subscribe
 from services.metrics.rebuilds.replay import REBUILT_TABLES, Plan
@@ -117,7 +117,7 @@ def rows(database: Database, *models: type[Base]) -> dict[str, list[tuple[Any, .
     """
     rows_by_table = {}
     with database.read_only() as session:
-        for model in models or (*REBUILT_TABLES, Handled):
+        for model in models or (*REBUILT_TABLES, ProcessedEvents):
             table = model.__table__
             keys = list(table.primary_key.columns)  # type: ignore[attr-defined]
             query = select(table).order_by(*keys)

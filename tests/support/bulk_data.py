@@ -163,7 +163,7 @@ def conversations(server: PostgresServer, name: str, years: Years) -> str:
 def fill_metrics(server: PostgresServer, name: str, years: Years, epoch: str) -> None:
     """Fill an empty metrics database as if it had handled the events of all reports."""
     server.execute(
-        marks(years.count, epoch),
+        markers(years.count, epoch),
         counters(years),
         "VACUUM ANALYZE handled",
         "VACUUM ANALYZE day_counter",
@@ -172,14 +172,14 @@ def fill_metrics(server: PostgresServer, name: str, years: Years, epoch: str) ->
     )
 
 
-def marks(count: int, epoch: str) -> str:
-    """Return SQL that marks events 1 to `count` as handled in the inbox.
+def markers(count: int, epoch: str) -> str:
+    """Return SQL that marks events 1 to `count` as processed in the inbox.
 
     `count` must be a multiple of eight.
     """
     full = f"least({BLOCK_POSITIONS}, {count} - block * {BLOCK_POSITIONS}) / 8"
     return f"""
-        INSERT INTO handled (subscription, source, epoch, block, bits)
+        INSERT INTO processed_events (subscription, source, epoch, block, bits)
         SELECT 'metrics', 'campaign', '{epoch}', block,
             decode(repeat('ff', {full}) || repeat('00', {BLOCK_POSITIONS // 8} - {full}), 'hex')
         FROM generate_series(0, {(count - 1) // BLOCK_POSITIONS}) block"""

@@ -6,8 +6,8 @@ const { setTimeout: sleep } = require("node:timers/promises");
 const BATCH_SIZE = 5000;
 const IDLE_MS = 20;
 
-const MARK_HANDLED = `
-  INSERT INTO handled_event SELECT unnest($1::uuid[])
+const MARK_PROCESSED = `
+  INSERT INTO processed_event SELECT unnest($1::uuid[])
   ON CONFLICT DO NOTHING RETURNING event_id`;
 // Rows are locked in key order, so that replicas cannot deadlock.
 const INCREMENT = `
@@ -26,7 +26,7 @@ const INCREMENT = `
 
 async function count(database, parents, events) {
   const byId = new Map(events.map((event) => [event.id, event.data]));
-  const { rows } = await database.query(MARK_HANDLED, [[...byId.keys()]]);
+  const { rows } = await database.query(MARK_PROCESSED, [[...byId.keys()]]);
   const counters = new Map();
   for (const { event_id: id } of rows) {
     const { unit: club, arena, held_on: day, count: amount } = byId.get(id);

@@ -18,7 +18,7 @@ from infra.events import inbox
 from infra.events.dead_letters import DeadLetter
 from infra.events.feed import END_OF_FEED, Feed
 from infra.events.feed_table import Page
-from infra.events.inbox import Handled
+from infra.events.inbox import ProcessedEvents
 from infra.events.subscription import Subscription
 from infra.domain.organisation import units
 from infra.domain.organisation.units import Unit
@@ -179,7 +179,7 @@ class RebuildJob:
             rebuild = models.running(session, self._id)
             if rebuild is None:
                 raise RebuildFailed("Another rebuild has begun.")
-            inbox.lock_marks(session)
+            inbox.lock_markers(session)
             handled = inbox.last_positions(session, name)
             read_feeds = {(source.name, source.epoch) for source in self._sources}
             for source_name, _ in handled.keys() - known_feeds - read_feeds:
@@ -192,9 +192,9 @@ class RebuildJob:
             self._check_dead_letters(session, shadow)
             shadow.replace_live_tables(session, self._plan.models)
             with shadow.database.read_only() as rebuilt:
-                marks = rebuilt.scalars(select(Handled).execution_options(yield_per=BATCH_SIZE))
-                for batch in marks.partitions():
-                    inbox.merge_marks(session, name, batch)
+                markers = rebuilt.scalars(select(ProcessedEvents).execution_options(yield_per=BATCH_SIZE))
+                for batch in markers.partitions():
+                    inbox.merge_markers(session, name, batch)
             units.changed(session)
             rebuild.sources = [source.status() for source in self._sources]
             models.finish(rebuild, "done")
@@ -206,7 +206,7 @@ class RebuildJob:
             for batch in letters.partitions():
                 errors = {letter.body: letter.error for letter in batch}
                 events = [each for letter in batch if (each := letter.event())]
-                for event in inbox.handled(session, self._plan.live.name, events):
+                for event in inbox.processed(session, self._plan.live.name, events):
                     raise RebuildFailed(
                         f"{event.type} at {event.position} is counted, and could not be "
                         f"counted again: {errors[event.body]}"

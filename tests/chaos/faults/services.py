@@ -53,7 +53,7 @@ def kill_uncommitted(stage: Stage, chance: Random, pace: float) -> None:
     """Kill the metrics service while its transaction waits for a table lock."""
     with closing(psycopg2.connect(stage.database.url("metrics"))) as held:
         cursor = held.cursor()
-        cursor.execute("LOCK TABLE handled")
+        cursor.execute("LOCK TABLE processed_events")
         eventually(lambda: is_held_up(cursor), "a transaction of metrics waits", 60)
         stage.kill(stage.running["metrics"])
     last(chance, pace, 0.0, 2.0)

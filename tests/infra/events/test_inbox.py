@@ -11,11 +11,11 @@ from tests.infra.samples import event
 
 def marked(database: Database, *positions: int, epoch: str = "e") -> list[int]:
     with database.transaction() as session:
-        fresh = inbox.mark_handled(session, "sub", [event(p, epoch=epoch) for p in positions])
+        fresh = inbox.mark_processed(session, "sub", [event(p, epoch=epoch) for p in positions])
     return [one.position for one in fresh]
 
 
-def test_event_can_be_marked_handled_only_once(database: Database) -> None:
+def test_event_can_be_marked_processed_only_once(database: Database) -> None:
     assert marked(database, 3, 1, 3) == [3, 1]
     assert marked(database, 1, 2, 3, 4) == [2, 4]
 
@@ -31,10 +31,10 @@ def test_same_position_in_new_epoch_is_not_a_duplicate(database: Database) -> No
     assert marked(database, 1, 2, epoch="after a restore") == [1, 2]
 
 
-def test_event_is_not_marked_handled_after_rollback(database: Database) -> None:
+def test_event_is_not_marked_processed_after_rollback(database: Database) -> None:
     def fail() -> None:
         with database.transaction() as session:
-            inbox.mark_handled(session, "sub", [event(1)])
+            inbox.mark_processed(session, "sub", [event(1)])
             raise RuntimeError
 
     with pytest.raises(RuntimeError):

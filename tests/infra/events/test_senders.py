@@ -1,4 +1,4 @@
-"""Tests that an event forged by another service is never handled or marked handled."""
+"""Tests that an event forged by another service is never handled or marked as processed."""
 
 import json
 from typing import Any

@@ -11,7 +11,7 @@ from infra.database import Database
 from infra.events import outbox, partitions
 from infra.events.feed import LocalFeed
 from infra.events.feed_reader import FeedReader
-from infra.events.inbox import Handled
+from infra.events.inbox import ProcessedEvents
 from infra.events.lag_report import LagReport
 from services.campaign.conversations.events import ConversationLogged
 from services.metrics.counting.counters import DayCounter, YearCounter
@@ -93,8 +93,8 @@ def test_counters_can_be_built_and_rebuilt_from_partitioned_feed(
     pump.run("campaign", lambda: True)
     counted = rows(metrics.database, *COUNTERS)
     assert counted == rows(copy, *COUNTERS), "SQL and the handlers count alike"
-    marks = rows(metrics.database, Handled)["handled"]
-    assert [row for row in marks if row[1] == "campaign"] == rows(copy, Handled)["handled"]
+    markers = rows(metrics.database, ProcessedEvents)["processed_events"]
+    assert [row for row in markers if row[1] == "campaign"] == rows(copy, ProcessedEvents)["processed_events"]
     assert max(v for u, *_, v in counted["year_counter"] if u == "SE") > 0
 
     for number in range(3):

@@ -73,7 +73,7 @@ def upgrade() -> None:
         sa.Column("issued_before", INSTANT, primary_key=True),
     )
     op.create_table(
-        "handled",
+        "processed_events",
         sa.Column("subscription", sa.String(80), primary_key=True),
         sa.Column("source", sa.String(40), primary_key=True),
         sa.Column("epoch", sa.String(36), primary_key=True),

@@ -112,8 +112,8 @@ def member_row(vault: Vault, random: Random, number: int, name: str) -> dict[str
         "interests": random.sample(("skola", "vård"), random.randrange(3)),
         "competences": [],
         "personal": vault.encrypt(personal),
-        "email_mark": vault.index("email", email),
-        "phone_mark": vault.index("phone", phone),
+        "email_index": vault.index("email", email),
+        "phone_index": vault.index("phone", phone),
     }
 
 

@@ -104,7 +104,7 @@ def _read(settings: Config) -> Removals:
             indexes=[
                 (
                     str(each.id),
-                    each.mark.hex(),
+                    each.blind_index.hex(),
                     str(each.new_from),
                     each.unit,
                     each.identified_by,
@@ -183,13 +183,13 @@ def _keep_out(session: Session, removals: Removals) -> None:
     indexes = [
         ErasedIndex(
             id=UUID(index_id),
-            mark=bytes.fromhex(mark),
+            blind_index=bytes.fromhex(blind_index),
             new_from=date.fromisoformat(new_from),
             unit=unit,
             identified_by=identified_by,
             was_taken_out=was_taken_out,
         )
-        for index_id, mark, new_from, unit, identified_by, was_taken_out in removals["indexes"]
+        for index_id, blind_index, new_from, unit, identified_by, was_taken_out in removals["indexes"]
     ]
     insert_ignore(session, ErasedIndex, indexes)
     for application in session.scalars(select(Application)).all():

@@ -41,7 +41,7 @@ def invitation_token(membership: Running, prospect_id: str) -> str:
         vault = Vaults(Cipher([DATA_KEY])).open(database)
         with database.read_only() as session:
             prospect = session.get_one(Prospect, UUID(prospect_id))
-    return create_invitation_token(vault, prospect.id, prospect.email_mark or b"")
+    return create_invitation_token(vault, prospect.id, prospect.email_index or b"")
 
 
 def database_of(running: Running, service: str) -> Database:

@@ -24,13 +24,13 @@ class AddressOwner:
 
 @dataclass(frozen=True, kw_only=True)
 class AddressOwners:
-    """The current members with an address. `mark` is its blind index, also if nobody has it.
+    """The current members with an address. `blind_index` is its blind index, also if nobody has it.
 
     `email` is the spelling that was compared. Another spelling could be somebody else's mailbox.
     """
 
     email: Annotated[str | None, Text(high=320)]
-    mark: str
+    blind_index: str
     owners: list[AddressOwner]
 
 

@@ -89,8 +89,8 @@ ADDRESS_LIMIT = Limit("codes of an address", 10, timedelta(hours=1))
 def count_request(session: Session, settings: Config, address: AddressOwners) -> None:
     """Raise TooManyRequests if the address has had its codes, whether or not it is a member's."""
     for limit in CLIENT_LIMITS_PER_ADDRESS:
-        limit.count(session, settings, f"{client_address()} {address.mark}")
-    ADDRESS_LIMIT.count(session, settings, address.mark)
+        limit.count(session, settings, f"{client_address()} {address.blind_index}")
+    ADDRESS_LIMIT.count(session, settings, address.blind_index)
 
 
 def create_code(
@@ -100,7 +100,7 @@ def create_code(
     address: AddressOwners,
     language: Language = DEFAULT_LANGUAGE,
 ) -> SecretMessage:
-    row = SignInCode(id=uuid4(), sent_at=clock.now(), address=address.mark, browser=digest(cookie))
+    row = SignInCode(id=uuid4(), sent_at=clock.now(), address=address.blind_index, browser=digest(cookie))
     session.add(row)
     return SecretMessage(
         id=row.id,
@@ -115,6 +115,6 @@ def create_code(
 def try_sign_in_code(
     session: Session, settings: Config, cookie: str, address: AddressOwners, typed: str
 ) -> SignInCode | None:
-    where, is_own = SignInCode.address == address.mark, SignInCode.browser == digest(cookie)
+    where, is_own = SignInCode.address == address.blind_index, SignInCode.browser == digest(cookie)
     hash_with_key = partial(keyed_hash, settings)
     return try_code(session, SignInCode, typed, hash_with_key, where=where, is_own=is_own)

@@ -39,9 +39,9 @@ def _is_absent(upload: Import) -> ColumnElement[bool]:
     other = aliased(Member)
     rejected = select(ImportRow).where(upload.has_row(), ImportRow.status == "rejected").subquery()
     named: CompoundSelect[Any] = union(
-        select(other.id).join(rejected, other.member_number_mark == rejected.c.member_number_mark),
+        select(other.id).join(rejected, other.member_number_index == rejected.c.member_number_index),
         select(other.id).join(
-            rejected, other.personal_number_mark == rejected.c.personal_number_mark
+            rejected, other.personal_number_index == rejected.c.personal_number_index
         ),
         select(other.merged_into)
         .join(rejected, other.id == rejected.c.member_id)
@@ -91,7 +91,7 @@ class Comparison:
             is_in_file = exists().where(
                 ImportRow.member_id == Member.id, _rows_of(upload), ImportRow.status != "rejected"
             )
-            has_gap = Member.member_number_mark.is_(None) | Member.paid_until.is_(None)
+            has_gap = Member.member_number_index.is_(None) | Member.paid_until.is_(None)
             marks.append((Member.filed_on.is_(None) & has_gap & is_in_file, {"filed_on": today}))
         if "paid_until" in fields or upload.is_complete:
             marks.append((is_reached & was_missing & ~_is_absent(upload), {"missing_since": None}))

@@ -19,12 +19,12 @@ from services.membership.member_details.identities import (
     caller_unit,
     identifying_indexes,
     identity_indexes_of,
-    marks_of_name,
+    blind_indexes_of_name,
 )
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
 
-ROW_INDEXES = (*IDENTIFYING_INDEXES, "name_mark")
+ROW_INDEXES = (*IDENTIFYING_INDEXES, "name_index")
 
 
 def index_row(
@@ -45,12 +45,12 @@ def index_row(
     with suppress(ValueError):
         person["personal_number"] = normalise_personal_number(values.get("personal_number", ""))
     indexes = identity_indexes_of(vault, person)
-    indexes["name_mark"] = _combine(marks_of_name(vault, person["name"]))
+    indexes["name_index"] = _combine(blind_indexes_of_name(vault, person["name"]))
     return {name: indexes[name] for name in ROW_INDEXES}
 
 
-def _combine(marks: Iterable[bytes]) -> bytes | None:
-    joined = b"".join(sorted(marks))
+def _combine(blind_indexes: Iterable[bytes]) -> bytes | None:
+    joined = b"".join(sorted(blind_indexes))
     return sha256(joined).digest() if joined else None
 
 
@@ -69,13 +69,13 @@ def erase_from_imports(session: Session, member_id: UUID) -> None:
         upload.erase_file(may_stop=top is None or tree.within(upload.who_unit or "", top))
     is_rejected = ImportRow.status == "rejected"
     matches = [
-        (getattr(ImportRow, name) == mark) & (is_rejected | ImportRow.member_id.is_(None))
-        for name, mark in identifying_indexes(member).items()
-        if mark
+        (getattr(ImportRow, name) == blind_index) & (is_rejected | ImportRow.member_id.is_(None))
+        for name, blind_index in identifying_indexes(member).items()
+        if blind_index
     ]
     # The name may be all that is right in a rejected row.
-    if name_mark := _combine(session.scalars(select(NameWord.mark).filter_by(member_id=member_id))):
-        matches.append(is_rejected & (ImportRow.name_mark == name_mark))
+    if name_index := _combine(session.scalars(select(NameWord.blind_index).filter_by(member_id=member_id))):
+        matches.append(is_rejected & (ImportRow.name_index == name_index))
     if top and (author := member.identified_by):
         # The record could be invented, with the number of another unit's member.
         units = [each for each in units if tree.within(each, top) or tree.within(each, author)]

@@ -254,11 +254,11 @@ class ImportRow(Base):
     member_id: Mapped[UUID | None]
     content: Mapped[bytes] = mapped_column(LargeBinary)
     finding_ids: Mapped[str] = mapped_column(Text, server_default="")
-    personal_number_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
-    member_number_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
-    name_email_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
-    name_phone_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
-    name_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
+    personal_number_index: Mapped[bytes | None] = mapped_column(LargeBinary)
+    member_number_index: Mapped[bytes | None] = mapped_column(LargeBinary)
+    name_email_index: Mapped[bytes | None] = mapped_column(LargeBinary)
+    name_phone_index: Mapped[bytes | None] = mapped_column(LargeBinary)
+    name_index: Mapped[bytes | None] = mapped_column(LargeBinary)
 
     def read_content(self, vault: Vault) -> RowContent:
         if self.content:

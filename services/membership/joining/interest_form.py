@@ -169,15 +169,15 @@ def register_interest(
     # Not casefold(), which would equal two mailboxes that differ by ß and ss.
     email = request.email and request.email.lower()
     details = (request.unit, fold_name(request.name), request.phone, email)
-    person_mark = vault.index("interest", "/".join(detail or "" for detail in details))
+    person_index = vault.index("interest", "/".join(detail or "" for detail in details))
     # Serialise registrations, because concurrent requests would not see each other's new prospect.
     advisory_lock(session, AdvisoryLock.PROSPECT_REGISTRATIONS)
-    if _is_replay(session, request, person_mark):
+    if _is_replay(session, request, person_index):
         return
     # Check before looking up the person, so that known and unknown people get the same errors.
     tree.check_active_on(request.unit, clock.today())
     _count_request(session, vault, request.unit, client)
-    prospect = _same_person(session, person_mark) or prospect_to_reuse(session, vault, request)
+    prospect = _same_person(session, person_index) or prospect_to_reuse(session, vault, request)
     if prospect is None:
         # Only a new prospect gets a recruiter, since anybody can send a known person's details.
         recruiter = find_recruiter(session, vault, request.via)
@@ -189,7 +189,7 @@ def register_interest(
     stored = InterestToken(
         digest=digest(request.token),
         prospect_id=prospect.id,
-        person_mark=person_mark,
+        person_index=person_index,
         sent_at=clock.now(),
         wish=request.wish,
         conversation_id=request.conversation_id,
@@ -223,19 +223,19 @@ def sign_up_invited(session: Session, vault: Vault, request: InvitedSignupReques
     outbox.append(session, signup)
 
 
-def _is_replay(session: Session, request: InterestRequest, person_mark: bytes) -> bool:
+def _is_replay(session: Session, request: InterestRequest, person_index: bytes) -> bool:
     stored = session.get(InterestToken, digest(request.token))
     if stored is None:
         return session.get(Prospect, _prospect_id(request)) is not None
-    sent = (person_mark, request.wish, request.activity_id, request.series)
-    if (stored.person_mark, stored.wish, stored.activity_id, stored.series) != sent:
+    sent = (person_index, request.wish, request.activity_id, request.series)
+    if (stored.person_index, stored.wish, stored.activity_id, stored.series) != sent:
         message = "The token belongs to another request. Send a new token."
         raise Conflict("token_in_use", message, {"token": [message]})
     return True
 
 
-def _same_person(session: Session, person_mark: bytes) -> Prospect | None:
-    sent_before = select(InterestToken.prospect_id).where(InterestToken.person_mark == person_mark)
+def _same_person(session: Session, person_index: bytes) -> Prospect | None:
+    sent_before = select(InterestToken.prospect_id).where(InterestToken.person_index == person_index)
     query = select(Prospect).where(Prospect.id.in_(sent_before), Prospect.status.in_(OPEN_STATUSES))
     return session.scalars(query.order_by(Prospect.id).with_for_update()).first()
 
@@ -374,7 +374,7 @@ def prospect_to_reuse(session: Session, vault: Vault, request: InterestRequest) 
     prospects = _with_same(session, vault, request, "phone" if request.email is None else "email")
     if len(prospects) < MAX_PROSPECTS_PER_NUMBER:
         return None
-    return next((each for each in prospects if request.email or each.email_mark is None), None)
+    return next((each for each in prospects if request.email or each.email_index is None), None)
 
 
 def without_full_number(
@@ -390,9 +390,9 @@ def without_full_number(
 def _with_same(
     session: Session, vault: Vault, request: InterestRequest, field: Literal["phone", "email"]
 ) -> Sequence[Prospect]:
-    mark = Prospect.phone_mark if field == "phone" else Prospect.email_mark
+    column = Prospect.phone_index if field == "phone" else Prospect.email_index
     query = select(Prospect).where(
-        mark == vault.index(field, getattr(request, field).casefold()),
+        column == vault.index(field, getattr(request, field).casefold()),
         Prospect.unit == request.unit,
         Prospect.status.in_(OPEN_STATUSES),
         Prospect.wish.is_not(None),
@@ -409,7 +409,7 @@ def requests_of(session: Session, prospect_ids: Collection[UUID]) -> list[Intere
 def reused_prospects(session: Session, prospect_ids: Collection[UUID]) -> set[UUID]:
     """Return the prospects that have got a request with other details, by `prospect_to_reuse`."""
     query = select(InterestToken.prospect_id).where(InterestToken.prospect_id.in_(prospect_ids))
-    has_several = func.count(InterestToken.person_mark.distinct()) > 1
+    has_several = func.count(InterestToken.person_index.distinct()) > 1
     return set(session.scalars(query.group_by(InterestToken.prospect_id).having(has_several)))
 
 

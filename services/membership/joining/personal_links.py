@@ -47,10 +47,10 @@ def find_recruiter(session: Session, vault: Vault, via: str | None) -> str | Non
     return str(member.id) if member and member.status == "member" else None
 
 
-def create_invitation_token(vault: Vault, prospect_id: UUID, email_mark: bytes) -> str:
+def create_invitation_token(vault: Vault, prospect_id: UUID, email_index: bytes) -> str:
     """Return the key with which a prospect signs up. It works while they have this address."""
     return aes_key_wrap(
-        vault.index("secret", "invitation"), prospect_id.bytes + email_mark[:8]
+        vault.index("secret", "invitation"), prospect_id.bytes + email_index[:8]
     ).hex()
 
 
@@ -59,7 +59,7 @@ def lock_invited(session: Session, vault: Vault, token: str) -> Prospect:
     with suppress(InvalidUnwrap, ValueError):
         content = aes_key_unwrap(vault.index("secret", "invitation"), bytes.fromhex(token))
         prospect = session.get(Prospect, UUID(bytes=content[:16]), with_for_update=True)
-        has_address = prospect and (prospect.email_mark or b"")[:8] == content[16:]
+        has_address = prospect and (prospect.email_index or b"")[:8] == content[16:]
         if prospect and has_address and prospect.status in OPEN_STATUSES:
             return prospect
     raise NotFound("`invitation_token` is wrong or too old. Sign up with `POST /interest`.")

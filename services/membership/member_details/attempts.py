@@ -13,25 +13,25 @@ PERIOD = timedelta(days=1)
 
 
 class FormAttempt(Base):
-    """`mark` is a blind index of the limit's name, and of a mailbox, a client or a unit.
+    """`blind_index` is a blind index of the limit's name, and of a mailbox, a client or a unit.
 
-    A prospect who withdraws their consent leaves a row with their `mailbox_mark`, for longer.
+    A prospect who withdraws their consent leaves a row with their `mailbox_index`, for longer.
     """
 
     __tablename__ = "form_attempt"
 
     id: Mapped[int] = mapped_column(BigKey, primary_key=True, autoincrement=True)
-    mark: Mapped[bytes] = mapped_column(LargeBinary, index=True)
+    blind_index: Mapped[bytes] = mapped_column(LargeBinary, index=True)
     expires_at: Mapped[datetime] = mapped_column(Instant)
 
 
 def use_attempt(session: Session, vault: Vault, name: str, key: str, limit: int) -> bool:
     """Count an attempt, or return False if the key has used its limit in the last 24 hours."""
-    mark, now = vault.index(f"attempt.{name}", key), clock.now()
-    used = select(func.count()).where(FormAttempt.mark == mark, FormAttempt.expires_at > now)
+    blind_index, now = vault.index(f"attempt.{name}", key), clock.now()
+    used = select(func.count()).where(FormAttempt.blind_index == blind_index, FormAttempt.expires_at > now)
     if session.scalars(used).one() >= limit:
         return False
-    session.add(FormAttempt(mark=mark, expires_at=now + PERIOD))
+    session.add(FormAttempt(blind_index=blind_index, expires_at=now + PERIOD))
     return True
 
 

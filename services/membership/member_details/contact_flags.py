@@ -15,14 +15,14 @@ from services.membership.member_details.member import Member
 class BouncedAddress(Base):
     """The blind index of an address at which a member or prospect could not be reached.
 
-    The row counts only while it equals the person's `email_mark`, so a new address clears it.
+    The row counts only while it equals the person's `email_index`, so a new address clears it.
     A removed mark keeps its row, so that only mail after `removed_at` can bring it back.
     """
 
     __tablename__ = "bounced_address"
 
     person_id: Mapped[UUID] = mapped_column(primary_key=True)
-    email_mark: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
+    email_index: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
     removed_at: Mapped[datetime | None] = mapped_column(Instant)
 
 
@@ -37,22 +37,22 @@ class CallChoice(Base):
 
 
 def has_bounced(
-    person_id: InstrumentedAttribute[UUID], email_mark: InstrumentedAttribute[bytes | None]
+    person_id: InstrumentedAttribute[UUID], email_index: InstrumentedAttribute[bytes | None]
 ) -> ColumnElement[bool]:
     return exists().where(
         BouncedAddress.person_id == person_id,
-        BouncedAddress.email_mark == email_mark,
+        BouncedAddress.email_index == email_index,
         BouncedAddress.removed_at.is_(None),
     )
 
 
 def is_flagged(session: Session, member: Member) -> bool:
-    query = select(has_bounced(Member.id, Member.email_mark)).where(Member.id == member.id)
+    query = select(has_bounced(Member.id, Member.email_index)).where(Member.id == member.id)
     return bool(session.scalar(query))
 
 
 def remove_bounces(session: Session, **where: UUID | bytes | None) -> None:
-    """An officer vouches for a `person_id`. A code proves an `email_mark`, whoever has it."""
+    """An officer vouches for a `person_id`. A code proves an `email_index`, whoever has it."""
     flagged = update(BouncedAddress).filter_by(removed_at=None, **where)
     session.execute(flagged.values(removed_at=clock.now()))
 
@@ -69,7 +69,7 @@ def copy_bounces(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
     rows = session.scalars(select(BouncedAddress).where(BouncedAddress.person_id.in_(new_ids)))
     copies = [
         BouncedAddress(
-            person_id=new_ids[row.person_id], email_mark=row.email_mark, removed_at=row.removed_at
+            person_id=new_ids[row.person_id], email_index=row.email_index, removed_at=row.removed_at
         )
         for row in rows
     ]

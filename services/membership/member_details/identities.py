@@ -20,8 +20,8 @@ from services.membership.member_details.formats import birth_date_of, fold_name,
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
 
-NUMBER_INDEXES = ("personal_number_mark", "member_number_mark")
-NAME_INDEXES = ("name_email_mark", "name_phone_mark")
+NUMBER_INDEXES = ("personal_number_index", "member_number_index")
+NAME_INDEXES = ("name_email_index", "name_phone_index")
 IDENTIFYING_INDEXES = (*NUMBER_INDEXES, *NAME_INDEXES)
 """The blind index columns where an equal value means the same person.
 
@@ -33,7 +33,7 @@ not allowed to see.
 """
 
 
-LIKELY_INDEXES = ("email_mark", "phone_mark", "name_birth_mark")
+LIKELY_INDEXES = ("email_index", "phone_index", "name_birth_index")
 """A match in one of these columns only suggests a duplicate.
 
 Families share contact details, and names are not unique.
@@ -41,10 +41,10 @@ Families share contact details, and names are not unique.
 
 
 ERROR_TEXTS = {
-    "personal_number_mark": ("personal_number", "this personal number"),
-    "name_email_mark": ("email", "this name and e-mail address"),
-    "name_phone_mark": ("phone", "this name and telephone number"),
-    "member_number_mark": ("member_number", "this member number"),
+    "personal_number_index": ("personal_number", "this personal number"),
+    "name_email_index": ("email", "this name and e-mail address"),
+    "name_phone_index": ("phone", "this name and telephone number"),
+    "member_number_index": ("member_number", "this member number"),
 }
 """Maps each index to its request field and the phrase used in the error message."""
 
@@ -123,14 +123,14 @@ class Matches:
 
     def of(self, indexes: Indexes) -> list[Match]:
         """Return the members who match this person, in the order of IDENTIFYING_INDEXES."""
-        number = indexes["personal_number_mark"]
+        number = indexes["personal_number_index"]
         return [
             (name, member)
             for name in IDENTIFYING_INDEXES
             for member in self._members.get((name, indexes[name]), ())
             if name in NUMBER_INDEXES
             or number is None
-            or member.personal_number_mark in (None, number)
+            or member.personal_number_index in (None, number)
         ]
 
     def blocking(self, tree: Tree, unit: str, indexes: Indexes) -> list[Match]:
@@ -194,7 +194,7 @@ def identity_indexes_of(vault: Vault, person: PersonalData) -> dict[str, bytes |
         "member_number": person.get("member_number"),
     }
     return {
-        f"{kind}_mark": vault.index(kind, value) if value else None
+        f"{kind}_index": vault.index(kind, value) if value else None
         for kind, value in values.items()
     }
 
@@ -223,9 +223,9 @@ def update_identity_indexes(
     person = context.current().person
     is_own_change = person is not None and person.member_id == member_id
     is_unverified = is_own_change or member.confirmed_at is None
-    if is_unverified and indexes["name_phone_mark"] != member.name_phone_mark:
+    if is_unverified and indexes["name_phone_index"] != member.name_phone_index:
         # Anybody can join under a stranger's name, and then enter the stranger's number.
-        indexes["name_phone_mark"] = None
+        indexes["name_phone_index"] = None
     new = {
         name for name in IDENTIFYING_INDEXES if indexes[name] not in (None, getattr(member, name))
     }
@@ -264,7 +264,7 @@ class ErasedIndex(Base):
     __tablename__ = "erased_index"
 
     id: Mapped[UUID] = mapped_column(primary_key=True, default=uuid4)
-    mark: Mapped[bytes] = mapped_column(LargeBinary)
+    blind_index: Mapped[bytes] = mapped_column(LargeBinary)
     new_from: Mapped[date]
     unit: Mapped[str] = mapped_column(String(64))
     identified_by: Mapped[str | None] = mapped_column(String(64))
@@ -292,12 +292,12 @@ class ErasedPeople:
 
     def __init__(self, session: Session, people: Sequence[Indexes]) -> None:
         self._rows: dict[bytes | None, list[ErasedIndex]] = defaultdict(list)
-        marks = {indexes[name] for indexes in people for name in IDENTIFYING_INDEXES} - {None}
-        if marks:
+        blind_indexes = {indexes[name] for indexes in people for name in IDENTIFYING_INDEXES} - {None}
+        if blind_indexes:
             for row in session.scalars(
-                select(ErasedIndex).where(is_among(session, ErasedIndex.mark, marks))
+                select(ErasedIndex).where(is_among(session, ErasedIndex.blind_index, blind_indexes))
             ):
-                self._rows[row.mark].append(row)
+                self._rows[row.blind_index].append(row)
 
     def may_include(self, indexes: Indexes) -> bool:
         return any(indexes[name] in self._rows for name in IDENTIFYING_INDEXES)
@@ -309,8 +309,8 @@ class ErasedPeople:
         """
         return any(
             row.refuses(tree, member.unit, joined_on)
-            for mark in identifying_indexes(member).values()
-            for row in self._rows.get(mark, ())
+            for blind_index in identifying_indexes(member).values()
+            for row in self._rows.get(blind_index, ())
         )
 
 
@@ -321,46 +321,46 @@ def keep_erased_indexes(session: Session, member: Member, records: Sequence[Memb
     saved too, because an imported list may lack personal numbers and member numbers.
     """
     for record in records:
-        marks = set(identifying_indexes(record).values()) - {None}
+        blind_indexes = set(identifying_indexes(record).values()) - {None}
         last_join = max(member.joined_on, record.joined_on)
         new_from = max(member.left_on or clock.today(), last_join + timedelta(days=1))
         session.add_all(
             ErasedIndex(
-                mark=mark,
+                blind_index=blind_index,
                 new_from=new_from,
                 unit=record.unit,
                 identified_by=record.identified_by,
                 was_taken_out=member.status == "member",
             )
-            for mark in marks
+            for blind_index in blind_indexes
         )
 
 
 class NameWord(Base):
-    """One indexed word prefix from a member's name. `mark` is the prefix's blind index."""
+    """One indexed word prefix from a member's name. `blind_index` is the prefix's blind index."""
 
     __tablename__ = "member_name_word"
 
-    mark: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
+    blind_index: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
     member_id: Mapped[UUID] = mapped_column(primary_key=True, index=True)
 
 
 class ProspectNameWord(Base):
     __tablename__ = "prospect_name_word"
 
-    mark: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
+    blind_index: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
     prospect_id: Mapped[UUID] = mapped_column(primary_key=True, index=True)
 
 
-def marks_of_name(vault: Vault, name: str) -> set[bytes]:
+def blind_indexes_of_name(vault: Vault, name: str) -> set[bytes]:
     """Return the blind indexes of the name's word prefixes."""
     words = words_of_name(name)
     prefixes = {word[:length] for word in words for length in (SHORT_PREFIX, LONG_PREFIX)}
     return {vault.index("name_word", prefix) for prefix in prefixes}
 
 
-def mark_of_first_name(vault: Vault, name: str) -> bytes:
-    """Return the one of `marks_of_name` that tells relatives apart."""
+def blind_index_of_first_name(vault: Vault, name: str) -> bytes:
+    """Return the one of `blind_indexes_of_name` that tells relatives apart."""
     first = min(words_of_name(name.partition(" ")[0]), default="")
     return vault.index("name_word", first[:LONG_PREFIX])
 
@@ -368,9 +368,9 @@ def mark_of_first_name(vault: Vault, name: str) -> bytes:
 def index_names(session: Session, vault: Vault, names: Mapping[UUID, str]) -> None:
     """The members must have no indexed name yet."""
     rows = (
-        {"mark": mark, "member_id": member_id}
+        {"blind_index": blind_index, "member_id": member_id}
         for member_id, name in names.items()
-        for mark in marks_of_name(vault, name)
+        for blind_index in blind_indexes_of_name(vault, name)
     )
     for part in in_chunks(rows, WORDS_PER_INSERT):
         insert_all(session, NameWord, part)
@@ -387,7 +387,7 @@ def erase_name(session: Session, member_id: UUID) -> None:
 
 def replace_prospect_name(session: Session, vault: Vault, prospect_id: UUID, name: str) -> None:
     erase_prospect_names(session, [prospect_id])
-    rows = [{"mark": mark, "prospect_id": prospect_id} for mark in marks_of_name(vault, name)]
+    rows = [{"blind_index": blind_index, "prospect_id": prospect_id} for blind_index in blind_indexes_of_name(vault, name)]
     insert_ignore(session, ProspectNameWord, rows, "prospect_id")
 
 

@@ -76,7 +76,7 @@ class Member(Joining, Base):
     membership.
 
     `personal` holds the encrypted fields, and is empty once the member is erased. `digest` is a
-    hash of the registration request. Columns ending in `_mark` are blind indexes.
+    hash of the registration request. Columns ending in `_index` are blind indexes.
 
     If a unit-scoped token set the member's identifying details, `identified_by` is that token's
     unit. `registered_by` is the subject of the token that registered the member.
@@ -126,13 +126,13 @@ class Member(Joining, Base):
     has_code_name: Mapped[bool] = mapped_column(server_default=false())
     personal: Mapped[bytes] = mapped_column(LargeBinary)
     digest: Mapped[bytes | None] = mapped_column(LargeBinary)
-    personal_number_mark: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
-    name_email_mark: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
-    name_phone_mark: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
-    email_mark: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
-    phone_mark: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
-    name_birth_mark: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
-    member_number_mark: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
+    personal_number_index: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
+    name_email_index: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
+    name_phone_index: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
+    email_index: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
+    phone_index: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
+    name_birth_index: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
+    member_number_index: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
 
     @classmethod
     def is_current(cls) -> ColumnElement[bool]:
@@ -346,13 +346,13 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "imported_on": Column(),
     "confirmed_at": Column(),
     # `identities.py` derives the blind indexes from the encrypted fields, and erases them.
-    "personal_number_mark": Column(exported=False),
-    "name_email_mark": Column(exported=False),
-    "name_phone_mark": Column(exported=False),
-    "email_mark": Column(exported=False),
-    "phone_mark": Column(exported=False),
-    "name_birth_mark": Column(exported=False),
-    "member_number_mark": Column(exported=False),
+    "personal_number_index": Column(exported=False),
+    "name_email_index": Column(exported=False),
+    "name_phone_index": Column(exported=False),
+    "email_index": Column(exported=False),
+    "phone_index": Column(exported=False),
+    "name_birth_index": Column(exported=False),
+    "member_number_index": Column(exported=False),
 }
 
 COLUMNS = {name: rule for name, rule in FIELDS.items() if isinstance(rule, Column)}

@@ -20,13 +20,13 @@ from services.membership.member_details.vault import EmailData, Vault
 
 
 class ContactAddress(Base):
-    """`id` is the unit's code. `email_mark` is the blind index by which an erasure finds it."""
+    """`id` is the unit's code. `email_index` is the blind index by which an erasure finds it."""
 
     __tablename__ = "contact_address"
 
     id: Mapped[str] = mapped_column(ForeignKey("unit.code"), primary_key=True)
     content: Mapped[bytes] = mapped_column(LargeBinary)
-    email_mark: Mapped[bytes] = mapped_column(LargeBinary)
+    email_index: Mapped[bytes] = mapped_column(LargeBinary)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -85,9 +85,9 @@ def set_contact_address(
     stored = session.get(ContactAddress, unit)
     if stored and vault.decrypt_as(EmailData, stored.content)["email"] == email:
         return
-    content, mark = vault.encrypt(EmailData(email=email)), vault.index("email", email.casefold())
-    row = {"id": unit, "content": content, "email_mark": mark}
-    upsert_all(session, ContactAddress, [row], "content", "email_mark")
+    content, blind_index = vault.encrypt(EmailData(email=email)), vault.index("email", email.casefold())
+    row = {"id": unit, "content": content, "email_index": blind_index}
+    upsert_all(session, ContactAddress, [row], "content", "email_index")
 
 
 def delete_contact_address(session: Session, unit: str) -> None:
@@ -99,6 +99,6 @@ def erase_contact_addresses(session: Session, member: Member, reaches: Reaches) 
 
     Otherwise an officer could remove any unit's address, by erasing an invented member.
     """
-    units = session.scalars(select(ContactAddress.id).filter_by(email_mark=member.email_mark))
+    units = session.scalars(select(ContactAddress.id).filter_by(email_index=member.email_index))
     for unit in filter(reaches, units.all()):
         delete_contact_address(session, unit)

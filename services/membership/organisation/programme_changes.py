@@ -216,7 +216,7 @@ def _country_faults(
     dependants = {
         "code": members,
         "time_zone": members,
-        "personal_number": members.where(Member.personal_number_mark.is_not(None)),
+        "personal_number": members.where(Member.personal_number_index.is_not(None)),
     }
     for key, query in dependants.items():
         before = applied.country.get(key)

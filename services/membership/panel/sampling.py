@@ -107,8 +107,8 @@ def _members_to_draw(session: Session, tree: Tree, wave: Wave) -> MembersByDistr
         Member.status == "member",
         Member.confirmed_at.is_not(None),
         ~is_drawn,
-        Member.email_mark.is_not(None),
-        ~has_bounced(Member.id, Member.email_mark),
+        Member.email_index.is_not(None),
+        ~has_bounced(Member.id, Member.email_index),
     )
     by_district: dict[str, list[UUID]] = defaultdict(list)
     # Use the connection directly, because the session would convert all rows before returning the

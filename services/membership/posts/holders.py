@@ -126,7 +126,7 @@ def find_sharing(session: Session, member_ids: Collection[UUID], unit: str | Non
     other = aliased(Member)
     query = (
         select(Member.id, Member.unit, Member.identified_by, other.unit, other.identified_by)
-        .join(other, (other.email_mark == Member.email_mark) & (other.id != Member.id))
+        .join(other, (other.email_index == Member.email_index) & (other.id != Member.id))
         .where(Member.id.in_(member_ids), other.is_current())
     )
     if not (pairs := session.execute(query).all()):

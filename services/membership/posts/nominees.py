@@ -41,7 +41,7 @@ from services.membership.member_details.formats import typed_words, words_of_nam
 from services.membership.member_details.identities import (
     NameWord,
     is_trusted_in,
-    mark_of_first_name,
+    blind_index_of_first_name,
 )
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import CONTACTS_SCOPE
@@ -77,8 +77,8 @@ class Nomination(Base):
     nominee_id: Mapped[UUID | None] = mapped_column(ForeignKey("member.id"))
     content: Mapped[bytes] = mapped_column(LargeBinary)
     digest: Mapped[bytes] = mapped_column(LargeBinary)
-    first_name_mark: Mapped[bytes] = mapped_column(LargeBinary)
-    last_name_mark: Mapped[bytes] = mapped_column(LargeBinary)
+    first_name_index: Mapped[bytes] = mapped_column(LargeBinary)
+    last_name_index: Mapped[bytes] = mapped_column(LargeBinary)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -150,8 +150,8 @@ def nominate(
             NominationContent(name=request.name, post=request.post, reason=request.reason)
         ),
         digest=vault.digest("nomination", vars(request)),
-        first_name_mark=mark_of_first_name(vault, first),
-        last_name_mark=mark_of_first_name(vault, last),
+        first_name_index=blind_index_of_first_name(vault, first),
+        last_name_index=blind_index_of_first_name(vault, last),
     )
 
     def check_limit() -> None:
@@ -246,12 +246,12 @@ def export_nominations(
 
 def _may_name(session: Session, member_id: UUID) -> ColumnElement[bool]:
     """Select the unmatched nominations, in the member's units, of a name that begins alike."""
-    words = select(NameWord.mark).where(NameWord.member_id == member_id)
+    words = select(NameWord.blind_index).where(NameWord.member_id == member_id)
     return (
         Nomination.nominee_id.is_(None)
         & Nomination.unit.in_(load_tree(session).path(session.get_one(Member, member_id).unit))
-        & Nomination.first_name_mark.in_(words)
-        & Nomination.last_name_mark.in_(words)
+        & Nomination.first_name_index.in_(words)
+        & Nomination.last_name_index.in_(words)
     )
 
 
@@ -262,8 +262,8 @@ def _names_only(session: Session, vault: Vault, nomination: Nomination, member: 
     if not (member.confirmed_at and is_trusted_in(tree, member.identified_by, nomination.unit)):
         return False
     query = select(Member.id, Member.personal).where(is_within(Member.unit, tree, nomination.unit))
-    for mark in (nomination.first_name_mark, nomination.last_name_mark):
-        query = query.where(Member.id.in_(select(NameWord.member_id).filter_by(mark=mark)))
+    for blind_index in (nomination.first_name_index, nomination.last_name_index):
+        query = query.where(Member.id.in_(select(NameWord.member_id).filter_by(blind_index=blind_index)))
     rows = session.execute(query.where(Member.is_current() | (Member.id == member.id)))
     named = [row.id for row in rows if typed <= words_of_name(vault.decrypt(row.personal)["name"])]
     return named == [member.id]

@@ -53,7 +53,7 @@ SECTIONS = {
     ),
     "contact_addresses": Section(
         select(ContactAddress.id.label("unit")).join_from(
-            ContactAddress, Member, Member.email_mark == ContactAddress.email_mark
+            ContactAddress, Member, Member.email_index == ContactAddress.email_index
         ),
         Member.id,
     ),

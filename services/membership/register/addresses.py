@@ -188,7 +188,7 @@ def record_unsharing(session: Session, vault: Vault, member: Member, former: str
 
     Only the same unit counts. Otherwise an invented member could reveal whose an address is.
     """
-    query = select(Member.id).filter_by(unit=member.unit, email_mark=vault.index("email", former))
+    query = select(Member.id).filter_by(unit=member.unit, email_index=vault.index("email", former))
     session.add_all(
         AddressChange(id=new_id(), member_id=each, at=clock.now(), cause=UNSHARED)
         for each in session.scalars(query.where(IS_HOLDER)).all()

@@ -58,10 +58,10 @@ def confirm_form(
     use_up_codes(session, application)
     application.token_digest = digest(token)
     application.set_status("waiting")
-    remove_bounces(session, email_mark=application.email_mark)
+    remove_bounces(session, email_index=application.email_index)
     known = find_member(session, tree, vault, application)
     must_wait = get_rule(session).needs_approval or has_too_many_joins(
-        session, application.client_mark
+        session, application.client_index
     )
     if known.relation == "member" if known else not must_wait:
         # Somebody who was erased today can join from tomorrow on.
@@ -109,7 +109,7 @@ def _admit(
     member = new.member
     member.invited_by = recruiter
     # Anybody can put a stranger's name and phone into an application, so those identify nobody.
-    member.name_phone_mark = None
+    member.name_phone_index = None
     if likely or not by_officer:
         member.confirmed_at = None
     _, created = JoinRules(session, tree, [new]).accept(new)
@@ -125,7 +125,7 @@ def _admit(
     if by_officer:
         confirm_member(session, session.get_one(Member, member.id))
     else:
-        application.sign_in_mark = application.email_mark
+        application.sign_in_index = application.email_index
 
 
 def _origin(

@@ -45,10 +45,10 @@ def find_account_owner(session: Session, vault: Vault, claim: str) -> AccountOwn
         if vault.account_field == "id":
             is_named = Member.id == UUID(claim)
         elif vault.account_field == "member_number":
-            is_named = Member.member_number_mark == vault.index("member_number", claim)
+            is_named = Member.member_number_index == vault.index("member_number", claim)
         else:
             number = normalise_personal_number(claim)
-            is_named = Member.personal_number_mark == vault.index("personal_number", number)
+            is_named = Member.personal_number_index == vault.index("personal_number", number)
     except ValueError:
         return AccountOwner(member_id=None, problem="claim_format")
     query = select(Member.id, Member.identified_by).where(is_named, Member.is_current())
@@ -60,7 +60,7 @@ def find_account_owner(session: Session, vault: Vault, claim: str) -> AccountOwn
 
 
 def describe_matching(session: Session, field: str) -> AccountMatching:
-    column = Member.id if field == "id" else getattr(Member, f"{field}_mark")
+    column = Member.id if field == "id" else getattr(Member, f"{field}_index")
     current = select(column).where(Member.is_current())
     missing = current.where(column.is_(None))
     repeated = current.where(column.is_not(None)).group_by(column).having(func.count() > 1)

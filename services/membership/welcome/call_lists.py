@@ -475,7 +475,7 @@ def _callers(view: MemberView, calls: Mapping[UUID, Acted]) -> dict[UUID, str | 
 
 
 def _flags(model: type[Member | Prospect]) -> tuple[ColumnElement[bool], ColumnElement[bool]]:
-    return has_bounced(model.id, model.email_mark), refuses_calls(model.id)
+    return has_bounced(model.id, model.email_index), refuses_calls(model.id)
 
 
 def _first_tasks(session: Session, ids: Collection[UUID]) -> dict[UUID, FirstTask]:

@@ -324,7 +324,7 @@ def test_former_member_rejoins_with_old_record_after_approval(
 
 def test_joining_code_removes_the_flag(session: Session, vault: Vault) -> None:
     member = register(session, vault)
-    session.add(BouncedAddress(person_id=member.id, email_mark=member.email_flag))
+    session.add(BouncedAddress(person_id=member.id, email_index=member.email_flag))
     leave(session, member.id)
     form = Form(session, vault)
     assert is_flagged(session, member)

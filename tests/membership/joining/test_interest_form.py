@@ -168,7 +168,7 @@ def test_stranger_cannot_sign_up_an_invited_prospect(form: Form) -> None:
             form.accept_again(replace(request, invitation_token=forged))
 
 
-@pytest.mark.parametrize("change", [{"email_mark": bytes(32)}, {"status": "declined"}])
+@pytest.mark.parametrize("change", [{"email_index": bytes(32)}, {"status": "declined"}])
 def test_invitation_ends_with_address_or_interest(form: Form, change: dict[str, Any]) -> None:
     request = form.accept(create_prospect(form.database, form.vault, email=ADDRESS).id)
     with form.database.transaction() as session:
@@ -252,7 +252,7 @@ def test_confirmations_do_not_reveal_that_number_is_known(form: Form, addresses:
 
     assert signed_up_addresses(form) == (emails if addresses == "abcdef" else emails[:5])
     with form.database.read_only() as session:
-        assert len([*filter(None, session.scalars(select(Prospect.phone_mark)))]) == 5
+        assert len([*filter(None, session.scalars(select(Prospect.phone_index)))]) == 5
 
 
 @pytest.mark.parametrize("email", ["kim@example.org", None])

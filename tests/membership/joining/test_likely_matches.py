@@ -33,7 +33,7 @@ from services.membership.posts.assignments import AssignmentRequest, start_assig
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.export import export_member
 from services.membership.register.duplicates import count_duplicates
-from services.membership.register.fee_system.changes import mark_of, read_replaced
+from services.membership.register.fee_system.changes import blind_index_of, read_replaced
 from services.membership.register.likely_matches import dismiss_match, list_matches, merge_match
 from services.membership.register.memberships import (
     LeaveRequest,
@@ -302,7 +302,7 @@ def test_undone_match_restores_the_address_in_the_fee_system(
     personal = vault.decrypt(earlier.personal)
     assert (personal["street"], personal["city"]) == ("Torget 1", None)
     replaced = read_replaced(session, [earlier.id])[earlier.id]
-    assert mark_of(vault, earlier.id, "email", NEW_ADDRESS) in replaced["email"]
+    assert blind_index_of(vault, earlier.id, "email", NEW_ADDRESS) in replaced["email"]
 
 
 def counted(session: Session) -> dict[tuple[str, str, date], int]:

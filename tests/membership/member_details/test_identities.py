@@ -229,7 +229,7 @@ VAULT = Vault(Cipher([Fernet.generate_key().decode()]), BlindIndex(b"a key for a
 @pytest.fixture(scope="module")
 def shared(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
     """One database shared by all Hypothesis examples. Each example empties it first."""
-    folder = tmp_path_factory.mktemp("marks")
+    folder = tmp_path_factory.mktemp("blind_indexes")
     made = new_database(f"sqlite:///{folder}/membership.db", "membership")
     with made.transaction() as session:
         apply_units(session, small_edition())
@@ -285,7 +285,7 @@ def test_batch_and_individual_registration_reject_the_same_duplicates(
         assert outcome.created == (outcome.problem is None)
 
 
-def marks_of(database: Database, member_id: UUID) -> dict[str, bytes | None]:
+def blind_indexes_of(database: Database, member_id: UUID) -> dict[str, bytes | None]:
     """Return all of the member's blind indexes."""
     columns = [getattr(Member, name) for name in IDENTIFYING_INDEXES + LIKELY_INDEXES]
     with database.read_only() as session:
@@ -316,11 +316,11 @@ def test_unchanged_details_leave_indexes_unchanged(database: Database, vault: Va
     member, _ = register_member(
         database, vault, join_request(personal_number=NUMBER, member_number="7")
     )
-    before = marks_of(database, member.id)
+    before = blind_indexes_of(database, member.id)
 
     renew(database, vault, member)
 
-    assert marks_of(database, member.id) == before
+    assert blind_indexes_of(database, member.id) == before
     assert None not in before.values()
 
 
@@ -329,13 +329,13 @@ def test_member_cannot_take_personal_number_of_another_member(
 ) -> None:
     other, _ = register_member(database, vault, join_request(personal_number=NUMBER))
     member, _ = register_member(database, vault, join_request())
-    before = marks_of(database, member.id)
+    before = blind_indexes_of(database, member.id)
 
     with pytest.raises(Duplicate) as found:
         renew(database, vault, member, personal_number=NUMBER)
 
     assert (set(found.value.errors), found.value.member_id) == ({"personal_number"}, other.id)
-    assert marks_of(database, member.id) == before
+    assert blind_indexes_of(database, member.id) == before
 
 
 def test_person_can_register_again_after_indexes_are_erased(
@@ -347,7 +347,7 @@ def test_person_can_register_again_after_indexes_are_erased(
     with database.transaction() as session:
         erase_identity_indexes(session, member.id)
 
-    assert set(marks_of(database, member.id).values()) == {None}
+    assert set(blind_indexes_of(database, member.id).values()) == {None}
     assert register_member(database, vault, replace(request, id=uuid4()))[1]
 
 

@@ -168,7 +168,7 @@ def test_unchanged_address_names_who_registered_it(do: Changes) -> None:
     with as_system("membership:join"):
         spouse = do.join(email=OLD)
     with do.database.transaction() as session:
-        session.add(BouncedAddress(person_id=spouse, email_mark=do.vault.index("email", OLD)))
+        session.add(BouncedAddress(person_id=spouse, email_index=do.vault.index("email", OLD)))
 
     first, second = address(do, member_id), address(do, spouse)
 

@@ -374,7 +374,7 @@ def test_search_indexes_of_duplicate_are_cleared_on_merge(session: Session, vaul
 
     stored = get_row(session, Member, mistake.id)
     assert {getattr(stored, name) for name in LIKELY_INDEXES} == {None}
-    assert stored.name_email_mark is not None
+    assert stored.name_email_index is not None
 
 
 @pytest.mark.parametrize("is_confirmed", [True, False])

@@ -33,19 +33,19 @@ class FeesImport(RegisterImport):
         return [self._store_fee(n, members[n], row) for n, row in enumerate(rows)]
 
     def _find_known(self, rows: Sequence[RegisterRow]) -> list[Member | None]:
-        marks = [self.vault.index("member_number", row.member_number or "") for row in rows]
+        blind_indexes = [self.vault.index("member_number", row.member_number or "") for row in rows]
         ids = [row.id for row in rows if row.id]
-        query = select(Member, Member.member_number_mark).where(
-            Member.member_number_mark.in_(marks) | Member.id.in_(ids)
+        query = select(Member, Member.member_number_index).where(
+            Member.member_number_index.in_(blind_indexes) | Member.id.in_(ids)
         )
         members: dict[object, Member] = {}
         # A current member comes last, and so wins over a former one with the same number.
-        for member, mark in self.session.execute(query.order_by(Member.is_current())):
+        for member, blind_index in self.session.execute(query.order_by(Member.is_current())):
             if self.reaches(member.unit):
-                members[member.id] = members[mark] = member
+                members[member.id] = members[blind_index] = member
         return [
-            members.get(mark) or (row.id and members.get(row.id)) or self._find_by_name(row)
-            for row, mark in zip(rows, marks, strict=True)
+            members.get(blind_index) or (row.id and members.get(row.id)) or self._find_by_name(row)
+            for row, blind_index in zip(rows, blind_indexes, strict=True)
         ]
 
     def _find_by_name(self, row: RegisterRow) -> Member | None:
@@ -54,7 +54,7 @@ class FeesImport(RegisterImport):
             return None
         query = select(Member).where(
             Member.is_current(),
-            Member.member_number_mark.is_(None),
+            Member.member_number_index.is_(None),
             *may_have_name(self.vault, Member, typed_words(row.name)),
         )
         namesakes = [

@@ -33,11 +33,11 @@ def awaits_import(member: Member) -> bool:
 
 def find_awaiting(session: Session, people: Sequence[Indexes]) -> list[Member]:
     """Return the members from setup who have the address of one of these people."""
-    marks = {indexes["email_mark"] for indexes in people} - {None}
+    blind_indexes = {indexes["email_index"] for indexes in people} - {None}
     query = select(Member).where(
-        is_among(session, Member.email_mark, marks), Member.recruited_by == SETUP
+        is_among(session, Member.email_index, blind_indexes), Member.recruited_by == SETUP
     )
-    return list(session.scalars(query.order_by(Member.id))) if marks else []
+    return list(session.scalars(query.order_by(Member.id))) if blind_indexes else []
 
 
 def is_first_row(vault: Vault, member: Member, row: RegisterRow) -> bool:

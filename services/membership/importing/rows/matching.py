@@ -22,7 +22,7 @@ from services.membership.member_details.identities import (
     NameWord,
     blocks,
     identity_indexes_of,
-    marks_of_name,
+    blind_indexes_of_name,
 )
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import Reaches
@@ -93,11 +93,11 @@ def find_namesakes(
     session: Session, tree: Tree, vault: Vault, reaches: Reaches, row: RegisterRow
 ) -> set[UUID]:
     """Return the members in the row's branch whom a row with only a name may mean."""
-    marks = marks_of_name(vault, row.name)
-    named = select(NameWord.member_id).where(NameWord.mark.in_(marks)).group_by(NameWord.member_id)
+    blind_indexes = blind_indexes_of_name(vault, row.name)
+    named = select(NameWord.member_id).where(NameWord.blind_index.in_(blind_indexes)).group_by(NameWord.member_id)
     units = [unit for unit in tree.branch_units(row.unit or "") if reaches(unit)]
     query = select(Member).where(
-        Member.unit.in_(units), Member.id.in_(named.having(func.count() == len(marks)))
+        Member.unit.in_(units), Member.id.in_(named.having(func.count() == len(blind_indexes)))
     )
     namesakes = set()
     for member in session.scalars(query):
@@ -145,9 +145,9 @@ def _is_trusted(tree: Tree, member: Member, unit: str | None) -> bool:
 
 def _find_renamed(session: Session, people: Sequence[Indexes]) -> dict[bytes | None, list[Match]]:
     """Find the members without a number who have changed their name or address, by the former."""
-    marks = [mark.hex() for indexes in people if (mark := indexes[FORMER_IDENTITY])]
-    query = select(UnsentChange.former, Member).join(Member).where(UnsentChange.former.in_(marks))
+    blind_indexes = [blind_index.hex() for indexes in people if (blind_index := indexes[FORMER_IDENTITY])]
+    query = select(UnsentChange.former, Member).join(Member).where(UnsentChange.former.in_(blind_indexes))
     rows = session.execute(
-        query.where(Member.member_number_mark.is_(None), Member.status != "merged")
+        query.where(Member.member_number_index.is_(None), Member.status != "merged")
     )
     return {bytes.fromhex(former): [(FORMER_IDENTITY, member)] for former, member in rows}

@@ -18,7 +18,7 @@ from services.membership.member_details.schemas import personal_part
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.register.fee_system.changes import (
     Replaced,
-    mark_of,
+    blind_index_of,
     read_replaced,
 )
 from services.membership.register.merges import POSTAL_ADDRESS
@@ -68,7 +68,7 @@ class StaleCells:
             name
             for name in (replaced.keys() & row.member_fields.keys())
             - {"unit", "joined_on", "left_on"}
-            if mark_of(self.vault, member.id, name, values[name]) in replaced[name]
+            if blind_index_of(self.vault, member.id, name, values[name]) in replaced[name]
         }
         if stale.isdisjoint(POSTAL_ADDRESS):
             return stale

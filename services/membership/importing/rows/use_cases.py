@@ -193,7 +193,7 @@ class RegisterImport:
             row = replace(row, unit=member.unit)
         row, warnings = self.stale_cells.remove(member, row)
         self.findings[n] += warnings
-        had_number = member.member_number_mark is not None
+        had_number = member.member_number_index is not None
         trimmed: RegisterRow | None = self._with_leave(n, row, member)
         while trimmed:
             try:

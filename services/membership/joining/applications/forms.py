@@ -24,7 +24,7 @@ from services.membership.joining.applications.models import (
     ApplicationSubmitted,
     Details,
     details_of,
-    mark_of_email,
+    blind_index_of_email,
 )
 from services.membership.joining.applications.schemas import ConfirmationRequest, JoiningRequest
 from services.membership.joining.petitions.models import Signature
@@ -34,7 +34,7 @@ from services.membership.member_details.identities import (
     NameWord,
     ProspectNameWord,
     caller_unit,
-    mark_of_first_name,
+    blind_index_of_first_name,
 )
 from services.membership.member_details.member import HOME_KINDS, Member
 from services.membership.member_details.vault import Vault
@@ -88,26 +88,26 @@ def submit_form(
         if stored.unit != request.unit or details_of(vault, stored) not in (details, {}):
             message = "The token belongs to another form. Send a new token."
             raise Conflict("token_in_use", message, {"token": [message]})
-        return stored.mailbox_mark is not None
+        return stored.mailbox_index is not None
     check_open_unit(tree, request.unit, HOME_KINDS)
-    client_mark = vault.index("client", client)
-    check_unconfirmed_limits(session, request.unit, client_mark)
+    client_index = vault.index("client", client)
+    check_unconfirmed_limits(session, request.unit, client_index)
     application = Application(
         id=new_id(),
         token_digest=digest(request.token),
         unit=request.unit,
         personal=vault.encrypt(details),
-        email_mark=mark_of_email(vault, details),
-        first_name_mark=mark_of_first_name(vault, request.name),
-        mailbox_mark=free_mailbox_mark(session, vault, request.email, client_mark),
-        client_mark=client_mark,
+        email_index=blind_index_of_email(vault, details),
+        first_name_index=blind_index_of_first_name(vault, request.name),
+        mailbox_index=free_mailbox_index(session, vault, request.email, client_index),
+        client_index=client_index,
         sent_at=clock.now(),
     )
     application.set_status("unconfirmed")
     session.add(application)
-    if application.mailbox_mark:
+    if application.mailbox_index:
         outbox.append(session, ApplicationSubmitted(application_id=application.id))
-    return application.mailbox_mark is not None
+    return application.mailbox_index is not None
 
 
 def check_application(caller: Caller, tree: Tree, application: Application) -> None:
@@ -128,20 +128,20 @@ def decline(session: Session, application: Application) -> None:
 def delete_expired(session: Session) -> None:
     session.execute(delete(Application).where(Application.expires_at <= clock.now()))
     is_old = Application.sent_at <= clock.now() - RETENTION["unconfirmed"]
-    marked = update(Application).where(is_old, Application.client_mark.is_not(None))
-    session.execute(marked.values(client_mark=None))
+    indexed = update(Application).where(is_old, Application.client_index.is_not(None))
+    session.execute(indexed.values(client_index=None))
 
 
 def has_sender(
     person: Member | Prospect, form: type[Application | Signature] = Application
 ) -> ColumnElement[bool]:
     """SQL condition: the form has the person's address and first name."""
-    if person.email_mark is None:
+    if person.email_index is None:
         return false()
-    names = select(NameWord.mark).filter_by(member_id=person.id)
+    names = select(NameWord.blind_index).filter_by(member_id=person.id)
     if isinstance(person, Prospect):
-        names = select(ProspectNameWord.mark).filter_by(prospect_id=person.id)
-    return (form.email_mark == person.email_mark) & form.first_name_mark.in_(names)
+        names = select(ProspectNameWord.blind_index).filter_by(prospect_id=person.id)
+    return (form.email_index == person.email_index) & form.first_name_index.in_(names)
 
 
 def erase_applications(session: Session, person: Member | Prospect) -> None:
@@ -156,8 +156,8 @@ def erase_applications(session: Session, person: Member | Prospect) -> None:
     session.execute(
         forms.values(
             personal=None,
-            email_mark=None,
-            first_name_mark=None,
+            email_index=None,
+            first_name_index=None,
             status="unconfirmed",
             attempts=MAX_ATTEMPTS,
             expires_at=clock.now() + RETENTION["unconfirmed"],
@@ -170,7 +170,7 @@ def lock_by_token(session: Session, token: str) -> Application | None:
     return session.scalar(query.with_for_update().execution_options(populate_existing=True))
 
 
-def check_unconfirmed_limits(session: Session, unit: str, client_mark: bytes) -> None:
+def check_unconfirmed_limits(session: Session, unit: str, client_index: bytes) -> None:
     """Raise TooManyRequests if the client has too many unconfirmed forms in a day."""
     is_open = Application.status == "unconfirmed"
     is_full = (
@@ -178,24 +178,24 @@ def check_unconfirmed_limits(session: Session, unit: str, client_mark: bytes) ->
         >= MAX_UNCONFIRMED_PER_UNIT
     )
     limit = MAX_PER_CLIENT_IN_FULL_UNIT if is_full else MAX_UNCONFIRMED_PER_CLIENT
-    if _count_recent_forms(session, is_open & (Application.client_mark == client_mark)) >= limit:
+    if _count_recent_forms(session, is_open & (Application.client_index == client_index)) >= limit:
         error = TooManyRequests("Too many forms are unconfirmed. Try again tomorrow.")
         error.headers["Retry-After"] = str(RETRY_SECONDS)
         raise error
 
 
-def has_too_many_joins(session: Session, client_mark: bytes | None) -> bool:
-    has_joined = (Application.client_mark == client_mark) & (Application.status == "joined")
+def has_too_many_joins(session: Session, client_index: bytes | None) -> bool:
+    has_joined = (Application.client_index == client_index) & (Application.status == "joined")
     return _count_recent_forms(session, has_joined) >= MAX_DAILY_JOINS_PER_CLIENT
 
 
-def free_mailbox_mark(session: Session, vault: Vault, email: str, client: bytes) -> bytes | None:
+def free_mailbox_index(session: Session, vault: Vault, email: str, client: bytes) -> bytes | None:
     """Return the mailbox's blind index, or None if it has had its mails for the day."""
-    mark = vault.index("mailbox", mailbox_of(email))
-    is_mailed = Application.mailbox_mark == mark
+    blind_index = vault.index("mailbox", mailbox_of(email))
+    is_mailed = Application.mailbox_index == blind_index
     total = _count_recent_forms(session, is_mailed)
-    own = _count_recent_forms(session, is_mailed & (Application.client_mark == client))
-    return mark if total < MAX_DAILY_MAILS and own < MAX_DAILY_MAILS_PER_CLIENT else None
+    own = _count_recent_forms(session, is_mailed & (Application.client_index == client))
+    return blind_index if total < MAX_DAILY_MAILS and own < MAX_DAILY_MAILS_PER_CLIENT else None
 
 
 def _count_recent_forms(session: Session, where: ColumnElement[bool]) -> int:
@@ -214,29 +214,29 @@ def try_joining_code(
     own = session.scalar(select(Application).where(is_own))
     if own and own.status != "unconfirmed":
         return own
-    mark = vault.index("email", request.email.casefold())
-    if own and own.email_mark != mark:
+    blind_index = vault.index("email", request.email.casefold())
+    if own and own.email_index != blind_index:
         return None
-    where = (Application.email_mark == mark) & (Application.status == "unconfirmed")
-    where &= Application.mailbox_mark.is_not(None)
+    where = (Application.email_index == blind_index) & (Application.status == "unconfirmed")
+    where &= Application.mailbox_index.is_not(None)
     mailed = try_code(session, Application, request.code, vault.index, where=where, is_own=is_own)
     return mailed and (own or mailed)
 
 
 def use_up_codes(session: Session, application: Application) -> None:
     """End the codes of all the applicant's forms. A relative with the same address keeps theirs."""
-    same = {"email_mark": application.email_mark, "first_name_mark": application.first_name_mark}
+    same = {"email_index": application.email_index, "first_name_index": application.first_name_index}
     session.execute(update(Application).filter_by(**same).values(attempts=MAX_ATTEMPTS))
 
 
 def use_sign_in(session: Session, token: str) -> UUID:
     """Return the unconfirmed member whom the form has just made. This works once."""
     application = lock_by_token(session, token)
-    if application and application.sign_in_mark:
-        mark, application.sign_in_mark = application.sign_in_mark, None
+    if application and application.sign_in_index:
+        blind_index, application.sign_in_index = application.sign_in_index, None
         member = session.get_one(Member, application.id)
         is_in_time = clock.now() < application.sent_at + LIFETIME + SIGN_IN_GRACE
-        is_as_joined = member.email_mark == mark and member.confirmed_at is None
+        is_as_joined = member.email_index == blind_index and member.confirmed_at is None
         if is_in_time and is_as_joined and member.status == "member":
             return member.id
     raise invalid("token", "This token signs nobody in. Sign in with a mailed code.")

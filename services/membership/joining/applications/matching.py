@@ -16,7 +16,7 @@ from services.membership.joining.applications.models import (
     Application,
     Details,
     details_of,
-    mark_of_email,
+    blind_index_of_email,
 )
 from services.membership.joining.applications.schemas import KnownMember
 from services.membership.joining.prospects.models import InterestToken, Prospect
@@ -49,7 +49,7 @@ def find_member(
     A namesake whom an unrelated unit entered could be invented, and only shares the address.
     """
     details = details_of(vault, application)
-    query = select(Member).where(Member.email_mark == mark_of_email(vault, details))
+    query = select(Member).where(Member.email_index == blind_index_of_email(vault, details))
     top = caller_unit()
     members = [
         member
@@ -77,8 +77,8 @@ def lock_own_prospects(session: Session, vault: Vault, details: Details) -> list
     the record has nothing from another form, or from an officer's registration. People share
     browsers, so the first name must then be the same too.
     """
-    email_mark = mark_of_email(vault, details)
-    is_same = Prospect.email_mark == email_mark
+    email_index = blind_index_of_email(vault, details)
+    is_same = Prospect.email_index == email_index
     if token := details["interest_token"]:
         is_own = InterestToken.digest == bytes.fromhex(token)
         sent = select(InterestToken.prospect_id).where(is_own)
@@ -89,7 +89,7 @@ def lock_own_prospects(session: Session, vault: Vault, details: Details) -> list
     prospects = [
         each
         for each in session.scalars(query.with_for_update()).all()
-        if each.email_mark == email_mark
+        if each.email_index == email_index
         or fold_name(_name(vault, each.personal)).split()[:1] == first_name
     ]
     own_ids = without_members(session, [each.id for each in prospects])
@@ -115,7 +115,7 @@ def find_likely_members(
         if reasons := _compare(details, vault.decrypt(member.personal), is_in_branch=is_in_branch):
             likely[member] = reasons
     if phone := details["phone"]:
-        sharing = others.where(Member.phone_mark == vault.index("phone", phone))
+        sharing = others.where(Member.phone_index == vault.index("phone", phone))
         members = session.scalars(sharing.limit(MAX_SHARING_PHONE + 1)).all()
         for member in members if len(members) <= MAX_SHARING_PHONE else ():
             likely.setdefault(member, []).append("phone")
@@ -127,8 +127,8 @@ def _shares_name(tree: Tree, vault: Vault, name: str, branch: str) -> ColumnElem
 
     This keeps the number of members to decrypt small.
     """
-    marks = {vault.index("name_word", word[:LONG_PREFIX]) for word in words_of_name(name)}
-    one = select(NameWord.member_id).where(NameWord.mark.in_(marks))
+    blind_indexes = {vault.index("name_word", word[:LONG_PREFIX]) for word in words_of_name(name)}
+    one = select(NameWord.member_id).where(NameWord.blind_index.in_(blind_indexes))
     two = one.group_by(NameWord.member_id).having(func.count() > 1)
     return Member.id.in_(one) & (is_within(Member.unit, tree, branch) | Member.id.in_(two))
 

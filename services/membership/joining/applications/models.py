@@ -47,11 +47,11 @@ class Application(MailedCode):
     """A form from somebody who wants to join. A new member gets its id, and so its access log.
 
     `token_digest` is the hash of the key of the browser that sent or confirmed it. `personal`
-    holds the Details until the applicant has joined. `mailbox_mark` is a blind index of the mailbox
-    that got the code, and None if no mail was sent. `client_mark` is one of the sender's network
-    address, and is kept for a day. An erasure finds the form by `email_mark` and `first_name_mark`.
+    holds the Details until the applicant has joined. `mailbox_index` is a blind index of the mailbox
+    that got the code, and None if no mail was sent. `client_index` is one of the sender's network
+    address, and is kept for a day. An erasure finds the form by `email_index` and `first_name_index`.
 
-    `sign_in_mark` is the blind index of the confirmed address, while the key can still sign in.
+    `sign_in_index` is the blind index of the confirmed address, while the key can still sign in.
     """
 
     __tablename__ = "application"
@@ -60,11 +60,11 @@ class Application(MailedCode):
     unit: Mapped[str] = mapped_column(String(64), index=True)
     status: Mapped[str] = mapped_column(String(12))
     personal: Mapped[bytes | None] = mapped_column(LargeBinary)
-    email_mark: Mapped[bytes | None] = mapped_column(LargeBinary, index=True)
-    first_name_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
-    mailbox_mark: Mapped[bytes | None] = mapped_column(LargeBinary, index=True)
-    client_mark: Mapped[bytes | None] = mapped_column(LargeBinary, index=True)
-    sign_in_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
+    email_index: Mapped[bytes | None] = mapped_column(LargeBinary, index=True)
+    first_name_index: Mapped[bytes | None] = mapped_column(LargeBinary)
+    mailbox_index: Mapped[bytes | None] = mapped_column(LargeBinary, index=True)
+    client_index: Mapped[bytes | None] = mapped_column(LargeBinary, index=True)
+    sign_in_index: Mapped[bytes | None] = mapped_column(LargeBinary)
     expires_at: Mapped[datetime] = mapped_column(Instant)
 
     @classmethod
@@ -74,14 +74,14 @@ class Application(MailedCode):
     def set_status(self, status: str) -> None:
         self.status, self.expires_at = status, clock.now() + RETENTION[status]
         if status == "joined":
-            self.personal = self.email_mark = self.first_name_mark = None
+            self.personal = self.email_index = self.first_name_index = None
 
 
 def details_of(vault: Vault, application: Application) -> Details:
     return vault.decrypt_as(Details, application.personal or b"")
 
 
-def mark_of_email(vault: Vault, details: Details) -> bytes:
+def blind_index_of_email(vault: Vault, details: Details) -> bytes:
     return vault.index("email", details["email"].casefold())
 
 

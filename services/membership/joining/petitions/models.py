@@ -72,7 +72,7 @@ class Signature(MailedCode):
 
     `personal` holds the name, the address and the choices. `token_digest` is the hash of the
     browser's key, and `link_digest` that of the key in the signer's mail. A mailbox signs once, by
-    `mailbox_mark`. Export and erasure find the row by `email_mark` and `first_name_mark`.
+    `mailbox_index`. Export and erasure find the row by `email_index` and `first_name_index`.
     """
 
     __tablename__ = "signature"
@@ -81,9 +81,9 @@ class Signature(MailedCode):
     personal: Mapped[bytes] = mapped_column(LargeBinary)
     token_digest: Mapped[bytes] = mapped_column(LargeBinary, index=True)
     link_digest: Mapped[bytes] = mapped_column(LargeBinary, index=True)
-    mailbox_mark: Mapped[bytes] = mapped_column(LargeBinary, index=True)
-    email_mark: Mapped[bytes] = mapped_column(LargeBinary, index=True)
-    first_name_mark: Mapped[bytes] = mapped_column(LargeBinary)
+    mailbox_index: Mapped[bytes] = mapped_column(LargeBinary, index=True)
+    email_index: Mapped[bytes] = mapped_column(LargeBinary, index=True)
+    first_name_index: Mapped[bytes] = mapped_column(LargeBinary)
     is_mailed: Mapped[bool]
     signed_on: Mapped[date | None]
     counted_in: Mapped[str | None] = mapped_column(String(64))

@@ -28,7 +28,7 @@ from services.membership.joining.petitions.models import (
 )
 from services.membership.joining.petitions.schemas import SignatureCodeRequest, SignatureRequest
 from services.membership.member_details.attempts import mailbox_of, use_attempt
-from services.membership.member_details.identities import lock_identities, mark_of_first_name
+from services.membership.member_details.identities import lock_identities, blind_index_of_first_name
 from services.membership.member_details.vault import Vault
 
 MAX_DAILY_FORMS_PER_CLIENT = 100
@@ -71,9 +71,9 @@ def submit_form(
         personal=vault.encrypt(details | {"via": request.via if request.may_contact else None}),
         token_digest=digest(request.token),
         link_digest=digest(_link_token(vault, petition.id, request.email)),
-        mailbox_mark=vault.index("signer", f"{petition.id} {mailbox}"),
-        email_mark=vault.index("email", request.email.casefold()),
-        first_name_mark=mark_of_first_name(vault, request.name),
+        mailbox_index=vault.index("signer", f"{petition.id} {mailbox}"),
+        email_index=vault.index("email", request.email.casefold()),
+        first_name_index=blind_index_of_first_name(vault, request.name),
         is_mailed=_use_mail(session, vault, mailbox, client),
         sent_at=clock.now(),
     )
@@ -122,9 +122,9 @@ def confirm_form(session: Session, tree: Tree, vault: Vault, token: str) -> None
     petition.check_open(tree)
     details = vault.decrypt_as(SignerData, form.personal)
     via = details.pop("via")
-    same_mailbox = Signature.mailbox_mark == form.mailbox_mark
+    same_mailbox = Signature.mailbox_index == form.mailbox_index
     signature = session.scalar(select(Signature).where(same_mailbox, IS_SIGNED)) or form
-    for column in ("token_digest", "link_digest", "email_mark", "first_name_mark"):
+    for column in ("token_digest", "link_digest", "email_index", "first_name_index"):
         setattr(signature, column, getattr(form, column))
     signature.personal = vault.encrypt(details)
     if signature is form:

@@ -15,7 +15,7 @@ from infra.domain.tree import Tree
 from services.membership.joining.prospects.models import OPEN_STATUSES, InterestToken, Prospect
 from services.membership.joining.prospects.queries import is_to_contact
 from services.membership.joining.prospects.retention import delete_prospect
-from services.membership.joining.prospects.use_cases import mark_of_mailbox
+from services.membership.joining.prospects.use_cases import blind_index_of_mailbox
 from services.membership.member_details.attempts import FormAttempt
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
@@ -32,11 +32,11 @@ def is_on_mail_list(session: Session, tree: Tree, request: AudienceRequest) -> C
     units = {code for unit in request.units for code in tree.subtree(unit)}
     has_agreed = exists().where(InterestToken.prospect_id == Prospect.id, InterestToken.wants_mail)
     order = (_IS_CONFIRMED.desc(), Prospect.registered_on, Prospect.id)
-    rank = func.row_number().over(partition_by=Prospect.mailbox_mark, order_by=order)
+    rank = func.row_number().over(partition_by=Prospect.mailbox_index, order_by=order)
     listed = select(Prospect.id, rank.label("rank")).where(
         Prospect.unit.in_(units),
         Prospect.status.in_(OPEN_STATUSES),
-        Prospect.mailbox_mark.is_not(None),
+        Prospect.mailbox_index.is_not(None),
         _IS_CONFIRMED | has_agreed,
         is_to_contact(),
         has_word(session, Prospect.interests, "interest", request.interest),
@@ -44,24 +44,24 @@ def is_on_mail_list(session: Session, tree: Tree, request: AudienceRequest) -> C
         ~exists().where(Member.id == Prospect.id),
     )
     if request.member_ids is not None:
-        mailboxes = select(Prospect.mailbox_mark).where(Prospect.id.in_(request.member_ids))
-        listed = listed.where(Prospect.mailbox_mark.in_(mailboxes.correlate(None)))
+        mailboxes = select(Prospect.mailbox_index).where(Prospect.id.in_(request.member_ids))
+        listed = listed.where(Prospect.mailbox_index.in_(mailboxes.correlate(None)))
     ranked = listed.subquery()
     return Prospect.id.in_(select(ranked.c.id).where(ranked.c.rank == 1))
 
 
 def withdraw_consent(session: Session, prospect: Prospect) -> None:
     """Erase the prospects with this one's address, and unconfirmed ones with another spelling."""
-    session.add(FormAttempt(mark=prospect.mailbox_mark, expires_at=clock.now() + WITHDRAWAL_PERIOD))
+    session.add(FormAttempt(blind_index=prospect.mailbox_index, expires_at=clock.now() + WITHDRAWAL_PERIOD))
     query = select(Prospect.id).where(
-        Prospect.mailbox_mark == prospect.mailbox_mark,
-        or_(Prospect.email_mark == prospect.email_mark, ~_IS_CONFIRMED),
+        Prospect.mailbox_index == prospect.mailbox_index,
+        or_(Prospect.email_index == prospect.email_index, ~_IS_CONFIRMED),
     )
     for prospect_id in session.scalars(query.order_by(Prospect.id).with_for_update()).all():
         delete_prospect(session, prospect_id)
 
 
 def has_withdrawn(session: Session, vault: Vault, email: str | None) -> bool:
-    is_theirs = FormAttempt.mark == mark_of_mailbox(vault, email)
+    is_theirs = FormAttempt.blind_index == blind_index_of_mailbox(vault, email)
     query = select(exists().where(is_theirs, FormAttempt.expires_at > clock.now()))
     return bool(session.scalar(query))

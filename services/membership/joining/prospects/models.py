@@ -65,7 +65,7 @@ class Prospect(Base):
     choice on the form (see WISHES). `confirmed` is true if an officer also registered the person,
     or they confirmed their address. They are then kept even if their submissions are removed.
 
-    `invited_by` is the member whose personal link they followed. `mailbox_mark` is the same for
+    `invited_by` is the member whose personal link they followed. `mailbox_index` is the same for
     all spellings of one mailbox.
     """
 
@@ -95,9 +95,9 @@ class Prospect(Base):
     confirmed: Mapped[bool] = mapped_column(default=False, server_default=false())
     personal: Mapped[bytes | None] = mapped_column(LargeBinary)
     digest: Mapped[bytes | None] = mapped_column(LargeBinary)
-    email_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
-    phone_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
-    mailbox_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
+    email_index: Mapped[bytes | None] = mapped_column(LargeBinary)
+    phone_index: Mapped[bytes | None] = mapped_column(LargeBinary)
+    mailbox_index: Mapped[bytes | None] = mapped_column(LargeBinary)
 
     def ask(self, asked_on: date, answer: str | None) -> None:
         """Record that the prospect was asked to join.
@@ -149,7 +149,7 @@ class InterestToken(Base):
     """One submission of the public interest form.
 
     The sender gets a secret key for withdrawing the submission. `digest` is the hash of that key.
-    `person_mark` is a blind index that matches later submissions by the same person.
+    `person_index` is a blind index that matches later submissions by the same person.
 
     A prospect's submissions for the same activity share a `signup_id`. This row is deleted when the
     prospect's personal data is erased. `wants_mail` puts the prospect on the list for mail.
@@ -159,7 +159,7 @@ class InterestToken(Base):
 
     digest: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
     prospect_id: Mapped[UUID] = mapped_column(index=True)
-    person_mark: Mapped[bytes] = mapped_column(LargeBinary, index=True)
+    person_index: Mapped[bytes] = mapped_column(LargeBinary, index=True)
     sent_at: Mapped[datetime] = mapped_column(Instant, index=True)
     wish: Mapped[str] = mapped_column(String(10))
     conversation_id: Mapped[UUID | None]

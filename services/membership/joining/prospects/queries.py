@@ -84,8 +84,8 @@ def members_like(session: Session, tree: Tree, prospect: Prospect) -> Sequence[U
 
     Only the prospect's unit and its sub-units are searched.
     """
-    marks = {Member.email_mark: prospect.email_mark, Member.phone_mark: prospect.phone_mark}
-    same = or_(false(), *(column == mark for column, mark in marks.items() if mark is not None))
+    blind_indexes = {Member.email_index: prospect.email_index, Member.phone_index: prospect.phone_index}
+    same = or_(false(), *(column == blind_index for column, blind_index in blind_indexes.items() if blind_index is not None))
     return session.scalars(
         select(Member.id).where(same, is_within(Member.unit, tree, prospect.unit))
     ).all()
@@ -99,8 +99,8 @@ def shares_contact_details(*conditions: ColumnElement[bool]) -> ColumnElement[bo
     """
     # Use two subqueries, so that each can use its own index.
     return or_(
-        exists().where(Member.email_mark == Prospect.email_mark, *conditions),
-        exists().where(Member.phone_mark == Prospect.phone_mark, *conditions),
+        exists().where(Member.email_index == Prospect.email_index, *conditions),
+        exists().where(Member.phone_index == Prospect.phone_index, *conditions),
     )
 
 

@@ -31,9 +31,9 @@ ERASED_VALUES: Mapping[str, object] = {
     "member_id": None,
     "personal": None,
     "digest": None,
-    "email_mark": None,
-    "phone_mark": None,
-    "mailbox_mark": None,
+    "email_index": None,
+    "phone_index": None,
+    "mailbox_index": None,
     "invited_by": None,
 }
 

@@ -111,13 +111,13 @@ def _new_prospect(request: ProspectRequest, vault: Vault) -> Prospect:
         asks=0,
         personal=vault.encrypt(personal),
         digest=vault.digest("prospect", {**public, "consent_at": consent_at, **personal}),
-        email_mark=request.email and vault.index("email", request.email.casefold()),
-        phone_mark=request.phone and vault.index("phone", request.phone),
-        mailbox_mark=mark_of_mailbox(vault, request.email),
+        email_index=request.email and vault.index("email", request.email.casefold()),
+        phone_index=request.phone and vault.index("phone", request.phone),
+        mailbox_index=blind_index_of_mailbox(vault, request.email),
     )
 
 
-def mark_of_mailbox(vault: Vault, email: str | None) -> bytes | None:
+def blind_index_of_mailbox(vault: Vault, email: str | None) -> bytes | None:
     return vault.index("mailbox", mailbox_of(email)) if email else None
 
 
@@ -140,8 +140,8 @@ def find_same_person(session: Session, vault: Vault, requested: Prospect) -> Pro
 
     Relatives can share contact details, so a prospect with a different first name is not a match.
     """
-    marks = {"email_mark": requested.email_mark, "phone_mark": requested.phone_mark}
-    same = [getattr(Prospect, name) == mark for name, mark in marks.items() if mark is not None]
+    blind_indexes = {"email_index": requested.email_index, "phone_index": requested.phone_index}
+    same = [getattr(Prospect, name) == blind_index for name, blind_index in blind_indexes.items() if blind_index is not None]
     if not same:
         return None
     # Serialise registrations, because concurrent requests would not see each other's new prospect.
@@ -161,9 +161,9 @@ def renew_registration(vault: Vault, prospect: Prospect, requested: Prospect) ->
     new = {name: value for name, value in _personal(vault, requested).items() if value is not None}
     prospect.personal = vault.encrypt(_personal(vault, prospect) | cast("ProspectData", new))
     prospect.confirmed |= prospect.wish is not None
-    prospect.email_mark = requested.email_mark or prospect.email_mark
-    prospect.phone_mark = requested.phone_mark or prospect.phone_mark
-    prospect.mailbox_mark = requested.mailbox_mark or prospect.mailbox_mark
+    prospect.email_index = requested.email_index or prospect.email_index
+    prospect.phone_index = requested.phone_index or prospect.phone_index
+    prospect.mailbox_index = requested.mailbox_index or prospect.mailbox_index
     prospect.invited_by = prospect.invited_by or requested.invited_by
     prospect.interests = list(dict.fromkeys([*prospect.interests, *requested.interests]))
     prospect.consent_at = max(filter(None, (prospect.consent_at, requested.consent_at)))
@@ -207,9 +207,9 @@ def change_prospect(
         return
     prospect.personal = vault.encrypt(personal)
     email, phone = personal.get("email"), personal.get("phone")
-    prospect.email_mark = vault.index("email", email.casefold()) if email else None
-    prospect.phone_mark = vault.index("phone", phone) if phone else None
-    prospect.mailbox_mark = mark_of_mailbox(vault, email)
+    prospect.email_index = vault.index("email", email.casefold()) if email else None
+    prospect.phone_index = vault.index("phone", phone) if phone else None
+    prospect.mailbox_index = blind_index_of_mailbox(vault, email)
     replace_prospect_name(session, vault, prospect.id, personal.get("name") or "")
 
 
@@ -271,9 +271,9 @@ def mark_joined(session: Session, members: Collection[UUID]) -> None:
             joined_on=Member.joined_on,
             declined_on=None,
             personal=None,
-            email_mark=None,
-            phone_mark=None,
-            mailbox_mark=None,
+            email_index=None,
+            phone_index=None,
+            mailbox_index=None,
             invited_by=None,
         )
         .execution_options(synchronize_session=False)
@@ -287,8 +287,8 @@ def link_prospects(session: Session, prospects: Collection[Prospect], member: Me
         session.execute(delete(model).where(model.prospect_id.in_([each.id for each in prospects])))
     for each in prospects:
         each.status, each.member_id, each.joined_on = "joined", member.id, member.joined_on
-        each.declined_on = each.personal = each.email_mark = each.phone_mark = None
-        each.mailbox_mark = each.invited_by = None
+        each.declined_on = each.personal = each.email_index = each.phone_index = None
+        each.mailbox_index = each.invited_by = None
         outbox.append(session, ProspectLinked(prospect_id=each.id, member_id=member.id))
 
 

@@ -67,7 +67,7 @@ def upgrade() -> None:
     op.create_table(
         "bounced_address",
         sa.Column("person_id", sa.Uuid, primary_key=True),
-        sa.Column("email_mark", sa.LargeBinary, primary_key=True),
+        sa.Column("email_index", sa.LargeBinary, primary_key=True),
         sa.Column("removed_at", INSTANT),
     )
     op.create_table(
@@ -98,13 +98,13 @@ def upgrade() -> None:
         sa.Column("paid_until", sa.Date),
         sa.Column("previous_left_on", sa.Date),
         sa.Column("merged_into", sa.Uuid),
-        sa.Column("personal_number_mark", sa.LargeBinary),
-        sa.Column("name_email_mark", sa.LargeBinary),
-        sa.Column("name_phone_mark", sa.LargeBinary),
-        sa.Column("email_mark", sa.LargeBinary),
-        sa.Column("phone_mark", sa.LargeBinary),
-        sa.Column("name_birth_mark", sa.LargeBinary),
-        sa.Column("member_number_mark", sa.LargeBinary),
+        sa.Column("personal_number_index", sa.LargeBinary),
+        sa.Column("name_email_index", sa.LargeBinary),
+        sa.Column("name_phone_index", sa.LargeBinary),
+        sa.Column("email_index", sa.LargeBinary),
+        sa.Column("phone_index", sa.LargeBinary),
+        sa.Column("name_birth_index", sa.LargeBinary),
+        sa.Column("member_number_index", sa.LargeBinary),
         sa.Column("revision", sa.Integer),
         sa.Column("unpublished_until", sa.Date),
         sa.Column("imported_on", sa.Date),
@@ -128,44 +128,44 @@ def upgrade() -> None:
     op.create_index("member_by_unit_and_day", "member", ["unit", "joined_on", "id"])
     op.create_index("member_by_cohort", "member", ["joined_unit", "joined_on", "left_on", "status"])
     op.create_index(
-        "member_by_email_mark", "member", ["email_mark"], **where("email_mark IS NOT NULL")
+        "member_by_email_index", "member", ["email_index"], **where("email_index IS NOT NULL")
     )
     op.create_index(
-        "member_by_phone_mark", "member", ["phone_mark"], **where("phone_mark IS NOT NULL")
+        "member_by_phone_index", "member", ["phone_index"], **where("phone_index IS NOT NULL")
     )
     op.create_index(
-        "member_by_name_birth_mark",
+        "member_by_name_birth_index",
         "member",
-        ["name_birth_mark"],
-        **where("name_birth_mark IS NOT NULL"),
+        ["name_birth_index"],
+        **where("name_birth_index IS NOT NULL"),
     )
     op.create_index(
         "member_by_merge", "member", ["merged_into"], **where("merged_into IS NOT NULL")
     )
     op.create_index("member_by_leave", "member", ["left_on"], **where("left_on IS NOT NULL"))
     op.create_index(
-        "member_by_personal_number_mark",
+        "member_by_personal_number_index",
         "member",
-        ["personal_number_mark"],
-        **where("personal_number_mark IS NOT NULL"),
+        ["personal_number_index"],
+        **where("personal_number_index IS NOT NULL"),
     )
     op.create_index(
-        "member_by_member_number_mark",
+        "member_by_member_number_index",
         "member",
-        ["member_number_mark"],
-        **where("member_number_mark IS NOT NULL"),
+        ["member_number_index"],
+        **where("member_number_index IS NOT NULL"),
     )
     op.create_index(
-        "member_by_name_email_mark",
+        "member_by_name_email_index",
         "member",
-        ["name_email_mark"],
-        **where("name_email_mark IS NOT NULL"),
+        ["name_email_index"],
+        **where("name_email_index IS NOT NULL"),
     )
     op.create_index(
-        "member_by_name_phone_mark",
+        "member_by_name_phone_index",
         "member",
-        ["name_phone_mark"],
-        **where("name_phone_mark IS NOT NULL"),
+        ["name_phone_index"],
+        **where("name_phone_index IS NOT NULL"),
     )
     op.create_table(
         "address_change",
@@ -267,13 +267,13 @@ def upgrade() -> None:
     op.create_table(
         "erased_index",
         sa.Column("id", sa.Uuid, primary_key=True),
-        sa.Column("mark", sa.LargeBinary, nullable=False),
+        sa.Column("blind_index", sa.LargeBinary, nullable=False),
         sa.Column("new_from", sa.Date, nullable=False),
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("identified_by", sa.String(64)),
         sa.Column("was_taken_out", sa.Boolean, nullable=False),
     )
-    op.create_index("erased_index_by_mark", "erased_index", ["mark"])
+    op.create_index("erased_index_by_blind_index", "erased_index", ["blind_index"])
     op.create_table(
         "fact_change",
         sa.Column("unit", sa.String(64), primary_key=True),
@@ -339,7 +339,7 @@ def upgrade() -> None:
         "interest_token",
         sa.Column("digest", sa.LargeBinary, primary_key=True),
         sa.Column("prospect_id", sa.Uuid, nullable=False),
-        sa.Column("person_mark", sa.LargeBinary, nullable=False),
+        sa.Column("person_index", sa.LargeBinary, nullable=False),
         sa.Column("sent_at", INSTANT, nullable=False),
         sa.Column("wish", sa.String(10), nullable=False),
         sa.Column("conversation_id", sa.Uuid),
@@ -348,7 +348,7 @@ def upgrade() -> None:
         sa.Column("signup_id", sa.Uuid),
         sa.Column("wants_mail", sa.Boolean, nullable=False),
     )
-    op.create_index("ix_interest_token_person_mark", "interest_token", ["person_mark"])
+    op.create_index("ix_interest_token_person_index", "interest_token", ["person_index"])
     op.create_index("ix_interest_token_sent_at", "interest_token", ["sent_at"])
     op.create_index("ix_interest_token_prospect_id", "interest_token", ["prospect_id"])
     op.create_table(
@@ -358,27 +358,27 @@ def upgrade() -> None:
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("status", sa.String(12), nullable=False),
         sa.Column("personal", sa.LargeBinary),
-        sa.Column("email_mark", sa.LargeBinary),
-        sa.Column("first_name_mark", sa.LargeBinary),
-        sa.Column("mailbox_mark", sa.LargeBinary),
-        sa.Column("client_mark", sa.LargeBinary),
-        sa.Column("sign_in_mark", sa.LargeBinary),
+        sa.Column("email_index", sa.LargeBinary),
+        sa.Column("first_name_index", sa.LargeBinary),
+        sa.Column("mailbox_index", sa.LargeBinary),
+        sa.Column("client_index", sa.LargeBinary),
+        sa.Column("sign_in_index", sa.LargeBinary),
         sa.Column("attempts", sa.Integer, nullable=False),
         sa.Column("sent_at", INSTANT, nullable=False),
         sa.Column("expires_at", INSTANT, nullable=False),
     )
     op.create_index("ix_application_token_digest", "application", ["token_digest"], unique=True)
-    op.create_index("ix_application_email_mark", "application", ["email_mark"])
+    op.create_index("ix_application_email_index", "application", ["email_index"])
     op.create_index("ix_application_unit", "application", ["unit"])
-    op.create_index("ix_application_mailbox_mark", "application", ["mailbox_mark"])
-    op.create_index("ix_application_client_mark", "application", ["client_mark"])
+    op.create_index("ix_application_mailbox_index", "application", ["mailbox_index"])
+    op.create_index("ix_application_client_index", "application", ["client_index"])
     op.create_table(
         "form_attempt",
         sa.Column("id", BIG_KEY, primary_key=True, autoincrement=True),
-        sa.Column("mark", sa.LargeBinary, nullable=False),
+        sa.Column("blind_index", sa.LargeBinary, nullable=False),
         sa.Column("expires_at", INSTANT, nullable=False),
     )
-    op.create_index("ix_form_attempt_mark", "form_attempt", ["mark"])
+    op.create_index("ix_form_attempt_blind_index", "form_attempt", ["blind_index"])
     op.create_table(
         "petition",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -405,16 +405,16 @@ def upgrade() -> None:
         sa.Column("personal", sa.LargeBinary, nullable=False),
         sa.Column("token_digest", sa.LargeBinary, nullable=False),
         sa.Column("link_digest", sa.LargeBinary, nullable=False),
-        sa.Column("mailbox_mark", sa.LargeBinary, nullable=False),
-        sa.Column("email_mark", sa.LargeBinary, nullable=False),
-        sa.Column("first_name_mark", sa.LargeBinary, nullable=False),
+        sa.Column("mailbox_index", sa.LargeBinary, nullable=False),
+        sa.Column("email_index", sa.LargeBinary, nullable=False),
+        sa.Column("first_name_index", sa.LargeBinary, nullable=False),
         sa.Column("is_mailed", sa.Boolean, nullable=False),
         sa.Column("attempts", sa.Integer, nullable=False),
         sa.Column("sent_at", INSTANT, nullable=False),
         sa.Column("signed_on", sa.Date),
         sa.Column("counted_in", sa.String(64)),
     )
-    for column in ("petition_id", "token_digest", "link_digest", "mailbox_mark", "email_mark"):
+    for column in ("petition_id", "token_digest", "link_digest", "mailbox_index", "email_index"):
         op.create_index(f"ix_signature_{column}", "signature", [column])
     op.create_table(
         "joining_settings",
@@ -474,7 +474,7 @@ def upgrade() -> None:
     op.create_index("local_task_by_unit", "local_task", ["unit"])
     op.create_table(
         "member_name_word",
-        sa.Column("mark", sa.LargeBinary, primary_key=True),
+        sa.Column("blind_index", sa.LargeBinary, primary_key=True),
         sa.Column("member_id", sa.Uuid, primary_key=True),
     )
     op.create_index("ix_member_name_word_member_id", "member_name_word", ["member_id"])
@@ -586,16 +586,16 @@ def upgrade() -> None:
         sa.Column("member_id", sa.Uuid),
         sa.Column("personal", sa.LargeBinary),
         sa.Column("digest", sa.LargeBinary),
-        sa.Column("email_mark", sa.LargeBinary),
-        sa.Column("phone_mark", sa.LargeBinary),
-        sa.Column("mailbox_mark", sa.LargeBinary),
+        sa.Column("email_index", sa.LargeBinary),
+        sa.Column("phone_index", sa.LargeBinary),
+        sa.Column("mailbox_index", sa.LargeBinary),
         sa.Column("invited_by", sa.String(64)),
         sa.Column("wish", sa.String(10)),
         sa.Column("confirmed", sa.Boolean, nullable=False, server_default=sa.false()),
     )
-    op.create_index("prospect_by_email_mark", "prospect", ["email_mark"])
-    op.create_index("prospect_by_phone_mark", "prospect", ["phone_mark"])
-    op.create_index("prospect_by_mailbox_mark", "prospect", ["mailbox_mark"])
+    op.create_index("prospect_by_email_index", "prospect", ["email_index"])
+    op.create_index("prospect_by_phone_index", "prospect", ["phone_index"])
+    op.create_index("prospect_by_mailbox_index", "prospect", ["mailbox_index"])
     op.create_index("prospect_by_day", "prospect", ["registered_on", "id"])
     op.create_index("prospect_by_unit", "prospect", ["unit", "status"])
     op.create_index("prospect_by_age", "prospect", ["status", "heard_on", "id"])
@@ -619,7 +619,7 @@ def upgrade() -> None:
     op.create_index("ask_by_unit", "prospect_ask", ["unit", "by"])
     op.create_table(
         "prospect_name_word",
-        sa.Column("mark", sa.LargeBinary, primary_key=True),
+        sa.Column("blind_index", sa.LargeBinary, primary_key=True),
         sa.Column("prospect_id", sa.Uuid, primary_key=True),
     )
     op.create_index("ix_prospect_name_word_prospect_id", "prospect_name_word", ["prospect_id"])
@@ -691,11 +691,11 @@ def upgrade() -> None:
         sa.Column("member_id", sa.Uuid),
         sa.Column("content", sa.LargeBinary, nullable=False),
         sa.Column("finding_ids", sa.Text, nullable=False, server_default=""),
-        sa.Column("personal_number_mark", sa.LargeBinary),
-        sa.Column("member_number_mark", sa.LargeBinary),
-        sa.Column("name_email_mark", sa.LargeBinary),
-        sa.Column("name_phone_mark", sa.LargeBinary),
-        sa.Column("name_mark", sa.LargeBinary),
+        sa.Column("personal_number_index", sa.LargeBinary),
+        sa.Column("member_number_index", sa.LargeBinary),
+        sa.Column("name_email_index", sa.LargeBinary),
+        sa.Column("name_phone_index", sa.LargeBinary),
+        sa.Column("name_index", sa.LargeBinary),
     )
     op.create_index(
         "import_row_in_order", "import_row", ["import_id", "attempt", "position", "status"]
@@ -725,7 +725,7 @@ def upgrade() -> None:
         "contact_address",
         sa.Column("id", sa.String(64), sa.ForeignKey("unit.code"), primary_key=True),
         sa.Column("content", sa.LargeBinary, nullable=False),
-        sa.Column("email_mark", sa.LargeBinary, nullable=False),
+        sa.Column("email_index", sa.LargeBinary, nullable=False),
     )
     op.create_table(
         "unit_version",
@@ -793,8 +793,8 @@ def upgrade() -> None:
         sa.Column("nominee_id", sa.Uuid, sa.ForeignKey("member.id")),
         sa.Column("content", sa.LargeBinary, nullable=False),
         sa.Column("digest", sa.LargeBinary, nullable=False),
-        sa.Column("first_name_mark", sa.LargeBinary, nullable=False),
-        sa.Column("last_name_mark", sa.LargeBinary, nullable=False),
+        sa.Column("first_name_index", sa.LargeBinary, nullable=False),
+        sa.Column("last_name_index", sa.LargeBinary, nullable=False),
     )
     op.create_table(
         "willingness",

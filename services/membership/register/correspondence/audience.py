@@ -33,8 +33,8 @@ def list_audience(session: Session, tree: Tree, request: AudienceRequest) -> Aud
     person = _model_of(request)
     query = select(
         person.id,
-        person.email_mark.is_not(None).label("has_address"),
-        has_bounced(person.id, person.email_mark).label("bounced"),
+        person.email_index.is_not(None).label("has_address"),
+        has_bounced(person.id, person.email_index).label("bounced"),
     ).where(*_conditions(session, tree, request))
     rows = session.execute(query.order_by(person.id).limit(AUDIENCE_PAGE_SIZE)).all()
     return AudiencePage(
@@ -49,8 +49,8 @@ def count_audience(session: Session, tree: Tree, request: AudienceRequest) -> Au
     person = _model_of(request)
     query = select(
         func.count(),
-        func.count().filter(person.email_mark.is_(None)),
-        func.count().filter(has_bounced(person.id, person.email_mark)),
+        func.count().filter(person.email_index.is_(None)),
+        func.count().filter(has_bounced(person.id, person.email_index)),
     ).where(*_conditions(session, tree, request))
     total, no_address, bounced = session.execute(query.select_from(person)).one()
     return AudienceCounts(

@@ -96,13 +96,13 @@ class Person:
     id: UUID
     unit: str
     personal: bytes | None
-    email_mark: bytes | None
+    email_index: bytes | None
     bounced: bool
 
 
-def address_id(person_id: UUID, email_mark: bytes) -> UUID:
+def address_id(person_id: UUID, email_index: bytes) -> UUID:
     """Derive an id from the address's blind index. Two people never share one."""
-    return UUID(bytes=sha256(person_id.bytes + email_mark).digest()[:16], version=4)
+    return UUID(bytes=sha256(person_id.bytes + email_index).digest()[:16], version=4)
 
 
 def get_recipients(
@@ -122,7 +122,7 @@ def get_recipients(
         outcome = _reach(vault, person_id, people.get(person_id), request.despite_bounce)
         if isinstance(outcome, Recipient):
             person = people[person_id]
-            others = [each for each in households.get(person.email_mark, ()) if each != person.id]
+            others = [each for each in households.get(person.email_index, ()) if each != person.id]
             text = texts.get(person.id)
             recipients.append(replace(outcome, housemate_ids=others, welcome_text=text))
         else:
@@ -135,12 +135,12 @@ def get_recipients(
 
 def _find_households(session: Session, people: Iterable[Person]) -> dict[bytes | None, list[UUID]]:
     """Return the current members at each of these people's addresses."""
-    marks = {each.email_mark for each in people if each.email_mark}
-    query = select(Member.email_mark, Member.id).where(Member.email_mark.in_(marks))
+    blind_indexes = {each.email_index for each in people if each.email_index}
+    query = select(Member.email_index, Member.id).where(Member.email_index.in_(blind_indexes))
     households = defaultdict(list)
-    for mark, member_id in session.execute(query.where(Member.is_current())):
-        households[mark].append(member_id)
-    return {mark: ids for mark, ids in households.items() if len(ids) <= MAX_HOUSEHOLD}
+    for blind_index, member_id in session.execute(query.where(Member.is_current())):
+        households[blind_index].append(member_id)
+    return {blind_index: ids for blind_index, ids in households.items() if len(ids) <= MAX_HOUSEHOLD}
 
 
 def find_people(
@@ -154,8 +154,8 @@ def find_people(
         Member.id,
         Member.unit,
         Member.personal,
-        Member.email_mark,
-        has_bounced(Member.id, Member.email_mark),
+        Member.email_index,
+        has_bounced(Member.id, Member.email_index),
     ).where(Member.status.in_(("member", "left")) if despite_leave else Member.is_current())
     if despite_leave and not despite_death:
         members = members.where(Member.leave_reason.is_distinct_from("death"))
@@ -172,8 +172,8 @@ def find_people(
         Prospect.id,
         Prospect.unit,
         Prospect.personal,
-        Prospect.email_mark,
-        has_bounced(Prospect.id, Prospect.email_mark),
+        Prospect.email_index,
+        has_bounced(Prospect.id, Prospect.email_index),
     ).where(Prospect.id.in_(others), Prospect.personal.is_not(None))
     return people | {row[0]: Person(False, *row) for row in session.execute(prospects)}
 
@@ -183,7 +183,7 @@ def _reach(
 ) -> Recipient | Obstacle:
     if person is None:
         return "not_member"
-    if person.email_mark is None:
+    if person.email_index is None:
         return "no_address"
     if person.bounced and not despite_bounce:
         return "bounced_before"
@@ -194,10 +194,10 @@ def _reach(
         # Anyone can type a prospect's name into the public form, so no message repeats it.
         first_name=first_name(personal["name"]) if person.is_member else None,
         email=personal["email"] or "",
-        address_id=address_id(person_id, person.email_mark),
+        address_id=address_id(person_id, person.email_index),
         language=known_language(personal.get("language")),
         invitation_token=(
-            None if person.is_member else create_invitation_token(vault, person.id, person.email_mark)
+            None if person.is_member else create_invitation_token(vault, person.id, person.email_index)
         ),
     )
 
@@ -233,22 +233,22 @@ def get_former_address(session: Session, vault: Vault, change_id: UUID, who: str
 def find_owners(session: Session, vault: Vault, email: str) -> AddressOwners:
     with suppress(ValueError):
         email = normalise_email(email)
-    mark = vault.index("email", email.casefold())
+    blind_index = vault.index("email", email.casefold())
     sharers = func.count().over(partition_by=Member.identified_by).label("sharers")
-    query = select(Member.id, sharers, has_bounced(Member.id, Member.email_mark))
-    query = query.where(Member.email_mark == mark, Member.status == "member")
+    query = select(Member.id, sharers, has_bounced(Member.id, Member.email_index))
+    query = query.where(Member.email_index == blind_index, Member.status == "member")
     rows = session.execute(query.order_by(sharers).limit(MAX_IDS))
     owners = [
-        AddressOwner(member_id=each, address_id=address_id(each, mark), has_bounced=bounced)
+        AddressOwner(member_id=each, address_id=address_id(each, blind_index), has_bounced=bounced)
         for each, count, bounced in rows
         if count <= MAX_OWNERS
     ]
-    return AddressOwners(email=email.casefold() if owners else None, mark=mark.hex(), owners=owners)
+    return AddressOwners(email=email.casefold() if owners else None, blind_index=blind_index.hex(), owners=owners)
 
 
 def get_identities(session: Session, vault: Vault, request: IdentitiesRequest) -> Identities:
     """Nothing is logged: an entry would tell one owner of an address that there is another."""
-    query = select(Member.id, Member.email_mark, Member.personal, Member.unit, Member.confirmed_at)
+    query = select(Member.id, Member.email_index, Member.personal, Member.unit, Member.confirmed_at)
     query = query.where(Member.status == "member")
     sharing = (
         find_sharing(session, request.member_ids, request.shared_in) if request.shared_in else ()
@@ -256,13 +256,13 @@ def get_identities(session: Session, vault: Vault, request: IdentitiesRequest) -
     members = [
         Identity(
             member_id=member_id,
-            address_id=address_id(member_id, mark) if mark else None,
+            address_id=address_id(member_id, blind_index) if blind_index else None,
             name=vault.decrypt(personal)["name"] if request.with_names else None,
             unit=unit,
             is_confirmed=confirmed_at is not None,
             shares_address=member_id in sharing,
         )
-        for member_id, mark, personal, unit, confirmed_at in session.execute(
+        for member_id, blind_index, personal, unit, confirmed_at in session.execute(
             query.where(Member.id.in_(request.member_ids)).order_by(Member.id)
         )
     ]
@@ -273,8 +273,8 @@ def apply_bounces(session: Session, bounces: Iterable[BounceData]) -> None:
     """Mark the addresses, unless they were changed or had their mark removed since."""
     for bounce in sorted(bounces, key=lambda each: each.person_id):
         if owner := _lock_owner(session, bounce.person_id, bounce.address_id):
-            row = session.get(BouncedAddress, (owner.id, owner.email_mark))
-            row = row or BouncedAddress(person_id=owner.id, email_mark=owner.email_mark)
+            row = session.get(BouncedAddress, (owner.id, owner.email_index))
+            row = row or BouncedAddress(person_id=owner.id, email_index=owner.email_index)
             if row.removed_at and row.removed_at < bounce.since:
                 row.removed_at = None
             session.add(row)
@@ -284,7 +284,7 @@ def apply_bounces(session: Session, bounces: Iterable[BounceData]) -> None:
 def apply_confirmations(session: Session, confirmations: Iterable[ConfirmedData]) -> None:
     for each in sorted(confirmations, key=lambda each: each.member_id):
         if owner := _lock_owner(session, each.member_id, each.address_id):
-            remove_bounces(session, email_mark=owner.email_mark)
+            remove_bounces(session, email_index=owner.email_index)
 
 
 def apply_withdrawals(session: Session, withdrawals: Iterable[WithdrawalData]) -> None:
@@ -298,9 +298,9 @@ def apply_withdrawals(session: Session, withdrawals: Iterable[WithdrawalData]) -
 def _lock_owner(session: Session, person_id: UUID, address: UUID) -> Member | Prospect | None:
     """Return the person's row, if they still have the address with this id."""
     person = _lock_person(session, person_id)
-    if person is None or person.email_mark is None:
+    if person is None or person.email_index is None:
         return None
-    return person if address_id(person_id, person.email_mark) == address else None
+    return person if address_id(person_id, person.email_index) == address else None
 
 
 def apply_call_choices(session: Session, choices: Iterable[CallChoiceData]) -> None:

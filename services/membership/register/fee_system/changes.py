@@ -27,12 +27,12 @@ from services.membership.member_details.vault import PersonalData, Vault
 PLAIN_FIELDS = ("unit", "joined_on", "left_on", "paid_until")
 """These are not encrypted in the member's row either."""
 
-FORMER_IDENTITY = "name_email_mark"
+FORMER_IDENTITY = "name_email_index"
 RETIRED_NUMBERS = "retired_numbers"
 """In this field, `former` is the id of a merged duplicate."""
 
 Replaced = Mapping[str, Collection[str]]
-"""One member's replaced values by field, each as `mark_of` returns it."""
+"""One member's replaced values by field, each as `blind_index_of` returns it."""
 
 
 class UnsentChange(Base):
@@ -66,7 +66,7 @@ class RetiredNumber(Base):
     content: Mapped[bytes] = mapped_column(LargeBinary)
 
 
-def mark_of(vault: Vault, member_id: UUID, field: str, value: object) -> str:
+def blind_index_of(vault: Vault, member_id: UUID, field: str, value: object) -> str:
     if field in PLAIN_FIELDS:
         return str(value or "")
     text = orjson.dumps((sorted(value) if isinstance(value, list) else value) or None).decode()
@@ -97,14 +97,14 @@ def note_details(
 ) -> None:
     """Note the differences between two results of `details_of`."""
     formers = {
-        name: mark_of(vault, member_id, name, value)
+        name: blind_index_of(vault, member_id, name, value)
         for name, value in before.items()
         if (value or None) != (after[name] or None)
     }
     # Not by telephone number, since anybody can enter a stranger's.
     if not before["member_number"] and formers.keys() & {"name", "email"}:
-        mark = identity_indexes_of(vault, cast("PersonalData", before))[FORMER_IDENTITY]
-        formers |= {FORMER_IDENTITY: mark.hex()} if mark else {}
+        blind_index = identity_indexes_of(vault, cast("PersonalData", before))[FORMER_IDENTITY]
+        formers |= {FORMER_IDENTITY: blind_index.hex()} if blind_index else {}
     _store(session, member_id, formers)
 
 

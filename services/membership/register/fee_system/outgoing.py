@@ -91,7 +91,7 @@ def fields_for(scopes: Collection[str]) -> tuple[str, ...]:
 
 def is_joiner() -> ColumnElement[bool]:
     """Build a filter for those who have no member number, and were in no file with fees."""
-    return Member.member_number_mark.is_(None) & Member.filed_on.is_(None)
+    return Member.member_number_index.is_(None) & Member.filed_on.is_(None)
 
 
 def _is_listed(fields: Collection[str], since: date | None) -> ColumnElement[bool]:

@@ -162,7 +162,7 @@ def lists_of_current_members() -> dict[str, ColumnElement[bool]]:
             select(Assignment.member_id).where(Assignment.ended_on.is_(None), ~Assignment.voided)
         ),
         "unconfirmed": Member.confirmed_at.is_(None),
-        "no_email": Member.email_mark.is_(None) & ~Member.has_code_name,
+        "no_email": Member.email_index.is_(None) & ~Member.has_code_name,
     }
 
 
@@ -256,7 +256,7 @@ def describe_members(
     session: Session, tree: Tree, vault: Vault, ids: Sequence[UUID], *, with_details: bool
 ) -> list[ListedMember]:
     """Describe members whom the caller may see, in the order of `ids`. The route logs it."""
-    flags = has_bounced(Member.id, Member.email_mark), refuses_calls(Member.id)
+    flags = has_bounced(Member.id, Member.email_index), refuses_calls(Member.id)
     query = select(Member, _next_step(), *flags).outerjoin(Journey, Journey.member_id == Member.id)
     query = query.where(Member.id.in_(ids))
     described = {}

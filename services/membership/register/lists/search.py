@@ -96,10 +96,10 @@ def search_members(
     conditions = [is_within(Member.unit, tree, unit)]
     if request.personal_number:
         number = vault.index("personal_number", request.personal_number)
-        conditions.append(Member.personal_number_mark == number)
+        conditions.append(Member.personal_number_index == number)
     if request.member_number:
         number = vault.index("member_number", request.member_number)
-        conditions.append(Member.member_number_mark == number)
+        conditions.append(Member.member_number_index == number)
     members = _search(session, vault, Member, request, Member.status == "member", *conditions)
     if len(members) <= MAX_FOUND:
         members += _search(session, vault, Member, request, Member.status == "left", *conditions)
@@ -122,9 +122,9 @@ def _search(
 ) -> list[Person]:
     query = select(model.id, model.personal).where(*conditions).order_by(model.id)
     if request.phone:
-        query = query.where(model.phone_mark == vault.index("phone", request.phone))
+        query = query.where(model.phone_index == vault.index("phone", request.phone))
     if request.email:
-        query = query.where(model.email_mark == vault.index("email", request.email.casefold()))
+        query = query.where(model.email_index == vault.index("email", request.email.casefold()))
     typed = typed_words(request.name or "")
     candidates = session.execute(query.where(*may_have_name(vault, model, typed))).all()
     # The index only holds word prefixes, so confirm each candidate against the decrypted name.
@@ -147,12 +147,12 @@ def may_have_name(
     """
     words = [word for word in typed if len(word) >= SHORT_PREFIX] or typed
     prefixes = {word[: LONG_PREFIX if len(word) >= LONG_PREFIX else SHORT_PREFIX] for word in words}
-    owner, mark = (
-        (NameWord.member_id, NameWord.mark)
+    owner, blind_index = (
+        (NameWord.member_id, NameWord.blind_index)
         if model is Member
-        else (ProspectNameWord.prospect_id, ProspectNameWord.mark)
+        else (ProspectNameWord.prospect_id, ProspectNameWord.blind_index)
     )
     return [
-        model.id.in_(select(owner).where(mark == vault.index("name_word", prefix)))
+        model.id.in_(select(owner).where(blind_index == vault.index("name_word", prefix)))
         for prefix in prefixes
     ]

@@ -73,7 +73,7 @@ def confirm_address(session: Session, vault: Vault, member: Member, code: str) -
     email, request.wanted = vault.decrypt_as(EmailData, request.wanted or b"")["email"], None
     if not _is_present(vault, member, email):
         update_member(session, member, MemberPatch(email=email), vault)
-    remove_bounces(session, email_mark=vault.index("email", email.casefold()))
+    remove_bounces(session, email_index=vault.index("email", email.casefold()))
     return True
 
 

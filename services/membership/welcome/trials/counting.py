@@ -80,7 +80,7 @@ def _read_people(
 ) -> Sequence[Person]:
     """Return FLAGS for each person's first lot, or for the lot with which they opted out."""
     call = (MemberCall.member_id, MemberCall.called_on, ~MemberCall.voided)
-    has_address = Member.email_mark.is_not(None) & ~has_bounced(Member.id, Member.email_mark)
+    has_address = Member.email_index.is_not(None) & ~has_bounced(Member.id, Member.email_index)
     query = select_assignments(
         RandomAssignment.id,
         RandomAssignment.arm,

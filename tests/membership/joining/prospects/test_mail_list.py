@@ -44,7 +44,7 @@ def enter(session: Session, vault: Vault, **changes: Any) -> Prospect:
 
 
 def withdrawal_of(prospect: Prospect) -> WithdrawalData:
-    address = address_id(prospect.id, prospect.email_mark or b"")
+    address = address_id(prospect.id, prospect.email_index or b"")
     return WithdrawalData(prospect_id=prospect.id, address_id=address)
 
 

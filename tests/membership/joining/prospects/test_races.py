@@ -120,8 +120,8 @@ def test_prospect_lifecycle_works_on_postgresql(small_postgresql: Database, vaul
             session, get_prospect(session, found[0].id, lock=True), ask_request(date(2024, 3, 11))
         )
         join_all(session, tree, requests, vault)
-        mark = {"mark": vault.index("email", "nyfiken@example.se")}
-        session.execute(text("UPDATE member SET email_mark = :mark"), mark)
+        values = {"blind_index": vault.index("email", "nyfiken@example.se")}
+        session.execute(text("UPDATE member SET email_index = :blind_index"), values)
     query = request_of(ProspectsQuery, {"unit": "SE"})
     with small_postgresql.transaction() as session:
         listed = list_prospects_to_contact(session, tree, query).items

@@ -52,7 +52,7 @@ def test_inactive_prospect_is_deleted_after_retention_period(
     assert delete_old(database, CONSENT_DAY + NEXT) == 0
 
     after = stored_prospect(database, prospect.id)
-    gone = ("consent_at", "conversation_id", "personal", "digest", "email_mark", "phone_mark")
+    gone = ("consent_at", "conversation_id", "personal", "digest", "email_index", "phone_index")
     assert [getattr(after, name) for name in gone] == [None] * len(gone)
     assert (after.interests, after.unit, after.source) == ([], "1280", "conversation")
 
@@ -167,10 +167,10 @@ def test_prospects_matching_member_are_deleted_only_in_permitted_units(
     )
     elsewhere = create_prospect(database, vault, unit="0114", phone=None)
     member = create_member(database, vault)
-    mark = {"mark": vault.index("email", "nyfiken@example.se")}
+    values = {"blind_index": vault.index("email", "nyfiken@example.se")}
 
     with database.transaction() as session:
-        session.execute(text("UPDATE member SET email_mark = :mark"), mark)
+        session.execute(text("UPDATE member SET email_index = :blind_index"), values)
         delete_same_person(session, member.id, lambda unit: unit == "1280")
 
     assert stored_prospect(database, same.id).status == "deleted"

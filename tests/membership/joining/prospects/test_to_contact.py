@@ -37,11 +37,11 @@ def listed_ids(database: Database, unit: str = "SE", status: str | None = None) 
 
 
 def former(
-    database: Database, vault: Vault, mark: str, value: str, reason: str, unit: str = "1280"
+    database: Database, vault: Vault, column: str, value: str, reason: str, unit: str = "1280"
 ) -> Member:
     """Create a former member, and set one blind index column to the index of `value`.
 
-    `mark` is the name of the column.
+    `column` is the name of the column.
     """
     with database.transaction() as session:
         tree = lock_tree(session)
@@ -49,9 +49,9 @@ def former(
         end_membership(
             session, locked(session, Member, member.id), LeaveRequest(left_on=DAY, reason=reason)
         )
-        kind = mark.removesuffix("_mark")
+        kind = column.removesuffix("_index")
         session.execute(
-            text(f"UPDATE member SET {mark} = :mark"), {"mark": vault.index(kind, value)}
+            text(f"UPDATE member SET {column} = :value"), {"value": vault.index(kind, value)}
         )
     return member
 
@@ -82,16 +82,16 @@ def test_list_covers_unit_and_its_sub_units(database: Database, vault: Vault) ->
 
 @pytest.mark.parametrize("reason", ["exclusion", "own_request", "unpaid"])
 @pytest.mark.parametrize(
-    ("mark", "value"), [("email_mark", "nyfiken@example.se"), ("phone_mark", "0701234567")]
+    ("column", "value"), [("email_index", "nyfiken@example.se"), ("phone_index", "0701234567")]
 )
 def test_prospect_matching_former_member_is_not_listed(
-    database: Database, vault: Vault, mark: str, value: str, reason: str
+    database: Database, vault: Vault, column: str, value: str, reason: str
 ) -> None:
     create_prospect(database, vault, email="Nyfiken@Example.se")
     other = create_prospect(database, vault, email="annan@example.se", phone=None)
     assert len(listed_ids(database)) == 2
 
-    former(database, vault, mark, value, reason)
+    former(database, vault, column, value, reason)
 
     for status in (None, "registered"):
         assert listed_ids(database, status=status) == [other.id]
@@ -102,7 +102,7 @@ def test_phone_number_is_never_matched_against_email_address(
 ) -> None:
     prospect = create_prospect(database, vault)
 
-    former(database, vault, "email_mark", "0701234567", "exclusion")
+    former(database, vault, "email_index", "0701234567", "exclusion")
 
     assert listed_ids(database) == [prospect.id]
 
@@ -113,7 +113,7 @@ def test_prospect_is_listed_if_formerly_member_of_another_unit(
 ) -> None:
     prospect = create_prospect(database, vault)
 
-    former(database, vault, "email_mark", "nyfiken@example.se", "exclusion", "0114")
+    former(database, vault, "email_index", "nyfiken@example.se", "exclusion", "0114")
 
     assert listed_ids(database, unit) == [prospect.id]
 
@@ -128,6 +128,6 @@ def test_prospect_is_hidden_if_formerly_member_of_sub_unit(
     create_prospect(database, vault, unit=unit)
     assert len(listed_ids(database)) == 1
 
-    former(database, vault, "phone_mark", "0701234567", "unpaid", "1280-rosengard")
+    former(database, vault, "phone_index", "0701234567", "unpaid", "1280-rosengard")
 
     assert listed_ids(database) == []

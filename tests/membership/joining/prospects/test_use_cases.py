@@ -269,7 +269,7 @@ def test_joining_erases_personal_data_from_prospect_record(
     assert outcome.created
     assert (after.status, after.member_id) == ("joined", request.id)
     assert (after.joined_on, after.unit) == (SUMMER, "1280")
-    assert (after.personal, after.email_mark, after.phone_mark) == (None, None, None)
+    assert (after.personal, after.email_index, after.phone_index) == (None, None, None)
     with pytest.raises(Conflict):
         ask_prospect(database, prospect.id, AUTUMN)
     with pytest.raises(Conflict):

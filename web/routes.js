@@ -246,7 +246,7 @@ const CALENDAR = {
       title: "plan.title",
       scope: "membership:organise",
       tab: "plan.title",
-      screen: () => import("./screens/calendar/plan/page.js"),
+      screen: () => import("./screens/calendar/annual_plans/page.js"),
     },
     {
       path: "/meetings/templates",
@@ -261,7 +261,7 @@ const CALENDAR = {
       title: "plan.title",
       scope: "membership:organise",
       tab: "tab.conference",
-      screen: () => import("./screens/calendar/plan/conference.js"),
+      screen: () => import("./screens/calendar/annual_plans/conference.js"),
     },
     {
       path: "/meetings/templates/{id}",
@@ -276,10 +276,10 @@ const CALENDAR = {
       screen: () => import("./screens/calendar/meeting.js"),
     },
     {
-      path: "/plan/wheel",
+      path: "/plan/edit",
       title: "plan.title",
       scope: "membership:organise",
-      screen: () => import("./screens/calendar/plan/editor.js"),
+      screen: () => import("./screens/calendar/annual_plans/editor.js"),
     },
   ],
 };

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from infra import clock
 from infra.domain.tree import ROOT
-from samtal.demo import people, wheel
+from samtal.demo import people, annual_plan
 from samtal.demo.facts import Count, Fact, Request
 from samtal.demo.members import Member
 from samtal.demo.plan import Branch, Plan
@@ -125,7 +125,7 @@ def _body(plan: Plan, meeting: Meeting) -> dict[str, object]:
         "place": subject.place,
         "starts_at": starts_at.isoformat(),
         "ends_at": (starts_at + timedelta(hours=2)).isoformat(),
-        **wheel.links(plan, subject.kind, day),
+        **annual_plan.links(plan, subject.kind, day),
     }
 
 

@@ -14,7 +14,7 @@ from samtal.demo import (
     replies,
     trials,
     voice,
-    wheel,
+    annual_plan,
 )
 from samtal.demo.facts import Fact, Stage
 from samtal.demo.members import Member
@@ -45,7 +45,7 @@ def stages(plan: Plan) -> list[Stage]:
             "Targets and plans",
             conversations.campaign(plan),
             organisation.targets(plan),
-            wheel.templates(plan),
+            annual_plan.templates(plan),
             education.catalogue(plan),
             trials.trials(plan),
             members.prospects(plan, everybody),
@@ -54,7 +54,7 @@ def stages(plan: Plan) -> list[Stage]:
         stage(
             "Targets and plans",
             organisation.breakdowns(plan),
-            wheel.wheels(plan),
+            annual_plan.annual_plans(plan),
             education.sessions(plan),
         ),
         stage("Members", map(members.join, everybody[size:])),

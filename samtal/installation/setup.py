@@ -15,7 +15,7 @@ from samtal.client import Client, Json
 from samtal.keys.data_key import exposure
 from samtal.demo.separation import check_not_demo
 from samtal.doctor.sign_in import check_address
-from samtal.installation.first_wheel import create_first_wheel
+from samtal.installation.first_annual_plan import create_first_annual_plan
 from services.membership.importing.files.unit_names import UnitNames
 from services.membership.importing.rows.first_chair import SETUP, is_same_name
 from services.membership.member_details.formats import normalise_email
@@ -83,7 +83,7 @@ def command(
     # Access mails no invitation of its own for a post that this one opens.
     invitation = client.post("access", "/invitations/setup", {"member_id": member_id})
     _appoint(client, member_id)
-    _publish_first_wheel(client)
+    _publish_first_annual_plan(client)
     if transport["is_local_mailbox"]:
         _say(
             "There is no mail server, so invitations and sign-in codes stay in the local mailbox. "
@@ -192,13 +192,13 @@ def _appoint(client: Client, member_id: str) -> None:
         time.sleep(POLL_SECONDS)
 
 
-def _publish_first_wheel(client: Client) -> None:
+def _publish_first_annual_plan(client: Client) -> None:
     """Only warns if it fails, since the chair must get in also while campaign is down."""
     try:
-        if create_first_wheel(client, clock.today().year):
-            _say("This year's wheel is published, with its templates. Change it at /plan.")
+        if create_first_annual_plan(client, clock.today().year):
+            _say("This year's annual plan is published, with its templates. Change it at /plan.")
     except click.ClickException as error:
-        _say(f"Warning: if the party has no yearly wheel, run this again later. {error.message}")
+        _say(f"Warning: if the party has no annual plan, run this again later. {error.message}")
 
 
 def _chairs_in_access(client: Client) -> set[str]:

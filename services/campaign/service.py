@@ -8,7 +8,7 @@ from services.campaign.meetings.entrypoints import MeetingEntrypoints
 from services.campaign.meetings.led_meetings.entrypoints import LeaderEntrypoints
 from services.campaign.members.entrypoints import MemberEntrypoints
 from services.campaign.proposals.entrypoints import ProposalEntrypoints
-from services.campaign.yearly_plan.entrypoints import YearlyPlanEntrypoints
+from services.campaign.annual_plans.entrypoints import AnnualPlanEntrypoints
 
 
 class CampaignService(
@@ -21,7 +21,7 @@ class CampaignService(
     LeaderEntrypoints,
     MemberEntrypoints,
     ProposalEntrypoints,
-    YearlyPlanEntrypoints,
+    AnnualPlanEntrypoints,
     UnitHandlers,
 ):
     name = "campaign"

@@ -90,7 +90,7 @@ ONLY = {
     "membership GET /member-list.xlsx": {REGISTRAR, CHAIR},
     "membership PUT /members/{member_id}/willingness": {WELCOME, REGISTRAR, CHAIR},
     "campaign POST /consultations": {PROGRAMME, UNION, CHAIR},
-    "campaign POST /wheels": {PROGRAMME, UNION, CHAIR},
+    "campaign POST /annual-plans": {PROGRAMME, UNION, CHAIR},
     "mail POST /mailings": {SECRETARY, PROGRAMME, CHAIR},
 }
 """Who may use the most dangerous routes, whichever scopes those ask for."""

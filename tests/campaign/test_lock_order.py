@@ -19,7 +19,7 @@ from services.campaign.meetings import schemas
 from services.campaign.meetings.series import SeriesRequest
 from services.campaign.meetings.signups import SignupCancelRequest, SignupRequest
 from services.campaign.service import CampaignService
-from services.campaign.yearly_plan.conferences import ConferenceRequest
+from services.campaign.annual_plans.conferences import ConferenceRequest
 from tests.campaign.factories.activities import NOW, activity_request
 from tests.campaign.factories.organisation import ANNA
 from tests.campaign.factories.visits import (

@@ -61,7 +61,7 @@ THINGS = re.compile(
     r"(activity|address|area|assignment|campaign|conference|consultation|conversation|course"
     r"|device|delivery|door|door_report|draw|enrolment|entry|event|import|input|link"
     r"|message|obligation|offer|offered|passkey|petition|previous|record|required|review|series"
-    r"|session|signup|first_signup|task|template|trial|wave|wheel|about)_id"
+    r"|session|signup|first_signup|task|template|trial|wave|plan|about)_id"
     r"|id|corrects|topic_group"
 )
 """The names of columns with ids that are no person's. All other columns of ids count."""

@@ -155,7 +155,7 @@ def take_all(browser: Browser) -> None:
         take(page, "panel", "/consultations/panel")
         take(page, "panel-wave", first_row(page, "/consultations/panel"))
         take(page, "report", "/report")
-        take(page, "wheel", "/plan/wheel")
+        take(page, "plan-edit", "/plan/edit")
         take(page, "conference", "/plan/conference")
         take(page, "guides", "/guides")
         take(page, "harassment", "/harassment")

@@ -1,4 +1,4 @@
-"""Story 11: head office's year, from the next wheel to the report for the congress."""
+"""Story 11: head office's year, from the next annual plan to the report for the congress."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -35,7 +35,7 @@ def system(tmp_path: Path) -> Iterator[System]:
     running.close()
 
 
-def draft_next_wheel(page: Page, year: int) -> None:
+def draft_next_annual_plan(page: Page, year: int) -> None:
     page.goto("/plan")
     follow(page, "Ändra årshjulet")
     expect(page.get_by_text("Publicerat")).to_be_visible()
@@ -63,11 +63,11 @@ def draft_next_wheel(page: Page, year: int) -> None:
     expect(page.get_by_text("Borttagna (1)")).to_be_visible()
 
 
-def publish_next_wheel(page: Page, officer: Page) -> None:
+def publish_next_annual_plan(page: Page, officer: Page) -> None:
     year = today().year + 1
     officer.goto("/plan")
     expect(officer.get_by_role("listitem").filter(has_text=FIKA)).to_have_count(1)
-    draft_next_wheel(page, year)
+    draft_next_annual_plan(page, year)
     follow(officer, str(year))
     expect(officer.get_by_text(f"Årshjulet har inget för er {year}")).to_be_visible()
 
@@ -116,7 +116,7 @@ def test_head_office_publishes_asks_answers_and_reports(browser: Browser, system
         sign_in(page, system, "chair", "SE")
         with new_page(browser, system) as officer:
             sign_in(officer, system, "programme_officer", "1280")
-            publish_next_wheel(page, officer)
+            publish_next_annual_plan(page, officer)
             hold_conference(page, officer)
         with new_page(browser, system) as phone:
             ask_all_members(page, phone, system, addresses)

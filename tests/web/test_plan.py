@@ -1,4 +1,4 @@
-"""A branch plans from the yearly wheel and ticks off its commitments, and officers read guides."""
+"""A branch plans from the annual plan and ticks off its commitments, and officers read guides."""
 
 from typing import Any
 
@@ -14,8 +14,8 @@ DISTRICT, BRANCH = "jamtland", "2380"
 TITLE = "Fika för nya medlemmar"
 
 
-def publish_wheel(system: System, district: str = DISTRICT) -> None:
-    """Publish a wheel that has the same activity all this year and all of the next."""
+def publish_annual_plan(system: System, district: str = DISTRICT) -> None:
+    """Publish an annual plan that has the same activity all this year and all of the next."""
 
     def post(path: str, body: dict[str, Any]) -> str:
         response = system.call("POST", "campaign", path, body)
@@ -25,16 +25,16 @@ def publish_wheel(system: System, district: str = DISTRICT) -> None:
     year, named = today().year, {"unit": district, "title": TITLE}
     template = post("/templates", {**named, "kind": "social", "material": "Kaffe"})
     term = {"starts_on": f"{year}-01-01", "ends_on": f"{year + 1}-12-31"}
-    wheel = post("/wheels", {**named, **term})
+    annual_plan = post("/annual-plans", {**named, **term})
     for each in (year, year + 1):
         days = {"from": f"{each}-01-01", "to": f"{each}-12-31"}
         entry = {"template_id": template, "title": TITLE, "units": [district], **days}
-        post(f"/wheels/{wheel}/entries", entry)
-    post(f"/wheels/{wheel}/publish", {})
+        post(f"/annual-plans/{annual_plan}/entries", entry)
+    post(f"/annual-plans/{annual_plan}/publish", {})
 
 
 def test_branch_adapts_and_drops_an_entry(page: Page, embedded: System) -> None:
-    publish_wheel(embedded, "blekinge")
+    publish_annual_plan(embedded, "blekinge")
     sign_in(page, embedded, "programme_officer", "1060")
     page.goto("/plan")
     expect(page.get_by_role("button", name=TITLE, exact=True)).to_be_visible()
@@ -53,7 +53,7 @@ def test_branch_adapts_and_drops_an_entry(page: Page, embedded: System) -> None:
     expect(page.get_by_role("button", name="Planera: Söndagsfika")).to_be_visible()
 
 
-def test_district_publishes_and_unpublishes_its_own_wheel(
+def test_district_publishes_and_unpublishes_its_own_annual_plan(
     page: Page, browser: Browser, embedded: System
 ) -> None:
     template = {"unit": "gotland", "title": "Färjemöte", "material": "Kaffe\n\n[en]\nCoffee"}
@@ -106,8 +106,8 @@ def test_head_office_changes_a_guide_that_a_registrar_reads(
     expect(page.locator(".article")).not_to_contain_text("Rätta adresser varje vecka")
 
 
-def test_branch_plans_from_wheel_and_undoes_a_commitment(page: Page, embedded: System) -> None:
-    publish_wheel(embedded)
+def test_branch_plans_from_annual_plan_and_undoes_a_commitment(page: Page, embedded: System) -> None:
+    publish_annual_plan(embedded)
     sign_in(page, embedded, unit=BRANCH)
     page.goto("/plan")
     entry = page.get_by_role("listitem").filter(has_text=TITLE)

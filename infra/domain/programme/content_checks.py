@@ -76,9 +76,9 @@ def _commitments(programme: Programme) -> Iterator[Fault]:
 
 
 def _templates(programme: Programme) -> Iterator[Fault]:
-    if programme.wheel is None and any(template.months for template in programme.templates):
-        message = 'Is missing. Begin the file with a title, such as wheel = "Plan for {year}".'
-        yield Fault("wheel", message, TEMPLATES_FILE)
+    if programme.annual_plan is None and any(template.months for template in programme.templates):
+        message = 'Is missing. Begin the file with a title, such as annual_plan = "Plan for {year}".'
+        yield Fault("annual_plan", message, TEMPLATES_FILE)
     titles = set()
     for number, template in enumerate(programme.templates, 1):
         key = f"templates[{number}]"

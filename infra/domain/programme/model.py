@@ -267,7 +267,7 @@ class Template:
 class Templates:
     """The contents of `templates.toml`."""
 
-    wheel: Translated | None = None
+    annual_plan: Translated | None = None
     """The title of the first wheel, in which `{year}` becomes the year."""
     templates: list[Template] = field(default_factory=list)
 

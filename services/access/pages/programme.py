@@ -57,7 +57,7 @@ def _list_built_in_texts() -> list[Mapping[str, str]]:
     """Return the texts that services store in the first language, and that the pages translate."""
     courses = PROGRAMME.courses.values()
     texts = [
-        PROGRAMME.wheel,
+        PROGRAMME.annual_plan,
         PROGRAMME.introduction and PROGRAMME.introduction.title,
         *(each.title for each in PROGRAMME.templates),
         *(text for each in courses for text in (each.title, each.description)),

@@ -97,8 +97,8 @@ from services.campaign.meetings.signups import (
     sign_up_prospect,
     withdraw_public_signup,
 )
-from services.campaign.yearly_plan.queries import check_entry
-from services.campaign.yearly_plan.templates import check_template
+from services.campaign.annual_plans.queries import check_entry
+from services.campaign.annual_plans.templates import check_template
 
 
 class MeetingEntrypoints(Service):

@@ -45,8 +45,8 @@ from services.campaign.members.signups import (
 )
 from services.campaign.proposals.debate import erase_supporters
 from services.campaign.proposals.policy_inputs import erase_proposers
-from services.campaign.yearly_plan.calendars import replace_creators
-from services.campaign.yearly_plan.own_calendars import MemberCalendar
+from services.campaign.annual_plans.calendars import replace_creators
+from services.campaign.annual_plans.own_calendars import MemberCalendar
 
 
 @dataclass(frozen=True, kw_only=True)

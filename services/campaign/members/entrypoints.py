@@ -28,8 +28,8 @@ from services.campaign.members.changes import (
 from services.campaign.members.privacy import SECTIONS, history_of
 from services.campaign.members.signups import announce_unmerged, follow_boards
 from services.campaign.members.unit_merges import hand_over
-from services.campaign.yearly_plan.calendars import revoke_tokens_of
-from services.campaign.yearly_plan.own_calendars import MemberCalendar
+from services.campaign.annual_plans.calendars import revoke_tokens_of
+from services.campaign.annual_plans.own_calendars import MemberCalendar
 
 
 class MemberEntrypoints(TokenRevocations):

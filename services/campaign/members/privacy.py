@@ -20,8 +20,8 @@ from services.campaign.meetings.leaders import LeaderOffer
 from services.campaign.meetings.models import Activity, Signup
 from services.campaign.proposals.debate import Support
 from services.campaign.proposals.policy_inputs import PolicyInput
-from services.campaign.yearly_plan.calendars import CalendarToken
-from services.campaign.yearly_plan.own_calendars import MemberCalendar
+from services.campaign.annual_plans.calendars import CalendarToken
+from services.campaign.annual_plans.own_calendars import MemberCalendar
 
 # Officers outside the board can export a member.
 _TITLE = case((Activity.board_only, null()), else_=Activity.title).label("title")

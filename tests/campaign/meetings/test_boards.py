@@ -26,7 +26,7 @@ from services.campaign.meetings.use_cases import change_activity
 from services.campaign.members.changes import erase_members, merge_members
 from services.campaign.members.privacy import history_of
 from services.campaign.members.signups import follow_boards, release_signups
-from services.campaign.yearly_plan.own_calendars import list_own_activities
+from services.campaign.annual_plans.own_calendars import list_own_activities
 from tests.access.client import ok, signed_in
 from tests.campaign.factories.activities import NOW, make_activity
 from tests.campaign.factories.organisation import ANNA, BO

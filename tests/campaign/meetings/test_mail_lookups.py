@@ -11,7 +11,7 @@ from services.campaign.meetings import mail_lookups
 from services.campaign.meetings.models import Activity
 from services.campaign.meetings.signups import cancel_signup
 from services.campaign.meetings.use_cases import cancel_activity
-from services.campaign.yearly_plan.calendars import calendar_entries
+from services.campaign.annual_plans.calendars import calendar_entries
 from tests.campaign.factories.activities import NOW, make_activity, past_times, sign_up
 from tests.campaign.factories.organisation import ANNA, BO, CILLA
 

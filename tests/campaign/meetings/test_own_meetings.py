@@ -18,7 +18,7 @@ from services.campaign.meetings import own_meetings
 from services.campaign.meetings.models import Activity, Signup
 from services.campaign.meetings.own_meetings import OwnMeeting, OwnSignupRequest
 from services.campaign.members.changes import erase_members, merge_members
-from services.campaign.yearly_plan.own_calendars import MemberCalendar, list_own_activities
+from services.campaign.annual_plans.own_calendars import MemberCalendar, list_own_activities
 from tests.campaign.factories.activities import NOW, make_activity, past_times
 from tests.campaign.factories.organisation import ANNA, BO, CILLA
 

@@ -52,7 +52,7 @@ def example_of(op: Operation) -> Example:
 class Given:
     """Creates and holds the test data that the contract tests share.
 
-    Most data belongs to `self.home`, a new unit under `self.branch`. The yearly wheel (an annual
+    Most data belongs to `self.home`, a new unit under `self.branch`. The annual plan (an annual
     activity plan) belongs to `self.district`.
     """
 

@@ -39,7 +39,7 @@ class CampaignFactory(Factory):
         self.workplace = self.write("POST", "/workplaces", named)["name"]
         self.wait_for_home("POST /conversations")
         self.template_id = self.template()
-        self.wheel_id = self.wheel()
+        self.plan_id = self.annual_plan()
         self.entry_id = self.entry()
         # Sign-up requests use this activity, so tests must never cancel it.
         self.activity_id = self.activity()
@@ -49,7 +49,7 @@ class CampaignFactory(Factory):
         self.own_policy_input()
         self.shown_proposal()
         self.write("PATCH", f"/campaigns/{self.campaign_id}", ONLINE_TEXTS)
-        self.write("POST", f"/wheels/{self.wheel_id}/publish", {})
+        self.write("POST", f"/annual-plans/{self.plan_id}/publish", {})
         self.calendar()
         self.area()
         self.visited = self.large_area("visits")
@@ -151,13 +151,13 @@ class CampaignFactory(Factory):
         """Create a private activity template and return its id."""
         return str(self.write("POST", "/templates", _template(self.given))["id"])
 
-    def wheel(self) -> str:
-        """Create an empty yearly wheel and return its id."""
-        return str(self.write("POST", "/wheels", _wheel(self.given))["id"])
+    def annual_plan(self) -> str:
+        """Create an empty annual plan and return its id."""
+        return str(self.write("POST", "/annual-plans", _annual_plan(self.given))["id"])
 
     def entry(self) -> str:
-        """Add an entry to the shared yearly wheel and return its id."""
-        path = f"/wheels/{self.wheel_id}/entries"
+        """Add an entry to the shared annual plan and return its id."""
+        path = f"/annual-plans/{self.plan_id}/entries"
         return str(self.write("POST", path, _entry(self.given))["id"])
 
     def calendar(self) -> str:
@@ -265,7 +265,7 @@ def _review(given: Given) -> Body:
     return {"unit": given.home, **fields}
 
 
-def _wheel(given: Given) -> Body:
+def _annual_plan(given: Given) -> Body:
     return {
         "id": str(uuid4()),
         "unit": given.district,
@@ -425,7 +425,7 @@ IN_PATHS: PathValues = {
     "tally_id": lambda given: given.campaign.tally(),
     "template_id": lambda given: given.campaign.template(),
     "visit_id": lambda given: given.campaign.visit(),
-    "wheel_id": lambda given: given.campaign.wheel_id,
+    "plan_id": lambda given: given.campaign.plan_id,
     "workplace_id": lambda given: given.campaign.own_workplace(),
 }
 
@@ -650,15 +650,15 @@ EXAMPLES = {
     "campaign POST /visits/{visit_id}/void": Example(
         lambda _: {"reason": "mistake"}, replay="harmless"
     ),
-    "campaign POST /wheels": Example(_wheel, conflict={"title": "Ett annat"}),
-    "campaign POST /wheels/{wheel_id}/entries": Example(_entry, conflict={"title": "En annan"}),
-    "campaign PATCH /wheels/{wheel_id}/entries/{entry_id}": Example(
+    "campaign POST /annual-plans": Example(_annual_plan, conflict={"title": "Ett annat"}),
+    "campaign POST /annual-plans/{plan_id}/entries": Example(_entry, conflict={"title": "En annan"}),
+    "campaign PATCH /annual-plans/{plan_id}/entries/{entry_id}": Example(
         _entry_change, path={"entry_id": lambda given: given.campaign.entry()}, replay="harmless"
     ),
-    "campaign PUT /wheels/{wheel_id}/entries/{entry_id}/adaptations/{unit}": Example(
+    "campaign PUT /annual-plans/{plan_id}/entries/{entry_id}/adaptations/{unit}": Example(
         _adaptation, replay="harmless"
     ),
-    "campaign POST /wheels/{wheel_id}/next": Example(
+    "campaign POST /annual-plans/{plan_id}/next": Example(
         lambda _: {
             "id": str(uuid4()),
             "title": "Nästa",
@@ -666,9 +666,9 @@ EXAMPLES = {
         },
         conflict={"years": 2},
     ),
-    "campaign POST /wheels/{wheel_id}/publish": Example(empty, replay="harmless"),
-    "campaign POST /wheels/{wheel_id}/unpublish": Example(
-        empty, path={"wheel_id": lambda given: given.campaign.wheel()}, replay="harmless"
+    "campaign POST /annual-plans/{plan_id}/publish": Example(empty, replay="harmless"),
+    "campaign POST /annual-plans/{plan_id}/unpublish": Example(
+        empty, path={"plan_id": lambda given: given.campaign.annual_plan()}, replay="harmless"
     ),
     "campaign POST /workplaces": Example(_workplace, conflict={"name": "En annan"}),
     "campaign DELETE /workplaces/{workplace_id}": Example(replay="differs"),

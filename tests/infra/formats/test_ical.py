@@ -21,7 +21,7 @@ MEETING = Occasion(
     place="Folkets hus",
 )
 WINDOW = Occasion(
-    uid="two@wheel.samtal",
+    uid="two@annual-plan.samtal",
     title="Kampanjvecka",
     starts=date(2027, 3, 22),
     ends=date(2027, 3, 29),

@@ -22,7 +22,7 @@ from tests.support.process import Running, eventually
 
 @pytest.fixture
 def embedded(running: Running) -> System:
-    """Not the system of all tests, since the command publishes a wheel for every branch."""
+    """Not the system of all tests, since the command publishes an annual plan for every branch."""
     return System(dict.fromkeys(SERVICES, running), "embedded")
 
 
@@ -102,8 +102,8 @@ def test_second_run_asks_then_ends_passkeys_and_sessions(embedded: System) -> No
     assert chair.use_passkey().status_code == 404
     ok(chair.accept(token))
     assert posts_of(embedded, chair) == ["chair"]
-    (wheel,) = ok(embedded.call("GET", "campaign", "/wheels?unit=1280"))["items"]
-    assert wheel["published_at"]
+    (annual_plan,) = ok(embedded.call("GET", "campaign", "/annual-plans?unit=1280"))["items"]
+    assert annual_plan["published_at"]
 
 
 @pytest.mark.parametrize("reason", ["another name", "2 members", "has left"])

@@ -1,4 +1,4 @@
-/** Addresses with which a calendar program follows a unit's open meetings and its wheel. */
+/** Addresses with which a calendar program follows a unit's open meetings and its annual plan. */
 
 /** @import { Unit } from "../../types.js" */
 import { getAll, post } from "../../api/client.js";

@@ -47,7 +47,7 @@ export default function meetings({ session, unit, query }) {
   const save = () =>
     download("/campaign/activities.xlsx", { query: { ...organiser, ...days, stage } }, t("meetings.file"));
   const actions = button(t("meetings.plan"), () => planMeeting(unit), { variant: "primary", icon: "plus" });
-  // The unit's calendar has the yearly plan too.
+  // The unit's calendar has the annual plan too.
   const subscribe =
     session.scopes.includes("campaign:write") &&
     button(t("meetings.calendar"), () => openSubscription(unit), { icon: "calendar-days" });

@@ -238,7 +238,7 @@ export default {
   "place.calendar": "Calendar",
   "place.campaign": "Campaign",
 
-  "plan.title": "Yearly plan",
+  "plan.title": "Annual plan",
 
   "fees.title": "Fees",
   "nominations.title": "Nominations",

@@ -42,5 +42,5 @@ export default {
   "letter.notice": "Notice of meeting",
   "letter.summons": "Hello! This is your notice of the meeting.",
   "letter.welcome": "You are very welcome.",
-  "wheel.title": "Yearly plan",
+  "annual_plan.title": "Annual plan",
 };

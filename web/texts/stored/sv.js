@@ -42,5 +42,5 @@ export default {
   "letter.notice": "Kallelse",
   "letter.summons": "Hej! Du kallas till det här mötet.",
   "letter.welcome": "Välkommen!",
-  "wheel.title": "Årshjul",
+  "annual_plan.title": "Årshjul",
 };

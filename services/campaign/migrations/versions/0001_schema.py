@@ -520,7 +520,7 @@ def upgrade() -> None:
     op.create_index("visit_by_door", "visit", ["door_id"])
     op.create_index("visit_by_assignment", "visit", ["assignment_id"])
     op.create_table(
-        "wheel",
+        "annual_plan",
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("title", sa.String(200), nullable=False),
@@ -534,12 +534,12 @@ def upgrade() -> None:
         sa.Column("digest", sa.LargeBinary, nullable=False),
         sa.Column("sender", sa.LargeBinary),
     )
-    op.create_index("wheel_by_day", "wheel", ["starts_on", "id"])
-    op.create_index("wheel_by_unit", "wheel", ["unit", "starts_on", "id"])
+    op.create_index("annual_plan_by_day", "annual_plan", ["starts_on", "id"])
+    op.create_index("annual_plan_by_unit", "annual_plan", ["unit", "starts_on", "id"])
     op.create_table(
-        "wheel_entry",
+        "annual_plan_entry",
         sa.Column("id", sa.Uuid, primary_key=True),
-        sa.Column("wheel_id", sa.Uuid, sa.ForeignKey("wheel.id"), nullable=False),
+        sa.Column("plan_id", sa.Uuid, sa.ForeignKey("annual_plan.id"), nullable=False),
         sa.Column("template_id", sa.Uuid, sa.ForeignKey("template.id"), nullable=False),
         sa.Column("version", sa.Integer, nullable=False),
         sa.Column("title", sa.String(200), nullable=False),
@@ -552,10 +552,10 @@ def upgrade() -> None:
         sa.Column("withdrawn_at", INSTANT),
         sa.Column("sender", sa.LargeBinary),
     )
-    op.create_index("wheel_entry_by_window", "wheel_entry", ["wheel_id", "from_on", "id"])
+    op.create_index("annual_plan_entry_by_window", "annual_plan_entry", ["plan_id", "from_on", "id"])
     op.create_table(
-        "wheel_adaptation",
-        sa.Column("entry_id", sa.Uuid, sa.ForeignKey("wheel_entry.id"), primary_key=True),
+        "annual_plan_adaptation",
+        sa.Column("entry_id", sa.Uuid, sa.ForeignKey("annual_plan_entry.id"), primary_key=True),
         sa.Column("unit", sa.String(64), primary_key=True),
         sa.Column("title", sa.String(200)),
         sa.Column("material", sa.Text),

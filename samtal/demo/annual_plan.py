@@ -1,0 +1,69 @@
+"""The party's templates and yearly wheels, and what branches make of them."""
+
+from collections.abc import Iterator
+from datetime import date
+
+from infra.domain.tree import ROOT
+from infra.domain.programme.current import PROGRAMME
+from samtal.demo.facts import Fact, Request
+from samtal.demo.plan import Plan
+from samtal.installation.first_annual_plan import material_of
+
+SEASONS = {
+    "social": (((1, 1), (12, 31)),),
+    "theme_meeting": (((2, 1), (5, 31)), ((9, 1), (11, 30))),
+    "door_knocking": (((3, 1), (6, 15)), ((8, 10), (10, 31))),
+    "study_circle": (((1, 10), (4, 30)),),
+    "language_evening": (((9, 1), (12, 15)),),
+}
+"""The first and last days of the wheel's entries, by kind of activity."""
+
+TEMPLATES = {each.kind: each for each in PROGRAMME.templates if each.kind in SEASONS}
+
+
+def links(plan: Plan, kind: str, day: date) -> dict[str, str | None]:
+    """Return the template and the wheel's entry that an activity follows."""
+    seasons = SEASONS.get(kind, ()) if day.year >= plan.started_on.year else ()
+    starts = [first for first, last in seasons if first <= (day.month, day.day) <= last]
+    return {
+        "template_id": plan.id("template", kind) if kind in TEMPLATES else None,
+        "entry_id": plan.id("entry", kind, day.year, starts[0]) if starts else None,
+    }
+
+
+def templates(plan: Plan) -> Iterator[Fact]:
+    rng = plan.random("reviews")
+    for kind, template in TEMPLATES.items():
+        body = {"id": plan.id("template", kind), "unit": ROOT, "kind": kind}
+        body |= {"title": template.title["sv"], "material": material_of(template)}
+        steps = [Request("campaign", "/templates", body)]
+        for branch in rng.sample(plan.featured, 2):
+            tried_on = date(plan.years[0], rng.randint(2, 11), 20)
+            review = {"unit": branch.code, "grade": rng.choice((3, 4, 4, 5)), "tried_on": tried_on}
+            steps.append(Request("campaign", f"/templates/{body['id']}/reviews", review))
+        yield Fact(plan.started_on, steps)
+
+
+def annual_plans(plan: Plan) -> Iterator[Fact]:
+    """Yield the wheels from the year of the first run. Each is published a year ahead."""
+    for year in range(plan.started_on.year, plan.today.year + 2):
+        annual_plan = {"id": plan.id("annual_plan", year), "unit": ROOT, "title": "Partiets årshjul"}
+        term = {"starts_on": date(year, 1, 1), "ends_on": date(year, 12, 31)}
+        path, steps = f"/annual-plans/{annual_plan['id']}", [Request("campaign", "/annual-plans", {**annual_plan, **term})]
+        for kind, seasons in SEASONS.items():
+            for first, last in seasons:
+                entry = {
+                    "id": plan.id("entry", kind, year, first),
+                    "template_id": plan.id("template", kind),
+                    "title": TEMPLATES[kind].title["sv"],
+                    "from": date(year, *first),
+                    "to": date(year, *last),
+                    "units": [ROOT],
+                    "unit_kind": "branch",
+                }
+                steps.append(Request("campaign", f"{path}/entries", entry))
+        steps.append(Request("campaign", f"{path}/publish", {}))
+        entry_id = plan.id("entry", "theme_meeting", year, SEASONS["theme_meeting"][0][0])
+        adaptation = f"{path}/entries/{entry_id}/adaptations/{plan.demo.code}"
+        steps.append(Request("campaign", adaptation, {"title": "Öppet möte på torget"}, "PUT"))
+        yield Fact(date(year - 1, 1, 1), steps)

@@ -1,0 +1,76 @@
+"""Gives a new installation its first yearly wheel, with templates."""
+
+from datetime import date, timedelta
+from uuid import UUID, uuid5
+
+from infra import clock
+from infra.domain.tree import ROOT
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.model import Template
+from samtal.client import Client, Json
+
+NAMESPACE = UUID("6f1d3c0a-2f43-4d0e-9a57-6b1f5f3f0f3e")
+
+
+def material_of(template: Template) -> str:
+    """Return the material in the default language, and each other one after a line such as `[en]`.
+
+    The pages show only the reader's language.
+    """
+    first, *others = PROGRAMME.languages
+    translations = [f"[{language}]\n{template.material[language]}" for language in others]
+    return "\n\n".join([template.material[first], *translations])
+
+
+def create_first_annual_plan(client: Client, year: int) -> bool:
+    """Publish the party's wheel for a year, unless it has begun on a wheel of its own.
+
+    Returns whether it did. A call that was interrupted is completed by the next one.
+    """
+    plan_id = uuid5(NAMESPACE, f"annual plan {year}")
+    own = [each for each in client.pages("campaign", "/annual-plans") if each["unit"] == ROOT]
+    if any(each["published_at"] or each["id"] != str(plan_id) for each in own):
+        return False
+    count = sum(len(template.months) for template in PROGRAMME.templates)
+    if own and len(client.get("campaign", f"/annual-plans/{plan_id}")["entries"]) >= count:
+        # Head office has made the complete wheel a draft again.
+        return False
+    template_ids = [_create_template(client, template) for template in PROGRAMME.templates]
+    if PROGRAMME.annual_plan is None or not any(template.months for template in PROGRAMME.templates):
+        return False
+    title = PROGRAMME.annual_plan[PROGRAMME.language].replace("{year}", str(year))
+    term = {"starts_on": date(year, 1, 1), "ends_on": date(year, 12, 31)}
+    annual_plan = {"id": plan_id, "unit": ROOT, "title": title, **term}
+    client.post("campaign", "/annual-plans", annual_plan)
+    for template, template_id in zip(PROGRAMME.templates, template_ids, strict=True):
+        for months in template.months:
+            entry = {
+                "id": uuid5(plan_id, f"{template_id} {months}"),
+                "template_id": template_id,
+                "title": template.title[PROGRAMME.language],
+                "units": [ROOT],
+                "unit_kind": "branch",
+                **_days_of(year, *months),
+            }
+            client.post("campaign", f"/annual-plans/{plan_id}/entries", entry)
+    client.post("campaign", f"/annual-plans/{plan_id}/publish", {})
+    return True
+
+
+def _create_template(client: Client, template: Template) -> UUID:
+    title = template.title[PROGRAMME.language]
+    template_id = uuid5(NAMESPACE, f"template {title}")
+    body = {
+        "id": template_id,
+        "unit": ROOT,
+        "kind": template.kind,
+        "title": title,
+        "material": material_of(template),
+    }
+    client.post("campaign", "/templates", body)
+    return template_id
+
+
+def _days_of(year: int, first_month: int, last_month: int) -> Json:
+    last_day = clock.add_months(date(year, last_month, 1), 1) - timedelta(days=1)
+    return {"from": date(year, first_month, 1), "to": last_day}

@@ -1,0 +1,165 @@
+"""Lets a unit override (adapt) a plan's entries, and shows the plan with those overrides."""
+
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import asdict
+from datetime import date
+from typing import NamedTuple
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.errors import Conflict, NotFound, invalid
+from infra.domain.tree import Tree
+from infra.validation.schema import from_attributes
+from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanAdaptation, AnnualPlanEntry
+from services.campaign.annual_plans.queries import count_activities, entries_of_annual_plan, get_entry
+from services.campaign.annual_plans.schemas import AdaptationRequest, EntryPlanned, EntryWhole
+from services.campaign.annual_plans.templates import Template, get_version
+
+Adaptations = Mapping[UUID, list[AnnualPlanAdaptation]]
+"""Maps each plan entry's id to the overrides (adaptations) that apply to one unit.
+
+Each list is sorted nearest first: the unit, then its parent, and so on.
+"""
+
+
+def adapt_entry(
+    session: Session,
+    tree: Tree,
+    plan: AnnualPlan,
+    entry_id: UUID,
+    unit: str,
+    request: AdaptationRequest,
+) -> AnnualPlanAdaptation:
+    """Create or replace a unit's own version of an entry in a yearly plan."""
+    entry = get_entry(session, plan.id, entry_id, lock=True)
+    if plan.published_at is None:
+        raise Conflict(
+            "annual_plan_unpublished", "The annual plan is not published yet. Adapt it when it is."
+        )
+    if entry.withdrawn_at is not None:
+        raise Conflict("annual_plan_entry_withdrawn", "The entry was withdrawn.")
+    tree.check_active_on(unit, clock.today())
+    if not entry.applies_to(tree, unit):
+        raise invalid("unit", "The entry does not apply to the unit.")
+    plan.check_days(request.from_on or entry.from_on, request.to_on or entry.to_on)
+    links = None if request.links is None else [asdict(link) for link in request.links]
+    content = {**vars(request), "links": links}
+    adaptation = session.get(AnnualPlanAdaptation, (entry_id, unit))
+    if adaptation is None:
+        adaptation = AnnualPlanAdaptation(entry_id=entry_id, unit=unit, **content, version=1)
+        adaptation.changed_at = clock.now()
+        session.add(adaptation)
+    elif any(getattr(adaptation, name) != value for name, value in content.items()):
+        for name, value in content.items():
+            setattr(adaptation, name, value)
+        adaptation.version += 1
+        adaptation.changed_at = clock.now()
+    return adaptation
+
+
+def adaptations_for_unit(
+    session: Session, tree: Tree, entries: Iterable[AnnualPlanEntry], unit: str
+) -> Adaptations:
+    """Return the adaptations made by a unit and its ancestors, by entry id."""
+    path = tree.path(unit)
+    by_entry: dict[UUID, list[AnnualPlanAdaptation]] = {entry.id: [] for entry in entries}
+    query = select(AnnualPlanAdaptation).where(
+        AnnualPlanAdaptation.entry_id.in_(by_entry), AnnualPlanAdaptation.unit.in_(path)
+    )
+    for adaptation in sorted(session.scalars(query), key=lambda each: path.index(each.unit)):
+        by_entry[adaptation.entry_id].append(adaptation)
+    return by_entry
+
+
+class AdaptedEntry(NamedTuple):
+    """The values of a yearly plan entry for one unit, after local overrides.
+
+    `adapted_by` is the unit that made the overrides, if any.
+    """
+
+    title: str
+    from_on: date
+    to_on: date
+    dropped: bool
+    adapted_by: str | None
+
+
+def apply_adaptations(entry: AnnualPlanEntry, adaptations: Sequence[AnnualPlanAdaptation]) -> AdaptedEntry:
+    """Return the entry's values with the nearest unit's overrides applied.
+
+    `adaptations` must be sorted nearest first: the unit, then its parent, and so on. Only the first
+    item is used.
+    """
+    if not adaptations:
+        return AdaptedEntry(entry.title, entry.from_on, entry.to_on, False, None)
+    nearest = adaptations[0]
+    from_on = nearest.from_on or entry.from_on
+    return AdaptedEntry(
+        title=entry.title if nearest.title is None else nearest.title,
+        from_on=from_on,
+        # The entry may have moved past the one day that the unit changed.
+        to_on=max(from_on, nearest.to_on or entry.to_on),
+        dropped=nearest.dropped,
+        adapted_by=nearest.unit,
+    )
+
+
+def plan_for_unit(
+    session: Session, tree: Tree, plan: AnnualPlan, unit: str | None
+) -> list[EntryPlanned]:
+    """Return the plan entries that apply to a unit, with the unit's overrides applied.
+
+    If `unit` is None, all entries are returned unchanged.
+    """
+    entries = entries_of_annual_plan(session, plan.id)
+    if unit is None:
+        return _with_counts(session, tree, plan.unit, entries, {})
+    entries = [entry for entry in entries if entry.applies_to(tree, unit)]
+    adaptations = adaptations_for_unit(session, tree, entries, unit)
+    return _with_counts(session, tree, unit, entries, adaptations)
+
+
+def entry_for_unit(
+    session: Session, tree: Tree, plan: AnnualPlan, entry: AnnualPlanEntry, unit: str | None
+) -> EntryWhole:
+    """Like `plan_for_unit`, but return a single entry with its material."""
+    if unit is not None and not entry.applies_to(tree, unit):
+        raise NotFound("The entry does not apply to the unit.")
+    adaptations = {} if unit is None else adaptations_for_unit(session, tree, [entry], unit)
+    (planned,) = _with_counts(session, tree, unit or plan.unit, [entry], adaptations)
+    template = get_version(session, entry.template_id, entry.version)
+    material, links = template.material, template.links
+    for nearest in adaptations.get(entry.id, [])[:1]:
+        material = material if nearest.material is None else nearest.material
+        links = links if nearest.links is None else nearest.links
+    return from_attributes(EntryWhole, planned, material=material, links=links)
+
+
+def _with_counts(
+    session: Session, tree: Tree, unit: str, entries: Sequence[AnnualPlanEntry], adaptations: Adaptations
+) -> list[EntryPlanned]:
+    """Apply overrides to the entries, and add counts of planned and held activities.
+
+    The counts cover the unit and the units below it.
+    """
+    counts: Counter[tuple[UUID, str]] = Counter()
+    for row in count_activities(session, tree, [entry.id for entry in entries], unit):
+        counts[row.entry_id, row.status] += row.activities
+    template_ids = {entry.template_id for entry in entries}
+    kinds = select(Template.id, Template.kind).where(Template.id.in_(template_ids))
+    kind_of = dict(session.execute(kinds).all())
+    return [
+        from_attributes(
+            EntryPlanned,
+            entry,
+            **apply_adaptations(entry, adaptations.get(entry.id, []))._asdict(),
+            kind=kind_of[entry.template_id],
+            planned=counts[entry.id, "planned"],
+            held=counts[entry.id, "held"],
+        )
+        for entry in entries
+    ]

@@ -1,0 +1,141 @@
+"""The yearly conference."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Annotated
+from uuid import UUID
+
+from marshmallow.validate import Length
+from sqlalchemy import String, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base, insert_ignore
+from infra.errors import Conflict, NotFound, invalid
+from infra.events import outbox
+from infra.domain.tree import Tree
+from infra.validation.fields import UnitCode, Word
+from services.campaign.events import CampaignFact
+from services.campaign.meetings.models import STATUSES, Activity, ConferenceYear
+from services.campaign.meetings.queries import get_activity
+from services.campaign.meetings.use_cases import publish_activity
+from services.campaign.annual_plans.models import AnnualPlan
+
+MAX_UNITS = 400
+INVITED_KINDS = ("branch", "district")
+
+
+class UnitPresent(Base):
+    """A unit that attended a conference."""
+
+    __tablename__ = "conference_attendance"
+
+    activity_id: Mapped[UUID] = mapped_column(primary_key=True)
+    unit: Mapped[str] = mapped_column(String(64), primary_key=True)
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConferenceRequest:
+    units: Annotated[list[UnitCode], Length(1, MAX_UNITS)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConferenceAttendanceResponse(ConferenceRequest):
+    activity_id: UUID
+    held_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConferenceResponse:
+    """A year's conference, with the units that were present and absent.
+
+    `annual_plans` lists the ids of the yearly plans that refer to the conference.
+    """
+
+    year: int
+    activity_id: UUID
+    held_on: date
+    status: Annotated[str, Word(*STATUSES)]
+    present: list[UnitCode]
+    absent: list[UnitCode]
+    annual_plans: list[UUID]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConferenceAttended(CampaignFact, subject="activity/{activity_id}"):
+    """A branch or a district attended the yearly conference. Published once per unit."""
+
+    activity_id: UUID
+    unit: UnitCode
+    held_on: date
+
+
+def attend_conference(
+    session: Session, tree: Tree, activity_id: UUID, units: Sequence[str], *, by_party: bool
+) -> Activity:
+    """Record that units attended a conference.
+
+    If the conference has ended, it is also marked as held. `by_party` means that the caller has a
+    party-wide token. The conference is then marked as held even if it has not ended.
+    """
+    activity = get_activity(session, activity_id, lock=True)
+    if not activity.rules.conference:
+        raise NotFound("There is no such conference.")
+    if activity.status == "cancelled":
+        raise Conflict("activity_cancelled", "The conference was cancelled.")
+    if activity.held_on > clock.today():
+        raise Conflict(
+            "activity_not_begun",
+            "The conference is in the future. Record attendance when it has begun.",
+        )
+    if not by_party and activity.starts_at > clock.now():
+        raise Conflict(
+            "activity_not_begun", "The conference has not begun. Record attendance when it has."
+        )
+    for index, unit in enumerate(units):
+        field = f"units.{index}"
+        if tree.check_known(unit, field).kind not in INVITED_KINDS:
+            raise invalid(field, "The unit is not a branch or a district.")
+        tree.check_active_on(unit, activity.held_on, field)
+    # Only a party-wide token can mark the conference as held before it ends, because a held
+    # conference can no longer be edited.
+    if (by_party or activity.ends_at <= clock.now()) and activity.hold(None):
+        publish_activity(session, activity)
+    rows = [{"activity_id": activity_id, "unit": unit} for unit in units]
+    new_units = insert_ignore(session, UnitPresent, rows, "unit")
+    events = (
+        ConferenceAttended(activity_id=activity_id, unit=unit, held_on=activity.held_on)
+        for unit in sorted(new_units)
+    )
+    outbox.append(session, *events)
+    return activity
+
+
+def conference_of_year(session: Session, tree: Tree, year: int, unit: str) -> ConferenceResponse:
+    """Return a year's conference, with attendance for a unit and its descendants."""
+    # The year in the URL may be too large for the integer column.
+    year = min(year, date.max.year)
+    query = select(Activity).join(ConferenceYear, ConferenceYear.activity_id == Activity.id)
+    activity = session.scalars(query.where(ConferenceYear.year == year)).one_or_none()
+    if activity is None or not activity.rules.conference:
+        raise NotFound("There is no conference in that year.")
+    day = activity.held_on
+    present = session.scalars(
+        select(UnitPresent.unit).where(UnitPresent.activity_id == activity.id)
+    ).all()
+    invited = [
+        node.code
+        for node in tree
+        if node.kind in INVITED_KINDS and (node.open or day < node.valid_from)
+    ]
+    annual_plans = select(AnnualPlan.id).where(AnnualPlan.conference_id == activity.id)
+    return ConferenceResponse(
+        year=year,
+        activity_id=activity.id,
+        held_on=day,
+        status=activity.status,
+        present=sorted(code for code in present if tree.within(code, unit)),
+        absent=sorted(code for code in set(invited) - set(present) if tree.within(code, unit)),
+        annual_plans=list(session.scalars(annual_plans.order_by(AnnualPlan.id))),
+    )

@@ -1,0 +1,408 @@
+from typing import Annotated
+from uuid import UUID
+
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.api.arguments import UNLOCKED
+from infra.domain.correspondence.occasions import OwnActivities, OwnActivitiesRequest
+from infra.database.paging import Page
+from infra.errors import invalid
+from infra.formats.ical import CONTENT_TYPE, render
+from infra.http import Created, Raw, route
+from infra.domain.tree import ROOT, Tree
+from infra.rpc.internal import internal
+from infra.security.caller import Caller
+from infra.service import Service
+from infra.service.token_revocations import check_may_create_link_token
+from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery
+from infra.validation.schema import from_attributes
+from services.campaign.known_members import lock_merges, signed_in_member
+from services.campaign.annual_plans import (
+    calendars,
+    conferences,
+    own_calendars,
+    queries,
+    schemas,
+    templates,
+    use_cases,
+)
+from services.campaign.annual_plans.adaptations import adapt_entry, entry_for_unit, plan_for_unit
+from services.campaign.annual_plans.calendars import (
+    CalendarToken,
+    CalendarTokenMade,
+    CalendarTokenRequest,
+    CalendarTokenResponse,
+    CalendarQuery,
+    RevokeRequest,
+    check_token,
+    create_token,
+    list_tokens,
+)
+from services.campaign.annual_plans.conferences import (
+    ConferenceAttendanceResponse,
+    ConferenceRequest,
+    ConferenceResponse,
+)
+from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanAdaptation, AnnualPlanEntry
+from services.campaign.annual_plans.own_calendars import (
+    MemberCalendar,
+    OwnCalendar,
+    OwnCalendarRequest,
+)
+from services.campaign.annual_plans.queries import annual_plan_progress
+from services.campaign.annual_plans.templates import (
+    ReviewRequest,
+    ReviewResponse,
+    ShareRequest,
+    Template,
+    TemplateListed,
+    TemplateQuery,
+    TemplateRequest,
+    TemplateResponse,
+    TemplateReview,
+    TemplatesQuery,
+    TemplateVersion,
+    TemplateWhole,
+    VersionRequest,
+    VersionResponse,
+    describe_template,
+    describe_with_versions,
+    list_reviews,
+    review_template,
+    with_results,
+)
+from services.campaign.annual_plans.use_cases import add_entry, change_entry, copy_annual_plan
+
+
+def check_annual_plan_visible(caller: Caller, tree: Tree, plan: AnnualPlan) -> None:
+    """Show a draft only to callers who reach its unit, and to that unit's direct children."""
+    if plan.published_at is None and tree.path(caller.unit)[1:2] != (plan.unit,):
+        caller.must_reach(tree, plan.unit)
+
+
+def check_template_visible(caller: Caller, tree: Tree, template: Template) -> None:
+    template.must_be_visible_to(tree, caller.unit)
+
+
+class AnnualPlanEntrypoints(Service):
+    @route("POST", "/annual-plans", "campaign:write", response=schemas.AnnualPlanResponse)
+    def plan_annual_plan(
+        self, session: Session, tree: Tree, body: schemas.AnnualPlanRequest
+    ) -> Created[AnnualPlan]:
+        """Create a draft yearly plan (wheel)."""
+        return Created(*use_cases.plan_annual_plan(session, tree, body))
+
+    @route("GET", "/annual-plans", "campaign:read", response=schemas.AnnualPlanResponse)
+    def list_annual_plans(self, session: Session, tree: Tree, query: UnitPageQuery) -> Page[AnnualPlan]:
+        """List the yearly plans of a unit, its ancestors and descendants, latest first."""
+        own = self.caller.unit
+        # Child units take part in planning, so they can see their parent's drafts.
+        drafts_of = None if own == ROOT else [*tree.subtree(own), *tree.path(own)[1:2]]
+        return queries.list_annual_plans(session, tree, query, drafts_of)
+
+    @route("GET", "/annual-plans/<uuid:plan_id>", "campaign:read")
+    def get_annual_plan(
+        self,
+        session: Session,
+        tree: Tree,
+        plan: Annotated[AnnualPlan, check_annual_plan_visible],
+        query: schemas.AnnualPlanQuery,
+    ) -> schemas.AnnualPlanWhole:
+        """Show a yearly plan and its entries, with the overrides of `unit` if it is given."""
+        unit = self._viewing_unit(tree, plan, query.unit)
+        entries = plan_for_unit(session, tree, plan, unit)
+        return from_attributes(schemas.AnnualPlanWhole, plan, entries=entries)
+
+    @route(
+        "POST", "/annual-plans/<uuid:plan_id>/publish", "campaign:write", response=schemas.AnnualPlanResponse
+    )
+    def publish_annual_plan(self, session: Session, plan: AnnualPlan, body: schemas.PublishRequest) -> AnnualPlan:
+        """Publish a yearly plan, making it visible to the units that it covers."""
+        return use_cases.publish_annual_plan(session, plan)
+
+    @route(
+        "POST",
+        "/annual-plans/<uuid:plan_id>/unpublish",
+        "campaign:write",
+        response=schemas.AnnualPlanResponse,
+    )
+    def unpublish_annual_plan(
+        self, session: Session, plan: AnnualPlan, body: schemas.PublishRequest
+    ) -> AnnualPlan:
+        """Make a yearly plan a draft again. The units keep their activities and adaptations."""
+        plan.published_at = None
+        return plan
+
+    @route("POST", "/annual-plans/<uuid:plan_id>/next", "campaign:write", response=schemas.AnnualPlanResponse)
+    def plan_next_annual_plan(
+        self, session: Session, tree: Tree, plan: AnnualPlan, body: schemas.NextAnnualPlanRequest
+    ) -> Created[AnnualPlan]:
+        """Copy a yearly plan and its entries to a later period."""
+        return Created(*copy_annual_plan(session, tree, plan, body))
+
+    @route(
+        "POST", "/annual-plans/<uuid:plan_id>/entries", "campaign:write", response=schemas.EntryResponse
+    )
+    def add_annual_plan_entry(
+        self, session: Session, tree: Tree, plan: AnnualPlan, body: schemas.EntryRequest
+    ) -> Created[AnnualPlanEntry]:
+        """Add an entry to a yearly plan, which can be a draft or published."""
+        return Created(*add_entry(session, tree, plan, body))
+
+    @route(
+        "GET",
+        "/annual-plans/<uuid:plan_id>/entries/<uuid:entry_id>",
+        "campaign:read",
+        checks_itself=("entry_id",),
+    )
+    def get_annual_plan_entry(
+        self,
+        session: Session,
+        tree: Tree,
+        plan: Annotated[AnnualPlan, check_annual_plan_visible],
+        entry_id: UUID,
+        query: schemas.AnnualPlanQuery,
+    ) -> schemas.EntryWhole:
+        """Show a plan entry and its material, with the overrides of `unit` if it is given."""
+        unit = self._viewing_unit(tree, plan, query.unit)
+        entry = queries.get_entry(session, plan.id, entry_id)
+        return entry_for_unit(session, tree, plan, entry, unit)
+
+    @route(
+        "PATCH",
+        "/annual-plans/<uuid:plan_id>/entries/<uuid:entry_id>",
+        "campaign:write",
+        response=schemas.EntryResponse,
+        checks_itself=("entry_id",),
+    )
+    def change_annual_plan_entry(
+        self, session: Session, plan: AnnualPlan, entry_id: UUID, body: schemas.EntryChange
+    ) -> AnnualPlanEntry:
+        """Change, withdraw or restore an entry. It keeps its activities and adaptations."""
+        return change_entry(session, plan, entry_id, body)
+
+    @route(
+        "PUT",
+        "/annual-plans/<uuid:plan_id>/entries/<uuid:entry_id>/adaptations/<unit>",
+        "campaign:write",
+        response=schemas.AdaptationResponse,
+        checks_itself=("entry_id",),
+    )
+    def adapt_annual_plan_entry(
+        self,
+        session: Session,
+        tree: Tree,
+        plan: Annotated[AnnualPlan, check_annual_plan_visible, UNLOCKED],
+        entry_id: UUID,
+        unit: str,
+        body: schemas.AdaptationRequest,
+    ) -> AnnualPlanAdaptation:
+        """Create or replace a unit's own version of an entry in a yearly plan."""
+        return adapt_entry(session, tree, plan, entry_id, unit, body)
+
+    @route("GET", "/annual-plans/<uuid:plan_id>/adoption", "campaign:read")
+    def get_annual_plan_adoption(
+        self,
+        session: Session,
+        tree: Tree,
+        plan: Annotated[AnnualPlan, check_annual_plan_visible],
+        query: schemas.AnnualPlanQuery,
+    ) -> schemas.AdoptionResponse:
+        """Show how far a unit and its child units have carried out a yearly plan."""
+        unit = self._viewing_unit(tree, plan, query.unit)
+        return annual_plan_progress(session, tree, plan.id, unit or plan.unit)
+
+    @route("POST", "/templates", "campaign:meetings")
+    def add_template(
+        self, session: Session, tree: Tree, body: TemplateRequest
+    ) -> Created[TemplateResponse]:
+        """Create a template."""
+        template, new = templates.add_template(session, tree, body)
+        return Created(describe_template(session, template), new)
+
+    @route(
+        "POST",
+        "/templates/<uuid:template_id>/versions",
+        "campaign:meetings",
+        response=VersionResponse,
+    )
+    def add_template_version(
+        self, session: Session, template: Template, body: VersionRequest
+    ) -> Created[TemplateVersion]:
+        """Add a version to a template."""
+        return Created(*templates.add_version(session, template, body))
+
+    @route("POST", "/templates/<uuid:template_id>/share", "campaign:meetings")
+    def share_template(
+        self, session: Session, template: Template, body: ShareRequest
+    ) -> TemplateResponse:
+        """Let every unit see and use a template."""
+        template.share()
+        return describe_template(session, template)
+
+    @route("POST", "/templates/<uuid:template_id>/unshare", "campaign:meetings")
+    def unshare_template(
+        self, session: Session, template: Template, body: ShareRequest
+    ) -> TemplateResponse:
+        """Stop sharing a template. Yearly plans that already use it are not affected."""
+        template.unshare()
+        return describe_template(session, template)
+
+    @route("GET", "/templates", "campaign:calendar")
+    def list_templates(
+        self, session: Session, tree: Tree, query: TemplatesQuery
+    ) -> Page[TemplateListed]:
+        """List the templates visible to a unit, newest first."""
+        page = templates.list_templates(session, tree, query)
+        items = with_results(session, tree, page.items, query)
+        return Page(items, page.next)
+
+    @route("GET", "/templates/<uuid:template_id>", "campaign:calendar")
+    def get_template(
+        self,
+        session: Session,
+        template: Annotated[Template, check_template_visible],
+        query: TemplateQuery,
+    ) -> TemplateWhole:
+        """Show a template with its material and its versions."""
+        return describe_with_versions(session, template, query.version)
+
+    @route(
+        "POST",
+        "/templates/<uuid:template_id>/reviews",
+        "campaign:meetings",
+        response=ReviewResponse,
+    )
+    def review_template(
+        self,
+        session: Session,
+        tree: Tree,
+        template: Annotated[Template, check_template_visible, UNLOCKED],
+        body: ReviewRequest,
+    ) -> TemplateReview:
+        """Store a unit's review of a template version, replacing any earlier review."""
+        return review_template(session, tree, template, body)
+
+    @route(
+        "GET", "/templates/<uuid:template_id>/reviews", "campaign:calendar", response=ReviewResponse
+    )
+    def list_template_reviews(
+        self, session: Session, template: Annotated[Template, check_template_visible], query: Paging
+    ) -> Page[TemplateReview]:
+        """List a template's reviews, latest version first."""
+        return list_reviews(session, template.id, query)
+
+    @route(
+        "POST",
+        "/conferences/<uuid:activity_id>/attendance",
+        "campaign:write",
+        checks_itself=("activity_id",),
+    )
+    def attend_conference(
+        self, session: Session, tree: Tree, activity_id: UUID, body: ConferenceRequest
+    ) -> ConferenceAttendanceResponse:
+        """Record the branches and districts that attended a conference."""
+        for unit in body.units:
+            self.caller.must_reach(tree, unit)
+        activity = conferences.attend_conference(
+            session, tree, activity_id, body.units, by_party=self.caller.unit == ROOT
+        )
+        return ConferenceAttendanceResponse(
+            units=body.units, activity_id=activity.id, held_on=activity.held_on
+        )
+
+    @route("GET", "/conferences/<int:year>", "campaign:read")
+    def get_conference(
+        self, session: Session, tree: Tree, year: int, query: UnitQuery
+    ) -> ConferenceResponse:
+        """Show a year's conference, with attendance for a unit and all units below it."""
+        return conferences.conference_of_year(session, tree, year, query.unit)
+
+    @route(
+        "GET", "/units/<code>/calendar.ics", "campaign:read", takes_link_token=True, checks_itself=("unit",)
+    )
+    def get_unit_calendar(self, code: str, query: CalendarQuery) -> Raw:
+        """Get a unit's calendar in iCalendar format."""
+        with self.database.read_only() as session:
+            tree = self.units.tree(session)
+            if query.token is None:
+                self.caller.must_reach(tree, code)
+            else:
+                check_token(session, query.token, code)
+            name = tree.check_known(code, "code").name
+            occasions = calendars.calendar_entries(
+                session, tree, code, self.settings.public_address
+            )
+        text = render(code, name, clock.today(), occasions)
+        return Raw.tagged(text, CONTENT_TYPE)
+
+    @route("GET", "/me/calendar", "me")
+    def get_own_calendar(self, session: Session) -> OwnCalendar:
+        """Show whether the caller has an address for their meetings and courses."""
+        return MemberCalendar.describe(session, signed_in_member(session, self.caller).id)
+
+    @route("POST", "/me/calendar", "me")
+    def create_own_calendar(self, session: Session, body: OwnCalendarRequest) -> OwnCalendar:
+        """Create an address for the caller's calendar. The former address stops working."""
+        lock_merges(session)
+        member = signed_in_member(session, self.caller)
+        check_may_create_link_token(session, self.caller)
+        return MemberCalendar.replace(session, member.id)
+
+    @route("DELETE", "/me/calendar", "me")
+    def delete_own_calendar(self, session: Session) -> OwnCalendar:
+        """Delete the address of the caller's calendar."""
+        MemberCalendar.delete_all(session, [signed_in_member(session, self.caller).id])
+        return OwnCalendar()
+
+    @internal("campaign:mail")
+    def internal_list_own_activities(self, body: OwnActivitiesRequest) -> OwnActivities:
+        """Get the owner of a calendar, and the activities in which they have a seat."""
+        with self.database.read_only() as session:
+            self.authorise_unit(session, ROOT)
+            return own_calendars.open_calendar(session, body)
+
+    @route("POST", "/units/<code>/calendar", "campaign:write")
+    def create_calendar_token(
+        self, session: Session, tree: Tree, code: str, body: CalendarTokenRequest
+    ) -> Created[CalendarTokenMade]:
+        """Create a key for a unit's calendar. The URL with the key is returned only once."""
+        creator = self.caller.person.member_id if self.caller.person else None
+        check_may_create_link_token(session, self.caller)
+        calendar_token, token = create_token(session, tree, code, body.id, creator)
+        address = None if token is None else f"/campaign/units/{code}/calendar.ics?token={token}"
+        return Created(
+            from_attributes(CalendarTokenMade, calendar_token, address=address),
+            token is not None,
+        )
+
+    @route("GET", "/calendars", "campaign:read", response=CalendarTokenResponse)
+    def list_calendar_tokens(
+        self, session: Session, tree: Tree, query: UnitPageQuery
+    ) -> Page[CalendarToken]:
+        """List the calendar keys of a unit and all units below it."""
+        return list_tokens(session, tree, query)
+
+    @route(
+        "POST",
+        "/calendars/<uuid:calendar_id>/revoke",
+        "campaign:write",
+        response=CalendarTokenResponse,
+    )
+    def revoke_calendar_token(
+        self, session: Session, calendar: CalendarToken, body: RevokeRequest
+    ) -> CalendarToken:
+        """Revoke a calendar key."""
+        calendar.revoke()
+        return calendar
+
+    def _viewing_unit(self, tree: Tree, plan: AnnualPlan, unit: str | None) -> str | None:
+        """Return the unit whose overrides to apply, or None to show the plan without any."""
+        if unit is None and not self.caller.reaches(tree, plan.unit):
+            unit = self.caller.unit
+        if unit is not None and not tree.within(unit, plan.unit):
+            raise invalid(
+                "unit", "The annual plan does not include the unit. Use its own unit, or one below it."
+            )
+        return unit

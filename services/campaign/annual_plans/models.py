@@ -1,0 +1,101 @@
+from datetime import date, datetime
+from uuid import UUID
+
+from sqlalchemy import JSON, ForeignKey, LargeBinary, String, Text
+from sqlalchemy.orm import Mapped, mapped_column
+
+from infra.database import Base, Instant
+from infra.database.idempotent_create import Replayable
+from infra.errors import invalid
+from infra.domain.tree import Tree
+
+
+class AnnualPlan(Replayable):
+    """A yearly plan of activities for a unit and the units below it, over one term.
+
+    The units below can see the plan once it is published.
+
+    `phases` is an ordered list of non-overlapping `{"name", "from_on", "to_on"}` objects, with ISO
+    dates. `digest` is a hash of the create request, used to detect replays.
+    """
+
+    __tablename__ = "annual_plan"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    unit: Mapped[str] = mapped_column(String(64))
+    title: Mapped[str] = mapped_column(String(200))
+    starts_on: Mapped[date]
+    ends_on: Mapped[date]
+    phases: Mapped[list[dict[str, str]]] = mapped_column(JSON)
+    conference_id: Mapped[UUID | None]
+    previous_id: Mapped[UUID | None]
+    created_at: Mapped[datetime] = mapped_column(Instant)
+    published_at: Mapped[datetime | None] = mapped_column(Instant)
+    digest: Mapped[bytes] = mapped_column(LargeBinary)
+
+    def check_days(self, from_on: date, to_on: date, field_prefix: str = "") -> None:
+        """Raise Invalid unless the dates are in order and within the plan's period."""
+        if not self.starts_on <= from_on <= self.ends_on:
+            raise invalid(
+                f"{field_prefix}from",
+                "The day is outside the annual plan's term. Use a day within the term.",
+            )
+        if not from_on <= to_on <= self.ends_on:
+            raise invalid(
+                f"{field_prefix}to",
+                "Must be between `from` and the end of the term.",
+            )
+
+
+class AnnualPlanEntry(Replayable):
+    """An entry in a yearly plan: an activity to hold within a date range.
+
+    The entry is based on one version of a template. The entry applies to the units listed in
+    `units` and to their descendants. If `unit_kind` is set, only units of that kind are included.
+    """
+
+    __tablename__ = "annual_plan_entry"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    plan_id: Mapped[UUID] = mapped_column(ForeignKey("annual_plan.id"))
+    template_id: Mapped[UUID] = mapped_column(ForeignKey("template.id"))
+    version: Mapped[int]
+    title: Mapped[str] = mapped_column(String(200))
+    phase: Mapped[str | None] = mapped_column(String(80))
+    from_on: Mapped[date]
+    to_on: Mapped[date]
+    units: Mapped[list[str]] = mapped_column(JSON)
+    unit_kind: Mapped[str | None] = mapped_column(String(20))
+    created_at: Mapped[datetime] = mapped_column(Instant)
+    withdrawn_at: Mapped[datetime | None] = mapped_column(Instant)
+
+    def applies_to(self, tree: Tree, unit: str) -> bool:
+        node = tree.get(unit)
+        if node is None or self.unit_kind not in (None, node.kind):
+            return False
+        return not set(self.units).isdisjoint(tree.path(unit))
+
+    def reaches(self, tree: Tree, unit: str) -> bool:
+        """Return whether the entry targets this unit, or any unit above or below it."""
+        return any(tree.within(unit, each) or tree.within(each, unit) for each in self.units)
+
+
+class AnnualPlanAdaptation(Base):
+    """One unit's overrides for an entry in a yearly plan.
+
+    Columns that are None fall back to the entry's values. Lower units inherit the overrides unless
+    they have their own. `version` increases with each change.
+    """
+
+    __tablename__ = "annual_plan_adaptation"
+
+    entry_id: Mapped[UUID] = mapped_column(ForeignKey("annual_plan_entry.id"), primary_key=True)
+    unit: Mapped[str] = mapped_column(String(64), primary_key=True)
+    title: Mapped[str | None] = mapped_column(String(200))
+    material: Mapped[str | None] = mapped_column(Text)
+    links: Mapped[list[dict[str, str]] | None] = mapped_column(JSON(none_as_null=True))
+    from_on: Mapped[date | None]
+    to_on: Mapped[date | None]
+    dropped: Mapped[bool]
+    version: Mapped[int]
+    changed_at: Mapped[datetime] = mapped_column(Instant)

@@ -1,0 +1,176 @@
+from dataclasses import dataclass, field
+from datetime import date, datetime
+from typing import Annotated
+from uuid import UUID
+
+from marshmallow.validate import Length
+
+from infra.ids import new_id
+from infra.validation.fields import (
+    Count,
+    Day,
+    NewId,
+    Text,
+    UnitCode,
+    Word,
+    check_distinct,
+)
+from infra.validation.schema import UNSET
+from services.campaign.fields import FIRST_DAY, ImpersonalText
+from services.campaign.annual_plans.templates import (
+    MAX_LINKS,
+    MAX_MATERIAL_LENGTH,
+    MAX_VERSIONS,
+    LinkToMaterial,
+)
+
+MAX_PHASES = 20
+MAX_UNITS = 100
+MAX_PHASE_LENGTH = 80
+LEVELS = ("party", "district", "branch", "association", "club")
+
+
+@dataclass(frozen=True, kw_only=True)
+class AnnualPlanPhase:
+    """A named period within a yearly plan. The end date `to` is inclusive."""
+
+    name: Annotated[str, ImpersonalText(high=MAX_PHASE_LENGTH)]
+    from_on: Annotated[date, Day(FIRST_DAY, data_key="from")]
+    to_on: Annotated[date, Day(FIRST_DAY, data_key="to")]
+
+
+@dataclass(frozen=True, kw_only=True)
+class AnnualPlanRequest:
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+    title: Annotated[str, ImpersonalText()]
+    starts_on: Annotated[date, Day(FIRST_DAY)]
+    ends_on: Annotated[date, Day(FIRST_DAY)]
+    phases: Annotated[list[AnnualPlanPhase], Length(max=MAX_PHASES)] = field(default_factory=list)
+    conference_id: UUID | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class AnnualPlanResponse(AnnualPlanRequest):
+    previous_id: UUID | None
+    created_at: datetime
+    published_at: datetime | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class AnnualPlanQuery:
+    unit: UnitCode | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class PublishRequest:
+    pass
+
+
+@dataclass(frozen=True, kw_only=True)
+class NextAnnualPlanRequest:
+    id: NewId = field(default_factory=new_id)
+    title: Annotated[str, ImpersonalText()]
+    years: Annotated[int, Count(1, 4)]
+    conference_id: UUID | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class EntryRequest:
+    id: NewId = field(default_factory=new_id)
+    template_id: UUID
+    version: Annotated[int | None, Count(1, MAX_VERSIONS)] = None
+    title: Annotated[str, ImpersonalText()]
+    phase: Annotated[str | None, Text(high=MAX_PHASE_LENGTH)] = None
+    from_on: Annotated[date, Day(FIRST_DAY, data_key="from")]
+    to_on: Annotated[date, Day(FIRST_DAY, data_key="to")]
+    units: Annotated[list[UnitCode], Length(1, MAX_UNITS), check_distinct]
+    unit_kind: Annotated[str | None, Word(*LEVELS)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class EntryResponse(EntryRequest):
+    plan_id: UUID
+    created_at: datetime
+    withdrawn_at: datetime | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class EntryPlanned(EntryResponse):
+    """A plan entry as one unit sees it, with counts of planned and held activities.
+
+    `adapted_by` is the unit whose overrides were applied, if any. This can be the requested unit or
+    one of its ancestors.
+    """
+
+    kind: str | None
+    dropped: bool
+    adapted_by: UnitCode | None
+    planned: int
+    held: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class EntryWhole(EntryPlanned):
+    material: Annotated[str | None, Text(high=MAX_MATERIAL_LENGTH)]
+    links: list[LinkToMaterial]
+
+
+@dataclass(frozen=True, kw_only=True)
+class AnnualPlanWhole(AnnualPlanResponse):
+    entries: list[EntryPlanned]
+
+
+@dataclass(frozen=True, kw_only=True)
+class EntryChange:
+    """A partial update of an entry. `version` is that of its template."""
+
+    title: Annotated[str, ImpersonalText()] = UNSET
+    version: Annotated[int, Count(1, MAX_VERSIONS)] = UNSET
+    from_on: Annotated[date, Day(FIRST_DAY, data_key="from")] = UNSET
+    to_on: Annotated[date, Day(FIRST_DAY, data_key="to")] = UNSET
+    withdrawn: bool = UNSET
+
+
+@dataclass(frozen=True, kw_only=True)
+class AdaptationRequest:
+    """A unit's changes to an entry. Omitted fields fall back to the entry's values."""
+
+    title: Annotated[str | None, ImpersonalText()] = None
+    material: Annotated[str | None, ImpersonalText(high=MAX_MATERIAL_LENGTH)] = None
+    links: Annotated[list[LinkToMaterial] | None, Length(max=MAX_LINKS)] = None
+    from_on: Annotated[date | None, Day(FIRST_DAY, data_key="from")] = None
+    to_on: Annotated[date | None, Day(FIRST_DAY, data_key="to")] = None
+    dropped: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class AdaptationResponse(AdaptationRequest):
+    entry_id: UUID
+    unit: UnitCode
+    version: int
+    changed_at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnitAdoption:
+    """Entry and activity counts for a unit and the units below it.
+
+    `planned` counts the entries that have a planned or held activity. `held` counts the entries
+    that have a held activity.
+    """
+
+    unit: UnitCode
+    name: str
+    entries: int
+    planned: int
+    held: int
+    activities_planned: int
+    activities_held: int
+    dropped: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class AdoptionResponse(UnitAdoption):
+    plan_id: UUID
+    children: list[UnitAdoption]

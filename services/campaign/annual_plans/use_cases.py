@@ -1,0 +1,264 @@
+"""Plans, publishes and copies yearly plans (wheels), and adds and changes their entries.
+
+The caller must hold the row lock of a stored wheel that it passes.
+"""
+
+from collections.abc import Sequence
+from datetime import date, timedelta
+from operator import attrgetter
+from uuid import UUID
+
+from sqlalchemy import exists, func, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database import insert_ignore
+from infra.database.idempotent_create import create_one, digest, digest_of
+from infra.errors import Conflict, invalid
+from infra.ids import new_id
+from infra.domain.tree import Tree
+from infra.validation.schema import provided_fields
+from services.campaign.meetings.models import Activity
+from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanEntry
+from services.campaign.annual_plans.queries import active_entries, get_entry
+from services.campaign.annual_plans.schemas import (
+    EntryChange,
+    EntryRequest,
+    NextAnnualPlanRequest,
+    AnnualPlanPhase,
+    AnnualPlanRequest,
+)
+from services.campaign.annual_plans.templates import Template, TemplateVersion, get_version
+
+ANNUAL_PLAN_LEVELS = ("party", "district")
+MAX_TERM_YEARS = 4
+MAX_YEARS_AHEAD = 10
+REQUEST_FIELDS = ("unit", "title", "starts_on", "ends_on", "phases", "conference_id", "previous_id")
+MAX_ENTRIES = 500
+entry_values = attrgetter("template_id", "title", "phase", "from_on", "to_on", "units", "unit_kind")
+
+
+def plan_annual_plan(session: Session, tree: Tree, request: AnnualPlanRequest) -> tuple[AnnualPlan, bool]:
+    phases = _phases_as_json(request.phases)
+    plan = AnnualPlan(**{**vars(request), "phases": phases}, created_at=clock.now())
+    plan.digest = digest(plan, REQUEST_FIELDS)
+    return create_annual_plan(session, tree, plan)
+
+
+def create_annual_plan(session: Session, tree: Tree, plan: AnnualPlan) -> tuple[AnnualPlan, bool]:
+    return create_one(
+        session,
+        plan,
+        check=lambda: _check_annual_plan(session, tree, plan),
+        is_replay=lambda stored: stored.digest == plan.digest,
+    )
+
+
+def _phases_as_json(phases: Sequence[AnnualPlanPhase]) -> list[dict[str, str]]:
+    return [
+        {"name": phase.name, "from_on": str(phase.from_on), "to_on": str(phase.to_on)}
+        for phase in phases
+    ]
+
+
+def _check_annual_plan(session: Session, tree: Tree, plan: AnnualPlan) -> None:
+    if tree.check_known(plan.unit).kind not in ANNUAL_PLAN_LEVELS:
+        raise invalid("unit", "Only the party and its districts have annual plans.")
+    today = clock.today()
+    tree.check_active_on(plan.unit, today)
+    if plan.starts_on > clock.add_months(today, 12 * MAX_YEARS_AHEAD):
+        raise invalid(
+            "starts_on", f"The day is more than {MAX_YEARS_AHEAD} years ahead. Use an earlier one."
+        )
+    latest_end = clock.add_months(plan.starts_on, 12 * MAX_TERM_YEARS)
+    if not plan.starts_on <= plan.ends_on < latest_end:
+        raise invalid("ends_on", f"A term ends within {MAX_TERM_YEARS} years of its start.")
+    _check_phases(plan)
+    if plan.conference_id is not None:
+        conference = session.get(Activity, plan.conference_id)
+        if conference is None or not conference.rules.conference:
+            raise invalid("conference_id", "There is no such conference.")
+
+
+def _check_phases(plan: AnnualPlan) -> None:
+    names: set[str] = set()
+    first_free_day = plan.starts_on
+    for index, phase in enumerate(plan.phases):
+        from_on, to_on = date.fromisoformat(phase["from_on"]), date.fromisoformat(phase["to_on"])
+        plan.check_days(from_on, to_on, f"phases.{index}.")
+        if from_on < first_free_day:
+            raise invalid(
+                f"phases.{index}.from",
+                "The phase begins before the last one ends. Use a later day.",
+            )
+        if phase["name"] in names:
+            raise invalid(f"phases.{index}.name", "Another phase has this name. Choose another.")
+        names.add(phase["name"])
+        first_free_day = to_on + timedelta(days=1)
+
+
+def publish_annual_plan(session: Session, plan: AnnualPlan) -> AnnualPlan:
+    """Make a yearly plan visible to the units that it covers."""
+    if plan.published_at is not None:
+        return plan
+    if not active_entries(session, plan.id):
+        raise Conflict("annual_plan_empty", "The annual plan has no entries. Add one first.")
+    lacks_material = exists().where(
+        AnnualPlanEntry.plan_id == plan.id,
+        AnnualPlanEntry.withdrawn_at.is_(None),
+        TemplateVersion.template_id == AnnualPlanEntry.template_id,
+        TemplateVersion.version == AnnualPlanEntry.version,
+        ~TemplateVersion.has_material,
+    )
+    if session.scalar(select(lacks_material)):
+        raise Conflict(
+            "annual_plan_lacks_material",
+            "The annual plan has an entry without material. Withdraw it first.",
+        )
+    plan.published_at = clock.now()
+    return plan
+
+
+def add_entry(
+    session: Session, tree: Tree, plan: AnnualPlan, request: EntryRequest
+) -> tuple[AnnualPlanEntry, bool]:
+    """Add an entry to a yearly plan, which can be a draft or published.
+
+    The entry uses the latest template version unless the request specifies one.
+    """
+    entry = AnnualPlanEntry(**vars(request), plan_id=plan.id, created_at=clock.now())
+
+    def check() -> None:
+        _check_template(session, tree, plan, entry)
+        _check_new_entry(session, tree, plan, entry)
+
+    return create_one(
+        session,
+        entry,
+        check=check,
+        is_replay=lambda stored: (
+            stored.plan_id == plan.id
+            and entry_values(stored) == entry_values(request)
+            and request.version in (None, stored.version)
+        ),
+    )
+
+
+def _check_template(session: Session, tree: Tree, plan: AnnualPlan, entry: AnnualPlanEntry) -> None:
+    """Validate the template and set the template version on the entry."""
+    template = session.get(Template, entry.template_id)
+    if template is None or not template.is_visible_to(tree, plan.unit):
+        raise invalid(
+            "template_id", "The annual plan's unit sees no such template. `GET /templates` lists them."
+        )
+    entry.version = _check_version(session, template, entry.version, "template_id")
+
+
+def _check_version(session: Session, template: Template, version: int | None, field: str) -> int:
+    version = template.check_version(version)
+    if not get_version(session, template.id, version).has_material:
+        raise invalid(field, "The template has no material. Add some to it first.")
+    return version
+
+
+def _check_new_entry(session: Session, tree: Tree, plan: AnnualPlan, entry: AnnualPlanEntry) -> None:
+    if entry.phase is not None and entry.phase not in {phase["name"] for phase in plan.phases}:
+        raise invalid("phase", "The annual plan has no such phase. Use the name of one of its phases.")
+    plan.check_days(entry.from_on, entry.to_on)
+    for index, unit in enumerate(entry.units):
+        tree.check_active_on(unit, clock.today(), f"units.{index}")
+        if not tree.within(unit, plan.unit):
+            raise invalid(
+                f"units.{index}",
+                "The annual plan does not include the unit. Use its own unit, or one below it.",
+            )
+    count = session.scalar(select(func.count()).where(AnnualPlanEntry.plan_id == plan.id)) or 0
+    if count >= MAX_ENTRIES:
+        raise Conflict("annual_plan_full", f"An annual plan has at most {MAX_ENTRIES} entries.")
+
+
+def change_entry(
+    session: Session, plan: AnnualPlan, entry_id: UUID, request: EntryChange
+) -> AnnualPlanEntry:
+    """Change, withdraw or restore an entry. The caller must have locked the wheel."""
+    entry = get_entry(session, plan.id, entry_id, lock=True)
+    changes = dict(provided_fields(request))
+    plan.check_days(changes.get("from_on", entry.from_on), changes.get("to_on", entry.to_on))
+    if "version" in changes:
+        template = session.get_one(Template, entry.template_id)
+        _check_version(session, template, request.version, "version")
+    if "withdrawn" in changes:
+        is_withdrawn = changes.pop("withdrawn")
+        changes["withdrawn_at"] = (entry.withdrawn_at or clock.now()) if is_withdrawn else None
+    for name, value in changes.items():
+        setattr(entry, name, value)
+    return entry
+
+
+def copy_annual_plan(
+    session: Session, tree: Tree, plan: AnnualPlan, request: NextAnnualPlanRequest
+) -> tuple[AnnualPlan, bool]:
+    """Copy a yearly plan and its entries, moving all dates forward by `request.years`.
+
+    The copied entries use the latest template versions.
+    """
+    # Do not hash the original wheel's fields. They can change between a request and its retry.
+    source = {
+        "previous_id": plan.id,
+        "title": request.title,
+        "years": request.years,
+        "conference_id": request.conference_id,
+    }
+    copy = AnnualPlan(
+        id=request.id,
+        unit=plan.unit,
+        title=request.title,
+        starts_on=_later(plan.starts_on, request.years),
+        ends_on=_later(plan.ends_on, request.years),
+        phases=[_later_phase(phase, request.years) for phase in plan.phases],
+        conference_id=request.conference_id,
+        previous_id=plan.id,
+        created_at=clock.now(),
+        digest=digest_of(source),
+    )
+    stored, is_new = create_annual_plan(session, tree, copy)
+    if is_new:
+        _copy_entries(session, plan.id, request)
+    return stored, is_new
+
+
+def _copy_entries(session: Session, plan_id: UUID, request: NextAnnualPlanRequest) -> None:
+    entries = active_entries(session, plan_id)
+    template_ids = {entry.template_id for entry in entries}
+    query = select(Template.id, Template.version).where(Template.id.in_(template_ids))
+    versions = dict(session.execute(query).all())
+    now = clock.now()
+    copies = [
+        AnnualPlanEntry(
+            id=new_id(),
+            plan_id=request.id,
+            template_id=entry.template_id,
+            version=versions[entry.template_id],
+            title=entry.title,
+            phase=entry.phase,
+            from_on=_later(entry.from_on, request.years),
+            to_on=_later(entry.to_on, request.years),
+            units=entry.units,
+            unit_kind=entry.unit_kind,
+            created_at=now,
+        )
+        for entry in entries
+    ]
+    insert_ignore(session, AnnualPlanEntry, copies)
+
+
+def _later_phase(phase: dict[str, str], years: int) -> dict[str, str]:
+    return {
+        "name": phase["name"],
+        "from_on": str(_later(date.fromisoformat(phase["from_on"]), years)),
+        "to_on": str(_later(date.fromisoformat(phase["to_on"]), years)),
+    }
+
+
+def _later(day: date, years: int) -> date:
+    return clock.add_months(day, 12 * years)

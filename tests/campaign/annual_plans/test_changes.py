@@ -1,0 +1,79 @@
+"""Tests for changing an entry of an annual plan."""
+
+from datetime import date
+from typing import Any
+
+import pytest
+from sqlalchemy.orm import Session
+
+from infra.database.queries import get_row
+from infra.errors import Invalid
+from services.campaign.annual_plans.adaptations import adapt_entry, plan_for_unit
+from services.campaign.annual_plans.schemas import EntryChange
+from services.campaign.annual_plans.templates import Template, add_version
+from services.campaign.annual_plans.use_cases import change_entry
+from tests.campaign.factories.annual_plan import (
+    adaptation_request,
+    make_entry,
+    make_annual_plan,
+    make_annual_plan_activity,
+    publish,
+    unit_tree_of,
+    version_request,
+)
+
+pytestmark = pytest.mark.frozen(today=date(2026, 11, 23))
+
+MAY = date(2027, 5, 1)
+
+
+def test_moved_entry_keeps_its_activities_and_adaptations(session: Session) -> None:
+    annual_plan, tree = make_annual_plan(session), unit_tree_of(session)
+    entry = make_entry(session, annual_plan.id)
+    publish(session, annual_plan.id)
+    make_annual_plan_activity(session, entry_id=entry.id)
+    own = adaptation_request(title="Torgmöte", to_on=date(2027, 3, 20))
+    adapt_entry(session, tree, annual_plan, entry.id, "1280", own)
+
+    change_entry(session, annual_plan, entry.id, EntryChange(from_on=MAY, to_on=date(2027, 5, 31)))
+    session.flush()
+
+    (shown,) = plan_for_unit(session, tree, annual_plan, "1280")
+    assert (shown.title, shown.planned, shown.from_on, shown.to_on) == ("Torgmöte", 1, MAY, MAY)
+
+
+def test_withdrawn_entry_stays_withdrawn_until_restored(session: Session) -> None:
+    annual_plan = make_annual_plan(session)
+    entry = make_entry(session, annual_plan.id)
+    changes = (EntryChange(withdrawn=True), EntryChange(title="Ny"), EntryChange(withdrawn=False))
+
+    states = [bool(change_entry(session, annual_plan, entry.id, each).withdrawn_at) for each in changes]
+
+    assert (states, entry.title) == ([True, True, False], "Ny")
+
+
+@pytest.mark.parametrize(
+    ("changes", "field"),
+    [
+        ({"from_on": date(2026, 12, 31)}, "from"),
+        ({"from_on": MAY}, "to"),
+        ({"to_on": date(2031, 1, 1)}, "to"),
+        ({"version": 2}, "version"),
+        ({"version": 3}, "version"),
+    ],
+)
+def test_invalid_change_leaves_the_entry_as_it_was(
+    session: Session, changes: dict[str, Any], field: str
+) -> None:
+    annual_plan = make_annual_plan(session)
+    entry = make_entry(session, annual_plan.id)
+    add_version(
+        session,
+        get_row(session, Template, entry.template_id, lock=True),
+        version_request(material=None),
+    )
+
+    with pytest.raises(Invalid) as refused:
+        change_entry(session, annual_plan, entry.id, EntryChange(title="Ny", **changes))
+
+    assert (list(refused.value.errors), entry.title) == ([field], "Temamöte i mars")

@@ -1,0 +1,72 @@
+"""Tests for copying an annual plan to a later term."""
+
+from datetime import date
+
+import pytest
+from sqlalchemy.orm import Session
+
+from infra.errors import Invalid
+from services.campaign.annual_plans.queries import entries_of_annual_plan
+from services.campaign.annual_plans.templates import add_version
+from services.campaign.annual_plans.use_cases import copy_annual_plan
+from tests.campaign.factories.annual_plan import (
+    make_entry,
+    make_template,
+    make_annual_plan,
+    make_annual_plan_activity,
+    next_annual_plan_request,
+    unit_tree_of,
+    version_request,
+    withdraw_entry,
+)
+
+pytestmark = pytest.mark.frozen(today=date(2026, 11, 23))
+
+
+def test_copied_entries_use_latest_template_versions(session: Session) -> None:
+    plan, source_template = make_annual_plan(session), make_template(session)
+    active = make_entry(session, plan.id, template_id=source_template.id, unit_kind="branch")
+    withdrawn = make_entry(session, plan.id)
+    withdraw_entry(session, plan.id, withdrawn.id)
+    add_version(session, source_template, version_request())
+    session.flush()
+    request = next_annual_plan_request()
+
+    created, new = copy_annual_plan(session, unit_tree_of(session), plan, request)
+    again, newer = copy_annual_plan(session, unit_tree_of(session), plan, request)
+
+    assert (new, newer, again.id) == (True, False, created.id)
+    assert (created.starts_on, created.ends_on) == (date(2031, 1, 1), date(2034, 12, 31))
+    assert (created.previous_id, created.published_at, created.title) == (plan.id, None, "Nästa")
+    assert created.phases[1] == {
+        "name": "Valrörelse",
+        "from_on": "2034-01-01",
+        "to_on": "2034-09-08",
+    }
+    (copied,) = entries_of_annual_plan(session, created.id)
+    assert (copied.from_on, copied.to_on) == (date(2031, 3, 1), date(2031, 3, 31))
+    assert (copied.template_id, copied.version, active.version) == (source_template.id, 2, 1)
+    assert (copied.units, copied.unit_kind, copied.phase) == (["SE"], "branch", "Lyssna")
+
+
+def test_annual_plan_can_be_given_a_conference_when_copied(session: Session) -> None:
+    conference = make_annual_plan_activity(
+        session, unit="SE", kind="conference", open=False, closed_reason="Ombud"
+    )
+    plan = make_annual_plan(session, starts_on=date(2028, 2, 29), ends_on=date(2028, 12, 31), phases=[])
+
+    created, _ = copy_annual_plan(
+        session,
+        unit_tree_of(session),
+        plan,
+        next_annual_plan_request(years=1, conference_id=conference.id),
+    )
+
+    assert (created.starts_on, created.conference_id) == (date(2029, 2, 28), conference.id)
+    with pytest.raises(Invalid):
+        copy_annual_plan(
+            session,
+            unit_tree_of(session),
+            plan,
+            next_annual_plan_request(conference_id=make_annual_plan_activity(session).id),
+        )

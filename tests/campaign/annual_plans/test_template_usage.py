@@ -1,0 +1,46 @@
+"""Tests how often a template was used, and how many came."""
+
+from datetime import date
+from typing import Any
+
+from sqlalchemy.orm import Session
+
+from services.campaign.annual_plans.templates import (
+    TemplatesQuery,
+    describe_template,
+    list_templates,
+    with_results,
+)
+from tests.campaign.factories.activities import make_activity
+from tests.campaign.factories.annual_plan import make_template, unit_tree_of
+
+
+def test_usage_counts_held_meetings_of_chosen_unit_and_days(session: Session) -> None:
+    template, unused = make_template(session), make_template(session)
+    changes: list[dict[str, Any]] = [
+        {},
+        {"unit": "1281", "members": 10, "guests": 0},
+        {"held_on": date(2025, 12, 31)},
+        {"status": "planned"},
+        {"status": "cancelled"},
+        {"board_only": True},
+        {"template_id": None},
+    ]
+    for change in changes:
+        activity = make_activity(session, template_id=template.id)
+        held = {"status": "held", "held_on": date(2026, 1, 1), "members": 5, "guests": 2}
+        for name, value in (held | change).items():
+            setattr(activity, name, value)
+    session.flush()
+
+    def usage(**options: Any) -> list[tuple[int, int, int]]:
+        tree, query = unit_tree_of(session), TemplatesQuery(unit="1280", **options)
+        rows = with_results(session, tree, list_templates(session, tree, query).items, query)
+        by_id = {row.id: (row.meetings, row.participants, row.guests) for row in rows}
+        return [by_id[template.id], by_id[unused.id]]
+
+    assert usage() == [(3, 24, 4), (0, 0, 0)]
+    assert usage(own_meetings=True)[0] == (2, 14, 4)
+    assert usage(first_day=date(2026, 1, 1))[0] == (2, 17, 2)
+    assert usage(last_day=date(2025, 12, 31))[0] == (1, 7, 2)
+    assert describe_template(session, template).participants == 24

@@ -1,0 +1,190 @@
+"""Tests for creating, versioning and sharing templates."""
+
+from dataclasses import replace
+from typing import Any
+from uuid import uuid4
+
+import pytest
+from sqlalchemy.orm import Session
+
+from infra.database.queries import get_row
+from infra.errors import Conflict, Forbidden, Invalid, NotFound
+from services.campaign.annual_plans.adaptations import entry_for_unit
+from services.campaign.annual_plans.templates import (
+    LinkToMaterial,
+    Template,
+    TemplatesQuery,
+    add_template,
+    add_version,
+    get_version,
+    list_templates,
+    list_versions,
+)
+from tests.campaign.factories.annual_plan import (
+    make_entry,
+    make_template,
+    make_annual_plan,
+    publish,
+    template_request,
+    unit_tree_of,
+    version_request,
+)
+
+QUERY = TemplatesQuery(unit="SE", kind=None, shared=None, limit=100, cursor=None)
+
+
+def template_titles(session: Session, **changes: Any) -> set[str]:
+    """Return the titles of the templates that match the query."""
+    page = list_templates(session, unit_tree_of(session), replace(QUERY, **changes))
+    return {row.title for row in page.items}
+
+
+@pytest.mark.parametrize(
+    "changes", [{"title": "Ett annat"}, {"unit": "1280"}, {"kind": None}, {"links": []}]
+)
+def test_different_template_with_same_id_raises_conflict(
+    session: Session, changes: dict[str, Any]
+) -> None:
+    request = template_request()
+    add_template(session, unit_tree_of(session), request)
+
+    with pytest.raises(Conflict):
+        add_template(session, unit_tree_of(session), replace(request, **changes))
+
+
+@pytest.mark.parametrize(
+    ("changes", "field"),
+    [
+        ({"unit": "nowhere"}, "unit"),
+        ({"unit": "ssu"}, "unit"),
+        ({"kind": "tea_party"}, "kind"),
+    ],
+)
+def test_validation_error_names_the_invalid_field(
+    session: Session, changes: dict[str, Any], field: str
+) -> None:
+    with pytest.raises(Invalid) as refused:
+        make_template(session, **changes)
+    assert set(refused.value.errors) == {field}
+
+
+def test_adding_version_keeps_earlier_versions(session: Session) -> None:
+    created = make_template(session)
+    request = version_request()
+
+    version, new = add_version(session, created, request)
+    again = add_version(session, created, request)
+
+    assert (version.version, new) == (2, True)
+    assert (again[0].version, again[1]) == (2, False)
+    assert created.version == 2
+    assert get_version(session, created.id, 1).title == "Öppet möte om skolan"
+    assert [row.version for row in list_versions(session, created.id)] == [2, 1]
+    assert template_titles(session) == {"Bättre"}
+
+
+def test_version_id_cannot_be_reused(session: Session) -> None:
+    first, second = make_template(session), make_template(session)
+    request = version_request(material=None)
+    add_version(session, first, request)
+
+    with pytest.raises(Conflict):
+        add_version(session, first, replace(request, title="Bäst"))
+    with pytest.raises(Conflict):
+        add_version(session, second, request)
+    with pytest.raises(Conflict):
+        add_version(session, second, replace(request, id=first.id))
+    assert second.version == 1
+
+
+def test_version_limit_is_enforced(session: Session, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("services.campaign.annual_plans.templates.MAX_VERSIONS", 2)
+    created = make_template(session)
+    add_version(session, created, version_request())
+
+    with pytest.raises(Conflict):
+        add_version(session, created, version_request())
+
+
+def test_template_is_hidden_from_unrelated_units_until_shared(
+    session: Session,
+) -> None:
+    created = make_template(session, unit="1280", title="Torgmöte")
+
+    for unit in ("SE", "skane", "1280", "1280-rosengard"):
+        created.must_be_visible_to(unit_tree_of(session), unit)
+        assert template_titles(session, unit=unit) == {"Torgmöte"}
+    for unit in ("1281", "0180", "nowhere", ""):
+        with pytest.raises(Forbidden):
+            created.must_be_visible_to(unit_tree_of(session), unit)
+    assert template_titles(session, unit="1281") == set()
+    assert template_titles(session, shared=True) == set()
+
+    created.share()
+    shared = created.shared_at
+    session.flush()
+
+    created.share()
+    assert created.shared_at == shared
+    created.must_be_visible_to(unit_tree_of(session), "1281")
+    assert template_titles(session, unit="1281", shared=True) == {"Torgmöte"}
+    assert template_titles(session, unit="1280", shared=False) == set()
+
+
+def test_unsharing_template_does_not_affect_existing_annual_plan_entries(
+    session: Session,
+) -> None:
+    created = make_template(session, unit="0180", title="Torgmöte")
+    created.share()
+    plan = make_annual_plan(session, unit="skane")
+    existing_entry = make_entry(session, plan.id, template_id=created.id, units=["skane"])
+
+    for _ in range(2):
+        created.unshare()
+        assert created.shared_at is None
+    session.flush()
+
+    assert template_titles(session, unit="skane") == set()
+    with pytest.raises(Invalid):
+        make_entry(session, plan.id, template_id=created.id, units=["skane"])
+    publish(session, plan.id)
+    shown = entry_for_unit(session, unit_tree_of(session), plan, existing_entry, "1280")
+    assert shown.material == "# Så gör ni\nBjud in grannarna."
+
+
+def test_template_list_is_filtered_by_kind_and_paginated(session: Session) -> None:
+    for number in range(3):
+        make_template(session, kind="seminar", title=f"Seminarium {number}")
+    make_template(session, kind=None, title="Annat")
+    query = replace(QUERY, kind="seminar", limit=2)
+
+    first = list_templates(session, unit_tree_of(session), query)
+    rest = list_templates(session, unit_tree_of(session), replace(query, cursor=first.next))
+
+    titles = [row.title for row in (*first.items, *rest.items)]
+    assert titles == ["Seminarium 2", "Seminarium 1", "Seminarium 0"]
+    assert rest.next is None
+
+
+@pytest.mark.parametrize(
+    ("material", "links", "has_material"),
+    [
+        (None, [], False),
+        (" \n", [], False),
+        ("Text", [], True),
+        (None, [LinkToMaterial(title="Film", url="https://example.se/f")], True),
+    ],
+)
+def test_template_needs_text_or_link_to_have_material(
+    session: Session, material: str | None, links: list[Any], has_material: bool
+) -> None:
+    created = make_template(session, material=material, links=links)
+    assert get_version(session, created.id, 1).has_material is has_material
+
+
+def test_unknown_id_is_not_found(session: Session) -> None:
+    created = make_template(session)
+    with pytest.raises(NotFound):
+        get_row(session, Template, uuid4())
+    with pytest.raises(NotFound):
+        get_version(session, created.id, 2)

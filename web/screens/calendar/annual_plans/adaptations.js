@@ -1,0 +1,90 @@
+/** An entry of the annual plan with its material, and how a unit makes it its own. */
+
+/** @import { Unit } from "../../../types.js" */
+/** @import { Entry, AnnualPlan } from "./entries.js" */
+import { get, put } from "../../../api/client.js";
+import { openDialog } from "../../../parts/dialog.js";
+import { difference, openForm } from "../../../parts/form.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button } from "../../../parts/layout.js";
+import { loadOnce, part } from "../../../parts/loading.js";
+import { act } from "../../../parts/notice.js";
+import { t } from "../../../texts/app/index.js";
+import { inReadersLanguage, materialOf } from "../templates/material.js";
+import { entryFields, entryValues, periodOf } from "./entries.js";
+
+/** @typedef {Campaign["EntryWhole"]} Whole */
+
+/** @param {Entry} entry */
+const pathOf = ({ plan_id, id = "" }) => ({ plan_id, entry_id: id });
+
+/** @type {(unit: Unit, annualPlan: AnnualPlan, entry: Entry) => Promise<Whole>} */
+const getWhole = (unit, annualPlan, entry) =>
+  get("/campaign/annual-plans/{plan_id}/entries/{entry_id}", {
+    path: pathOf(entry),
+    query: annualPlan.unit === unit.code ? {} : { unit: unit.code },
+  });
+
+/**
+ * Saves changes on top of what the unit sees, and returns the function that takes them back.
+ * @param {Unit} unit
+ * @param {Whole} entry
+ * @param {Campaign["AdaptationRequest"]} changes
+ */
+async function adapt(unit, entry, changes) {
+  const { title, from, to, material, links, dropped } = entry;
+  // What a first adaptation leaves out still follows the annual plan.
+  const before = entry.adapted_by ? { title, from, to, material, links, dropped } : {};
+  const path = { ...pathOf(entry), unit: unit.code };
+  /** @param {Campaign["AdaptationRequest"]} body */
+  const save = (body) => put("/campaign/annual-plans/{plan_id}/entries/{entry_id}/adaptations/{unit}", { path, body });
+  await save({ ...before, ...changes });
+  return () => save(before);
+}
+
+/** @type {(unit: Unit, annualPlan: AnnualPlan, entry: Entry, dropped: boolean) => Promise<void>} */
+export const setDropped = (unit, annualPlan, entry, dropped) =>
+  act(async () => ({
+    done: t(dropped ? "annual_plan.dropped" : "annual_plan.restored"),
+    undo: await adapt(unit, await getWhole(unit, annualPlan, entry), { dropped }),
+  }));
+
+/**
+ * @param {Unit} unit
+ * @param {AnnualPlan} annualPlan
+ * @param {Whole} entry
+ */
+function adaptEntry(unit, annualPlan, entry) {
+  const { title, from, to } = entry;
+  const material = entry.material ? inReadersLanguage(entry.material) : null;
+  const text = { invalid: t("meetings.impersonal"), isOptional: true, rows: 8, maxLength: 20_000, value: material };
+  return openForm({
+    title: t("annual_plan.adapt"),
+    fields: (fields) => html`
+      <p class="soft">${t("annual_plan.adapt_about", { unit: unit.name })}</p>
+      ${entryFields(fields, annualPlan, entry)} ${fields.textarea("material", t("meetings.material"), text)}`,
+    async save(values) {
+      const after = { ...entryValues(values), material: values.optional("material") };
+      const { changes } = difference({ title, from, to, material }, after);
+      return { done: t("annual_plan.changed"), undo: await adapt(unit, entry, changes) };
+    },
+  });
+}
+
+/**
+ * @param {Unit} unit
+ * @param {AnnualPlan} annualPlan
+ * @param {Entry} entry
+ */
+export async function openEntry(unit, annualPlan, entry) {
+  const whole = loadOnce(() => getWhole(unit, annualPlan, entry));
+  const choice = await openDialog(entry.title, (close) => {
+    const buttons = html`<div class="buttons">
+      ${button(t("annual_plan.adapt"), () => close("adapt"), { icon: "pencil" })}
+      ${button(t("annual_plan.drop"), () => close("drop"), { variant: "tertiary" })}</div>`;
+    return html`<p class="soft">${periodOf(entry)}</p>
+      ${part(whole, (loaded) => html`${annualPlan.unit === unit.code ? nothing : buttons}${materialOf(loaded)}`)}`;
+  });
+  if (choice === "adapt" && whole.value) await adaptEntry(unit, annualPlan, whole.value);
+  if (choice === "drop") await setDropped(unit, annualPlan, entry, true);
+}

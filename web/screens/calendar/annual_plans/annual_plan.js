@@ -1,0 +1,98 @@
+/** The annual plan's activities in one year, each with its months and what the unit has made of it. */
+
+/** @import { Unit } from "../../../types.js" */
+/** @import { Entry, AnnualPlan } from "./entries.js" */
+import { get } from "../../../api/client.js";
+import { addressOf } from "../../../parts/address.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, empty, rows, tag } from "../../../parts/layout.js";
+import { load, part } from "../../../parts/loading.js";
+import { planMeeting } from "../../../subjects/meetings/meeting_form.js";
+import { t } from "../../../texts/app/index.js";
+import { today } from "../../../texts/formats.js";
+import { openEntry, setDropped } from "./adaptations.js";
+import { byStart, getPublished, months, touchesYear } from "./entries.js";
+
+/** @typedef {Entry & {annualPlan: AnnualPlan}} Listed */
+
+/**
+ * Returns the unit's entries that touch the year, the earliest first.
+ * @param {Unit} unit
+ * @param {number} year
+ * @returns {Promise<Listed[]>}
+ */
+async function getEntries(unit, year) {
+  // The unit that owns an annual plan sees all of it, also the entries that are for the units below.
+  const whole = (await getPublished(unit, year)).map(({ id, unit: owner }) =>
+    get("/campaign/annual-plans/{plan_id}", {
+      path: { plan_id: id },
+      query: owner === unit.code ? {} : { unit: unit.code },
+    }),
+  );
+  return (await Promise.all(whole))
+    .flatMap((annualPlan) => annualPlan.entries.map((entry) => ({ ...entry, annualPlan })))
+    .filter((entry) => touchesYear(entry.from, entry.to, year) && !entry.withdrawn_at)
+    .sort(byStart);
+}
+
+/**
+ * @param {Unit} unit
+ * @param {number} year
+ * @param {Listed} entry
+ */
+function row(unit, year, entry) {
+  const { id = null, template_id, title, kind, from, to, held, planned } = entry;
+  if (entry.dropped) {
+    const restore = () => setDropped(unit, entry.annualPlan, entry, false);
+    return { title, end: button(t("annual_plan.restore"), restore, { variant: "tertiary", about: title }) };
+  }
+  const canPlan = to >= today() && (entry.unit_kind ?? unit.kind) === unit.kind;
+  const plan = () => planMeeting(unit, { entry_id: id, template_id, title, from, ...(kind && { kind }) });
+  return {
+    title: html`<button class="as-link" type="button" @click=${() => openEntry(unit, entry.annualPlan, entry)}>${title}</button>`,
+    about: months(entry, year),
+    end: html`
+      ${held ? tag(t("plan.held", { count: held }), "success") : nothing}
+      ${planned ? tag(t("plan.planned", { count: planned }), "info") : nothing}
+      ${to < today() && !held && !planned ? tag(t("plan.not_held")) : nothing}
+      ${canPlan ? button(t("plan.plan"), plan, { variant: held || planned ? "tertiary" : "secondary", about: title }) : nothing}`,
+  };
+}
+
+/** @param {Entry} entry */
+function groupOf({ from, to, dropped }) {
+  if (dropped) return "dropped";
+  return to < today() ? "earlier" : from > today() ? "later" : "now";
+}
+
+/**
+ * @param {Unit} unit
+ * @param {number} year
+ */
+function noEntries(unit, year) {
+  if (unit.kind === "party") return empty(t("annual_plan.unpublished", { year }));
+  const text = t(unit.kind === "district" ? "plan.for_branches" : "plan.no_annual_plan", { year });
+  return empty(text, button(t("plan.to_meetings"), addressOf("/meetings")));
+}
+
+/**
+ * Loads the annual plan, and returns the function that draws it.
+ * @param {Unit} unit
+ * @param {number} year
+ */
+export function annualPlan(unit, year) {
+  const entries = load(() => getEntries(unit, year));
+
+  /** @param {Listed[]} all */
+  function view(all) {
+    if (!all.length) return noEntries(unit, year);
+    return /** @type {const} */ (["now", "later", "earlier", "dropped"]).map((group) => {
+      const list = all.filter((entry) => groupOf(entry) === group);
+      if (!list.length) return nothing;
+      return html`<h3 class="soft">${t(`plan.time.${group}`, { count: list.length })}</h3>
+        ${rows(list.map((entry) => row(unit, year, entry)))}`;
+    });
+  }
+
+  return () => part(entries, view);
+}

@@ -1,0 +1,138 @@
+/** `/plan/conference`: the year's conference, and which units took part. */
+
+/** @import { Screen, Unit } from "../../../types.js" */
+import { get, getAll, post } from "../../../api/client.js";
+import { hasCode } from "../../../api/requests.js";
+import { addressOf, addressWith } from "../../../parts/address.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, card, dateBadge, empty, page, rows } from "../../../parts/layout.js";
+import { load, part } from "../../../parts/loading.js";
+import { listMenu } from "../../../parts/menus.js";
+import { askAndAct } from "../../../parts/notice.js";
+import { Table } from "../../../parts/table.js";
+import { cacheNames, unitName } from "../../../parts/unit_name.js";
+import { kindWith, placeOf } from "../../../subjects/meetings/details.js";
+import { planMeeting } from "../../../subjects/meetings/meeting_form.js";
+import { hoursOf, Times } from "../../../subjects/meetings/times.js";
+import { t } from "../../../texts/app/index.js";
+import { compareTexts, formatDay, instantOf, thisYear, today } from "../../../texts/formats.js";
+import { programme } from "../../../texts/programme.js";
+import { yearOf, yearSteps } from "./years.js";
+
+/** @typedef {Campaign["ConferenceResponse"] & {meeting: Campaign["ActivityResponse"] | null}} Conference */
+
+const LISTS = /** @type {const} */ (["absent", "present"]);
+const INVITED_KINDS = /** @type {const} */ (["district", "branch"]);
+
+/** If this fails, each name is loaded by itself. @param {(typeof INVITED_KINDS)[number]} kind */
+const loadNames = (kind) => getAll("/membership/units", { query: { kind } }).then(cacheNames, () => {});
+
+/**
+ * Returns null if the year has no conference.
+ * @param {Unit} unit
+ * @param {number} year
+ */
+async function getConference(unit, year) {
+  try {
+    const [conference] = await Promise.all([
+      get("/campaign/conferences/{year}", { path: { year }, query: { unit: unit.code } }),
+      ...INVITED_KINDS.map(loadNames),
+    ]);
+    const path = { activity_id: conference.activity_id };
+    // Only the party reads the meeting itself once it is held, or if it is closed.
+    const meeting = await get("/campaign/activities/{activity_id}", { path }).catch((error) => {
+      if (hasCode(error, "forbidden")) return null;
+      throw error;
+    });
+    return { ...conference, meeting };
+  } catch (error) {
+    if (hasCode(error, "not_found")) return null;
+    throw error;
+  }
+}
+
+/**
+ * @param {Unit} unit
+ * @param {number} year
+ */
+function noConference(unit, year) {
+  if (unit.kind !== "party" || year < thisYear()) return card({}, empty(t("conference.none", { year })));
+  const hours = { starts_at: instantOf(today(), "09:00"), ends_at: instantOf(today(), "17:00"), all_day: false };
+  const kind = kindWith("conference") ?? "";
+  const preset = {
+    kind,
+    title: `${programme.meeting_kinds[kind]?.name[programme.languages[0]]} ${year}`,
+    from: `${year}-01-01`,
+  };
+  const plan = () => planMeeting(unit, preset, new Times(hours));
+  return card({}, empty(t("conference.none", { year }), button(t("conference.plan"), plan, { variant: "primary" })));
+}
+
+/**
+ * @param {Conference} conference
+ * @param {string[]} units
+ */
+function recordPresence({ activity_id }, units) {
+  const count = units.length;
+  const names = units.slice(0, 10).map(unitName).join(", ") + (count > 10 ? " …" : "");
+  const question = {
+    title: t("conference.record_title", { count }),
+    consequence: t("conference.record_about", { names }),
+  };
+  return askAndAct({ ...question, action: t("conference.record"), isDestructive: false }, async () => {
+    await post("/campaign/conferences/{activity_id}/attendance", { path: { activity_id }, body: { units } });
+    return { done: t("conference.recorded") };
+  });
+}
+
+/** @param {Conference} conference */
+function meetingCard({ meeting, activity_id, held_on }) {
+  if (!meeting) return card({ title: t("conference.title") }, html`<p>${formatDay(held_on)}</p>`);
+  const title = html`<a href=${addressOf(`/meetings/${activity_id}`)}>${meeting.title}</a>`;
+  const about = [hoursOf(meeting), placeOf(meeting)].filter(Boolean).join(" · ");
+  return card({ title: t("conference.title") }, rows([{ lead: dateBadge(meeting.starts_at), title, about }]));
+}
+
+/** @param {(typeof LISTS)[number]} list */
+function attendanceCard(list) {
+  /** @type {Table<string>} */
+  const table = new Table({
+    label: t(`conference.list.${list}`),
+    key: (code) => code,
+    columns: [{ label: t("annual_plan.unit"), cell: unitName }],
+    empty: empty(t(`conference.empty.${list}`)),
+    ...(list === "absent" && { selectAs: unitName }),
+  });
+  return (/** @type {Conference} */ conference) => {
+    const startsAt = conference.meeting?.starts_at ?? instantOf(conference.held_on);
+    if (Date.parse(startsAt) > Date.now()) return card({}, empty(t("conference.not_begun")));
+    const units = [...conference[list]].sort((a, b) => compareTexts(unitName(a), unitName(b)));
+    const chosen = units.filter((code) => table.selected.has(code));
+    const action = chosen.length
+      ? html`<b>${t("conference.chosen", { count: chosen.length })}</b>
+          ${button(t("conference.record"), () => recordPresence(conference, chosen), { variant: "primary" })}`
+      : html`<span class="soft">${t("conference.tick")}</span>`;
+    const bar = html`<div class="buttons list-actions ${chosen.length ? "chosen" : ""}">${action}</div>`;
+    const entries = LISTS.map((name) => ({
+      label: t(`conference.list.${name}`),
+      address: addressWith({ list: name }),
+      isCurrent: name === list,
+      count: conference[name].length,
+    }));
+    const canTick = list === "absent" && units.length;
+    const menu = html`<div class="toolbar">${listMenu(t("conference.attendance"), entries)}</div>`;
+    return card({}, html`${menu}${canTick ? bar : nothing}${table.view(units)}`);
+  };
+}
+
+/** @type {Screen} */
+export default function conferenceScreen(context) {
+  const [{ unit, query }, year] = [context, yearOf(context)];
+  const conference = load(() => getConference(unit, year));
+  const attendance = attendanceCard(query.get("list") === "present" ? "present" : "absent");
+  const isInvited = ["party", ...INVITED_KINDS].includes(unit.kind);
+  /** @param {Conference | null} loaded */
+  const view = (loaded) =>
+    loaded ? html`${meetingCard(loaded)}${isInvited ? attendance(loaded) : nothing}` : noConference(unit, year);
+  return () => page({ title: t("place.calendar") }, html`${yearSteps(year)}${part(conference, view)}`);
+}

@@ -1,0 +1,168 @@
+/** `/plan/edit`: head office or a district writes a year's annual plan, and publishes it. */
+
+/** @import { Screen, Unit } from "../../../types.js" */
+/** @import { Entry, AnnualPlan } from "./entries.js" */
+import { get, getAll, post } from "../../../api/client.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, card, deadEnd, empty, page, rows, tag } from "../../../parts/layout.js";
+import { load, part } from "../../../parts/loading.js";
+import { moreMenu } from "../../../parts/menus.js";
+import { act, askAndAct } from "../../../parts/notice.js";
+import { t } from "../../../texts/app/index.js";
+import { formatDay, thisYear } from "../../../texts/formats.js";
+import { storedText } from "../../../texts/stored/index.js";
+import { byStart, canOwnAnnualPlan, months, touchesYear } from "./entries.js";
+import { addEntry, changeEntry, setWithdrawn } from "./entry_forms.js";
+import { addressInYear, yearOf, yearSteps } from "./years.js";
+
+/** @typedef {Campaign["AnnualPlanWhole"]} Whole */
+
+const MAX_YEARS_AHEAD = 4;
+
+/** @param {AnnualPlan} annualPlan */
+const firstYearOf = (annualPlan) => Number(annualPlan.starts_on.slice(0, 4));
+
+/**
+ * Returns a unit's own annual plans of a year, and the latest earlier one that can be copied.
+ * @param {Unit} unit
+ * @param {number} year
+ */
+async function getAnnualPlans({ code }, year) {
+  const all = (await getAll("/campaign/annual-plans", { query: { unit: code } })).filter(({ unit }) => unit === code);
+  const reads = all
+    .filter((each) => touchesYear(each.starts_on, each.ends_on, year))
+    .map(({ id = "" }) => get("/campaign/annual-plans/{plan_id}", { path: { plan_id: id }, query: {} }));
+  const earlier = all.find((each) => firstYearOf(each) < year && firstYearOf(each) >= year - MAX_YEARS_AHEAD);
+  return { annualPlans: await Promise.all(reads), earlier };
+}
+
+/**
+ * The id follows from the unit and the year, so that two people who begin at once make one annual plan.
+ * @param {Unit} unit
+ * @param {number} year
+ */
+async function idOf({ code }, year) {
+  const hash = new DataView(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(code)));
+  return `5a3e71c2-9d04-4b6f-8e15-${hash.getUint32(0).toString(16).padStart(8, "0")}${year}`;
+}
+
+/**
+ * @param {Unit} unit
+ * @param {number} year
+ * @param {AnnualPlan} [earlier]
+ */
+function beginAnnualPlan(unit, year, earlier) {
+  const name = `${storedText("annual_plan.title")} ${year}${unit.kind === "party" ? "" : `, ${unit.name}`}`;
+  const title = t("annual_plan.begin_title", { year });
+  const consequence = t("annual_plan.draft_about");
+  return askAndAct({ title, consequence, action: t("annual_plan.begin"), isDestructive: false }, async () => {
+    const named = { id: await idOf(unit, year), title: name };
+    if (earlier) {
+      const body = { ...named, years: year - firstYearOf(earlier) };
+      await post("/campaign/annual-plans/{plan_id}/next", { path: { plan_id: earlier.id ?? "" }, body });
+    } else {
+      const term = { starts_on: `${year}-01-01`, ends_on: `${year}-12-31` };
+      await post("/campaign/annual-plans", { body: { ...named, unit: unit.code, ...term } });
+    }
+    return { done: t("annual_plan.draft_made") };
+  });
+}
+
+/** @param {Whole} annualPlan */
+const postPublish = ({ id = "" }) => post("/campaign/annual-plans/{plan_id}/publish", { path: { plan_id: id }, body: {} });
+
+/** @param {Whole} annualPlan */
+const postUnpublish = ({ id = "" }) =>
+  post("/campaign/annual-plans/{plan_id}/unpublish", { path: { plan_id: id }, body: {} });
+
+/** @param {Whole} annualPlan */
+const publish = (annualPlan) =>
+  act(async () => {
+    await postPublish(annualPlan);
+    return { done: t("annual_plan.published"), undo: () => postUnpublish(annualPlan) };
+  });
+
+/** @param {Whole} annualPlan */
+const unpublish = (annualPlan) =>
+  act(async () => {
+    await postUnpublish(annualPlan);
+    return { done: t("annual_plan.draft_again"), undo: () => postPublish(annualPlan) };
+  });
+
+/**
+ * @param {Unit} unit
+ * @param {number} year
+ * @param {AnnualPlan} [earlier]
+ */
+function noAnnualPlan(unit, year, earlier) {
+  if (year < thisYear() || year > thisYear() + MAX_YEARS_AHEAD) return card({}, empty(t("annual_plan.none", { year })));
+  const copy =
+    earlier &&
+    button(t("annual_plan.copy", { title: earlier.title }), () => beginAnnualPlan(unit, year, earlier), {
+      variant: "primary",
+      icon: "copy",
+    });
+  const variant = earlier ? "secondary" : "primary";
+  const blank = button(t("annual_plan.blank"), () => beginAnnualPlan(unit, year), { variant });
+  const text = t(unit.kind === "party" ? "annual_plan.none" : "annual_plan.none_own", { year });
+  return card({}, empty(text, html`<div class="buttons">${copy}${blank}</div>`));
+}
+
+/**
+ * @param {Whole} annualPlan
+ * @param {number} year
+ * @param {Entry} entry
+ */
+function row(annualPlan, year, entry) {
+  const look = /** @type {const} */ ({ variant: "tertiary", about: entry.title });
+  if (entry.withdrawn_at)
+    return { title: entry.title, end: button(t("annual_plan.restore"), () => setWithdrawn(entry, false), look) };
+  return {
+    title: entry.title,
+    about: months(entry, year),
+    end: html`${entry.unit_kind === "district" ? tag(t("annual_plan.for.district")) : nothing}
+      ${button(t("meetings.change"), () => changeEntry(annualPlan, entry), look)}
+      ${button(t("annual_plan.withdraw"), () => setWithdrawn(entry, true), look)}`,
+  };
+}
+
+/**
+ * @param {Whole} annualPlan
+ * @param {number} year
+ */
+function annualPlanCard(annualPlan, year) {
+  const entries = annualPlan.entries.filter((each) => touchesYear(each.from, each.to, year)).sort(byStart);
+  const [active, withdrawn] = [entries.filter((each) => !each.withdrawn_at), entries.filter((e) => e.withdrawn_at)];
+  const canPublish = !annualPlan.published_at && active.length > 0;
+  const variant = canPublish ? "secondary" : "primary";
+  const undo = annualPlan.published_at && button(t("annual_plan.unpublish"), () => unpublish(annualPlan), { isDestructive: true });
+  const actions = html`${button(t("annual_plan.add"), () => addEntry(annualPlan, year), { icon: "plus", variant })}
+    ${canPublish ? button(t("annual_plan.publish"), () => publish(annualPlan), { variant: "primary" }) : nothing}
+    ${moreMenu([undo], annualPlan.title)}`;
+  const status = annualPlan.published_at
+    ? html`${tag(t("annual_plan.published_on", { day: formatDay(annualPlan.published_at) }), "success")} ${t("annual_plan.changes_show")}`
+    : html`${tag(t("annual_plan.draft"), "warning")} ${t("annual_plan.draft_about")}`;
+  /** @type {(title: string, list: Entry[]) => unknown} */
+  const group = (title, list) =>
+    list.length ? html`<h3 class="soft">${title}</h3>${rows(list.map((entry) => row(annualPlan, year, entry)))}` : nothing;
+  return card(
+    { title: annualPlan.title, actions },
+    html`<p class="buttons soft">${status}</p>
+      ${active.length ? group(t("annual_plan.entries", { count: active.length }), active) : empty(t("annual_plan.no_entries"))}
+      ${group(t("annual_plan.withdrawn_entries", { count: withdrawn.length }), withdrawn)}`,
+  );
+}
+
+/** @type {Screen} */
+export default function editor(context) {
+  const [{ unit }, year] = [context, yearOf(context)];
+  const back = { label: t("plan.title"), address: addressInYear("/plan", year) };
+  if (!canOwnAnnualPlan(unit)) return () => deadEnd(t("annual_plan.edit"), t("annual_plan.not_owner"), button(back.label, back.address));
+  const loaded = load(() => getAnnualPlans(unit, year));
+  const view = () =>
+    part(loaded, ({ annualPlans, earlier }) =>
+      annualPlans.length ? annualPlans.map((annualPlan) => annualPlanCard(annualPlan, year)) : noAnnualPlan(unit, year, earlier),
+    );
+  const title = t(unit.kind === "party" ? "annual_plan.edit" : "annual_plan.edit_own");
+  return () => page({ title, back }, html`${yearSteps(year)}${view()}`);
+}

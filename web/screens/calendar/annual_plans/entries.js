@@ -1,0 +1,74 @@
+/** What a unit's view of the annual plan and head office's editor share. */
+
+/** @import { Unit } from "../../../types.js" */
+/** @import { Fields, Values } from "../../../parts/fields.js" */
+import { getAll } from "../../../api/client.js";
+import { html } from "../../../parts/html.js";
+import { t } from "../../../texts/app/index.js";
+import { compareTexts, formatDate, formatDay, today } from "../../../texts/formats.js";
+
+/** @typedef {Campaign["EntryPlanned"]} Entry */
+/** @typedef {Campaign["AnnualPlanResponse"]} AnnualPlan */
+
+/** @type {(first: string, last: string, year: number) => boolean} */
+export const touchesYear = (first, last, year) => first <= `${year}-12-31` && last >= `${year}-01-01`;
+
+/** @param {Unit} unit */
+export const canOwnAnnualPlan = ({ kind }) => kind === "party" || kind === "district";
+
+/** @type {(first: Entry, second: Entry) => number} */
+export const byStart = (first, second) =>
+  compareTexts(first.from, second.from) || compareTexts(first.title, second.title);
+
+/**
+ * Returns the published annual plans that a unit follows in a year.
+ * @param {Unit} unit
+ * @param {number} year
+ */
+export async function getPublished(unit, year) {
+  return (await getAll("/campaign/annual-plans", { query: { unit: unit.code } }))
+    .filter((each) => each.published_at && touchesYear(each.starts_on, each.ends_on, year))
+    .filter((each) => unit.kind !== "party" || each.unit === unit.code);
+}
+
+/** @param {Pick<Entry, "from" | "to">} entry */
+export const periodOf = ({ from, to }) => `${formatDay(from)} – ${formatDay(to)}`;
+
+/**
+ * The year's twelve months, with those of the entry marked.
+ * @param {Entry} entry
+ * @param {number} year
+ */
+export function months(entry, year) {
+  const period = periodOf(entry);
+  const cells = Array.from({ length: 12 }, (_, index) => {
+    const month = `${year}-${String(index + 1).padStart(2, "0")}`;
+    const isWithin = entry.from.slice(0, 7) <= month && month <= entry.to.slice(0, 7);
+    return html`<span class="${isWithin ? "within" : ""} ${today().startsWith(month) ? "now" : ""}"
+      >${formatDate(`${month}-15`, { month: "narrow" })}</span>`;
+  });
+  return html`<span class="months" role="img" aria-label=${period} title=${period}>${cells}</span>`;
+}
+
+/**
+ * @param {Fields} fields
+ * @param {AnnualPlan} annualPlan
+ * @param {{title?: string, from: string, to: string}} entry
+ */
+export function entryFields(fields, annualPlan, { title, from, to }) {
+  const name = { value: title, maxLength: 200, invalid: t("meetings.impersonal"), isOptional: title === undefined };
+  const day = { type: "date", min: annualPlan.starts_on, max: annualPlan.ends_on };
+  return html`
+    ${fields.input("title", t("annual_plan.name"), { ...name, hint: name.isOptional && t("annual_plan.name_hint") })}
+    <div class="columns">
+      ${fields.input("from", t("annual_plan.from"), { ...day, value: from })}
+      ${fields.input("to", t("annual_plan.to"), { ...day, value: to, invalid: t("annual_plan.invalid_to") })}
+    </div>`;
+}
+
+/** @param {Values} values */
+export const entryValues = (values) => ({
+  title: values.text("title"),
+  from: values.text("from"),
+  to: values.text("to"),
+});

@@ -1,0 +1,28 @@
+/** `/plan`: a unit's year, with the activities of the annual plans that it follows. */
+
+/** @import { Screen } from "../../../types.js" */
+import { html } from "../../../parts/html.js";
+import { button, card, page } from "../../../parts/layout.js";
+import { t } from "../../../texts/app/index.js";
+import { programme } from "../../../texts/programme.js";
+import { adoptionCards } from "./adoption.js";
+import { canOwnAnnualPlan } from "./entries.js";
+import { annualPlan } from "./annual_plan.js";
+import { addressInYear, yearOf, yearSteps } from "./years.js";
+
+/** @type {Screen} */
+export default function plan(context) {
+  const [{ unit }, year] = [context, yearOf(context)];
+  const activities = annualPlan(unit, year);
+  const adoption = canOwnAnnualPlan(unit) ? adoptionCards(unit, year) : undefined;
+  const label = t(unit.kind === "party" ? "annual_plan.edit" : "annual_plan.edit_own");
+  const actions = canOwnAnnualPlan(unit) && button(label, addressInYear("/plan/edit", year), { icon: "pencil" });
+  const commitments = programme.has_commitments
+    ? html`<p><a href=${addressInYear("/posts/commitments", year)}>${t("plan.see_commitments")}</a></p>`
+    : null;
+  return () =>
+    page(
+      { title: t("place.calendar"), actions },
+      html`${card({}, html`${yearSteps(year)}${activities()}`)}${adoption?.()}${commitments}`,
+    );
+}

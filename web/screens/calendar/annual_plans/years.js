@@ -1,0 +1,38 @@
+/** The year that the annual plan and the conference show. */
+
+/** @import { Context } from "../../../types.js" */
+import { addressOf, addressWith } from "../../../parts/address.js";
+import { loadStyles } from "../../../parts/drawing.js";
+import { html } from "../../../parts/html.js";
+import { button } from "../../../parts/layout.js";
+import { thisYear } from "../../../texts/formats.js";
+
+await loadStyles(new URL("plan.css", import.meta.url));
+
+const [FIRST_YEAR, LAST_YEAR] = [2000, 2100];
+
+/** @param {number} year */
+const isKnown = (year) => Number.isInteger(year) && year >= FIRST_YEAR && year <= LAST_YEAR;
+
+/** @param {Context} context */
+export function yearOf({ query }) {
+  const asked = Number(query.get("year"));
+  return isKnown(asked) ? asked : thisYear();
+}
+
+/** @param {number} year */
+const inQuery = (year) => ({ year: year === thisYear() ? null : year });
+
+/** @type {(path: string, year: number) => string} */
+export const addressInYear = (path, year) => addressOf(path, inQuery(year));
+
+/**
+ * @param {number} year
+ * @param {"chevron-left" | "chevron-right"} icon
+ */
+const yearLink = (year, icon) =>
+  isKnown(year) ? button(String(year), addressWith(inQuery(year)), { icon, variant: "tertiary" }) : null;
+
+/** The year, between links to the one before and the one after. @param {number} year */
+export const yearSteps = (year) => html`<div class="year-steps">
+  ${yearLink(year - 1, "chevron-left")}<h2>${year}</h2>${yearLink(year + 1, "chevron-right")}</div>`;

@@ -539,7 +539,7 @@ def drive(given: Given) -> None:
         ("access POST /invitations", {}),
         (
             "membership POST /prospects/{prospect_id}/discard",
-            {"prospect_id": given.membership.curious_prospect()},
+            {"prospect_id": given.membership.invited_prospect()},
         ),
         ("membership POST /assignments/{assignment_id}/end", {"assignment_id": assignment}),
         ("membership POST /assignments/{assignment_id}/void", {"assignment_id": assignment}),
@@ -706,8 +706,8 @@ def handled(given: Given) -> Iterator[str]:
             yield api.send(join, body=person(**{"joined_on": str(TOMORROW), name: value})).text
     yield api.send(join, body=person(**{PERSON["email"]: PERSON["name"]})).text
     register = api.operation("membership POST /prospects")
-    curious = {name: PERSON[name] for name in ("name", "email", "phone", "union")}
-    for changes in (curious, {**curious, "unit": PERSON["name"]}, {"source": PERSON["email"]}):
+    prospect_body = {name: PERSON[name] for name in ("name", "email", "phone", "union")}
+    for changes in (prospect_body, {**prospect_body, "unit": PERSON["name"]}, {"source": PERSON["email"]}):
         yield api.send(register, body={**given.body(register), **changes}).text
     for path in (f"/members/{PERSON['email']}", f"/units/{PERSON['name']}", f"/{PERSON['phone']}"):
         yield api.system.call("GET", "membership", path).text

@@ -1,4 +1,4 @@
-"""Story 3: a curious person joins. And a registrar decides, where the party wants that."""
+"""Story 3: a prospect joins. And a registrar decides, where the party wants that."""
 
 import re
 from collections.abc import Callable, Iterator
@@ -103,7 +103,7 @@ def confirm_newcomer(officer: Page, browser: Browser, system: System, address: s
 
 
 @pytest.mark.story(3)
-def test_curious_person_comes_to_a_meeting_and_joins(
+def test_prospect_comes_to_a_meeting_and_joins(
     page: Page, browser: Browser, embedded: System, new_link: Callable[..., dict[str, Any]]
 ) -> None:
     meeting, address = plan_meeting(embedded, EDA, "Språkkafé"), f"{uuid4().hex}@example.se"

@@ -1,4 +1,4 @@
-"""A member asks a friend, and an officer invites the curious."""
+"""A member asks a friend, and an officer invites prospects."""
 
 import re
 from uuid import uuid4

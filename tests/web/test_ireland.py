@@ -201,12 +201,12 @@ def show_code_at_door(officer: Visitor, ireland: Installation) -> str:
         return str(code.text)
 
 
-def sign_up(curious: Visitor) -> None:
-    curious.click(f"I'm coming: {TEMPLATE}")
-    curious.fill({"Name": "Sean Doyle", "Telephone": "085 012 3456"})
-    curious.page.get_by_role("dialog").get_by_label("may store my details").check()
-    curious.click("Send")
-    expect(curious.page.locator("h1")).to_contain_text("See you")
+def sign_up(visitor: Visitor) -> None:
+    visitor.click(f"I'm coming: {TEMPLATE}")
+    visitor.fill({"Name": "Sean Doyle", "Telephone": "085 012 3456"})
+    visitor.page.get_by_role("dialog").get_by_label("may store my details").check()
+    visitor.click("Send")
+    expect(visitor.page.locator("h1")).to_contain_text("See you")
 
 
 def hold_meeting(officer: Visitor) -> None:
@@ -225,17 +225,17 @@ def hold_meeting(officer: Visitor) -> None:
     officer.save("Save: 5 came", "5 came")
 
 
-def join(curious: Visitor, system: System) -> None:
-    page = curious.page
+def join(visitor: Visitor, system: System) -> None:
+    page = visitor.page
     page.get_by_role("link", name="Become a member").click()
     expect(page.get_by_label("County where you live")).to_have_value("galway")
-    curious.fill({"First and last name": "Sean Doyle", "E-mail": "sean@example.org"})
-    curious.fill({"Date of birth": "2004-03-17"})
+    visitor.fill({"First and last name": "Sean Doyle", "E-mail": "sean@example.org"})
+    visitor.fill({"Date of birth": "2004-03-17"})
     expect(page.get_by_label("Trade union")).to_have_count(0)
     page.get_by_label("I want to join, and the movement may store my details.").check()
-    curious.click("Send code")
-    curious.fill({"Twelve-digit code": joining_code_sent_to(system, "sean@example.org")})
-    curious.click("Join")
+    visitor.click("Send code")
+    visitor.fill({"Twelve-digit code": joining_code_sent_to(system, "sean@example.org")})
+    visitor.click("Join")
     expect(page.locator("h1")).to_have_text("Welcome as a member!")
 
 
@@ -252,14 +252,14 @@ def sign_in(member: Visitor, system: System) -> None:
 
 def meet_and_join(officer: Visitor, ireland: Installation) -> None:
     plan_ten_weeks(officer)
-    with ireland.visit(show_code_at_door(officer, ireland)) as curious:
-        sign_up(curious)
+    with ireland.visit(show_code_at_door(officer, ireland)) as visitor:
+        sign_up(visitor)
         ireland.system.settle()
         hold_meeting(officer)
-        join(curious, ireland.system)
-        ireland.leftovers.follow_links(curious.page, "/meet-us", "/join")
-        sign_in(curious, ireland.system)
-        screens = ireland.leftovers.follow_links(curious.page, "/me")
+        join(visitor, ireland.system)
+        ireland.leftovers.follow_links(visitor.page, "/meet-us", "/join")
+        sign_in(visitor, ireland.system)
+        screens = ireland.leftovers.follow_links(visitor.page, "/me")
         assert {"/me/calendar", "/me/help", "/me/details"} <= screens
 
 

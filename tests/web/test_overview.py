@@ -1,4 +1,4 @@
-"""The path from curious to active, what people bring up, and the overview's search."""
+"""The path from prospect to active, what people bring up, and the overview's search."""
 
 from playwright.sync_api import Page, expect
 

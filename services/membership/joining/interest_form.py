@@ -395,7 +395,7 @@ def _with_same(
         column == vault.index(field, getattr(request, field).casefold()),
         Prospect.unit == request.unit,
         Prospect.status.in_(OPEN_STATUSES),
-        Prospect.wish.is_not(None),
+        Prospect.from_public_form,
     )
     return session.scalars(query.order_by(Prospect.id).with_for_update()).all()
 

@@ -136,7 +136,7 @@ def _origin(
     if not prospects:
         return "recruiter" if own else details["source"], own
     # A stranger can add a later prospect with their own link, but only by the interest form.
-    trusted = [prospects[0], *(each for each in prospects if each.wish is None)]
+    trusted = [prospects[0], *(each for each in prospects if not each.from_public_form)]
     return prospects[0].source, next(filter(None, (each.invited_by for each in trusted)), own)
 
 

@@ -295,7 +295,7 @@ def list_statement(tree: Tree, unit: str, name: ListName) -> Statement:
         case "done":
             return _done(members, prospects)
         case "requests":
-            is_from_form = Prospect.wish.is_not(None), Prospect.status == "registered"
+            is_from_form = Prospect.from_public_form, Prospect.status == "registered"
             return select(Prospect.consent_at, Prospect.id).where(prospects, *is_from_form)
 
 

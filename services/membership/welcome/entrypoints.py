@@ -43,7 +43,7 @@ from services.membership.welcome.calls import (
     record_call,
     void_call,
 )
-from services.membership.welcome.curious_to_active import PathQuery, PathResponse, describe_path
+from services.membership.welcome.prospect_to_active import PathQuery, PathResponse, describe_path
 from services.membership.welcome.mentorships import Mentorship
 from services.membership.welcome.onboarding import (
     AttendedData,

@@ -168,7 +168,7 @@ class MembershipFactory(Factory):
         assert self.api.system.call("POST", "membership", "/interest", body).ok
         return str(body["token"])
 
-    def curious_prospect(self) -> str:
+    def invited_prospect(self) -> str:
         """Register one prospect via both the public form and the API, and return the id."""
         form = _interest(self.given) | {"phone": None}
         assert self.api.system.call("POST", "membership", "/interest", form).ok
@@ -424,7 +424,7 @@ def _follow_up(given: Given) -> Body:
 def _invited_signup(given: Given) -> Body:
     membership = given.api.system.running["membership"]
     return {
-        "invitation_token": invitation_token(membership, given.membership.curious_prospect()),
+        "invitation_token": invitation_token(membership, given.membership.invited_prospect()),
         "activity_id": given.campaign.activity_id,
     }
 
@@ -809,7 +809,7 @@ EXAMPLES = {
     "membership POST /prospects/{prospect_id}/bounce/remove": Example(empty, replay="harmless"),
     "membership POST /prospects/{prospect_id}/discard": Example(
         empty,
-        path={"prospect_id": lambda given: given.membership.curious_prospect()},
+        path={"prospect_id": lambda given: given.membership.invited_prospect()},
         replay="harmless",
     ),
     "membership POST /prospects/{prospect_id}/erase": Example(empty, replay="harmless"),

@@ -87,9 +87,9 @@ def test_officer_gets_one_mail_with_own_links(
 def test_branch_without_members_gets_no_mail(
     office: Office, sources: Sources, smtp: SmtpServer
 ) -> None:
-    curious = weeks.Group(count=1, first_on=DAY)
+    prospects = weeks.Group(count=1, first_on=DAY)
     sources.facts = weeks.PeopleFacts(
-        unit="1280", prospects=curious, vacancies=[], without_members=["1280"]
+        unit="1280", prospects=prospects, vacancies=[], without_members=["1280"]
     )
     chair = appoint(office, sources, "chair")
     write(office, sources)

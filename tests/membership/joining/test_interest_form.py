@@ -35,7 +35,7 @@ from services.membership.joining.prospects.use_cases import claim_prospect, lock
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register.correspondence.recipients import get_recipients
-from services.membership.welcome.curious_to_active import describe_path
+from services.membership.welcome.prospect_to_active import describe_path
 from tests.membership.factories.members import published_events
 from tests.membership.factories.prospects import create_prospect
 from tests.support.concurrency import during
@@ -92,7 +92,7 @@ class Form:
         with self.database.read_only() as session:
             return describe_path(
                 session, load_tree(session), "1280", clock.today().year
-            ).steps.interested
+            ).steps.prospects
 
 
 @pytest.fixture

@@ -180,11 +180,11 @@ def test_member_with_several_reasons_is_listed_once(any_database: Database, vaul
         for day in (TODAY - 2 * DAY, TODAY - 40 * DAY, TODAY - 400 * DAY)
     )
     handle_obligations(any_database, obligation_opened(new), obligation_opened(owed))
-    curious = prospect(any_database, vault, 1, unit="2418")
+    prospect_id = prospect(any_database, vault, 1, unit="2418")
 
     assert lists(any_database, "2418") == {
         "newcomers": [new],
-        "prospects": [curious],
+        "prospects": [prospect_id],
         "offers": [owed],
         "fees": [veteran],
     }

@@ -76,12 +76,12 @@ def year(unit: str, version: int, volunteers: int, workplaces: int) -> SampleEve
 
 
 def test_withdrawn_prospect_is_no_longer_counted(metrics: Metrics) -> None:
-    curious = {"unit": "1001", "source": "digital", "registered_on": "2026-02-01"}
+    prospect_body = {"unit": "1001", "source": "digital", "registered_on": "2026-02-01"}
     deliver(
         metrics,
-        ("prospect_withdrawn", {**curious, "asked_on": "2026-02-02"}),
-        ("prospect_withdrawn", {**curious, "asked_on": None}),
-        *[("prospect_registered", curious)] * 3,
+        ("prospect_withdrawn", {**prospect_body, "asked_on": "2026-02-02"}),
+        ("prospect_withdrawn", {**prospect_body, "asked_on": None}),
+        *[("prospect_registered", prospect_body)] * 3,
         asked(IDS[0], "1001", date(2026, 2, 2)),
     )
     figures = numbers(metrics, "SE")
@@ -89,13 +89,13 @@ def test_withdrawn_prospect_is_no_longer_counted(metrics: Metrics) -> None:
 
 
 def test_prospects_are_counted_at_each_recruitment_stage(metrics: Metrics) -> None:
-    curious = {"unit": "1001", "source": "conversation", "registered_on": "2026-02-01"}
+    prospect_body = {"unit": "1001", "source": "conversation", "registered_on": "2026-02-01"}
     joined = {"unit": "1001", "joined_on": "2026-04-01", "source": "recruiter"}
     deliver(
         metrics,
-        ("prospect_registered", curious),
-        ("prospect_registered", {**curious, "source": "digital"}),
-        ("prospect_registered", {**curious, "unit": "1002"}),
+        ("prospect_registered", prospect_body),
+        ("prospect_registered", {**prospect_body, "source": "digital"}),
+        ("prospect_registered", {**prospect_body, "unit": "1002"}),
         asked(IDS[0], "1001", date(2026, 3, 1)),
         asked(IDS[0], "1001", date(2026, 2, 2)),
         asked(IDS[1], "1002", date(2026, 3, 1)),
@@ -317,8 +317,8 @@ def test_prospect_is_counted_once_when_asked_twice_concurrently(postgresql: Metr
 def test_goal_board_reflects_prospects_and_tasks_created_through_api(system: System) -> None:
     unit, today = "1285", str(clock.today())
     consent = {"consent_at": f"{today}T00:00:00Z", "source": "conversation"}
-    curious = {"unit": unit, **consent, "name": "Nyfiken Nilsson", "email": "n@example.se"}
-    prospect = system.call("POST", "membership", "/prospects", curious)
+    prospect_body = {"unit": unit, **consent, "name": "Nyfiken Nilsson", "email": "n@example.se"}
+    prospect = system.call("POST", "membership", "/prospects", prospect_body)
     assert prospect.status_code == 201, prospect.text
     path = f"/prospects/{prospect.json()['id']}/asks"
     ask = {"asked_on": today, "by": "v-1", "answer": "joined"}

@@ -1,4 +1,4 @@
-/** What works: trials, retention and templates, and a year's path from curious to active and its topics. */
+/** What works: trials, retention and templates, and a year's path from prospect to active and its topics. */
 
 /** @import { Context, Screen } from "../../types.js" */
 import { get, getAll } from "../../api/client.js";
@@ -19,7 +19,7 @@ import { trialCards } from "./trials/cards.js";
 
 await loadStyles(new URL("lessons.css", import.meta.url));
 
-const STEPS = /** @type {const} */ (["interested", "joined", "welcomed", "educated", "attended", "took_task"]);
+const STEPS = /** @type {const} */ (["prospects", "joined", "welcomed", "educated", "attended", "took_task"]);
 /** @param {string} step */
 const isPromised = (step) =>
   (step !== "welcomed" || programme.obligations.welcome_call) &&
@@ -34,7 +34,7 @@ function pathView({ year, steps, imported }) {
     year === thisYear() ? t("path.not_over") : "",
     imported ? t("path.imported", { count: imported }) : "",
   ].join(" ");
-  const bars = steps.interested
+  const bars = steps.prospects
     ? countBars(STEPS.filter(isPromised).map((step) => ({ label: t(`path.step.${step}`), count: steps[step] })))
     : empty(t(year === thisYear() ? "path.none_yet" : "path.none", { year: String(year) }));
   return html`${bars}${notes.trim() ? html`<small class="soft">${notes}</small>` : nothing}

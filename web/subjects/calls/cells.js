@@ -122,13 +122,13 @@ function toDo(person) {
 }
 
 /** @param {NonNullable<Person["prospect"]>} prospect */
-const interestedSince = (prospect) => prospect.wishes[0]?.sent_on ?? prospect.registered_on;
+const prospectSince = (prospect) => prospect.wishes[0]?.sent_on ?? prospect.registered_on;
 
 /** For the list that mixes members and prospects. @param {Person} person */
 function toDoSince(person) {
   const { prospect, member } = person;
-  const since = prospect ? interestedSince(prospect) : member?.joined_on;
-  const text = since && t(prospect ? "calls.interested_since" : "calls.member_since", { day: formatDay(since) });
+  const since = prospect ? prospectSince(prospect) : member?.joined_on;
+  const text = since && t(prospect ? "calls.prospect_since" : "calls.member_since", { day: formatDay(since) });
   return html`${toDo(person)}${text ? html`<small class="detail">${text}</small>` : nothing}`;
 }
 
@@ -164,7 +164,7 @@ export const COLUMNS = {
   wishes: { label: t("calls.wish"), cell: wishes, onPhone: "unlabelled" },
   since: {
     label: t("calls.since"),
-    cell: ({ prospect }) => prospect && day(interestedSince(prospect)),
+    cell: ({ prospect }) => prospect && day(prospectSince(prospect)),
   },
   joined: {
     label: t("calls.joined_on"),

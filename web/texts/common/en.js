@@ -43,7 +43,7 @@ export default {
   "applications.title": "Applications",
 
   "calls.title": "Calls",
-  "calls.status.prospect": "Interested",
+  "calls.status.prospect": "Prospect",
 
   "campaigns.campaign": "Campaign",
 

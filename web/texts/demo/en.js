@@ -17,7 +17,7 @@ export default {
   "about.party_chair": "Set targets and follow the whole country",
   "about.member": "Go to meetings and courses, and help out",
   "about.volunteer": "Knock on doors and report conversations",
-  "about.welcome": "Call new and curious people",
+  "about.welcome": "Call new members and prospects",
   "about.campaigns": "Plan meetings and door knocking",
   "about.training": "Arrange courses for the members",
   "about.union": "Plan the work with the unions",

@@ -67,7 +67,7 @@ export default {
   "canvass.open": "Open",
   "canvass.wrong_code": "The code is wrong, used, or older than ten minutes. Get a new one.",
   "role.harassment_recipient": "Recipient of harassment reports",
-  "task.welcome": "Call new and curious people",
+  "task.welcome": "Call new members and prospects",
   "task.campaigns": "Plan meetings and door knocking",
   "task.training": "Arrange courses for the members",
   "task.union": "Plan the work with the unions",

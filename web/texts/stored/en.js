@@ -28,7 +28,7 @@ export default {
   "purpose.person": "The person's page",
   "purpose.petition": "List of names for a petition",
   "purpose.posts": "Posts",
-  "purpose.prospects": "Calls to interested people",
+  "purpose.prospects": "Calls to prospects",
   "purpose.report_recipients": "Recipients of reports",
   "purpose.request": "Export on the person's request",
   "purpose.search": "Search in the register",

@@ -24,7 +24,7 @@ from services.membership.member_details.vocabulary import has_word
 WITHDRAWAL_PERIOD = timedelta(days=365)
 """How long the public form cannot put a mailbox back on the list."""
 
-_IS_CONFIRMED = Prospect.wish.is_(None) | Prospect.confirmed
+_IS_CONFIRMED = ~Prospect.from_public_form | Prospect.confirmed
 
 
 def is_on_mail_list(session: Session, tree: Tree, request: AudienceRequest) -> ColumnElement[bool]:

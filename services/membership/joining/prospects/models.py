@@ -2,7 +2,8 @@ from datetime import date, datetime
 from typing import TypedDict
 from uuid import UUID
 
-from sqlalchemy import JSON, LargeBinary, String, false
+from sqlalchemy import JSON, ColumnElement, LargeBinary, String, false
+from sqlalchemy.ext.hybrid import hybrid_property
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base, Instant
@@ -98,6 +99,16 @@ class Prospect(Base):
     email_index: Mapped[bytes | None] = mapped_column(LargeBinary)
     phone_index: Mapped[bytes | None] = mapped_column(LargeBinary)
     mailbox_index: Mapped[bytes | None] = mapped_column(LargeBinary)
+
+    @hybrid_property
+    def from_public_form(self) -> bool:
+        """Whether the prospect has a request from the public form, which always states a wish."""
+        return self.wish is not None
+
+    @from_public_form.inplace.expression
+    @classmethod
+    def _from_public_form(cls) -> ColumnElement[bool]:
+        return cls.wish.is_not(None)
 
     def ask(self, asked_on: date, answer: str | None) -> None:
         """Record that the prospect was asked to join.

@@ -111,7 +111,7 @@ def is_to_contact() -> ColumnElement[bool]:
     caller could submit a phone number and see whether it appears in the list. That would reveal
     membership without an access log entry.
     """
-    return or_(Prospect.wish.is_not(None), ~_is_known_member())
+    return or_(Prospect.from_public_form, ~_is_known_member())
 
 
 def _is_known_member() -> ColumnElement[bool]:

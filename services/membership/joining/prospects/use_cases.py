@@ -160,7 +160,7 @@ def renew_registration(vault: Vault, prospect: Prospect, requested: Prospect) ->
     """Merge a repeat registration into the existing prospect. New details replace old ones."""
     new = {name: value for name, value in _personal(vault, requested).items() if value is not None}
     prospect.personal = vault.encrypt(_personal(vault, prospect) | cast("ProspectData", new))
-    prospect.confirmed |= prospect.wish is not None
+    prospect.confirmed |= prospect.from_public_form
     prospect.email_index = requested.email_index or prospect.email_index
     prospect.phone_index = requested.phone_index or prospect.phone_index
     prospect.mailbox_index = requested.mailbox_index or prospect.mailbox_index

@@ -22,7 +22,7 @@ from services.membership.joining.prospects.retention import (
 from services.membership.joining.prospects.use_cases import reassign_prospect
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.welcome.curious_to_active import PathSteps, describe_path
+from services.membership.welcome.prospect_to_active import PathSteps, describe_path
 from tests.membership.factories.members import create_member
 from tests.membership.factories.prospects import (
     CONSENT_DAY,
@@ -110,7 +110,7 @@ def test_statistics_still_count_deleted_prospects(database: Database, vault: Vau
 
     assert counted() == before
     create_member(database, vault, prospect_id=untouched.id)
-    assert (counted().interested, counted().joined) == (3, 1)
+    assert (counted().prospects, counted().joined) == (3, 1)
 
 
 def test_exported_prospect_does_not_include_recruiter(database: Database, vault: Vault) -> None:

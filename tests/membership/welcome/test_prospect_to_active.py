@@ -1,4 +1,4 @@
-"""Tests the path from curious to active."""
+"""Tests the path from prospect to active."""
 
 from dataclasses import asdict
 from datetime import UTC, date, datetime
@@ -19,7 +19,7 @@ from services.membership.organisation.units import lock_tree
 from services.membership.posts.models import Assignment
 from services.membership.register.memberships import RejoinRequest, rejoin_member
 from services.membership.welcome.calls import MemberCall
-from services.membership.welcome.curious_to_active import PathResponse, describe_path
+from services.membership.welcome.prospect_to_active import PathResponse, describe_path
 from services.membership.welcome.onboarding import CompletedTraining
 from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import assignment_request, create_assignment
@@ -81,7 +81,7 @@ def test_steps_count_each_new_member_once_in_first_year(
     assert steps(any_database, 2025) == [0] * 6
 
 
-def test_prospect_who_joins_is_interested_once(database: Database, vault: Vault) -> None:
+def test_prospect_who_joins_is_counted_once(database: Database, vault: Vault) -> None:
     consent = datetime(2024, 3, 1, 12, tzinfo=UTC)
     joins, joins_later, withdraws, _ = (
         create_prospect(database, vault, consent_at=consent, email=f"{n}@example.se", phone=None).id

@@ -28,12 +28,12 @@ class PathQuery(UnitQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class PathSteps:
-    """Numbers of people. `interested` is the year's new members and its other prospects.
+    """Numbers of people. `prospects` is the year's new members and its other prospects.
 
     The steps after `joined` count those new members who took the step in their first twelve months.
     """
 
-    interested: int
+    prospects: int
     joined: int
     welcomed: int
     educated: int
@@ -56,11 +56,11 @@ def describe_path(session: Session, tree: Tree, unit: str, year: int) -> PathRes
     counts = [func.count().filter(is_taken).label(name) for name, is_taken in _steps(joins).items()]
     query = select(func.count().label("joined"), *counts).where(~joins.c.imported)
     steps = session.execute(query).one()._asdict()
-    interested = steps["joined"] + _count_other_prospects(session, tree, unit, year)
+    prospects = steps["joined"] + _count_other_prospects(session, tree, unit, year)
     return PathResponse(
         unit=unit,
         year=year,
-        steps=PathSteps(interested=interested, **steps),
+        steps=PathSteps(prospects=prospects, **steps),
         imported=session.execute(select(func.count()).where(joins.c.imported)).scalar_one(),
     )
 

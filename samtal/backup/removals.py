@@ -35,7 +35,7 @@ from services.membership.member_details.officer_names import keep_officer_name
 from services.membership.member_details.permissions import reaches_all
 from services.membership.member_details.vault import Vault, Vaults
 from services.membership.privacy.erasure import erase_member, erase_prospect
-from services.membership.privacy.take_out import take_out
+from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.duplicates import merged_ids_of
 from services.membership.register.memberships import LeaveRequest, end_membership
 
@@ -108,7 +108,7 @@ def _read(settings: Config) -> Removals:
                     str(each.new_from),
                     each.unit,
                     each.identified_by,
-                    each.was_taken_out,
+                    each.was_pseudonymised,
                 )
                 for each in session.scalars(select(ErasedIndex))
             ],
@@ -165,7 +165,7 @@ def _erase_members(session: Session, vault: Vault, removals: Removals) -> int:
         keep_officer_name(session, vault, member)
         if member.status == "member":
             if reason is None:
-                take_out(session, load_tree(session), vault, member)
+                pseudonymise(session, load_tree(session), vault, member)
                 count += 1
                 continue
             left_on = date.fromisoformat(day)
@@ -187,9 +187,9 @@ def _keep_out(session: Session, removals: Removals) -> None:
             new_from=date.fromisoformat(new_from),
             unit=unit,
             identified_by=identified_by,
-            was_taken_out=was_taken_out,
+            was_pseudonymised=was_pseudonymised,
         )
-        for index_id, blind_index, new_from, unit, identified_by, was_taken_out in removals["indexes"]
+        for index_id, blind_index, new_from, unit, identified_by, was_pseudonymised in removals["indexes"]
     ]
     insert_ignore(session, ErasedIndex, indexes)
     for application in session.scalars(select(Application)).all():

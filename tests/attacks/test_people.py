@@ -79,7 +79,7 @@ ONLY = {
     "membership POST /matches/{match_id}/dismiss": {REGISTRAR, CHAIR},
     "membership POST /matches/{match_id}/merge": {REGISTRAR, CHAIR},
     "membership GET /members/{member_id}/export": {REGISTRAR, CHAIR},
-    "membership POST /members/{member_id}/take-out": {REGISTRAR, CHAIR},
+    "membership POST /members/{member_id}/pseudonymise": {REGISTRAR, CHAIR},
     "membership POST /members/{member_id}/erase": {REGISTRAR, CHAIR},
     "membership GET /prospects/{prospect_id}/export": {REGISTRAR, CHAIR},
     "membership POST /prospects/{prospect_id}/erase": {REGISTRAR, CHAIR},

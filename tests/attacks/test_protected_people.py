@@ -1,4 +1,4 @@
-"""Attempts to find a member who was taken out, and to remove one's own name from the logs."""
+"""Attempts to find a member who was pseudonymised, and to remove one's own name from the logs."""
 
 from collections.abc import Iterator
 from contextlib import closing
@@ -43,7 +43,7 @@ def test_old_id_leads_nowhere_and_no_goal_moves(system: System, officer: Officer
 
     assert listing(old_id) == [True, False, True]
 
-    new = ok(send(system, registrar.session()["token"], f"membership POST {path}/take-out", {}))
+    new = ok(send(system, registrar.session()["token"], f"membership POST {path}/pseudonymise", {}))
 
     assert goals(system) == before
     assert (listing(old_id), listing(new["id"])) == ([False] * 3, [True, False, False])
@@ -57,7 +57,7 @@ def test_old_id_leads_nowhere_and_no_goal_moves(system: System, officer: Officer
     assert send(system, above, withdraw, {"kind": "member_education"}).status_code == 404
     assert send(system, above, f"training GET {path}/courses").status_code == 404
     entry = ok(send(system, above, f"membership GET /audit?unit={BRANCH}"))["items"][0]
-    assert (entry["kind"], entry["who"]) == ("member_taken_out", registrar.member_id)
+    assert (entry["kind"], entry["who"]) == ("member_pseudonymised", registrar.member_id)
 
     for method, part, body in (
         ("POST", "calls", {"called_on": TODAY, "answer": "reached"}),
@@ -77,7 +77,7 @@ def test_old_id_leads_nowhere_and_no_goal_moves(system: System, officer: Officer
     assert (goals(system), listing(new["id"])) == (before, [True, False, False])
 
 
-@pytest.mark.parametrize("way", ["rename", "take_out", "erase", "merge"])
+@pytest.mark.parametrize("way", ["rename", "pseudonymise", "erase", "merge"])
 def test_officer_cannot_hide_who_acted(system: System, officer: Officers, way: str) -> None:
     chair, victim = officer("chair"), officer("member")
     token, own = chair.session()["token"], f"/members/{chair.member_id}"
@@ -85,8 +85,8 @@ def test_officer_cannot_hide_who_acted(system: System, officer: Officers, way: s
     if way == "rename":
         for alias in ("Någon Annan", "Ingen Alls"):
             ok(send(system, token, f"membership PATCH {own}", {"name": alias}))
-    elif way == "take_out":
-        assert send(system, token, f"membership POST {own}/take-out", {}).status_code == 403
+    elif way == "pseudonymise":
+        assert send(system, token, f"membership POST {own}/pseudonymise", {}).status_code == 403
     elif way == "erase":
         ok(send(system, token, f"membership POST {own}/leave", LEAVE))
         ok(system.call("POST", "membership", f"{own}/erase", {}))

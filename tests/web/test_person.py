@@ -203,7 +203,7 @@ def test_page_shows_each_post_what_its_scopes_allow(page: Page, embedded: System
     assert "Omar" not in page.content()
 
 
-def test_registrar_takes_out_a_protected_member(page: Page, embedded: System) -> None:
+def test_registrar_pseudonymises_a_protected_member(page: Page, embedded: System) -> None:
     member = add_member(embedded, BRANCH, "Sara Provdal")
     sign_in(page, embedded, "registrar", BRANCH)
     page.goto(f"/members/{member}")

@@ -37,7 +37,7 @@ AUDIT_KINDS = (
     "member_confirmed",
     "member_exported",
     "member_erased",
-    "member_taken_out",
+    "member_pseudonymised",
     "prospect_exported",
     "prospect_erased",
     "signature_removed",

@@ -268,11 +268,11 @@ class ErasedIndex(Base):
     new_from: Mapped[date]
     unit: Mapped[str] = mapped_column(String(64))
     identified_by: Mapped[str | None] = mapped_column(String(64))
-    was_taken_out: Mapped[bool]
+    was_pseudonymised: Mapped[bool]
 
     def refuses(self, tree: Tree, unit: str, joined_on: date) -> bool:
         # Refusing a protected person only in their own branch would tell which branch that is.
-        in_any_unit = self.was_taken_out and tree.within(self.unit, caller_unit() or ROOT)
+        in_any_unit = self.was_pseudonymised and tree.within(self.unit, caller_unit() or ROOT)
         return joined_on < self.new_from and (in_any_unit or blocks(tree, self, unit))
 
 
@@ -330,7 +330,7 @@ def keep_erased_indexes(session: Session, member: Member, records: Sequence[Memb
                 new_from=new_from,
                 unit=record.unit,
                 identified_by=record.identified_by,
-                was_taken_out=member.status == "member",
+                was_pseudonymised=member.status == "member",
             )
             for blind_index in blind_indexes
         )

@@ -74,7 +74,7 @@ from services.membership.privacy.export import (
 from services.membership.privacy.harassment import DailyReports
 from services.membership.privacy.history import HistoryResponse
 from services.membership.privacy.readers import AccessQuery, AccessResponse, describe_accesses
-from services.membership.privacy.take_out import CodeNameResponse, take_out
+from services.membership.privacy.pseudonymise import CodeNameResponse, pseudonymise
 from services.membership.register.duplicates import merged_ids_of
 from services.membership.register.merges import has_voidable_merge
 
@@ -214,11 +214,11 @@ class PrivacyEntrypoints(EntrypointsBase):
 
     @route(
         "POST",
-        "/members/<uuid:member_id>/take-out",
+        "/members/<uuid:member_id>/pseudonymise",
         "membership:erase",
         checks_itself=("member_id",),
     )
-    def take_out_member(
+    def pseudonymise_member(
         self, session: Session, tree: Tree, vault: Vault, member_id: UUID, body: EraseRequest
     ) -> CodeNameResponse:
         """Erase a member with protected personal details, and count a code name in their place.
@@ -229,7 +229,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         member = self.get_reachable(session, Member, member_id, lock=True)
         self.caller.require_confirmation()
         self.caller.require("membership:write")
-        return take_out(session, tree, vault, member)
+        return pseudonymise(session, tree, vault, member)
 
     @job(3600)
     def delete_officer_names(self) -> bool:

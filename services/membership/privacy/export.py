@@ -133,7 +133,7 @@ def check_exportable(caller: Caller, tree: Tree, member: Member) -> None:
     caller.must_reach(tree, member.unit)
     if member.status == "erased" and member.left_on is None:
         raise Conflict(
-            "member_pseudonymised", "The member was taken out of Samtal, and cannot be exported."
+            "member_pseudonymised", "The member was pseudonymised, and cannot be exported."
         )
     if member.merged_into is not None:
         raise Conflict(

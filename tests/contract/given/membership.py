@@ -728,7 +728,7 @@ EXAMPLES = {
     "membership POST /members/{member_id}/erase": Example(
         empty, path={"member_id": lambda given: given.membership.former_member()}, replay="harmless"
     ),
-    "membership POST /members/{member_id}/take-out": Example(
+    "membership POST /members/{member_id}/pseudonymise": Example(
         empty, extra_scope="membership:write", replay="differs"
     ),
     "membership POST /members/{member_id}/leave": Example(

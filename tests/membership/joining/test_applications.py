@@ -30,7 +30,7 @@ from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.posts.assignments import AssignmentRequest, start_assignment
 from services.membership.privacy.erasure import erase_member, erase_prospect
-from services.membership.privacy.take_out import take_out
+from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.updates import update_member
 from tests.membership.concurrency import locked
 from tests.membership.joining.applicants import (
@@ -427,10 +427,10 @@ def test_invented_namesake_elsewhere_stops_no_joining(session: Session, vault: V
 
 
 @pytest.mark.parametrize(("unit", "is_kept"), [("1280", False), ("1281", True)])
-def test_taking_out_an_invented_member_erases_no_prospect_elsewhere(
+def test_pseudonymising_an_invented_member_erases_no_prospect_elsewhere(
     session: Session, vault: Vault, unit: str, is_kept: bool
 ) -> None:
     show_interest(session, vault, unit=unit)
     with context.working_on(context.NOTHING.of("registrar", "1280")):
-        take_out(session, lock_tree(session), vault, register(session, vault, name="Bo Bulvan"))
+        pseudonymise(session, lock_tree(session), vault, register(session, vault, name="Bo Bulvan"))
     assert bool(session.scalar(select(Prospect.personal))) == is_kept

@@ -36,7 +36,7 @@ from services.membership.organisation.support import (
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree, register_unit
 from services.membership.posts.assignments import void_assignment
 from services.membership.posts.models import Assignment
-from services.membership.privacy.take_out import take_out
+from services.membership.privacy.pseudonymise import pseudonymise
 from tests.membership.client import Client
 from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import assignment_request, create_assignment
@@ -484,14 +484,14 @@ def test_validation_error_says_which_fields_are_invalid(membership: Client) -> N
         assert membership.send("GET", f"/support-needs?{query}").status_code == 422
 
 
-def test_member_who_is_taken_out_moves_to_the_branch(
+def test_member_who_is_pseudonymised_moves_to_the_branch(
     small_database: Database, vault: Vault
 ) -> None:
     old, _ = (
         create_member(small_database, vault, unit="0001-by", joined_on=LONG_AGO) for _ in "12"
     )
     with small_database.transaction() as session:
-        new = take_out(session, load_tree(session), vault, locked(session, Member, old.id))
+        new = pseudonymise(session, load_tree(session), vault, locked(session, Member, old.id))
     assert member_counts(small_database, "norr")["0001"] == (2, 2)
 
     leave(small_database, new.id, TODAY, "unpaid")

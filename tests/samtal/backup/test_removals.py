@@ -29,7 +29,7 @@ from services.membership.member_details.permissions import reaches_all
 from services.membership.member_details.vault import BlindIndex, Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
-from services.membership.privacy.take_out import take_out
+from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.admissions import approve
 from services.membership.register.joins import join
 from services.membership.register.memberships import LeaveRequest, end_membership
@@ -139,9 +139,9 @@ def test_unreadable_register_is_not_replaced(samtal: Installation, tmp_path: Pat
         assert session.scalars(select(Passkey.member_id)).all() == [STAYS]
 
 
-def test_member_is_taken_out_again(samtal: Installation, tmp_path: Path) -> None:
+def test_member_is_pseudonymised_again(samtal: Installation, tmp_path: Path) -> None:
     with transaction(samtal, "membership") as session:
-        take_out(session, lock_tree(session), VAULT, session.get_one(Member, STAYS))
+        pseudonymise(session, lock_tree(session), VAULT, session.get_one(Member, STAYS))
     samtal.samtal("restore", "--replace", tmp_path / "night")
     with transaction(samtal, "membership") as session:
         (stored,) = (each for each in session.scalars(select(Member)) if each.personal)
@@ -158,7 +158,7 @@ def test_member_who_joined_after_the_backup_stays_out(samtal: Installation, tmp_
     with transaction(samtal, "membership") as session:
         application = session.scalars(select(Application)).one()
         approve(session, lock_tree(session), VAULT, application)
-        take_out(session, lock_tree(session), VAULT, session.get_one(Member, application.id))
+        pseudonymise(session, lock_tree(session), VAULT, session.get_one(Member, application.id))
     samtal.samtal("restore", "--replace", tmp_path / "later")
     with transaction(samtal, "membership") as session:
         with pytest.raises(Erased):

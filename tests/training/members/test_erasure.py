@@ -82,7 +82,7 @@ def test_erasing_unknown_member_publishes_nothing(session: Session) -> None:
     assert published(session) == []
 
 
-def test_member_who_is_taken_out_misses_no_more_deadlines(session: Session) -> None:
+def test_member_who_is_pseudonymised_misses_no_more_deadlines(session: Session) -> None:
     deliver(session, [joined(JOINED), erased(OTHER)])
     mark_overdue(session, date(2026, 4, 1), 10)
     before = published(session)

@@ -1410,7 +1410,7 @@ export default {
   "log.kind.member_exported": "The data of {name} in {unit} was exported.",
   "log.kind.member_merged": "A record in {unit} was merged with another. It now belongs to {name}.",
   "log.kind.merge_voided": "A merge was undone for {name} in {unit}.",
-  "log.kind.member_taken_out": "A member in {unit} was taken out of Samtal, and got a code name.",
+  "log.kind.member_pseudonymised": "A member in {unit} was pseudonymised, and got a code name.",
   "log.kind.number_changed": "The number that signs in {name} in {unit} was entered or changed.",
   "log.kind.passkey_registered": "{name} created a passkey for {unit}.",
   "log.kind.passkeys_reset": "{name} got a new invitation to {unit}, and the old passkeys ended.",
@@ -2621,13 +2621,13 @@ export default {
   "person.rejoined": "The person is a member again.",
   "person.correct": "Correct the membership",
   "person.about.correct": "A wrong day, source or reason",
-  "person.take_out": "Protected personal details",
-  "person.about.take_out": "Take the person out of Samtal, and count them under a code name",
-  "person.take_out_title": "Take {name} out of Samtal?",
-  "person.take_out_consequence":
+  "person.pseudonymise": "Protected personal details",
+  "person.about.pseudonymise": "Pseudonymise the person, and count them under a code name",
+  "person.pseudonymise_title": "Pseudonymise {name}?",
+  "person.pseudonymise_consequence":
     "First write down the contact details and the fee, and keep them safe outside Samtal. The person's details are then erased, and their seats and posts are freed. They stay a member under a code name, but get no mail and cannot sign in. The logs show an officer's post, but no name. This cannot be undone.",
-  "person.take_out_now": "Take out of Samtal",
-  "person.taken_out": "The person now counts as {name}. Note the code name with their details.",
+  "person.pseudonymise_now": "Pseudonymise",
+  "person.pseudonymised": "The person now counts as {name}. Note the code name with their details.",
   "person.has_code_name":
     "This code name counts for a member with protected personal details. Samtal does not know who it is. {Branch.the} handles contact, notices and the fee outside Samtal.",
   "person.joined_in_year": "{unit}, joined in {year}",

@@ -1399,7 +1399,7 @@ export default {
   "log.kind.member_exported": "Uppgifterna om {name} i {unit} exporterades.",
   "log.kind.member_merged": "En post i {unit} slogs ihop med en annan. Den tillhör nu {name}.",
   "log.kind.merge_voided": "En sammanslagning ångrades för {name} i {unit}.",
-  "log.kind.member_taken_out": "En medlem i {unit} togs ut ur Samtal och fick ett kodnamn.",
+  "log.kind.member_pseudonymised": "En medlem i {unit} togs ut ur Samtal och fick ett kodnamn.",
   "log.kind.number_changed": "Numret som {name} i {unit} loggar in med lades in eller ändrades.",
   "log.kind.passkey_registered": "{name} skapade en nyckel för {unit}.",
   "log.kind.passkeys_reset": "{name} fick en ny inbjudan till {unit}, och de gamla nycklarna slutade gälla.",
@@ -2604,13 +2604,13 @@ export default {
   "person.rejoined": "Personen är medlem igen.",
   "person.correct": "Rätta medlemskapet",
   "person.about.correct": "Fel dag, väg in eller orsak",
-  "person.take_out": "Skyddade personuppgifter",
-  "person.about.take_out": "Ta ut personen ur Samtal, och räkna medlemskapet under ett kodnamn",
-  "person.take_out_title": "Ta ut {name} ur Samtal?",
-  "person.take_out_consequence":
+  "person.pseudonymise": "Skyddade personuppgifter",
+  "person.about.pseudonymise": "Ta ut personen ur Samtal, och räkna medlemskapet under ett kodnamn",
+  "person.pseudonymise_title": "Ta ut {name} ur Samtal?",
+  "person.pseudonymise_consequence":
     "Anteckna först kontaktuppgifter och avgift, och förvara dem säkert utanför Samtal. Sedan raderas uppgifterna, och platser och uppdrag blir lediga. Personen är kvar som medlem under ett kodnamn, men får inga mejl och kan inte logga in. Loggarna visar en funktionärs uppdrag, men inget namn. Det går inte att ångra.",
-  "person.take_out_now": "Ta ut ur Samtal",
-  "person.taken_out": "Personen räknas nu som {name}. Anteckna kodnamnet vid uppgifterna.",
+  "person.pseudonymise_now": "Ta ut ur Samtal",
+  "person.pseudonymised": "Personen räknas nu som {name}. Anteckna kodnamnet vid uppgifterna.",
   "person.has_code_name":
     "Kodnamnet räknas för en medlem med skyddade personuppgifter. Samtal vet inte vem det är. {Branch.the} sköter kontakt, kallelser och avgift utanför Samtal.",
   "person.joined_in_year": "{unit}, gick med {year}",

@@ -318,7 +318,7 @@ export default {
   "word.passkey_registered": "Passkey created",
   "word.member_exported": "Export of a member",
   "word.member_confirmed": "Membership confirmed",
-  "word.member_taken_out": "A member was taken out of Samtal",
+  "word.member_pseudonymised": "A member was pseudonymised",
   "word.member_erased": "A member was erased",
   "word.prospect_exported": "Export of a prospect",
   "word.prospect_erased": "A prospect was erased",

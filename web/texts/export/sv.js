@@ -318,7 +318,7 @@ export default {
   "word.passkey_registered": "Nyckel skapades",
   "word.member_exported": "Registerutdrag för en medlem",
   "word.member_confirmed": "Medlemskapet bekräftades",
-  "word.member_taken_out": "En medlem togs ut ur Samtal",
+  "word.member_pseudonymised": "En medlem togs ut ur Samtal",
   "word.member_erased": "En medlem raderades",
   "word.prospect_exported": "Registerutdrag för en intresserad",
   "word.prospect_erased": "En intresserad raderades",

@@ -26,7 +26,7 @@ MARKING_TEXT = re.compile(
 
 DROPPED = (
     "The person has protected personal details, so the row was dropped. Their branch keeps the "
-    "details outside Samtal. If the person is registered, take them out on their page."
+    "details outside Samtal. If the person is registered, pseudonymise them on their page."
 )
 
 PLACEHOLDER = ["-"]

@@ -271,7 +271,7 @@ def upgrade() -> None:
         sa.Column("new_from", sa.Date, nullable=False),
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("identified_by", sa.String(64)),
-        sa.Column("was_taken_out", sa.Boolean, nullable=False),
+        sa.Column("was_pseudonymised", sa.Boolean, nullable=False),
     )
     op.create_index("erased_index_by_blind_index", "erased_index", ["blind_index"])
     op.create_table(

@@ -16,16 +16,16 @@ import { nameOf, PURPOSES } from "./layout.js";
 import { correct, end, move, rejoin } from "./membership.js";
 
 /** @type {(member: Member, session: Session) => Promise<unknown>} */
-function takeOut(member, session) {
+function pseudonymise(member, session) {
   const change = async () => {
-    const made = await post("/membership/members/{member_id}/take-out", { path: { member_id: member.id }, body: {} });
+    const made = await post("/membership/members/{member_id}/pseudonymise", { path: { member_id: member.id }, body: {} });
     // An association's officers do not reach the new record, which is the branch's.
     const isReached = session.unit.code !== member.unit || made.unit === member.unit;
-    const done = t("person.taken_out", { name: made.code_name });
+    const done = t("person.pseudonymised", { name: made.code_name });
     return leaveFor(addressOf(isReached ? `/members/${made.id}` : "/members"), done);
   };
-  const title = t("person.take_out_title", { name: nameOf(member) });
-  const question = { title, consequence: t("person.take_out_consequence"), action: t("person.take_out_now") };
+  const title = t("person.pseudonymise_title", { name: nameOf(member) });
+  const question = { title, consequence: t("person.pseudonymise_consequence"), action: t("person.pseudonymise_now") };
   return askAndAct(question, change);
 }
 
@@ -63,12 +63,12 @@ async function endBeforeErasing(member) {
   if (await confirm({ ...question, isDestructive: false })) await end(member);
 }
 
-/** @type {(name: "move" | "end" | "rejoin" | "correct" | "take_out" | "merge" | "export" | "erase", run: () => unknown) => Action} */
+/** @type {(name: "move" | "end" | "rejoin" | "correct" | "pseudonymise" | "merge" | "export" | "erase", run: () => unknown) => Action} */
 const action = (name, run) => ({
   label: t(`person.${name}`),
   about: t(`person.about.${name}`),
   run,
-  isDestructive: ["end", "take_out", "erase"].includes(name),
+  isDestructive: ["end", "pseudonymise", "erase"].includes(name),
 });
 
 /**
@@ -104,7 +104,7 @@ export function memberActions(member, session) {
     ...actions,
     action("correct", () => correct(member)),
     action("merge", () => merge(member)),
-    ...(leftOn ? [] : [action("take_out", () => takeOut(member, session))]),
+    ...(leftOn ? [] : [action("pseudonymise", () => pseudonymise(member, session))]),
     ...rightsActions(
       { kind: "member", id, name: nameOf(member) },
       session,

@@ -45,12 +45,12 @@ class CodeNameResponse:
     unit: UnitCode
 
 
-def take_out(session: Session, tree: Tree, vault: Vault, member: Member) -> CodeNameResponse:
+def pseudonymise(session: Session, tree: Tree, vault: Vault, member: Member) -> CodeNameResponse:
     """Erase a current member, locked as for `erase_member`. The audit gets neither id."""
     if member.status != "member":
         raise Conflict(
             "not_current_member",
-            "Only a current member can be taken out. Erase a former member instead.",
+            "Only a current member can be pseudonymised. Erase a former member instead.",
         )
     member.check_no_code_name()
     check_may_change(session, member, moves_posts=True)
@@ -62,7 +62,7 @@ def take_out(session: Session, tree: Tree, vault: Vault, member: Member) -> Code
     erase_records(session, member, lambda unit: top is None or tree.within(unit, top))
     # The erased records must not point to the branch.
     session.execute(update(Member).where(Member.id.in_(ids)).values(unit=ROOT, identified_by=None))
-    record(session, "member_taken_out", branch, [None])
+    record(session, "member_pseudonymised", branch, [None])
     year = str(member.joined_on.year) if member.joined else None
     return _add_code_name(session, vault, branch, year)
 

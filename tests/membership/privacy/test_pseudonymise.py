@@ -12,7 +12,7 @@ from services.membership.member_details.identities import Erased
 from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import OfficerName, delete_old_names
 from services.membership.member_details.vault import Vault
-from services.membership.privacy.take_out import take_out
+from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.lists.named_lists import is_on_list
 from services.membership.welcome.call_lists import awaits_welcome
 from tests.membership.concurrency import locked
@@ -29,12 +29,12 @@ def do(database: Database, vault: Vault) -> Changes:
 
 def code_name_for(do: Changes, member_id: UUID) -> UUID:
     with do.database.transaction() as session:
-        return take_out(
+        return pseudonymise(
             session, load_tree(session), do.vault, locked(session, Member, member_id)
         ).id
 
 
-def test_holder_is_taken_out_only_by_whoever_could_appoint(do: Changes) -> None:
+def test_holder_is_pseudonymised_only_by_whoever_could_appoint(do: Changes) -> None:
     holder = officer(do.database, do.vault, "registrar", "1280")
     for who in (holder, uuid4()):
         with acting(who, "1280", "registrar"), pytest.raises(Forbidden):
@@ -48,7 +48,7 @@ def test_holder_is_taken_out_only_by_whoever_could_appoint(do: Changes) -> None:
 
 
 @pytest.mark.parametrize("is_merged", [False, True])
-def test_only_a_chair_above_takes_a_chairs_name_out(do: Changes, is_merged: bool) -> None:
+def test_only_a_chair_above_pseudonymises_a_chair(do: Changes, is_merged: bool) -> None:
     chair = officer(do.database, do.vault, "chair", "1280")
     do.edit(chair, name="Sara Dold")
     do.leave(chair)

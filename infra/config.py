@@ -27,7 +27,7 @@ DEFAULT_PORTS = {
 SERVICES = tuple(DEFAULT_PORTS)
 LEVELS = ("DEBUG", "INFO", "WARNING", "ERROR")
 DEFAULT_HOME = "var"
-ACCOUNT_FIELDS = ("id", "member_number", "personal_number")
+SINGLE_SIGN_ON_FIELDS = ("id", "member_number", "personal_number")
 DEMO_CALLER = "samtal-demo"
 DEMO_FILE = "demo.json"
 """The name of the state file of `samtal demo`, inside the data folder."""
@@ -41,7 +41,7 @@ class OpenIdClient:
     """The client settings for the party's OpenID Connect provider.
 
     `issuer` is the provider that issues ID tokens. `member_claim` names the claim that holds the
-    member's `Config.account_field`. The token's `amr` or `acr` must have one of the
+    member's `Config.single_sign_on_field`. The token's `amr` or `acr` must have one of the
     `second_factors`, if there are any.
     """
 
@@ -80,7 +80,7 @@ class Config:
     gateway_address: str | None
     acme_directory: str | None
     openid_client: OpenIdClient | None
-    account_field: str
+    single_sign_on_field: str
     """What a party account is matched on. Only membership reads it, and so guards that field."""
     map_tiles: MapTiles | None
     mail: MailSettings
@@ -168,7 +168,7 @@ def _read(env: Env, decrypts: bool) -> Config:
         gateway_address=env.str("SAMTAL_GATEWAY_ADDRESS", None, validate=ADDRESS),
         acme_directory=env.str("SAMTAL_ACME_DIRECTORY", "") or None,
         openid_client=_read_openid_client(env),
-        account_field=env.str("SAMTAL_OIDC_MEMBER_FIELD", "id", validate=OneOf(ACCOUNT_FIELDS)),
+        single_sign_on_field=env.str("SAMTAL_OIDC_MEMBER_FIELD", "id", validate=OneOf(SINGLE_SIGN_ON_FIELDS)),
         map_tiles=read_map_tiles(
             env.str("SAMTAL_MAP_TILES", None), env.str("SAMTAL_MAP_ATTRIBUTION", None)
         ),

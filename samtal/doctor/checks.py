@@ -114,7 +114,7 @@ class Examination:
         if self.everything and "access" in self.running:
             yield check("leadership", check_chair, self.client)
         if self.everything and "membership" in self.running:
-            yield check("account matching", check_matching, self.client)
+            yield check("single sign-on matching", check_matching, self.client)
 
 
 def _check_live(client: Client, service: str) -> str:

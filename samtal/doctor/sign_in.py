@@ -59,8 +59,8 @@ def check_provider(client: Client) -> str:
 
 def check_matching(client: Client) -> str:
     """Members without a usable number still sign in with a code or a passkey, so nothing fails."""
-    matching = client.get("membership", "/account-matching")
-    result = f"party accounts are matched on {matching['field']}"
+    matching = client.get("membership", "/single-sign-on-matching")
+    result = f"single sign-on matches on {matching['field']}"
     if matching["missing"]:
         result += f". Members without one: {matching['missing']}. Import the register's numbers"
     if matching["repeated"]:

@@ -41,9 +41,9 @@ def check_answers(findings: Sequence[Json], answers: Mapping[str, str]) -> None:
             raise click.ClickException(f"--answer {finding['key']}: Choose one of: {choices}.")
 
 
-def has_party_accounts(client: Client) -> bool:
+def has_single_sign_on(client: Client) -> bool:
     """With party accounts, a post opens at once, without an invitation."""
     try:
-        return bool(client.get("access", "/sign-in")["has_party_accounts"])
+        return bool(client.get("access", "/sign-in")["has_single_sign_on"])
     except Unreachable:
         return client.settings.openid_client is not None

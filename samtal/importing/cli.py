@@ -19,7 +19,7 @@ from samtal.demo.separation import check_not_demo
 from samtal.importing.answers import (
     check_answers,
     describe_findings,
-    has_party_accounts,
+    has_single_sign_on,
     parse_answers,
 )
 from samtal.importing.columns import choose_columns, chosen_columns, column_notes, read_columns
@@ -182,9 +182,9 @@ def _withhold(
             f"No membership is ended. To end {count}, confirm with --ended {count}."
         )
     adds_posts = any((each["key"], each["answer"]) == ("posts", "add") for each in findings)
-    if adds_posts and "posts" not in answers and has_party_accounts(client):
+    if adds_posts and "posts" not in answers and has_single_sign_on(client):
         withheld["posts"] = (
-            "Party accounts would open the posts at once. Confirm with --answer posts=add."
+            "Single sign-on would open the posts at once. Confirm with --answer posts=add."
         )
     return withheld
 

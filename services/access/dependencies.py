@@ -6,8 +6,8 @@ from uuid import UUID
 
 from infra.domain.correspondence.sign_in import (
     Accepted,
-    AccountOwner,
-    AccountRequest,
+    SingleSignOnMember,
+    SingleSignOnMemberRequest,
     AddressOwners,
     AddressRequest,
     Identities,
@@ -40,9 +40,9 @@ class AccessBase(Service):
         request = AddressRequest(email=email)
         return self._call("membership", "find_address_owners", request, AddressOwners)
 
-    def find_account_owner(self, claim: str) -> AccountOwner:
-        request = AccountRequest(claim=claim)
-        return self._call("membership", "find_account_owner", request, AccountOwner)
+    def find_single_sign_on_member(self, claim: str) -> SingleSignOnMember:
+        request = SingleSignOnMemberRequest(claim=claim)
+        return self._call("membership", "find_single_sign_on_member", request, SingleSignOnMember)
 
     def get_identities(self, member_ids: Sequence[UUID], *, named: bool = False) -> list[Identity]:
         """Return the identities of current members. Other ids are left out."""

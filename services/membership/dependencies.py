@@ -36,7 +36,7 @@ class VaultsProvider(Provider):
 
     def setup(self) -> None:
         settings = self.resources.settings
-        self._vaults = Vaults(Cipher(settings.secrets.data_keys), settings.account_field)
+        self._vaults = Vaults(Cipher(settings.secrets.data_keys), settings.single_sign_on_field)
 
     def get_dependency(self, worker_ctx: Any) -> Vaults:
         return self._vaults
@@ -73,7 +73,7 @@ class EntrypointsBase(Service):
     @classmethod
     def check_settings(cls, settings: Config, session: Session) -> None:
         check_key(session, Cipher(settings.secrets.data_keys))
-        if settings.account_field == "personal_number" and not PROGRAMME.country.personal_number:
+        if settings.single_sign_on_field == "personal_number" and not PROGRAMME.country.personal_number:
             raise Unavailable(
                 "The programme has no personal numbers. "
                 "Set SAMTAL_OIDC_MEMBER_FIELD to id or member_number."

@@ -142,7 +142,7 @@ FROM_THE_ROOT = {
     "POST /dead-letters/retry",
     "POST /dead-letters/discard",
     "GET /sign-in/provider",
-    "GET /account-matching",
+    "GET /single-sign-on-matching",
     "POST /invitations/setup",
     "PUT /organisation",
     "GET /connections",

@@ -41,7 +41,7 @@ def test_no_role_or_other_service_may_call_internal_methods(api: RpcApi) -> None
 def test_mail_and_access_cannot_make_each_others_calls(api: RpcApi) -> None:
     names = [f"{name}.{each}" for name in SERVICES for each in dir(service_class(name))]
     of_access = {
-        "membership.internal_find_account_owner",
+        "membership.internal_find_single_sign_on_member",
         "membership.internal_find_address_owners",
         "membership.internal_get_identities",
         "membership.internal_identify_joiner",

@@ -23,7 +23,7 @@ NOT_THERE = {
     *(f"{service} GET /dead-letters/{{letter_id}}" for service in SERVICES),
     # Signing in with a demo role works only in the demo.
     "access POST /demo-roles/sign-in",
-    # Signing in with a party account needs an identity provider.
+    # Signing in with single sign-on needs an identity provider.
     "access POST /sign-in/begin",
     "access GET /sign-in/callback",
 }

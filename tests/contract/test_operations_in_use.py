@@ -23,7 +23,7 @@ REASONS = {
         "campaign GET /units/{}/calendar.ics",
     ],
     "The browser loads the application from it.": ["access GET /web/{}"],
-    "The party's provider of accounts redirects to it.": ["access GET /sign-in/callback"],
+    "The single sign-on provider redirects to it.": ["access GET /sign-in/callback"],
     "Other systems get their tokens there.": ["access POST /oauth/token"],
     "A mail program follows `List-Unsubscribe`.": ["mail GET /unsubscribe"],
     "The demo assigns its areas with it.": ["campaign POST /areas/{}/assignments"],

@@ -19,7 +19,7 @@ REAL = {
     "SAMTAL_DATA_KEY": DATA_KEY,
 }
 
-PARTY_ACCOUNTS = {
+SINGLE_SIGN_ON = {
     "SAMTAL_PUBLIC_ADDRESS": "https://samtal.example/",
     "SAMTAL_OIDC_ISSUER": "https://id.example/party",
     "SAMTAL_OIDC_CLIENT_ID": "samtal",
@@ -97,15 +97,15 @@ def test_secret_can_be_read_from_a_file(monkeypatch: pytest.MonkeyPatch, tmp_pat
         ({"SAMTAL_TOKEN_KEY_FILE": "/nowhere"}, "SAMTAL_TOKEN_KEY_FILE"),
         ({"SAMTAL_PROSPECT_DAYS": "0"}, "SAMTAL_PROSPECT_DAYS"),
         ({"SAMTAL_YOUNG_AGE": "young"}, "SAMTAL_YOUNG_AGE"),
-        ({**PARTY_ACCOUNTS, "SAMTAL_OIDC_ISSUER": "http://id.example"}, "SAMTAL_OIDC_ISSUER"),
-        ({**PARTY_ACCOUNTS, "SAMTAL_PUBLIC_ADDRESS": ""}, "SAMTAL_PUBLIC_ADDRESS"),
+        ({**SINGLE_SIGN_ON, "SAMTAL_OIDC_ISSUER": "http://id.example"}, "SAMTAL_OIDC_ISSUER"),
+        ({**SINGLE_SIGN_ON, "SAMTAL_PUBLIC_ADDRESS": ""}, "SAMTAL_PUBLIC_ADDRESS"),
         (
-            {**PARTY_ACCOUNTS, "SAMTAL_PUBLIC_ADDRESS": "https://samtal.example/start"},
+            {**SINGLE_SIGN_ON, "SAMTAL_PUBLIC_ADDRESS": "https://samtal.example/start"},
             "SAMTAL_PUBLIC_ADDRESS",
         ),
-        ({**PARTY_ACCOUNTS, "SAMTAL_OIDC_CLIENT_ID": ""}, "SAMTAL_OIDC_CLIENT_ID"),
-        ({**PARTY_ACCOUNTS, "SAMTAL_OIDC_CLIENT_SECRET": ""}, "SAMTAL_OIDC_CLIENT_SECRET_FILE"),
-        ({**PARTY_ACCOUNTS, "SAMTAL_OIDC_MEMBER_CLAIM": ""}, "needs SAMTAL_OIDC_MEMBER_CLAIM"),
+        ({**SINGLE_SIGN_ON, "SAMTAL_OIDC_CLIENT_ID": ""}, "SAMTAL_OIDC_CLIENT_ID"),
+        ({**SINGLE_SIGN_ON, "SAMTAL_OIDC_CLIENT_SECRET": ""}, "SAMTAL_OIDC_CLIENT_SECRET_FILE"),
+        ({**SINGLE_SIGN_ON, "SAMTAL_OIDC_MEMBER_CLAIM": ""}, "needs SAMTAL_OIDC_MEMBER_CLAIM"),
         ({"SAMTAL_MAP_TILES": "https://tiles.example/{z}/{x}/{y}"}, "SAMTAL_MAP_ATTRIBUTION"),
         ({"SAMTAL_MAP_ATTRIBUTION": "© Partiet"}, "SAMTAL_MAP_TILES"),
     ],
@@ -131,7 +131,7 @@ def test_data_key_is_required_only_for_decrypting(monkeypatch: pytest.MonkeyPatc
 
 def test_openid_client_is_loaded_from_its_settings(monkeypatch: pytest.MonkeyPatch) -> None:
     assert config.load().openid_client is None
-    for name, value in PARTY_ACCOUNTS.items():
+    for name, value in SINGLE_SIGN_ON.items():
         monkeypatch.setenv(name, value)
     settings = config.load()
     assert settings.public_address == "https://samtal.example"

@@ -70,11 +70,11 @@ def test_ending_half_the_memberships_needs_their_number(
     assert statuses() == {"left"}
 
 
-def test_preview_warns_that_party_accounts_open_posts(
+def test_preview_warns_that_single_sign_on_opens_posts(
     page: Page, embedded: System, tmp_path: Path
 ) -> None:
     sign_in(page, embedded, "chair", BRANCH)
-    page.route("**/access/sign-in", lambda route: route.fulfill(json={"has_party_accounts": True}))
+    page.route("**/access/sign-in", lambda route: route.fulfill(json={"has_single_sign_on": True}))
     file = tmp_path / "board.csv"
     file.write_text(f"Medlemsid;Uppdrag\n{Member(embedded, BRANCH).member_id};kassör", "utf-8")
     page.goto("/members/import")

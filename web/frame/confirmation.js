@@ -24,7 +24,7 @@ export function confirmIdentity() {
 
 async function ask() {
   const { method, is_own_device: isOwnDevice } = await renewGrant();
-  const view = method === "account" ? accountView : passkeyView(isOwnDevice);
+  const view = method === "single_sign_on" ? singleSignOnView : passkeyView(isOwnDevice);
   if (!(await openDialog(t("confirmation.title"), view))) return false;
   await renewGrant();
   return true;
@@ -59,15 +59,15 @@ function passkeyView(isOwnDevice) {
 const confirmations = new BroadcastChannel("confirmation");
 
 /** The provider's page opens in another tab, so that this one keeps its input. @type {View} */
-const accountView = (close) => {
-  const useAccount = () => {
+const singleSignOnView = (close) => {
+  const useSingleSignOn = () => {
     confirmations.onmessage = () => close(true);
     window.open("/start?confirm");
   };
   return html`
-    <p>${t("confirmation.about_account")}</p>
+    <p>${t("confirmation.about_single_sign_on")}</p>
     <div class="buttons">
-      ${button(t("confirmation.account"), useAccount, { variant: "primary" })}
+      ${button(t("confirmation.single_sign_on"), useSingleSignOn, { variant: "primary" })}
       ${button(t("action.cancel"), () => close(false))}
     </div>`;
 };

@@ -215,7 +215,7 @@ items:
                 - &signing_key {name: SAMTAL_SIGNING_KEY_FILE, value: /run/secrets/signing_key}
                 - {name: SAMTAL_WEBHOOK_KEY_FILE, value: /run/secrets/webhook_key}
               # SAMTAL_OIDC_ISSUER and SAMTAL_OIDC_CLIENT_SECRET.
-              envFrom: [*settings, *platform, {secretRef: {name: party-accounts, optional: true}}]
+              envFrom: [*settings, *platform, {secretRef: {name: single-sign-on, optional: true}}]
           volumes: [*tmp, {name: secrets, secret: {secretName: access}}]
   - apiVersion: v1
     kind: Service

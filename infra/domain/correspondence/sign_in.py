@@ -38,14 +38,14 @@ MAX_CLAIM_LENGTH = 100
 
 
 @dataclass(frozen=True, kw_only=True)
-class AccountRequest:
+class SingleSignOnMemberRequest:
     """`claim` is what the provider of party accounts calls the member: an id or a number."""
 
     claim: Annotated[str, Text(high=MAX_CLAIM_LENGTH)]
 
 
 @dataclass(frozen=True, kw_only=True)
-class AccountOwner:
+class SingleSignOnMember:
     """The account's current member, if any. A `problem` is one that the operator can act on."""
 
     member_id: UUID | None

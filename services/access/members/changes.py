@@ -77,11 +77,11 @@ def end_mailed_sign_ins(session: Session, tree: Tree, events: Events) -> None:
         revoke_tokens(session, tree, member_id, "address")
 
 
-def end_account_sign_ins(session: Session, tree: Tree, events: Events) -> None:
+def end_single_sign_on_sessions(session: Session, tree: Tree, events: Events) -> None:
     """End the sessions and keys that came through the party account of a former number."""
     for member_id, at in _lock_affected_members(session, events):
-        by_account = (PersonSession.member_id == member_id) & (PersonSession.method == "account")
-        end_sessions(session, by_account, PersonSession.opened_at <= at)
+        by_single_sign_on = (PersonSession.member_id == member_id) & (PersonSession.method == "single_sign_on")
+        end_sessions(session, by_single_sign_on, PersonSession.opened_at <= at)
     for member_id in sorted({event.data.member_id for event in events}):
         revoke_tokens(session, tree, member_id, "address")
 

@@ -16,7 +16,7 @@ from services.access.members.changes import (
     LeftData,
     MemberData,
     RecipientData,
-    end_account_sign_ins,
+    end_single_sign_on_sessions,
     end_mailed_sign_ins,
     end_sign_ins,
     erase_members,
@@ -60,7 +60,7 @@ class MemberEntrypoints(Service):
         addresses = [event for event in events if not event.data.cause.startswith("number_")]
         numbers = [event for event in events if event.data.cause == "number_changed"]
         end_mailed_sign_ins(session, tree, addresses)
-        end_account_sign_ins(session, tree, numbers)
+        end_single_sign_on_sessions(session, tree, numbers)
 
     @subscribe("membership.member_left.v1")
     def sign_out_leavers(self, session: Session, events: list[Event[LeftData]]) -> None:

@@ -23,7 +23,7 @@ from services.access.sessions.models import PersonSession
 from services.access.sessions.tokens import PERSON_TOKEN_SECONDS, check_can_sign
 from services.access.sessions.use_cases import COOKIE, end_sessions, is_open
 from services.access.sign_in.codes import SignInCode
-from services.access.sign_in.party_accounts import SignIn
+from services.access.sign_in.single_sign_on import SignIn
 from services.access.sign_in.passkeys import Challenge, remove_unused_passkeys
 
 
@@ -33,7 +33,7 @@ class SessionEntrypoints(Service):
         """Show how people sign in here, and whether the party has a chair yet."""
         return schemas.SignInOptions(
             address=self.settings.site,
-            has_party_accounts=self.settings.openid_client is not None,
+            has_single_sign_on=self.settings.openid_client is not None,
             has_chair=bool(holder_ids(session, LEADERS, ROOT)),
         )
 

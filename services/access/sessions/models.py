@@ -7,7 +7,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base, Instant
 
-Method = Literal["code", "passkey", "account", "demo"]
+Method = Literal["code", "passkey", "single_sign_on", "demo"]
 
 MEMBER_DURATION = timedelta(days=90)
 POST_DURATION = timedelta(hours=12)
@@ -27,7 +27,7 @@ class PersonSession(Base):
     id: Mapped[UUID] = mapped_column(primary_key=True)
     digest: Mapped[bytes] = mapped_column(LargeBinary)
     member_id: Mapped[UUID]
-    method: Mapped[str] = mapped_column(String(10))
+    method: Mapped[str] = mapped_column(String(20))
     reach: Mapped[str | None] = mapped_column(String(64))
     passkey_id: Mapped[UUID | None]
     device: Mapped[str | None] = mapped_column(String(40))

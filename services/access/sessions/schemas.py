@@ -18,7 +18,7 @@ class SignInOptions:
     """
 
     address: str
-    has_party_accounts: bool
+    has_single_sign_on: bool
     has_chair: bool
 
 

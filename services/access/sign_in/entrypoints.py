@@ -38,9 +38,9 @@ from services.access.sessions.use_cases import (
     lock_member,
     open_session,
 )
-from services.access.sign_in import codes, demo_roles, party_accounts, passkeys
+from services.access.sign_in import codes, demo_roles, single_sign_on, passkeys
 from services.access.sign_in.codes import SignInCode
-from services.access.sign_in.party_accounts import IdentityProvider, SignInFailed
+from services.access.sign_in.single_sign_on import IdentityProvider, SignInFailed
 from services.access.sign_in.passkeys import Passkey
 
 log = structlog.get_logger("access")
@@ -198,16 +198,16 @@ class SignInEntrypoints(AccessBase):
         return body
 
     @route("GET", "/sign-in/provider", "ops", polled=True)
-    def check_provider(self) -> party_accounts.ProviderStatus:
+    def check_provider(self) -> single_sign_on.ProviderStatus:
         """Check that this service can use the provider of party accounts."""
         if self.settings.openid_client is None:
-            return party_accounts.ProviderStatus(issuer=None, reason=None)
+            return single_sign_on.ProviderStatus(issuer=None, reason=None)
         client, provider = self._provider()
-        return party_accounts.ProviderStatus(issuer=client.issuer, reason=provider.probe())
+        return single_sign_on.ProviderStatus(issuer=client.issuer, reason=provider.probe())
 
-    @route("POST", "/sign-in/begin", None, response=party_accounts.ProviderResponse)
+    @route("POST", "/sign-in/begin", None, response=single_sign_on.ProviderResponse)
     def begin_sign_in(
-        self, headers: BrowserHeaders, body: party_accounts.AccountSignInRequest
+        self, headers: BrowserHeaders, body: single_sign_on.SingleSignOnRequest
     ) -> Raw:
         """Start signing in with a party account. Returns the URL of the provider's page.
 
@@ -215,17 +215,17 @@ class SignInEntrypoints(AccessBase):
         """
         headers.check_site()
         _, provider = self._provider()
-        party_accounts.CLIENT_LIMIT.count_client(self.database, self.settings)
-        sign_in, secret = party_accounts.new_sign_in(is_own_device=body.is_own_device)
+        single_sign_on.CLIENT_LIMIT.count_client(self.database, self.settings)
+        sign_in, secret = single_sign_on.new_sign_in(is_own_device=body.is_own_device)
         try:
             url = provider.authorization_url(sign_in)
         except SignInFailed as error:
             _log_failure(error)
-            raise Unavailable("The provider of party accounts does not answer.") from error
+            raise Unavailable("The single sign-on provider does not answer.") from error
         with self.database.transaction() as session:
             session.add(sign_in)
-        header = party_accounts.COOKIE.header(self.settings, secret, sign_in.expires_at)
-        return with_cookie(party_accounts.ProviderResponse(url=url), header)
+        header = single_sign_on.COOKIE.header(self.settings, secret, sign_in.expires_at)
+        return with_cookie(single_sign_on.ProviderResponse(url=url), header)
 
     @route("GET", "/sign-in/callback", None)
     def finish_sign_in(self, headers: BrowserHeaders, parameters: Mapping[str, str]) -> Raw:
@@ -234,13 +234,13 @@ class SignInEntrypoints(AccessBase):
         The session opens all the member's posts, for 12 hours.
         """
         try:
-            proof = self._identify(party_accounts.COOKIE.read(self.settings, headers), parameters)
+            proof = self._identify(single_sign_on.COOKIE.read(self.settings, headers), parameters)
         except SignInFailed as error:
             _log_failure(error)
             return _redirect_to_start(f"problem={error.problem}", {})
         with self.database.transaction() as session:
             return _redirect_to_start(
-                "account", open_session(session, self.settings, headers, proof)
+                "single_sign_on", open_session(session, self.settings, headers, proof)
             )
 
     @route("GET", "/demo-roles", None, polled=True)
@@ -302,7 +302,7 @@ class SignInEntrypoints(AccessBase):
     def _provider(self) -> tuple[OpenIdClient, IdentityProvider]:
         client = self.settings.openid_client
         if client is None:
-            raise NotFound("Party accounts are not configured. Use a passkey or a code.")
+            raise NotFound("Single sign-on is not configured. Use a passkey or a code.")
         return client, IdentityProvider(client, self.settings.site)
 
     def _identify(self, secret: str, parameters: Mapping[str, str]) -> Proof:
@@ -313,22 +313,22 @@ class SignInEntrypoints(AccessBase):
         if parameters.get("error") == "access_denied":
             raise SignInFailed("cancelled")
         with self.database.transaction() as session:
-            sign_in = party_accounts.use_state(session, secret, parameters.get("state"))
+            sign_in = single_sign_on.use_state(session, secret, parameters.get("state"))
         if "code" not in parameters:
             raise SignInFailed("refused", "no_code")
         claims = provider.fetch_claims(parameters["code"], sign_in)
-        claim = party_accounts.read_member_claim(client, claims)
-        party_accounts.check_second_factor(client, claims)
+        claim = single_sign_on.read_member_claim(client, claims)
+        single_sign_on.check_second_factor(client, claims)
         # The session counts from before the lookup, so that a concurrent change of number ends it.
         opened_at = clock.now()
         try:
-            owner = self.find_account_owner(claim)
+            owner = self.find_single_sign_on_member(claim)
         except Unavailable:
             raise SignInFailed("unavailable") from None
         if owner.member_id is None:
             raise SignInFailed("no_member", owner.problem)
         is_own = sign_in.is_own_device
-        return Proof(owner.member_id, "account", ROOT, is_own_device=is_own, opened_at=opened_at)
+        return Proof(owner.member_id, "single_sign_on", ROOT, is_own_device=is_own, opened_at=opened_at)
 
     def _find_demo_member(self, role: str, unit: str) -> UUID | None:
         if role != "member":

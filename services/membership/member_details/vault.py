@@ -93,13 +93,13 @@ class Vault:
     """Encrypts, decrypts and indexes personal data on behalf of one caller.
 
     `sender` is the subject and unit of the caller's token. It is empty for jobs and commands.
-    `account_field` is the member's field that party accounts are matched on.
+    `single_sign_on_field` is the member's field that party accounts are matched on.
     """
 
     def __init__(
-        self, cipher: Cipher, blind_index: BlindIndex, sender: str = "", account_field: str = "id"
+        self, cipher: Cipher, blind_index: BlindIndex, sender: str = "", single_sign_on_field: str = "id"
     ) -> None:
-        self.account_field = account_field
+        self.single_sign_on_field = single_sign_on_field
         self._cipher = cipher
         self._blind_index = blind_index
         self._sender = sender
@@ -141,9 +141,9 @@ class Vault:
 class Vaults:
     """Opens a database's vault, creating the blind index key on first use."""
 
-    def __init__(self, cipher: Cipher, account_field: str = "id") -> None:
+    def __init__(self, cipher: Cipher, single_sign_on_field: str = "id") -> None:
         self._cipher = cipher
-        self._account_field = account_field
+        self._single_sign_on_field = single_sign_on_field
         self._blind_index: BlindIndex | None = None
 
     def open(self, database: Database, sender: str = "") -> Vault:
@@ -153,7 +153,7 @@ class Vaults:
         """
         if self._blind_index is None:
             self._blind_index = BlindIndex(self._read_key(database))
-        return Vault(self._cipher, self._blind_index, sender, self._account_field)
+        return Vault(self._cipher, self._blind_index, sender, self._single_sign_on_field)
 
     def _read_key(self, database: Database) -> bytes:
         while True:

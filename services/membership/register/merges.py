@@ -78,7 +78,7 @@ from services.membership.register.fee_system.changes import (
     void_noted_merge,
 )
 from services.membership.register.memberships import end_assignments_and_mentorships
-from services.membership.register.party_accounts import (
+from services.membership.register.single_sign_on import (
     check_holder_keeps_number,
     record_number_change,
 )

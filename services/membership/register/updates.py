@@ -38,7 +38,7 @@ from services.membership.register.addresses import (
     record_unsharing,
 )
 from services.membership.register.fee_system.changes import note_update
-from services.membership.register.party_accounts import record_number_change
+from services.membership.register.single_sign_on import record_number_change
 
 GUARDED_FIELDS: Final = ("email", "name", "personal_number", "member_number")
 """The fields of a post holder that not every registrar may change.

@@ -1,4 +1,4 @@
-"""Tests for signing in with a party account through OpenID Connect."""
+"""Tests for signing in with single sign-on through OpenID Connect."""
 
 import threading
 import time
@@ -16,7 +16,7 @@ from joserfc.jwk import RSAKey
 from werkzeug.wrappers import Response
 
 from infra.clock import today
-from services.access.sign_in.party_accounts import MAX_CONCURRENT_CALLS
+from services.access.sign_in.single_sign_on import MAX_CONCURRENT_CALLS
 from tests.access.client import Device, ok
 from tests.access.sign_in.provider import (
     MEMBER_CLAIM,
@@ -38,7 +38,7 @@ METADATA = "/.well-known/openid-configuration"
 
 @pytest.fixture(scope="module")
 def shared_system(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ProviderSystem]:
-    home = tmp_path_factory.mktemp("party-accounts")
+    home = tmp_path_factory.mktemp("single-sign-on")
     with system_with_provider(home) as system:
         system.add_officer("anna", "1280", "welcome_officer")
         yield system
@@ -55,11 +55,11 @@ def browser(system: ProviderSystem) -> Device:
     return Device(system)
 
 
-def test_party_account_opens_all_posts_of_its_member(
+def test_single_sign_on_opens_all_posts_of_its_member(
     system: ProviderSystem, browser: Device
 ) -> None:
     system.add_officer("bo", "1281", "welcome_officer", "programme_officer")
-    assert sign_in(browser, "bo") == "/start#account"
+    assert sign_in(browser, "bo") == "/start#single_sign_on"
     session = browser.post("/access/me/token").json()
     claims = jwt.decode(session["token"], options={"verify_signature": False})
     assert (claims["sub"], claims["unit"]) == (system.members["bo"], "1281")
@@ -76,7 +76,7 @@ def test_officer_who_steps_down_keeps_only_own_pages(
     path = f"/assignments/{system.posts['eva', 'welcome_officer']}/end"
     assert system.call("POST", "membership", path, {"ended_on": str(today())}).ok
     eventually(lambda: open_posts(browser) == [], "the post ends")
-    assert sign_in(Device(system), "eva") == "/start#account"
+    assert sign_in(Device(system), "eva") == "/start#single_sign_on"
 
 
 def test_account_without_current_member_is_refused(system: ProviderSystem, browser: Device) -> None:
@@ -101,7 +101,7 @@ def test_account_follows_member_number_and_loses_session_with_it(tmp_path: Path)
 
         set_number("4711")
         assert sign_in(browser, "bo") == "/start#problem=no_member"
-        assert sign_in(browser, "numbered") == "/start#account"
+        assert sign_in(browser, "numbered") == "/start#single_sign_on"
         assert open_posts(browser) == [("chair", "1280")]
 
         set_number("4712")
@@ -123,7 +123,7 @@ def test_authorisation_code_works_only_in_original_browser(
     begin(other)
     assert come_back(other, address) == "/start#problem=expired"
     assert come_back(browser, address.partition("&state=")[0]) == "/start#problem=expired"
-    assert come_back(browser, address) == "/start#account"
+    assert come_back(browser, address) == "/start#single_sign_on"
     assert come_back(browser, address) == "/start#problem=expired"
 
 
@@ -157,20 +157,20 @@ def test_id_token_with_invalid_claims_is_refused(
     assert open_posts(browser) is None
 
 
-def test_account_needs_a_second_factor(system: ProviderSystem, browser: Device) -> None:
+def test_single_sign_on_needs_a_second_factor(system: ProviderSystem, browser: Device) -> None:
     for methods in (["pwd"], None):
         system.provider.claims = {"amr": methods}
         assert sign_in(browser, "anna") == "/start#problem=second_factor"
     assert open_posts(browser) is None
     system.provider.claims = {"amr": None, "acr": "mfa"}
-    assert sign_in(browser, "anna") == "/start#account"
+    assert sign_in(browser, "anna") == "/start#single_sign_on"
 
 
 def test_sign_in_tolerates_small_clock_skew(system: ProviderSystem, browser: Device) -> None:
     for minutes in (-4, 4):
         now = int(time.time()) + minutes * 60
         system.provider.claims = {"iat": now, "exp": now + 60}
-        assert sign_in(browser, "anna") == "/start#account"
+        assert sign_in(browser, "anna") == "/start#single_sign_on"
 
 
 @pytest.mark.parametrize(
@@ -261,5 +261,5 @@ def test_merge_moves_officer_role_to_surviving_account(system: ProviderSystem) -
     eventually(lambda: sign_in(Device(system), "kim") == problem, "the merged id opens nothing")
     other = Device(system)
     eventually(system.is_current, "access knows of the merge")
-    assert sign_in(other, "kimmo") == "/start#account"
+    assert sign_in(other, "kimmo") == "/start#single_sign_on"
     assert open_posts(other) == [("welcome_officer", "1284"), ("welcome_officer", "1285")]

@@ -63,7 +63,7 @@ def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
 
 
 def says(running: Running, name: str, **env: str) -> str:
-    """Return the line of a check. The doctor has none of the settings for party accounts."""
+    """Return the line of a check. The doctor has none of the settings for single sign-on."""
     own = ("SAMTAL_OIDC", "SAMTAL_PUBLIC", "REQUESTS_CA")
     shared = {key: value for key, value in running.env.items() if not key.startswith(own)}
     home = Path(running.env["SAMTAL_HOME"])

@@ -262,7 +262,7 @@ def test_script_ends_no_membership_and_opens_no_post_unasked(
     run_import(running, "members", path)
     path.write_text(f"{header}\nU-1;;;avliden;\nU-2;;;;kassör\nU-13;Al Ek;1272;;")
 
-    with patch("samtal.importing.cli.has_party_accounts", return_value=True):
+    with patch("samtal.importing.cli.has_single_sign_on", return_value=True):
         lines = run_import(running, "members", path, ok=False)
         assert "month.csv: 1 created, 0 changed, 0 ended, 0 rejected, 2 unchanged" in lines
         lines = run_import(running, "members", path, "--ended", 1, "--answer", "posts=add")

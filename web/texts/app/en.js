@@ -1252,7 +1252,7 @@ export default {
   "import.rejection.done": "These rows were not imported",
   "import.show_rows": "Show the rows",
   "import.opens_posts":
-    "Members sign in with {party.one} accounts, so the file’s posts give their rights at once, without an invitation. Check the holders first.",
+    "Members use single sign-on, so the file’s posts give their rights at once, without an invitation. Check the holders first.",
   "import.quoted": "“{text}”",
   "import.and_more": "{list} and {count} more",
   "import.row_count": { one: "1 row", other: "{count} rows" },
@@ -1803,7 +1803,7 @@ export default {
   "me.locked": "Locked",
   "me.mail_language": "Language of mail",
   "me.membership": "My membership",
-  "me.method.account": "{Party.one} account",
+  "me.method.single_sign_on": "Single sign-on",
   "me.method.code": "Code",
   "me.method.demo": "Demo",
   "me.method.passkey": "Passkey",

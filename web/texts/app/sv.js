@@ -1795,7 +1795,7 @@ export default {
   "me.locked": "Låst",
   "me.mail_language": "Språk i mejl",
   "me.membership": "Mitt medlemskap",
-  "me.method.account": "Konto hos {party.the}",
+  "me.method.single_sign_on": "Konto hos {party.the}",
   "me.method.code": "Kod",
   "me.method.demo": "Demo",
   "me.method.passkey": "Nyckel",

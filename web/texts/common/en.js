@@ -75,9 +75,9 @@ export default {
   "choices.what.week": "Monday mails",
   "choices.what.reminders": "reminders",
 
-  "confirmation.about_account": "This needs you to sign in again. {Party.the}'s sign-in opens in a new tab.",
+  "confirmation.about_single_sign_on": "This needs you to sign in again. {Party.the}'s sign-in opens in a new tab.",
   "confirmation.about_passkey": "This needs you to use your passkey again.",
-  "confirmation.account": "Confirm with your {party.one} account",
+  "confirmation.single_sign_on": "Confirm with single sign-on",
   "confirmation.passkey": "Confirm with your passkey",
   "confirmation.refused": "The passkey is not valid here. Try again, or choose another passkey.",
   "confirmation.title": "Confirm that it is you",

@@ -75,9 +75,9 @@ export default {
   "choices.what.week": "måndagsmejl",
   "choices.what.reminders": "påminnelser",
 
-  "confirmation.about_account": "Det här kräver att du loggar in igen. {Party.the}s inloggning öppnas i en ny flik.",
+  "confirmation.about_single_sign_on": "Det här kräver att du loggar in igen. {Party.the}s inloggning öppnas i en ny flik.",
   "confirmation.about_passkey": "Det här kräver att du använder din nyckel igen.",
-  "confirmation.account": "Bekräfta med ditt konto hos {party.the}",
+  "confirmation.single_sign_on": "Bekräfta med ditt konto hos {party.the}",
   "confirmation.passkey": "Bekräfta med nyckel",
   "confirmation.refused": "Nyckeln gäller inte här. Försök igen, eller välj en annan nyckel.",
   "confirmation.title": "Bekräfta att det är du",

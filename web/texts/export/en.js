@@ -348,7 +348,7 @@ export default {
   "word.code": "Code",
   "word.passkey": "Passkey",
   "word.accepted": "Accepted",
-  "word.account": "{Party.one} account",
+  "word.single_sign_on": "Single sign-on",
   "word.recipient_reset": "The other recipient's sign-in was changed",
   "word.joining": "Code for joining",
   "word.joining_declined": "Declined application",

@@ -348,7 +348,7 @@ export default {
   "word.code": "Kod",
   "word.passkey": "Nyckel",
   "word.accepted": "Tackade ja",
-  "word.account": "Konto hos {party.the}",
+  "word.single_sign_on": "Konto hos {party.the}",
   "word.recipient_reset": "Den andra mottagarens inloggning ändrades",
   "word.joining": "Kod för att bli medlem",
   "word.joining_declined": "Avslag på ansökan",

@@ -143,7 +143,7 @@ def upgrade() -> None:
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("digest", sa.LargeBinary, nullable=False),
         sa.Column("member_id", sa.Uuid, nullable=False),
-        sa.Column("method", sa.String(10), nullable=False),
+        sa.Column("method", sa.String(20), nullable=False),
         sa.Column("reach", sa.String(64)),
         sa.Column("passkey_id", sa.Uuid),
         sa.Column("device", sa.String(40)),

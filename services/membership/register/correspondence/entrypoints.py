@@ -15,8 +15,8 @@ from infra.domain.correspondence.recipients import (
     SendersRequest,
 )
 from infra.domain.correspondence.sign_in import (
-    AccountOwner,
-    AccountRequest,
+    SingleSignOnMember,
+    SingleSignOnMemberRequest,
     AddressOwners,
     AddressRequest,
     Identities,
@@ -58,10 +58,10 @@ from services.membership.register.correspondence.recipients import (
 )
 from services.membership.register.correspondence.weeks import count_people, list_officers
 from services.membership.register.own_pages.details import EmptyRequest
-from services.membership.register.party_accounts import (
-    AccountMatching,
+from services.membership.register.single_sign_on import (
+    SingleSignOnMatching,
     describe_matching,
-    find_account_owner,
+    find_single_sign_on_member,
 )
 
 
@@ -136,18 +136,18 @@ class CorrespondenceEntrypoints(EntrypointsBase):
             return get_identities(session, vault, body)
 
     @internal("membership:identify")
-    def internal_find_account_owner(self, body: AccountRequest) -> AccountOwner:
+    def internal_find_single_sign_on_member(self, body: SingleSignOnMemberRequest) -> SingleSignOnMember:
         """Find the member of a party account. This decrypts nothing."""
         vault = self.open_vault()
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
-            return find_account_owner(session, vault, body.claim)
+            return find_single_sign_on_member(session, vault, body.claim)
 
-    @route("GET", "/account-matching", "ops")
-    def get_account_matching(self, session: Session) -> AccountMatching:
+    @route("GET", "/single-sign-on-matching", "ops")
+    def get_single_sign_on_matching(self, session: Session) -> SingleSignOnMatching:
         """Show what party accounts are matched on, and for how many members that fails."""
         self.authorise_unit(session, ROOT)
-        return describe_matching(session, self.settings.account_field)
+        return describe_matching(session, self.settings.single_sign_on_field)
 
     @route("POST", "/members/<uuid:member_id>/bounce/remove", "membership:welcome")
     def remove_member_bounce(

@@ -118,7 +118,7 @@ export function findingCards(upload, changes) {
     const { findings } = await get("/membership/imports/{import_id}/findings", options);
     const asked = findings.filter((each) => changes && each.kind === "question");
     const addsPosts = asked.some((each) => each.field === "posts" && each.answer !== "skip");
-    const opensPosts = addsPosts && (await get("/access/sign-in", {})).has_party_accounts;
+    const opensPosts = addsPosts && (await get("/access/sign-in", {})).has_single_sign_on;
     const questions = asked.map((finding) => ({ finding, about: aboutQuestion(upload, finding) }));
     return { findings, questions, opensPosts };
   });

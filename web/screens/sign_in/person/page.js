@@ -9,7 +9,7 @@ import { t } from "../../../texts/sign_in/index.js";
 import { show, showOffline } from "../shell.js";
 import { showCodeStep } from "./code.js";
 import { showInvitation } from "./invitation.js";
-import { leaveForProvider, readOutcome } from "./party_account.js";
+import { leaveForProvider, readOutcome } from "./single_sign_on.js";
 import { goOn, isOwnDevice, run } from "./steps.js";
 import { welcome } from "./welcome.js";
 
@@ -36,16 +36,16 @@ async function chooseStep() {
   if (invitationToken !== undefined) return showInvitation(invitationToken);
   const outcome = readOutcome();
   const query = new URLSearchParams(location.search);
-  if (outcome === "account" && query.has("confirm")) return reportConfirmation();
+  if (outcome === "single_sign_on" && query.has("confirm")) return reportConfirmation();
   /** @type {[Access["SignInOptions"], boolean, Awaited<typeof firstAnswer>]} */
   const [site, hasSession, [, canvass]] = await Promise.all([send("/access/sign-in"), isSignedIn(), firstAnswer]);
   const wantsSignIn = query.has("again") || query.has("confirm") || outcome !== null;
-  if (hasSession && (outcome === "account" || !wantsSignIn)) return goOn();
+  if (hasSession && (outcome === "single_sign_on" || !wantsSignIn)) return goOn();
   const demoView = IS_DEMO && (await (await import("./demo.js")).demoWelcome({ site, canvass }));
   const view = demoView || (() => welcome({ site, canvass }));
   if (history.state?.email !== undefined) return showCodeStep(history.state.email, view);
   if (query.has("code")) return showCodeStep(null, view);
-  show({ view, notice: outcome && outcome !== "account" ? { text: t(`account.${outcome}`) } : null });
+  show({ view, notice: outcome && outcome !== "single_sign_on" ? { text: t(`single_sign_on.${outcome}`) } : null });
   if (query.has("confirm") && !outcome) run(() => leaveForProvider(isOwnDevice()));
 }
 

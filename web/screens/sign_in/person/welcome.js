@@ -9,7 +9,7 @@ import { t } from "../../../texts/sign_in/index.js";
 import { openCanvass } from "../canvass.js";
 import { notice, placeOf } from "../shell.js";
 import { addressField, requestCode, showCodeStep } from "./code.js";
-import { leaveForProvider } from "./party_account.js";
+import { leaveForProvider } from "./single_sign_on.js";
 import { goOn, isOwnDevice, onSubmit, ownDeviceBox, passkeyButton, run, showStep, wayToSite } from "./steps.js";
 
 /** @typedef {{site: Access["SignInOptions"], canvass: Canvass}} Offer */
@@ -44,15 +44,15 @@ const setupCard = () => html`<section class="card setup">
 </section>`;
 
 /** @type {(site: Access["SignInOptions"], back: () => unknown) => unknown} */
-function signInCard({ address, has_party_accounts: hasAccounts }, back) {
+function signInCard({ address, has_single_sign_on: hasSingleSignOn }, back) {
   const usePasskey = () =>
     run(
       () => signInWithPasskey(isOwnDevice()).then(goOn),
       ({ code }) => (code === "not_found" ? t("passkey.refused") : undefined),
     );
-  const useAccount = () => run(() => leaveForProvider(isOwnDevice()));
+  const useSingleSignOn = () => run(() => leaveForProvider(isOwnDevice()));
   const forPosts = html`${passkeyButton(t("passkey.sign_in"), usePasskey)}
-    ${hasAccounts ? html`<button @click=${useAccount}>${t("account.sign_in")}</button>` : nothing}
+    ${hasSingleSignOn ? html`<button @click=${useSingleSignOn}>${t("single_sign_on.sign_in")}</button>` : nothing}
     ${ownDeviceBox()}`;
   return html`<section class="card sign-in">
     <div><h2>${t("start.sign_in")}</h2><p class="soft">${t("start.with_post")}</p></div>

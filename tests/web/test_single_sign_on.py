@@ -1,4 +1,4 @@
-"""Party accounts in a browser, against the certified provider `oidc-provider`."""
+"""Single sign-on in a browser, against the certified provider `oidc-provider`."""
 
 import subprocess
 from collections.abc import Iterator
@@ -40,7 +40,7 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[System]:
     with ExitStack() as stack:
         provider = stack.enter_context(subprocess.Popen(command, stdout=subprocess.PIPE, text=True))
         stack.callback(provider.kill)
-        home = tmp_path_factory.mktemp("party_accounts")
+        home = tmp_path_factory.mktemp("single_sign_on")
         running = fork_server.start(["membership", "access"], home, env, ports=ports)
         stack.callback(running.close)
         assert "listening\n" in (provider.stdout or ())

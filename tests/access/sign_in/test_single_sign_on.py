@@ -3,7 +3,7 @@ from collections.abc import Callable
 import pytest
 from sqlalchemy.orm import Session
 
-from services.access.sign_in.party_accounts import SignInFailed, new_sign_in, use_state
+from services.access.sign_in.single_sign_on import SignInFailed, new_sign_in, use_state
 
 
 def test_sign_in_attempt_expires_after_ten_minutes(

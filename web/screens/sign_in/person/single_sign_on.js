@@ -1,4 +1,4 @@
-/** Signing in with a party account, on the page of the party's provider. */
+/** Signing in with single sign-on, on the page of the party's provider. */
 
 import { send, Unreachable } from "../../../api/requests.js";
 import { t } from "../../../texts/sign_in/index.js";
@@ -12,10 +12,10 @@ const PROBLEMS = /** @type {const} */ ([
   "second_factor",
 ]);
 
-/** What the provider's answer came to, if it has just sent the browser back: `account`, or a problem. */
+/** What the provider's answer came to, if it has just sent the browser back: `single_sign_on`, or a problem. */
 export function readOutcome() {
   const hash = new URLSearchParams(location.hash.slice(1));
-  const outcome = hash.has("account") ? "account" : PROBLEMS.find((each) => each === hash.get("problem"));
+  const outcome = hash.has("single_sign_on") ? "single_sign_on" : PROBLEMS.find((each) => each === hash.get("problem"));
   if (!outcome) return null;
   // Reloading the page must not show it again.
   history.replaceState(null, "", `/start${sessionStorage.getItem("start.query") ?? ""}`);
@@ -31,7 +31,7 @@ export async function leaveForProvider(isOwnDevice) {
     location.assign(url);
   } catch (error) {
     // With a time to wait, the service has answered, but not the provider.
-    if (error instanceof Unreachable && error.seconds && !error.isOften) return { text: t("account.unavailable") };
+    if (error instanceof Unreachable && error.seconds && !error.isOften) return { text: t("single_sign_on.unavailable") };
     throw error;
   }
 }

@@ -1,4 +1,4 @@
-"""Tests whom a party account signs in, and that nobody changes that unseen."""
+"""Tests whom single sign-on signs in, and that nobody changes that unseen."""
 
 from collections.abc import Callable
 from contextlib import nullcontext
@@ -16,7 +16,7 @@ from infra.domain.organisation.units import load_tree
 from services.membership.member_details.audit_log import AuditEntry
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.harassment import name_contacts
-from services.membership.register.party_accounts import describe_matching, find_account_owner
+from services.membership.register.single_sign_on import describe_matching, find_single_sign_on_member
 from tests.membership.factories.assignments import assignment_request, create_assignment
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.fee_files import preview_rows
@@ -30,13 +30,13 @@ PERSONAL_NUMBER = "198112189876"
 
 @pytest.fixture
 def do(database: Database, vault: Vault) -> Changes:
-    vault.account_field = "member_number"
+    vault.single_sign_on_field = "member_number"
     return Changes(database, vault)
 
 
 def owner(do: Changes, claim: str) -> UUID | str | None:
     with do.database.read_only() as session:
-        result = find_account_owner(session, do.vault, claim)
+        result = find_single_sign_on_member(session, do.vault, claim)
     return result.member_id or result.problem
 
 
@@ -55,9 +55,9 @@ def test_account_matches_current_member_on_configured_field(do: Changes) -> None
 
     claims = ("007", "7", "8", str(member_id))
     assert [owner(do, each) for each in claims] == [member_id, None, None, None]
-    do.vault.account_field = "personal_number"
+    do.vault.single_sign_on_field = "personal_number"
     assert [owner(do, each) for each in ("811218-9876", "007")] == [member_id, "claim_format"]
-    do.vault.account_field = "id"
+    do.vault.single_sign_on_field = "id"
     assert [owner(do, each) for each in (str(member_id), "007")] == [member_id, "claim_format"]
 
 

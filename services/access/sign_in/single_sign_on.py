@@ -59,7 +59,7 @@ class SignIn(Base):
 
 
 @dataclass(frozen=True, kw_only=True)
-class AccountSignInRequest:
+class SingleSignOnRequest:
     """Unless the device is the person's own, the session ends after 30 idle minutes."""
 
     is_own_device: bool = False
@@ -82,7 +82,7 @@ class ProviderStatus:
 
 # The browser would not send a Strict cookie on the redirect from the provider.
 COOKIE = Cookie("samtal_sign_in", samesite="Lax")
-CLIENT_LIMIT = Limit("party accounts of a client", 300, timedelta(minutes=10))
+CLIENT_LIMIT = Limit("single sign-ons of a client", 300, timedelta(minutes=10))
 
 VERIFIER_BYTES = 48
 

@@ -12,8 +12,8 @@ from uuid import UUID
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from infra.config import ACCOUNT_FIELDS
-from infra.domain.correspondence.sign_in import AccountOwner
+from infra.config import SINGLE_SIGN_ON_FIELDS
+from infra.domain.correspondence.sign_in import SingleSignOnMember
 from infra.errors import Conflict
 from infra.validation.fields import Word
 from services.membership.member_details.formats import normalise_personal_number
@@ -24,49 +24,49 @@ from services.membership.register.addresses import NumberCause, record_change
 
 
 @dataclass(frozen=True, kw_only=True)
-class AccountMatching:
+class SingleSignOnMatching:
     """The `field` that party accounts are matched on.
 
     `missing` counts the current members without it, and `repeated` the values that several have.
     """
 
-    field: Annotated[str, Word(*ACCOUNT_FIELDS)]
+    field: Annotated[str, Word(*SINGLE_SIGN_ON_FIELDS)]
     missing: int
     repeated: int
 
 
-def find_account_owner(session: Session, vault: Vault, claim: str) -> AccountOwner:
+def find_single_sign_on_member(session: Session, vault: Vault, claim: str) -> SingleSignOnMember:
     """Find the current member whom the provider's claim names.
 
     A branch can give an invented member the number of somebody whom it cannot see. So a record
     from the party's level comes first. Among equals a guess could open a stranger's pages.
     """
     try:
-        if vault.account_field == "id":
+        if vault.single_sign_on_field == "id":
             is_named = Member.id == UUID(claim)
-        elif vault.account_field == "member_number":
+        elif vault.single_sign_on_field == "member_number":
             is_named = Member.member_number_index == vault.index("member_number", claim)
         else:
             number = normalise_personal_number(claim)
             is_named = Member.personal_number_index == vault.index("personal_number", number)
     except ValueError:
-        return AccountOwner(member_id=None, problem="claim_format")
+        return SingleSignOnMember(member_id=None, problem="claim_format")
     query = select(Member.id, Member.identified_by).where(is_named, Member.is_current())
     rows = session.execute(query).all()
     owners = [row for row in rows if row.identified_by is None] or rows
     if len(owners) > 1:
-        return AccountOwner(member_id=None, problem="several_members")
-    return AccountOwner(member_id=owners[0].id if owners else None, problem=None)
+        return SingleSignOnMember(member_id=None, problem="several_members")
+    return SingleSignOnMember(member_id=owners[0].id if owners else None, problem=None)
 
 
-def describe_matching(session: Session, field: str) -> AccountMatching:
+def describe_matching(session: Session, field: str) -> SingleSignOnMatching:
     column = Member.id if field == "id" else getattr(Member, f"{field}_index")
     current = select(column).where(Member.is_current())
     missing = current.where(column.is_(None))
     repeated = current.where(column.is_not(None)).group_by(column).having(func.count() > 1)
     counts = [select(func.count()).select_from(each.subquery()) for each in (missing, repeated)]
     first, second = (session.scalars(each).one() for each in counts)
-    return AccountMatching(field=field, missing=first, repeated=second)
+    return SingleSignOnMatching(field=field, missing=first, repeated=second)
 
 
 def record_number_change(
@@ -95,9 +95,9 @@ def check_holder_keeps_number(
             "This would let another number sign in as a post holder. "
             "Remove the numbers from both records first, and enter the right one afterwards."
         )
-        raise Conflict("merge_changes_officer_number", text, {vault.account_field: [text]})
+        raise Conflict("merge_changes_officer_number", text, {vault.single_sign_on_field: [text]})
 
 
 def _number_of(vault: Vault, personal: Mapping[str, object]) -> object:
     """Return None if accounts are matched on the id, which is no personal field."""
-    return personal.get(vault.account_field)
+    return personal.get(vault.single_sign_on_field)

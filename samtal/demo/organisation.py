@@ -163,4 +163,4 @@ def reports(plan: Plan) -> Iterator[Fact]:
     for year in plan.years:
         for unit in plan.demo.path:
             body = {"id": plan.id("report", unit, year), "unit": unit, "year": year}
-            yield Fact(date(year + 1, 1, 1), [Request("metrics", "/snapshots", body)])
+            yield Fact(date(year + 1, 1, 1), [Request("metrics", "/frozen-reports", body)])

@@ -26,7 +26,7 @@ PEERS = [str(code) for code in (*range(1282, 1288), *range(1290, 1294))]
 """Branches without members are in no peer group, so these get one each."""
 
 CHAIR = scopes_of(["chair"])
-CHANGING_FIELDS = ("taken_at", "current", "behind_seconds")
+CHANGING_FIELDS = ("frozen_at", "current", "behind_seconds")
 
 
 @pytest.fixture(scope="module")
@@ -40,11 +40,11 @@ def worlds(tmp_path_factory: pytest.TempPathFactory) -> Iterator[list[System]]:
             populate(systems[-1], reason)
         for system in systems:
             wait_for_segments(system)
-            take_snapshots(system)
+            freeze_reports(system)
         yield systems
 
 
-def snapshot_id(unit: str) -> str:
+def frozen_report_id(unit: str) -> str:
     return str(uuid5(NAMESPACE_OID, unit))
 
 
@@ -62,17 +62,17 @@ def wait_for_segments(system: System) -> None:
     """A job publishes them some time after the joins, and not at the same time in both systems."""
 
     def count() -> object:
-        report = system.call("GET", "metrics", f"/report?unit=SE&year={YEAR}").json()
+        report = system.call("GET", "metrics", f"/annual-report?unit=SE&year={YEAR}").json()
         return report["figures"]["age_unknown_recruited"]
 
     eventually(count, "the segments are counted", seconds=300)
     system.settle()
 
 
-def take_snapshots(system: System) -> None:
+def freeze_reports(system: System) -> None:
     for unit in ("SE", DISTRICT, BRANCH, OTHER_BRANCH):
-        snapshot = {"id": snapshot_id(unit), "year": YEAR, "unit": unit}
-        assert system.call("POST", "metrics", "/snapshots", snapshot).ok
+        frozen_report = {"id": frozen_report_id(unit), "year": YEAR, "unit": unit}
+        assert system.call("POST", "metrics", "/frozen-reports", frozen_report).ok
 
 
 def list_paths() -> list[str]:
@@ -84,7 +84,7 @@ def list_paths() -> list[str]:
         operation = routes[route].get("get", {})
         if "metrics:read" in json.dumps(operation):
             values = {"key": key, "goal": key, "unit": unit, "year": YEAR}
-            values["snapshot_id"] = snapshot_id(unit)
+            values["frozen_report_id"] = frozen_report_id(unit)
             values |= {"as_of": DAY, "from": f"{YEAR}-04-01", "to": DAY}
             names = [each["name"] for each in operation["parameters"] if each["in"] == "query"]
             query = urlencode({name: values[name] for name in names if name in values})
@@ -130,9 +130,9 @@ def test_outsiders_cannot_tell_why_a_member_left(
 def test_party_wide_token_sees_reason_for_leaving(worlds: list[System]) -> None:
     assert find_differences(worlds, "metrics:read", "SE") == {
         *(f"/goals/members_left{end}" for end in ("", "/breakdown", "/series")),
-        *("/goals", "/goals.csv", "/report", "/weak-units"),
+        *("/goals", "/goals.csv", "/annual-report", "/weak-units"),
         *(f"/goals/members_left{end}" for end in ("", "/breakdown", "/series")),
-        *(f"/snapshots/{snapshot_id(unit)}" for unit in ("SE", DISTRICT, BRANCH)),
+        *(f"/frozen-reports/{frozen_report_id(unit)}" for unit in ("SE", DISTRICT, BRANCH)),
         *("/goals.xlsx", "/goals/members_left/series.csv"),
     }
 

@@ -137,7 +137,7 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
     given.campaign.shown_proposal()
     given.mail.invitation()
     given.mail.own_mailing()
-    given.metrics.snapshot(unit="SE")
+    given.metrics.frozen_report(unit="SE")
     given.metrics.target_change()
     given.training.upcoming_session()
     empty = []

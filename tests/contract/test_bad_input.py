@@ -71,7 +71,7 @@ OF_THE_PAST = {
     "membership POST /member-list/search",
     "membership POST /names/search",
     "membership POST /call-list/search",
-    "metrics POST /snapshots",
+    "metrics POST /frozen-reports",
 }
 """Routes that accept the code of a unit that has been closed down."""
 

@@ -77,7 +77,7 @@ NO_PERSON = {
     **dict.fromkeys(
         (
             "metrics baseline.set_by",
-            "metrics snapshot.taken_by",
+            "metrics frozen_report.frozen_by",
             "metrics target.set_by",
             "metrics target_change.changed_by",
         ),

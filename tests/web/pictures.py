@@ -154,7 +154,7 @@ def take_all(browser: Browser) -> None:
         take(page, "consultation-result", str(closed.first.get_attribute("href")))
         take(page, "panel", "/consultations/panel")
         take(page, "panel-wave", first_row(page, "/consultations/panel"))
-        take(page, "report", "/report")
+        take(page, "report", "/annual-report")
         take(page, "plan-edit", "/plan/edit")
         take(page, "conference", "/plan/conference")
         take(page, "guides", "/guides")

@@ -16,7 +16,7 @@ from tests.conftest import System
 from tests.support import fork_server
 from tests.support.people import somebody
 from tests.web.conftest import check, new_page, sign_in
-from tests.web.test_report import print_on_a4
+from tests.web.test_annual_report import print_on_a4
 
 YEAR = clock.today().year
 BRANCH = "1280"
@@ -80,7 +80,7 @@ def test_curves_and_templates_reach_the_frozen_period_report(page: Page, system:
         ["2", "5,5", "5,5"]
     )
 
-    page.goto("/report")
+    page.goto("/annual-report")
     expect(page.get_by_text("Inget genomfört möte använde en mall.")).to_be_visible()
     page.get_by_label("Omfattning").select_option(label=f"Hela perioden, {YEAR - 3}–{YEAR}")
     expect(page.get_by_role("heading", name="År för år")).to_be_visible()

@@ -126,7 +126,7 @@ def test_oversized_part_and_direct_members_are_explained(page: Page, embedded: S
     sign_in(page, embedded, unit=DISTRICT)
     embedded.settle()
 
-    page.goto("/report")
+    page.goto("/annual-report")
     expect(page.get_by_text("Värvade medlemmar: målen för enheterna under")).to_be_visible()
     page.goto("/goals/targets?unit=1083&goal=members_recruited")
     expect(page.get_by_text(re.compile(r"utanför enheterna nedan: (\d+) av \1\."))).to_be_visible()

@@ -13,21 +13,21 @@ from services.metrics.dependencies import WithLag
 from services.metrics.goals import leavers
 from services.metrics.goals.leavers import ANY_UNIT
 from services.metrics.goals.pace import requested_period
-from services.metrics.reports import schemas, snapshots
-from services.metrics.reports.follow_up import first_year, write_report
+from services.metrics.reports import schemas, frozen_reports
+from services.metrics.reports.annual_report import first_year, write_annual_report
 
-MAX_SNAPSHOT_BYTES = 256_000
+MAX_FROZEN_REPORT_BYTES = 256_000
 
 
 class ReportEntrypoints(WithLag):
-    @route("GET", "/report", "metrics:read", checks_itself=ANY_UNIT)
-    def get_report(self, query: schemas.ReportQuery) -> schemas.Report:
+    @route("GET", "/annual-report", "metrics:read", checks_itself=ANY_UNIT)
+    def get_annual_report(self, query: schemas.AnnualReportQuery) -> schemas.AnnualReport:
         """The follow-up report of a unit, for one or more years, as it would be frozen now."""
         period, lagging = requested_period(query.year), self.lag_watch.may_be_behind()
         with self.database.read_only() as session:
             repeatable_read(session)
             tree = self.units.tree(session)
-            report = write_report(
+            report = write_annual_report(
                 session, tree, query.unit, period, since=query.first_year, lagging=lagging
             )
         path = tree.path(query.unit)
@@ -42,8 +42,8 @@ class ReportEntrypoints(WithLag):
         """The first year in which the party has figures."""
         return schemas.YearsResponse(first=first_year(session))
 
-    @route("POST", "/snapshots", "metrics:targets", max_body=MAX_SNAPSHOT_BYTES)
-    def take_snapshot(self, body: schemas.SnapshotRequest) -> Created[schemas.SnapshotResponse]:
+    @route("POST", "/frozen-reports", "metrics:targets", max_body=MAX_FROZEN_REPORT_BYTES)
+    def freeze_report(self, body: schemas.FrozenReportRequest) -> Created[schemas.FrozenReportResponse]:
         """Freeze the follow-up report of a unit and year. A snapshot never changes."""
         period, by = requested_period(body.year), f"{self.caller.logged_as} {self.caller.unit}"
         if period.year > period.day.year:
@@ -54,31 +54,31 @@ class ReportEntrypoints(WithLag):
         with self.database.read_only() as session:
             repeatable_read(session)
             tree = self.units.tree(session)
-            stored = snapshots.find_snapshot(session, body, by)
+            stored = frozen_reports.find_frozen_report(session, body, by)
             if stored is not None:
-                return Created(snapshots.redact_snapshot(stored, self.caller, tree), new=False)
-            report = write_report(
+                return Created(frozen_reports.redact_frozen_report(stored, self.caller, tree), new=False)
+            report = write_annual_report(
                 session, tree, body.unit, period, since=body.first_year, lagging=lagging
             )
         posts = list(self.caller.person.posts) if self.caller.person else []
         frozen_by = schemas.FrozenBy(posts=posts, unit_name=tree.check_known(self.caller.unit).name)
         report = replace(report, lessons=body.lessons, frozen_by=frozen_by)
         with self.database.transaction() as session:
-            stored, new = snapshots.store_snapshot(session, body, report, by)
-            return Created(snapshots.redact_snapshot(stored, self.caller, tree), new)
+            stored, new = frozen_reports.store_frozen_report(session, body, report, by)
+            return Created(frozen_reports.redact_frozen_report(stored, self.caller, tree), new)
 
-    @route("GET", "/snapshots", "metrics:read", checks_itself=ANY_UNIT)
-    def list_snapshots(
-        self, session: Session, tree: Tree, query: schemas.SnapshotsQuery
-    ) -> Page[schemas.SnapshotSummary]:
+    @route("GET", "/frozen-reports", "metrics:read", checks_itself=ANY_UNIT)
+    def list_frozen_reports(
+        self, session: Session, tree: Tree, query: schemas.FrozenReportsQuery
+    ) -> Page[schemas.FrozenReportSummary]:
         """List a unit's own snapshots, newest first."""
         tree.check_known(query.unit)
-        return snapshots.list_snapshots(session, query)
+        return frozen_reports.list_frozen_reports(session, query)
 
-    @route("GET", "/snapshots/<uuid:snapshot_id>", "metrics:read", checks_itself=("snapshot_id",))
-    def get_snapshot(
-        self, session: Session, tree: Tree, snapshot_id: UUID
-    ) -> schemas.SnapshotResponse:
+    @route("GET", "/frozen-reports/<uuid:frozen_report_id>", "metrics:read", checks_itself=("frozen_report_id",))
+    def get_frozen_report(
+        self, session: Session, tree: Tree, frozen_report_id: UUID
+    ) -> schemas.FrozenReportResponse:
         """A frozen report. Goals and lessons that the caller may not read are omitted."""
-        stored = snapshots.get_snapshot(session, snapshot_id)
-        return snapshots.redact_snapshot(stored, self.caller, tree)
+        stored = frozen_reports.get_frozen_report(session, frozen_report_id)
+        return frozen_reports.redact_frozen_report(stored, self.caller, tree)

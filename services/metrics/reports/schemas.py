@@ -31,7 +31,7 @@ NOT_REPORTED = "not_reported"
 
 
 @dataclass(frozen=True, kw_only=True)
-class SnapshotRequest:
+class FrozenReportRequest:
     id: NewId = field(default_factory=new_id)
     unit: UnitCode = ROOT
     year: Annotated[int, Count(FIRST_YEAR, LAST_YEAR)]
@@ -42,18 +42,18 @@ class SnapshotRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ReportQuery(GoalsQuery):
+class AnnualReportQuery(GoalsQuery):
     first_year: Annotated[int | None, QueryCount(FIRST_YEAR, LAST_YEAR)] = None
     """The first year of a report that covers several. It defaults to `year`."""
 
 
 @dataclass(frozen=True, kw_only=True)
-class SnapshotsQuery(Paging):
+class FrozenReportsQuery(Paging):
     unit: UnitCode = ROOT
 
 
 @dataclass(frozen=True, kw_only=True)
-class ReportGoal:
+class AnnualReportGoal:
     """A goal as the programme had it, and its result. A frozen report outlives the programme.
 
     `part_names` has the programme's names for the keys of `split`.
@@ -88,20 +88,20 @@ class KeyFigures:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ReportPeriod(KeyFigures):
+class AnnualReportPeriod(KeyFigures):
     """A month or a year, up to and including `last_day`."""
 
     last_day: date
 
 
 @dataclass(frozen=True, kw_only=True)
-class ReportUnit(KeyFigures):
+class AnnualReportUnit(KeyFigures):
     unit: UnitCode
     name: str
 
 
 @dataclass(frozen=True, kw_only=True)
-class ReportCoverage:
+class AnnualReportCoverage:
     """How many branches the unit has, and how many of them reported something of each kind."""
 
     branches: int
@@ -121,14 +121,14 @@ class CommitmentLevel:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ReportCommitment:
+class AnnualReportCommitment:
     key: str
     undertaking: Texts
     levels: list[CommitmentLevel]
 
 
 @dataclass(frozen=True, kw_only=True)
-class ReportMove(UnitResponse):
+class AnnualReportMove(UnitResponse):
     """A unit that got another parent during the year. The parents are given by name."""
 
     moved_on: date
@@ -148,7 +148,7 @@ class FrozenBy:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Report(UnitResponse):
+class AnnualReport(UnitResponse):
     """The follow-up of a unit and year. A figure that nobody reported is null, not zero.
 
     `has_data` is false if nothing was recorded in the year. `lagging` is true if events may have
@@ -167,16 +167,16 @@ class Report(UnitResponse):
     has_data: bool
     has_panel: bool
     lagging: bool
-    coverage: ReportCoverage
-    moves: list[ReportMove]
-    goals: list[ReportGoal]
-    earlier_goals: list[ReportGoal]
+    coverage: AnnualReportCoverage
+    moves: list[AnnualReportMove]
+    goals: list[AnnualReportGoal]
+    earlier_goals: list[AnnualReportGoal]
     figures: dict[str, Number]
     key_figures: list[str]
-    years: list[ReportPeriod]
-    months: list[ReportPeriod]
-    units: list[ReportUnit]
-    commitments: list[ReportCommitment]
+    years: list[AnnualReportPeriod]
+    months: list[AnnualReportPeriod]
+    units: list[AnnualReportUnit]
+    commitments: list[AnnualReportCommitment]
     lessons: Lessons | None = None
     frozen_by: FrozenBy | None = None
 
@@ -185,24 +185,24 @@ class StoredContent(fields.Nested):
     """Outputs the stored JSON byte for byte, so that it still matches the checksum."""
 
     def __init__(self) -> None:
-        super().__init__(schema_of(Report))
+        super().__init__(schema_of(AnnualReport))
 
     def serialize(self, attr: str, obj: Any, accessor: Any = None, **kwargs: Any) -> Any:
         return orjson.Fragment(getattr(obj, attr))
 
 
 @dataclass(frozen=True, kw_only=True)
-class SnapshotSummary:
+class FrozenReportSummary:
     id: UUID
     unit: UnitCode
     year: int
     first_year: int
     as_of: date
-    taken_at: datetime
+    frozen_at: datetime
 
 
 @dataclass(frozen=True, kw_only=True)
-class SnapshotResponse(SnapshotSummary):
+class FrozenReportResponse(FrozenReportSummary):
     """A frozen report. `checksum` is the SHA-256 of `content` as compact JSON with sorted keys."""
 
     checksum: str

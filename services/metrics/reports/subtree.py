@@ -33,7 +33,7 @@ def tree_on(tree: Tree, history: UnitHistory, day: date) -> Tree:
     )
 
 
-def moves(tree: Tree, history: UnitHistory, unit: str, period: Period) -> list[schemas.ReportMove]:
+def moves(tree: Tree, history: UnitHistory, unit: str, period: Period) -> list[schemas.AnnualReportMove]:
     """Return the year's moves of the unit, of units into or out of it, and of its branches."""
     result = []
     for day, code in history.moves(date(period.year, 1, 1), period.as_of):
@@ -44,7 +44,7 @@ def moves(tree: Tree, history: UnitHistory, unit: str, period: Period) -> list[s
             continue
         is_shown_inside = code == unit or node.kind == "branch"
         if unit in (set(old) | set(new) if is_shown_inside else set(old) ^ set(new)):
-            move = schemas.ReportMove(
+            move = schemas.AnnualReportMove(
                 unit=code,
                 name=node.name,
                 moved_on=day,
@@ -55,20 +55,20 @@ def moves(tree: Tree, history: UnitHistory, unit: str, period: Period) -> list[s
     return result
 
 
-def coverage(reader: GoalReader, unit: str) -> schemas.ReportCoverage:
+def coverage(reader: GoalReader, unit: str) -> schemas.AnnualReportCoverage:
     branches = [node.code for node in _open_units(reader.tree, unit) if node.kind == "branch"]
     reporting = {}
     for key, measure in REPORTED_MEASURES.items():
         sums = year_sums(reader.session, branches, [measure], reader.period.year)
         reporting[key] = {code for code, count in sums.items() if count}
-    return schemas.ReportCoverage(
+    return schemas.AnnualReportCoverage(
         branches=len(branches),
         anything=len(set().union(*reporting.values())),
         **{key: len(codes) for key, codes in reporting.items()},
     )
 
 
-def commitments(reader: GoalReader, unit: str) -> list[schemas.ReportCommitment]:
+def commitments(reader: GoalReader, unit: str) -> list[schemas.AnnualReportCommitment]:
     """As in the goal's target, nothing is expected of a unit without members."""
     kinds = {node.code: node.kind for node in _open_units(reader.tree, unit) if node.kind in LEVELS}
     pairs = fulfilled_on_day(reader.session, kinds, reader.period.as_of)
@@ -76,7 +76,7 @@ def commitments(reader: GoalReader, unit: str) -> list[schemas.ReportCommitment]
     units = Counter(kind for code, kind in kinds.items() if members[code] or code in active)
     fulfilled = Counter((key, kinds[code]) for code, key in pairs)
     return [
-        schemas.ReportCommitment(
+        schemas.AnnualReportCommitment(
             key=key,
             undertaking=kind.undertaking,
             levels=[

@@ -28,12 +28,12 @@ class MetricsFactory(Factory):
         self.write("PUT", path, {"target": 1, "local": True})
         assert self.api.system.call("DELETE", "metrics", f"{path}?local=true").ok
 
-    def snapshot(self, **changes: object) -> str:
-        """Create a snapshot and return its id."""
-        return str(self.write("POST", "/snapshots", _snapshot(self.given) | changes)["id"])
+    def frozen_report(self, **changes: object) -> str:
+        """Freeze a report and return its id."""
+        return str(self.write("POST", "/frozen-reports", _frozen_report(self.given) | changes)["id"])
 
 
-def _snapshot(given: Given) -> Body:
+def _frozen_report(given: Given) -> Body:
     return {"id": str(uuid4()), "unit": given.home, "year": LONG_AGO.year}
 
 
@@ -44,7 +44,7 @@ def _break_down(given: Given) -> Body:
 
 IN_PATHS: PathValues = {
     "key": lambda _: "conversations",
-    "snapshot_id": lambda given: given.metrics.snapshot(),
+    "frozen_report_id": lambda given: given.metrics.frozen_report(),
 }
 
 EXAMPLES = {
@@ -67,9 +67,9 @@ EXAMPLES = {
     ),
     "metrics GET /panel-results": Example(query={"unit": "SE"}),
     "metrics POST /rebuild": Example(lambda _: {"id": str(uuid4())}, replay="exclusive"),
-    "metrics POST /snapshots": Example(_snapshot, conflict={"year": 2021}),
-    "metrics GET /snapshots/{snapshot_id}": Example(
-        path={"snapshot_id": lambda given: given.metrics.snapshot()}
+    "metrics POST /frozen-reports": Example(_frozen_report, conflict={"year": 2021}),
+    "metrics GET /frozen-reports/{frozen_report_id}": Example(
+        path={"frozen_report_id": lambda given: given.metrics.frozen_report()}
     ),
     "metrics DELETE /targets/{key}/{year}/{unit}": Example(replay="harmless"),
     "metrics PUT /targets/{key}/{year}/{unit}": Example(

@@ -20,7 +20,7 @@ from services.metrics.goals.programme import GOALS
 from services.metrics.goals.targets.queries import list_changes, list_targets
 from services.metrics.goals.targets.schemas import ChangesQuery
 from services.metrics.goals.targets.use_cases import set_target
-from services.metrics.reports.follow_up import write_report
+from services.metrics.reports.annual_report import write_annual_report
 from services.metrics.trends.series import goal_series
 from tests.metrics.factories import (
     TODAY,
@@ -104,7 +104,7 @@ def test_every_counter_has_board_series_and_report(metrics: Metrics) -> None:
     ]
     with added_goals(*goals), metrics.database.read_only() as session:
         tree = load_tree(session)
-        report = write_report(session, tree, "SE", Period(2026, TODAY))
+        report = write_annual_report(session, tree, "SE", Period(2026, TODAY))
         for goal in goals:
             if goal.kind is not Kind.PANEL:
                 goal_series(session, tree, goal, "SE", (TODAY, TODAY, "day"), TODAY)

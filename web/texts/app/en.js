@@ -2891,91 +2891,91 @@ export default {
   "reorganise.renamed": "The unit is renamed.",
   "reorganise.search": "Search by name",
 
-  "report.about_commitments":
+  "annual_report.about_commitments":
     "How many units have fulfilled each commitment. An empty cell means that it does not apply at that level. Units that have not started are left out.",
-  "report.about_missing":
+  "annual_report.about_missing":
     "The figures show what was reported in Samtal. “Not reported” means that there is no record, not that nothing happened. The goal board then shows 0. “This year” and “now” mean the report's year and last day.",
-  "report.about_panel":
+  "annual_report.about_panel":
     "From the wave that closed on {day}. Under each share are the number of answers and the margin of error (95 % confidence interval).",
-  "report.about_trends":
+  "annual_report.about_trends":
     "Members are counted at the end of each period, the rest during it. The time before an import is worked out from the file, and lacks those who were not in it.",
-  "report.about_units":
+  "annual_report.about_units":
     "In alphabetical order. The sum can differ from the total, which also includes what was done jointly.",
-  "report.all": "All reports",
-  "report.answers": "{count} answers",
-  "report.baseline": "Baseline",
-  "report.chapter.activities": "Conversations and activities",
-  "report.chapter.education": "Education",
-  "report.chapter.members": "Members",
-  "report.chapter.organisation": "Organisation",
-  "report.checksum": "Checksum (SHA-256):",
-  "report.commitment": "Commitment",
-  "report.commitments": "Commitments",
-  "report.coverage": "{part} of {whole} {branch.other} reported something during the year.",
-  "report.coverage_kinds":
+  "annual_report.all": "All reports",
+  "annual_report.answers": "{count} answers",
+  "annual_report.baseline": "Baseline",
+  "annual_report.chapter.activities": "Conversations and activities",
+  "annual_report.chapter.education": "Education",
+  "annual_report.chapter.members": "Members",
+  "annual_report.chapter.organisation": "Organisation",
+  "annual_report.checksum": "Checksum (SHA-256):",
+  "annual_report.commitment": "Commitment",
+  "annual_report.commitments": "Commitments",
+  "annual_report.coverage": "{part} of {whole} {branch.other} reported something during the year.",
+  "annual_report.coverage_kinds":
     "Conversations were reported by {conversations}, activities by {activities} and courses by {courses}.",
-  "report.draft": "Draft",
-  "report.draft_about": "The figures can change until the report is frozen.",
-  "report.due": "applies to {count}",
-  "report.freeze": "Freeze the report",
-  "report.freeze_about":
+  "annual_report.draft": "Draft",
+  "annual_report.draft_about": "The figures can change until the report is frozen.",
+  "annual_report.due": "applies to {count}",
+  "annual_report.freeze": "Freeze the report",
+  "annual_report.freeze_about":
     "The figures for {unit} in {year} are saved as they are now, at an address of their own. The frozen report cannot be changed or deleted, but you can freeze a new one later.",
-  "report.freeze_question": "Freeze the report?",
-  "report.frozen": "Frozen",
-  "report.frozen_at": "Frozen on {time} by {who} ({unit}). The figures do not change.",
-  "report.other_system": "another system",
-  "report.frozen_list": "Frozen reports",
-  "report.frozen_title": "Frozen report",
-  "report.fulfilled": "Fulfilled",
-  "report.heading": "Follow-up report {year}",
-  "report.imported":
+  "annual_report.freeze_question": "Freeze the report?",
+  "annual_report.frozen": "Frozen",
+  "annual_report.frozen_at": "Frozen on {time} by {who} ({unit}). The figures do not change.",
+  "annual_report.other_system": "another system",
+  "annual_report.frozen_list": "Frozen reports",
+  "annual_report.frozen_title": "Frozen report",
+  "annual_report.fulfilled": "Fulfilled",
+  "annual_report.heading": "Annual report {year}",
+  "annual_report.imported":
     "Of those recruited, {count} came from an imported register. It lacks those who had left before the import, so recruits and leavers may be too few.",
-  "report.lagging": "Some events were not counted yet, so the figures may be too low.",
-  "report.level.branch": "{Branch.other}",
-  "report.level.district": "{District.other}",
-  "report.level.party": "{Party.the}",
-  "report.measure": "Measure and definition",
-  "report.month": "Month",
-  "report.moved":
+  "annual_report.lagging": "Some events were not counted yet, so the figures may be too low.",
+  "annual_report.level.branch": "{Branch.other}",
+  "annual_report.level.district": "{District.other}",
+  "annual_report.level.party": "{Party.the}",
+  "annual_report.measure": "Measure and definition",
+  "annual_report.month": "Month",
+  "annual_report.moved":
     "{name} moved from {from} to {to} on {day}. Its members moved with it. What happened before the move counts for {from}, but the unit's own figures cover the whole year.",
-  "report.no_data":
+  "annual_report.no_data":
     "There is no data about {unit} for {year}, so there is no report. An imported register is not enough for earlier years, since it lacks those who had left. Choose a year in which you reported conversations, activities or courses.",
-  "report.no_panel":
+  "annual_report.no_panel":
     "The panel's answers are shown only for {district.other} and the whole {party.one}, so that no person can be recognised.",
-  "report.no_wave": "Not reported: no wave with answers had closed.",
-  "report.nobody_due": "Applies to nobody",
-  "report.none_frozen":
+  "annual_report.no_wave": "Not reported: no wave with answers had closed.",
+  "annual_report.nobody_due": "Applies to nobody",
+  "annual_report.none_frozen":
     "No report is frozen yet. Read the draft below, and freeze it when you want to print or share it.",
-  "report.not_reported": "Not reported",
-  "report.notes": "About the figures",
-  "report.print": "Print",
-  "report.parts_exceed":
+  "annual_report.not_reported": "Not reported",
+  "annual_report.notes": "About the figures",
+  "annual_report.print": "Print",
+  "annual_report.parts_exceed":
     "{goal}: the targets of the units below add up to more than this unit's target. Their reports may therefore give another picture.",
-  "report.print_about": "Print on A4, or save as a PDF in the print dialog.",
-  "report.source": "This report is at",
-  "report.too_few": "Too few, or not ready",
-  "report.unfinished": "The year was not over. The results run until {day}, but the targets are for the whole year.",
-  "report.period": "Period",
-  "report.only_year": "Only {year}",
-  "report.whole_period": "The whole period, {years}",
-  "report.year_by_year": "Year by year",
-  "report.about_period":
+  "annual_report.print_about": "Print on A4, or save as a PDF in the print dialog.",
+  "annual_report.source": "This report is at",
+  "annual_report.too_few": "Too few, or not ready",
+  "annual_report.unfinished": "The year was not over. The results run until {day}, but the targets are for the whole year.",
+  "annual_report.period": "Period",
+  "annual_report.only_year": "Only {year}",
+  "annual_report.whole_period": "The whole period, {years}",
+  "annual_report.year_by_year": "Year by year",
+  "annual_report.about_period":
     "Each goal with each year's own result and target. Years without data are left out. The sum covers what was reported.",
-  "report.sum": "Sum",
-  "report.target_was": "target {target}",
-  "report.last_year": "{year} in detail",
-  "report.trials": "Trials",
-  "report.no_trials": "No trial ran in the period.",
-  "report.about_trials": "New members in the whole {party.one} were randomly assigned to one of two ways of welcoming.",
-  "report.templates": "Templates",
-  "report.about_templates":
+  "annual_report.sum": "Sum",
+  "annual_report.target_was": "target {target}",
+  "annual_report.last_year": "{year} in detail",
+  "annual_report.trials": "Trials",
+  "annual_report.no_trials": "No trial ran in the period.",
+  "annual_report.about_trials": "New members in the whole {party.one} were randomly assigned to one of two ways of welcoming.",
+  "annual_report.templates": "Templates",
+  "annual_report.about_templates":
     "The unit's meetings in the period, for the most used templates. The grade is the average of all reviews.",
-  "report.no_templates": "No meeting that was held used a template.",
-  "report.about_lessons":
+  "annual_report.no_templates": "No meeting that was held used a template.",
+  "annual_report.about_lessons":
     "The next three sections are read from the register and the calendar by the person who freezes the report. They are saved as they are sent, and Samtal does not check them.",
-  "report.units": "Unit by unit",
-  "report.until": "Up to",
-  "report.year_so_far": "{year} so far",
+  "annual_report.units": "Unit by unit",
+  "annual_report.until": "Up to",
+  "annual_report.year_so_far": "{year} so far",
 
   "reports.none": "No conversations are reported yet. Begin with “Report conversations”.",
   "reports.add": "Report conversations",

@@ -2871,91 +2871,91 @@ export default {
   "reorganise.renamed": "Enheten har bytt namn.",
   "reorganise.search": "Sök på namn",
 
-  "report.about_commitments":
+  "annual_report.about_commitments":
     "Så många enheter har uppfyllt varje åtagande. En tom ruta betyder att åtagandet inte gäller den nivån. Enheter som inte är igång räknas inte.",
-  "report.about_missing":
+  "annual_report.about_missing":
     "Siffrorna visar vad som har rapporterats i Samtal. ”Ej rapporterat” betyder att uppgift saknas, inte att inget har hänt. Under Mål står då 0. ”I år” och ”nu” avser rapportens år och sista dag.",
-  "report.about_panel":
+  "annual_report.about_panel":
     "Från omgången som avslutades {day}. Under varje andel står antalet svar och felmarginalen (95 % konfidensintervall).",
-  "report.about_trends":
+  "annual_report.about_trends":
     "Medlemmar räknas vid periodens slut, det övriga under perioden. Tiden före en inläsning räknas ut från filen, och saknar dem som inte stod i den.",
-  "report.about_units":
+  "annual_report.about_units":
     "I bokstavsordning. Summan kan skilja sig från helheten, där också det som har gjorts gemensamt ingår.",
-  "report.all": "Alla rapporter",
-  "report.answers": "{count} svar",
-  "report.baseline": "Utgångsläge",
-  "report.chapter.activities": "Samtal och aktiviteter",
-  "report.chapter.education": "Utbildning",
-  "report.chapter.members": "Medlemmar",
-  "report.chapter.organisation": "Organisation",
-  "report.checksum": "Kontrollsumma (SHA-256):",
-  "report.commitment": "Åtagande",
-  "report.commitments": "Åtaganden",
-  "report.coverage": "{part} av {whole} {branch.other} har rapporterat något under året.",
-  "report.coverage_kinds":
+  "annual_report.all": "Alla rapporter",
+  "annual_report.answers": "{count} svar",
+  "annual_report.baseline": "Utgångsläge",
+  "annual_report.chapter.activities": "Samtal och aktiviteter",
+  "annual_report.chapter.education": "Utbildning",
+  "annual_report.chapter.members": "Medlemmar",
+  "annual_report.chapter.organisation": "Organisation",
+  "annual_report.checksum": "Kontrollsumma (SHA-256):",
+  "annual_report.commitment": "Åtagande",
+  "annual_report.commitments": "Åtaganden",
+  "annual_report.coverage": "{part} av {whole} {branch.other} har rapporterat något under året.",
+  "annual_report.coverage_kinds":
     "Samtal har rapporterats av {conversations}, aktiviteter av {activities} och kurser av {courses}.",
-  "report.draft": "Utkast",
-  "report.draft_about": "Siffrorna kan ändras tills rapporten fryses.",
-  "report.due": "gäller {count}",
-  "report.freeze": "Frys rapporten",
-  "report.freeze_about":
+  "annual_report.draft": "Utkast",
+  "annual_report.draft_about": "Siffrorna kan ändras tills rapporten fryses.",
+  "annual_report.due": "gäller {count}",
+  "annual_report.freeze": "Frys rapporten",
+  "annual_report.freeze_about":
     "Siffrorna för {unit} {year} sparas som de är nu, med en egen adress. Den frysta rapporten kan inte ändras eller tas bort, men du kan frysa en ny senare.",
-  "report.freeze_question": "Frysa rapporten?",
-  "report.frozen": "Fryst",
-  "report.frozen_at": "Fryst {time} av {who} ({unit}). Siffrorna ändras inte.",
-  "report.other_system": "ett annat system",
-  "report.frozen_list": "Frysta rapporter",
-  "report.frozen_title": "Fryst rapport",
-  "report.fulfilled": "Uppfyllt",
-  "report.heading": "Uppföljningsrapport {year}",
-  "report.imported":
+  "annual_report.freeze_question": "Frysa rapporten?",
+  "annual_report.frozen": "Fryst",
+  "annual_report.frozen_at": "Fryst {time} av {who} ({unit}). Siffrorna ändras inte.",
+  "annual_report.other_system": "ett annat system",
+  "annual_report.frozen_list": "Frysta rapporter",
+  "annual_report.frozen_title": "Fryst rapport",
+  "annual_report.fulfilled": "Uppfyllt",
+  "annual_report.heading": "Uppföljningsrapport {year}",
+  "annual_report.imported":
     "Av de värvade kommer {count} från ett inläst register. Det saknar dem som hade lämnat före inläsningen, så värvade och utträden kan vara för få.",
-  "report.lagging": "Allt som hade hänt var inte räknat än, så siffrorna kan vara för låga.",
-  "report.level.branch": "{Branch.other}",
-  "report.level.district": "{District.other}",
-  "report.level.party": "{Party.the}",
-  "report.measure": "Mått och definition",
-  "report.month": "Månad",
-  "report.moved":
+  "annual_report.lagging": "Allt som hade hänt var inte räknat än, så siffrorna kan vara för låga.",
+  "annual_report.level.branch": "{Branch.other}",
+  "annual_report.level.district": "{District.other}",
+  "annual_report.level.party": "{Party.the}",
+  "annual_report.measure": "Mått och definition",
+  "annual_report.month": "Månad",
+  "annual_report.moved":
     "{name} flyttades från {from} till {to} den {day}. Medlemmarna följde med. Det som hände före flytten räknas till {from}, men enhetens egna siffror gäller hela året.",
-  "report.no_data":
+  "annual_report.no_data":
     "Det finns inga uppgifter om {unit} för {year}, så det finns ingen rapport. Ett inläst register räcker inte för tidigare år, eftersom det saknar dem som hade lämnat. Välj ett år då ni har rapporterat samtal, aktiviteter eller kurser.",
-  "report.no_panel":
+  "annual_report.no_panel":
     "Panelens svar visas bara för {district.other} och hela {party.the}, så att ingen enskild kan kännas igen.",
-  "report.no_wave": "Ej rapporterat: ingen omgång med svar var avslutad.",
-  "report.nobody_due": "Ingen berörd",
-  "report.none_frozen":
+  "annual_report.no_wave": "Ej rapporterat: ingen omgång med svar var avslutad.",
+  "annual_report.nobody_due": "Ingen berörd",
+  "annual_report.none_frozen":
     "Ingen rapport är fryst än. Läs utkastet nedan, och frys det när ni vill skriva ut eller dela det.",
-  "report.not_reported": "Ej rapporterat",
-  "report.notes": "Om siffrorna",
-  "report.print": "Skriv ut",
-  "report.parts_exceed":
+  "annual_report.not_reported": "Ej rapporterat",
+  "annual_report.notes": "Om siffrorna",
+  "annual_report.print": "Skriv ut",
+  "annual_report.parts_exceed":
     "{goal}: målen för enheterna under är tillsammans större än den här enhetens mål. Deras rapporter kan därför ge en annan bild.",
-  "report.print_about": "Skriv ut på A4, eller spara som PDF i utskriftsrutan.",
-  "report.source": "Rapporten finns på",
-  "report.too_few": "För få, eller inte klart",
-  "report.unfinished": "Året var inte slut. Utfallet gäller till och med {day}, men målen gäller hela året.",
-  "report.period": "Omfattning",
-  "report.only_year": "Bara {year}",
-  "report.whole_period": "Hela perioden, {years}",
-  "report.year_by_year": "År för år",
-  "report.about_period":
+  "annual_report.print_about": "Skriv ut på A4, eller spara som PDF i utskriftsrutan.",
+  "annual_report.source": "Rapporten finns på",
+  "annual_report.too_few": "För få, eller inte klart",
+  "annual_report.unfinished": "Året var inte slut. Utfallet gäller till och med {day}, men målen gäller hela året.",
+  "annual_report.period": "Omfattning",
+  "annual_report.only_year": "Bara {year}",
+  "annual_report.whole_period": "Hela perioden, {years}",
+  "annual_report.year_by_year": "År för år",
+  "annual_report.about_period":
     "Varje mål med årets eget utfall och mål. År utan uppgifter är utelämnade. Summan gäller det som har rapporterats.",
-  "report.sum": "Summa",
-  "report.target_was": "mål {target}",
-  "report.last_year": "{year} i detalj",
-  "report.trials": "Försök",
-  "report.no_trials": "Inget försök pågick under perioden.",
-  "report.about_trials": "Nya medlemmar i hela {party.the} lottades mellan två sätt att välkomna.",
-  "report.templates": "Mallar",
-  "report.about_templates":
+  "annual_report.sum": "Summa",
+  "annual_report.target_was": "mål {target}",
+  "annual_report.last_year": "{year} i detalj",
+  "annual_report.trials": "Försök",
+  "annual_report.no_trials": "Inget försök pågick under perioden.",
+  "annual_report.about_trials": "Nya medlemmar i hela {party.the} lottades mellan två sätt att välkomna.",
+  "annual_report.templates": "Mallar",
+  "annual_report.about_templates":
     "Enhetens genomförda möten under perioden, för de mest använda mallarna. Betyget är snittet av alla omdömen.",
-  "report.no_templates": "Inget genomfört möte använde en mall.",
-  "report.about_lessons":
+  "annual_report.no_templates": "Inget genomfört möte använde en mall.",
+  "annual_report.about_lessons":
     "De tre följande avsnitten hämtas ur registret och kalendern av den som fryser rapporten. De sparas som de skickas in, och Samtal kontrollerar dem inte.",
-  "report.units": "Enhet för enhet",
-  "report.until": "Till och med",
-  "report.year_so_far": "{year} hittills",
+  "annual_report.units": "Enhet för enhet",
+  "annual_report.until": "Till och med",
+  "annual_report.year_so_far": "{year} hittills",
 
   "reports.none": "Inga samtal är rapporterade än. Börja med ”Rapportera samtal”.",
   "reports.add": "Rapportera samtal",

@@ -403,7 +403,7 @@ export default {
   "refusal.workplace_name_in_use": "{Party.the} already has a workplace of that name. Add the town to the name.",
   "refusal.wrong_import_status": "The import is at another step now. Reload the page.",
   "refusal.wrong_round": "The area is in another round now. Reload the page.",
-  "report.title": "Follow-up report",
+  "annual_report.title": "Annual report",
 
   "reports.title": "All reports",
 
@@ -426,7 +426,7 @@ export default {
   "tab.goals": "Progress",
   "tab.targets": "Targets",
   "tab.lessons": "What works",
-  "tab.report": "Report",
+  "tab.annual_report": "Report",
 
   "tab.calls": "Call list",
   "tab.members": "Lists",

@@ -408,7 +408,7 @@ export default {
   "refusal.workplace_name_in_use": "{Party.the} har redan en arbetsplats med det namnet. Lägg till orten i namnet.",
   "refusal.wrong_import_status": "Inläsningen är i ett annat steg nu. Ladda om sidan.",
   "refusal.wrong_round": "Området är i en annan omgång nu. Ladda om sidan.",
-  "report.title": "Uppföljning",
+  "annual_report.title": "Uppföljning",
 
   "reports.title": "Alla rapporter",
 
@@ -431,7 +431,7 @@ export default {
   "tab.goals": "Läget",
   "tab.targets": "Måltal",
   "tab.lessons": "Vad fungerar",
-  "tab.report": "Rapport",
+  "tab.annual_report": "Rapport",
 
   "tab.calls": "Ringlista",
   "tab.members": "Listor",

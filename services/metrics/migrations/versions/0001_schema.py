@@ -131,18 +131,18 @@ def upgrade() -> None:
         sa.UniqueConstraint("id"),
     )
     op.create_table(
-        "snapshot",
+        "frozen_report",
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("unit", sa.String(64), nullable=False, index=True),
         sa.Column("year", sa.Integer, nullable=False),
         sa.Column("first_year", sa.Integer, nullable=False),
         sa.Column("as_of", sa.Date, nullable=False),
-        sa.Column("taken_by", sa.Text, nullable=False),
-        sa.Column("taken_at", INSTANT, nullable=False),
+        sa.Column("frozen_by", sa.Text, nullable=False),
+        sa.Column("frozen_at", INSTANT, nullable=False),
         sa.Column("checksum", sa.String(64), nullable=False),
         sa.Column("content", sa.Text, nullable=False),
     )
-    forbid_changes("snapshot", "a snapshot is never changed")
+    forbid_changes("frozen_report", "a frozen report is never changed")
     op.create_table(
         "target",
         sa.Column("goal", sa.String(60), primary_key=True),

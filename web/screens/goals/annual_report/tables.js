@@ -8,8 +8,8 @@ import { t } from "../../../texts/app/index.js";
 import { formatNumber, formatShare } from "../../../texts/formats.js";
 import { translate } from "../../../texts/language.js";
 
-/** @typedef {Metrics["Report"]} Report */
-/** @typedef {Metrics["ReportGoal"]} Goal */
+/** @typedef {Metrics["AnnualReport"]} AnnualReport */
+/** @typedef {Metrics["AnnualReportGoal"]} Goal */
 
 /** One of the report's own texts. A frozen report may lack a language that the programme got later. @param {Record<string, string>} texts */
 export const textOf = (texts) => translate(texts) || (Object.values(texts)[0] ?? "");
@@ -23,7 +23,7 @@ export const section = (title, content) => html`<section><h3>${title}</h3>${cont
 /** @param {string} text */
 export const soft = (text) => html`<span class="soft">${text}</span>`;
 
-export const notReported = () => soft(t("report.not_reported"));
+export const notReported = () => soft(t("annual_report.not_reported"));
 
 /** @param {number | null} value */
 export const count = (value) => (value === null ? notReported() : formatNumber(value));
@@ -57,7 +57,7 @@ const defined = (name, meaning) => html`<b>${name}</b>${meaning ? html`<small>${
 export function result(goal) {
   if (goal.status === "not_reported") return notReported();
   if (goal.value === null && goal.split.waiting) return soft(t("goals.not_yet_late"));
-  if (goal.value === null) return soft(t(goal.wave ? "goals.too_few_answers" : "report.nobody_due"));
+  if (goal.value === null) return soft(t(goal.wave ? "goals.too_few_answers" : "annual_report.nobody_due"));
   return html`<b>${formatValue(goal, goal.value)}</b>`;
 }
 
@@ -65,11 +65,11 @@ export function result(goal) {
 function base({ counts, value, wave, split: { due, on_time = 0, took_part, waiting = 0 } }) {
   if (wave?.answers) {
     const interval = `${formatShare(wave.low ?? 0)}–${formatShare(wave.high ?? 1)}`;
-    return html`<small>${t("report.answers", { count: wave.answers })}</small><small>${interval}</small>`;
+    return html`<small>${t("annual_report.answers", { count: wave.answers })}</small><small>${interval}</small>`;
   }
   if (!due || due === waiting) return nothing;
   const tookPart = took_part && isOffer({ counts }) && { part: formatNumber(took_part), whole: formatNumber(due) };
-  return html`<small>${value === null ? t("report.due", { count: due }) : partOf(on_time, due - waiting)}</small>
+  return html`<small>${value === null ? t("annual_report.due", { count: due }) : partOf(on_time, due - waiting)}</small>
     ${tookPart ? html`<small>${t("goals.took_part", tookPart)}</small>` : nothing}`;
 }
 
@@ -88,7 +88,7 @@ function target(goal) {
 /** @param {Goal[]} goals */
 export const goalTable = (goals) =>
   table(
-    [t("report.measure"), t("goals.value"), t("goals.target"), t("report.baseline"), t("goals.status")],
+    [t("annual_report.measure"), t("goals.value"), t("goals.target"), t("annual_report.baseline"), t("goals.status")],
     goals.map((goal) => [
       defined(textOf(goal.name), textOf(goal.meaning)),
       html`${result(goal)}${base(goal)}`,
@@ -101,7 +101,7 @@ export const goalTable = (goals) =>
 
 /**
  * Figures without a target. A unit has only those that it is large enough to show.
- * @param {Report} report
+ * @param {AnnualReport} report
  * @param {string[]} keys
  */
 export const figureTable = ({ figures, year }, keys) =>
@@ -114,22 +114,22 @@ export const figureTable = ({ figures, year }, keys) =>
       return [
         [
           defined(labelOf(key), definitionOf(key)),
-          value === null && key.endsWith("_recruited") ? soft(t("report.too_few")) : count(value),
+          value === null && key.endsWith("_recruited") ? soft(t("annual_report.too_few")) : count(value),
         ],
       ];
     }),
     "figures",
   );
 
-/** The goals that the report follows over time and by unit. @param {Report} report */
+/** The goals that the report follows over time and by unit. @param {AnnualReport} report */
 export const keyFigures = ({ key_figures, goals }) =>
   key_figures.flatMap((key) => goals.filter((goal) => goal.key === key));
 
 /**
  * The key figures by year, month or unit.
- * @param {Report} report
+ * @param {AnnualReport} report
  * @param {string} label
- * @param {[Content, Pick<Metrics["ReportUnit"], "values">][]} rows
+ * @param {[Content, Pick<Metrics["AnnualReportUnit"], "values">][]} rows
  */
 export function keyFigureTable(report, label, rows, { hasBars = false } = {}) {
   const goals = keyFigures(report);

@@ -1,4 +1,4 @@
-/** The follow-up report as it stands now, and the unit's frozen reports. */
+/** The annual report as it stands now, and the unit's frozen reports. */
 
 /** @import { Screen } from "../../../types.js" */
 import { get, getAll, post } from "../../../api/client.js";
@@ -18,22 +18,22 @@ import { reportDocument } from "./document.js";
 import { readLessons } from "./lessons.js";
 import { periodMenu, yearsOf } from "./period.js";
 
-/** @param {{id: string}} snapshot */
-const addressOfFrozen = ({ id }) => addressOf(`/report/${id}`);
+/** @param {{id: string}} frozenReport */
+const addressOfFrozen = ({ id }) => addressOf(`/annual-report/${id}`);
 
 /**
- * @param {Metrics["Report"]} report
+ * @param {Metrics["AnnualReport"]} report
  * @param {string} id The same for each attempt, so that a repeated one freezes no second report.
  */
 async function freeze(report, id) {
   const { unit, name, year, first_year, lessons } = report;
-  const consequence = t("report.freeze_about", { unit: name, year: yearsOf(report) });
-  const action = t("report.freeze");
-  if (!(await confirm({ title: t("report.freeze_question"), consequence, action, isDestructive: false }))) return;
+  const consequence = t("annual_report.freeze_about", { unit: name, year: yearsOf(report) });
+  const action = t("annual_report.freeze");
+  if (!(await confirm({ title: t("annual_report.freeze_question"), consequence, action, isDestructive: false }))) return;
   await act(async () =>
     location.assign(
       addressOfFrozen(
-        await post("/metrics/snapshots", { body: { id, unit, year, first_year, ...(lessons && { lessons }) } }),
+        await post("/metrics/frozen-reports", { body: { id, unit, year, first_year, ...(lessons && { lessons }) } }),
       ),
     ),
   );
@@ -49,21 +49,21 @@ export default function reportScreen(context) {
   const yearMenu = loadYearMenu();
   const asked = Number(query.get("from"));
   const first_year = Number.isInteger(asked) && asked >= 2000 && asked < year ? asked : year;
-  const draft = load(() => get("/metrics/report", { query: { unit: unit.code, year, first_year } }));
+  const draft = load(() => get("/metrics/annual-report", { query: { unit: unit.code, year, first_year } }));
   const lessons = load(() => readLessons(context, first_year, year));
-  const frozen = load(() => getAll("/metrics/snapshots", { query: { unit: unit.code } }));
-  /** @type {Table<Metrics["SnapshotSummary"]>} */
+  const frozen = load(() => getAll("/metrics/frozen-reports", { query: { unit: unit.code } }));
+  /** @type {Table<Metrics["FrozenReportSummary"]>} */
   const table = new Table({
-    label: t("report.frozen_list"),
+    label: t("annual_report.frozen_list"),
     key: (each) => each.id,
-    empty: empty(t("report.none_frozen")),
+    empty: empty(t("annual_report.none_frozen")),
     columns: [
       {
-        label: t("report.title"),
-        cell: (each) => html`<a href=${addressOfFrozen(each)}>${t("report.heading", { year: yearsOf(each) })}</a>`,
+        label: t("annual_report.title"),
+        cell: (each) => html`<a href=${addressOfFrozen(each)}>${t("annual_report.heading", { year: yearsOf(each) })}</a>`,
       },
-      { label: t("report.until"), cell: (each) => formatDay(each.as_of) },
-      { label: t("report.frozen"), cell: (each) => formatInstant(each.taken_at) },
+      { label: t("annual_report.until"), cell: (each) => formatDay(each.as_of) },
+      { label: t("annual_report.frozen"), cell: (each) => formatInstant(each.frozen_at) },
     ],
   });
   return () => {
@@ -71,13 +71,13 @@ export default function reportScreen(context) {
     // A frozen report never changes, so it waits for all of its parts.
     const action =
       report?.has_data && report.lessons
-        ? button(t("report.freeze"), () => freeze(report, id), { variant: "primary" })
+        ? button(t("annual_report.freeze"), () => freeze(report, id), { variant: "primary" })
         : nothing;
     const years = yearMenu(year, (chosen) => location.assign(addressWith({ year: chosen })));
     const list = part(frozen, (rows) => table.view(rows));
     return page(
-      { title: t("goals.title"), tabTitle: t("report.title"), actions: action },
-      html`${card({ title: t("report.frozen_list") }, list)}<div class="buttons">${years}${periodMenu(yearMenu.first(), first_year, year)}</div>
+      { title: t("goals.title"), tabTitle: t("annual_report.title"), actions: action },
+      html`${card({ title: t("annual_report.frozen_list") }, list)}<div class="buttons">${years}${periodMenu(yearMenu.first(), first_year, year)}</div>
         ${lessons.error ? part(lessons, () => nothing) : nothing}${part(draft, (shown) => reportDocument(report ?? shown))}`,
     );
   };

@@ -20,81 +20,81 @@ from services.metrics.goals import leavers
 from services.metrics.reports import schemas
 
 
-class Snapshot(Base):
-    __tablename__ = "snapshot"
+class FrozenReport(Base):
+    __tablename__ = "frozen_report"
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
     unit: Mapped[str] = mapped_column(String(64), index=True)
     year: Mapped[int]
     first_year: Mapped[int]
     as_of: Mapped[date]
-    taken_by: Mapped[str] = mapped_column(Text)
-    taken_at: Mapped[datetime] = mapped_column(Instant)
+    frozen_by: Mapped[str] = mapped_column(Text)
+    frozen_at: Mapped[datetime] = mapped_column(Instant)
     checksum: Mapped[str] = mapped_column(String(64))
     content: Mapped[str] = mapped_column(Text)
 
 
-def find_snapshot(session: Session, request: schemas.SnapshotRequest, by: str) -> Snapshot | None:
+def find_frozen_report(session: Session, request: schemas.FrozenReportRequest, by: str) -> FrozenReport | None:
     """Return the snapshot with the requested id. Raises Conflict unless this is a replay."""
-    snapshot = session.get(Snapshot, request.id)
+    frozen_report = session.get(FrozenReport, request.id)
     replay = (request.unit, request.first_year or request.year, request.year, by)
     if (
-        snapshot
-        and (snapshot.unit, snapshot.first_year, snapshot.year, snapshot.taken_by) != replay
+        frozen_report
+        and (frozen_report.unit, frozen_report.first_year, frozen_report.year, frozen_report.frozen_by) != replay
     ):
-        raise Conflict("id_in_use", "Another snapshot has this `id`. Use a new one.")
-    return snapshot
+        raise Conflict("id_in_use", "Another frozen report has this `id`. Use a new one.")
+    return frozen_report
 
 
-def get_snapshot(session: Session, snapshot_id: UUID) -> Snapshot:
-    snapshot = session.get(Snapshot, snapshot_id)
-    if snapshot is None:
-        raise NotFound("There is no such snapshot. `GET /snapshots` lists those of a unit.")
-    return snapshot
+def get_frozen_report(session: Session, frozen_report_id: UUID) -> FrozenReport:
+    frozen_report = session.get(FrozenReport, frozen_report_id)
+    if frozen_report is None:
+        raise NotFound("There is no such frozen report. `GET /frozen-reports` lists those of a unit.")
+    return frozen_report
 
 
-def list_snapshots(
-    session: Session, query: schemas.SnapshotsQuery
-) -> Page[schemas.SnapshotSummary]:
-    of_unit = select(Snapshot).where(Snapshot.unit == query.unit).options(defer(Snapshot.content))
-    rows = page(session, of_unit, (Snapshot.taken_at, Snapshot.id), query)
-    return Page([from_attributes(schemas.SnapshotSummary, row) for row in rows.items], rows.next)
+def list_frozen_reports(
+    session: Session, query: schemas.FrozenReportsQuery
+) -> Page[schemas.FrozenReportSummary]:
+    of_unit = select(FrozenReport).where(FrozenReport.unit == query.unit).options(defer(FrozenReport.content))
+    rows = page(session, of_unit, (FrozenReport.frozen_at, FrozenReport.id), query)
+    return Page([from_attributes(schemas.FrozenReportSummary, row) for row in rows.items], rows.next)
 
 
-def redact_snapshot(snapshot: Snapshot, caller: Caller, tree: Tree) -> schemas.SnapshotResponse:
+def redact_frozen_report(frozen_report: FrozenReport, caller: Caller, tree: Tree) -> schemas.FrozenReportResponse:
     """Remove what the caller may not read, and recompute the checksum.
 
     With the checksum of the full snapshot, the caller could find the removed values by brute force.
     """
-    path = tree.path(snapshot.unit)
+    path = tree.path(frozen_report.unit)
     if leavers.may_read(caller, leavers.COUNTER, path):
-        return from_attributes(schemas.SnapshotResponse, snapshot)
-    content = orjson.loads(snapshot.content)
+        return from_attributes(schemas.FrozenReportResponse, frozen_report)
+    content = orjson.loads(frozen_report.content)
     for name in ("goals", "earlier_goals"):
         content[name] = [g for g in content[name] if leavers.may_read(caller, g["counts"], path)]
     # The lessons tell of leavers too, and name templates that the unit has not shared.
     content["lessons"] = None
     body = orjson.dumps(content, option=orjson.OPT_SORT_KEYS)
     return from_attributes(
-        schemas.SnapshotResponse, snapshot, checksum=sha256(body).hexdigest(), content=body.decode()
+        schemas.FrozenReportResponse, frozen_report, checksum=sha256(body).hexdigest(), content=body.decode()
     )
 
 
-def store_snapshot(
-    session: Session, request: schemas.SnapshotRequest, report: schemas.Report, by: str
-) -> tuple[Snapshot, bool]:
+def store_frozen_report(
+    session: Session, request: schemas.FrozenReportRequest, report: schemas.AnnualReport, by: str
+) -> tuple[FrozenReport, bool]:
     """Return the stored snapshot, and whether it is new."""
     body = orjson.dumps(asdict(report), option=orjson.OPT_SORT_KEYS)
-    snapshot = Snapshot(
+    frozen_report = FrozenReport(
         id=request.id,
         unit=request.unit,
         year=request.year,
         first_year=report.first_year,
         as_of=report.as_of,
-        taken_by=by,
-        taken_at=clock.now(),
+        frozen_by=by,
+        frozen_at=clock.now(),
         checksum=sha256(body).hexdigest(),
         content=body.decode(),
     )
-    new = insert_ignore(session, Snapshot, [snapshot], "id")
-    return find_snapshot(session, request, by) or snapshot, bool(new)
+    new = insert_ignore(session, FrozenReport, [frozen_report], "id")
+    return find_frozen_report(session, request, by) or frozen_report, bool(new)

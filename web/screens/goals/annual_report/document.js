@@ -1,6 +1,6 @@
-/** The follow-up report as a document, the same on the screen and on paper. */
+/** The annual report as a document, the same on the screen and on paper. */
 
-/** @import { Goal, Report } from "./tables.js" */
+/** @import { Goal, AnnualReport } from "./tables.js" */
 import { loadStyles } from "../../../parts/drawing.js";
 import { html, nothing } from "../../../parts/html.js";
 import { bar, tag } from "../../../parts/layout.js";
@@ -44,7 +44,7 @@ const FIGURES = {
   organisation: "",
 };
 
-/** @param {Report} report */
+/** @param {AnnualReport} report */
 const isOver = ({ as_of }) => as_of.endsWith("-12-31");
 
 /** @param {Goal} goal */
@@ -54,36 +54,36 @@ const headline = (goal) => html`<div data-goal=${goal.key}>
     ${goal.target ? t("goals.of_target", { target: formatValue(goal, goal.target) }) : nothing}</p>
   ${goal.target && goal.value ? bar(goal.value / goal.target) : nothing}${status(goal)}</div>`;
 
-/** @param {Report} report */
+/** @param {AnnualReport} report */
 function coverage({ coverage: { branches, anything, ...kinds } }) {
   if (branches < 2) return nothing;
-  return html`<li><b>${t("report.coverage", { part: anything, whole: branches })}</b>
-    ${anything ? t("report.coverage_kinds", kinds) : nothing}</li>`;
+  return html`<li><b>${t("annual_report.coverage", { part: anything, whole: branches })}</b>
+    ${anything ? t("annual_report.coverage_kinds", kinds) : nothing}</li>`;
 }
 
-/** What a reader must know before trusting the numbers. @param {Report} report */
+/** What a reader must know before trusting the numbers. @param {AnnualReport} report */
 function notes(report) {
   const imported = report.goals.find(({ counts }) => counts === "recruited")?.split.import;
   const texts = [
-    t("report.about_missing"),
-    !isOver(report) && t("report.unfinished", { day: formatDay(report.as_of) }),
-    report.lagging && t("report.lagging"),
-    imported && t("report.imported", { count: imported }),
-    ...report.goals.map((goal) => goal.parts_exceed_target && t("report.parts_exceed", { goal: textOf(goal.name) })),
+    t("annual_report.about_missing"),
+    !isOver(report) && t("annual_report.unfinished", { day: formatDay(report.as_of) }),
+    report.lagging && t("annual_report.lagging"),
+    imported && t("annual_report.imported", { count: imported }),
+    ...report.goals.map((goal) => goal.parts_exceed_target && t("annual_report.parts_exceed", { goal: textOf(goal.name) })),
     ...report.moves.map(({ name, moved_on, old_parent, new_parent }) =>
-      t("report.moved", { name, day: formatDay(moved_on), from: old_parent, to: new_parent }),
+      t("annual_report.moved", { name, day: formatDay(moved_on), from: old_parent, to: new_parent }),
     ),
   ];
   const items = texts.filter(Boolean).map((text) => html`<li>${text}</li>`);
-  return section(t("report.notes"), html`<ul>${coverage(report)}${items}</ul>`);
+  return section(t("annual_report.notes"), html`<ul>${coverage(report)}${items}</ul>`);
 }
 
-/** @param {Report} report */
+/** @param {AnnualReport} report */
 function trends(report) {
   const { years, months, key_figures } = report;
   if (!key_figures.length) return nothing;
   const year = (/** @type {string} */ day) =>
-    day.endsWith("-12-31") ? day.slice(0, 4) : t("report.year_so_far", { year: day.slice(0, 4) });
+    day.endsWith("-12-31") ? day.slice(0, 4) : t("annual_report.year_so_far", { year: day.slice(0, 4) });
   const byYear = keyFigureTable(
     report,
     t("goals.year"),
@@ -92,33 +92,33 @@ function trends(report) {
   );
   const byMonth = keyFigureTable(
     report,
-    t("report.month"),
+    t("annual_report.month"),
     months.map((row) => [capitalise(formatDate(row.last_day, { month: "long" })), row]),
     { hasBars: true },
   );
   const hasMembers = keyFigures(report).some(({ counts }) => counts === "members");
-  const about = hasMembers ? html`<p class="soft">${t("report.about_trends")}</p>` : nothing;
+  const about = hasMembers ? html`<p class="soft">${t("annual_report.about_trends")}</p>` : nothing;
   return section(t("goals.over_time"), html`${about}${years.length > 1 ? byYear : nothing}${byMonth}`);
 }
 
 /**
- * @param {Report} report
+ * @param {AnnualReport} report
  * @param {keyof typeof FIGURES} name
  */
 function chapter(report, name) {
   const keys = FIGURES[name].split(/\s+/).filter((key) => key in report.figures);
   const goals = report.goals.filter((goal) => goal.chapter === name);
   if (!goals.length && !keys.length) return nothing;
-  return section(t(`report.chapter.${name}`), html`${goalTable(goals)}${goals.map(split)}${figureTable(report, keys)}`);
+  return section(t(`annual_report.chapter.${name}`), html`${goalTable(goals)}${goals.map(split)}${figureTable(report, keys)}`);
 }
 
-/** @param {Report} report */
+/** @param {AnnualReport} report */
 function panel(report) {
   if (!report.has_panel) return nothing;
   const goals = report.goals.filter(({ kind }) => kind === "panel");
   const wave = goals[0]?.wave;
-  const about = wave ? t("report.about_panel", { day: formatDay(wave.closed_on) }) : t("report.no_wave");
-  const content = html`<p class="soft">${goals.length ? about : t("report.no_panel")}</p>${goalTable(wave ? goals : [])}`;
+  const about = wave ? t("annual_report.about_panel", { day: formatDay(wave.closed_on) }) : t("annual_report.no_wave");
+  const content = html`<p class="soft">${goals.length ? about : t("annual_report.no_panel")}</p>${goalTable(wave ? goals : [])}`;
   return section(t("goals.group.panel"), content);
 }
 
@@ -126,10 +126,10 @@ function panel(report) {
 function fulfilment(level) {
   if (!level) return "";
   if (!level.fulfilled) return notReported();
-  return level.units === 1 ? html`<b>${t("report.fulfilled")}</b>` : partOf(level.fulfilled, level.units);
+  return level.units === 1 ? html`<b>${t("annual_report.fulfilled")}</b>` : partOf(level.fulfilled, level.units);
 }
 
-/** @param {Report} report */
+/** @param {AnnualReport} report */
 function commitments({ commitments }) {
   if (!commitments.length) return nothing;
   const used = new Set(commitments.flatMap(({ levels }) => levels.map(({ level }) => level)));
@@ -138,12 +138,12 @@ function commitments({ commitments }) {
     capitalise(textOf(each.undertaking)),
     ...levels.map((name) => fulfilment(each.levels.find(({ level }) => level === name))),
   ]);
-  const labels = [t("report.commitment"), ...levels.map((level) => t(`report.level.${level}`))];
-  const about = html`<p class="soft">${t("report.about_commitments")}</p>`;
-  return section(t("report.commitments"), html`${about}${table(labels, rows, "commitments")}`);
+  const labels = [t("annual_report.commitment"), ...levels.map((level) => t(`annual_report.level.${level}`))];
+  const about = html`<p class="soft">${t("annual_report.about_commitments")}</p>`;
+  return section(t("annual_report.commitments"), html`${about}${table(labels, rows, "commitments")}`);
 }
 
-/** @param {Report} report */
+/** @param {AnnualReport} report */
 function unitsBelow(report) {
   if (!report.units.length || !report.key_figures.length) return nothing;
   const sorted = report.units.toSorted((a, b) => compareTexts(a.name, b.name));
@@ -152,10 +152,10 @@ function unitsBelow(report) {
     t("goals.unit"),
     sorted.map((row) => [row.name, row]),
   );
-  return section(t("report.units"), html`<p class="soft">${t("report.about_units")}</p>${list}`);
+  return section(t("annual_report.units"), html`<p class="soft">${t("annual_report.about_units")}</p>${list}`);
 }
 
-/** @param {Report} report */
+/** @param {AnnualReport} report */
 const body = (report) => html`
   ${wholePeriod(report)}
   <div class="headlines">${report.goals.filter(({ main }) => main).map(headline)}</div>
@@ -163,32 +163,32 @@ const body = (report) => html`
   ${chapter(report, "education")}${panel(report)}${chapter(report, "organisation")}${commitments(report)}
   ${unitsBelow(report)}${report.lessons ? lessonSections(report.lessons) : nothing}`;
 
-/** @param {Metrics["SnapshotResponse"]} frozen */
-function describeFreezing({ taken_at, content: { frozen_by } }) {
-  const who = frozen_by?.posts.map(postName).join(", ") || t("report.other_system");
-  return t("report.frozen_at", { time: formatInstant(taken_at), who, unit: frozen_by?.unit_name ?? "" });
+/** @param {Metrics["FrozenReportResponse"]} frozen */
+function describeFreezing({ frozen_at, content: { frozen_by } }) {
+  const who = frozen_by?.posts.map(postName).join(", ") || t("annual_report.other_system");
+  return t("annual_report.frozen_at", { time: formatInstant(frozen_at), who, unit: frozen_by?.unit_name ?? "" });
 }
 
 /**
  * Without `frozen`, the document says that it is a draft.
- * @param {Report} report
- * @param {Metrics["SnapshotResponse"]} [frozen]
+ * @param {AnnualReport} report
+ * @param {Metrics["FrozenReportResponse"]} [frozen]
  */
 export function reportDocument(report, frozen) {
   const [unit, year] = [report.name, report.year];
-  const state = frozen ? describeFreezing(frozen) : t("report.draft_about");
+  const state = frozen ? describeFreezing(frozen) : t("annual_report.draft_about");
   const source =
     frozen &&
-    html`<footer>${t("report.source")} ${location.origin}/report/${frozen.id}<br>
-    ${t("report.checksum")} ${frozen.checksum}</footer>`;
+    html`<footer>${t("annual_report.source")} ${location.origin}/annual-report/${frozen.id}<br>
+    ${t("annual_report.checksum")} ${frozen.checksum}</footer>`;
   return html`<article class="card report">
     <header>
       <p class="brand">${logoImage()}${organisation.name ?? "Samtal"}</p>
-      <h2>${t("report.heading", { year: yearsOf(report) })}</h2>
+      <h2>${t("annual_report.heading", { year: yearsOf(report) })}</h2>
       <p class="unit">${report.has_data ? t("goals.as_of", { unit, day: formatDay(report.as_of) }) : unit}</p>
-      ${report.has_data ? html`<p class="soft">${frozen ? nothing : tag(t("report.draft"), "warning")} ${state}</p>` : nothing}
+      ${report.has_data ? html`<p class="soft">${frozen ? nothing : tag(t("annual_report.draft"), "warning")} ${state}</p>` : nothing}
     </header>
-    ${report.has_data ? body(report) : html`<p>${t("report.no_data", { unit, year })}</p>`}
+    ${report.has_data ? body(report) : html`<p>${t("annual_report.no_data", { unit, year })}</p>`}
     ${source}
   </article>`;
 }

@@ -29,7 +29,7 @@ from services.metrics.trends.series import StepReader, cut_into_steps
 EARLIER_YEARS = 3
 
 
-def write_report(
+def write_annual_report(
     session: Session,
     tree: Tree,
     unit: str,
@@ -37,7 +37,7 @@ def write_report(
     *,
     since: int | None = None,
     lagging: bool = False,
-) -> schemas.Report:
+) -> schemas.AnnualReport:
     """With `since`, the report also has the goals of each year from that one."""
     since = since or period.year
     if since > period.year:
@@ -46,7 +46,7 @@ def write_report(
     reader = GoalReader(session, subtree.tree_on(tree, history, period.as_of), period)
     board, has_data = reader.board(unit), _has_data(reader, unit)
     key_figures = _key_figures(tree.check_known(unit).kind, period.year)
-    return schemas.Report(
+    return schemas.AnnualReport(
         unit=unit,
         name=board.name,
         year=period.year,
@@ -107,10 +107,10 @@ def _figure(key: str, value: float | None) -> float | None:
 
 def _goal(
     reader: GoalReader, unit: str, response: GoalResponse, *, has_data: bool
-) -> schemas.ReportGoal:
+) -> schemas.AnnualReportGoal:
     goal, split = GOALS[response.key], response.split if has_data else {}
     result = from_attributes(
-        schemas.ReportGoal,
+        schemas.AnnualReportGoal,
         response,
         year=reader.period.year,
         name=goal.name,
@@ -134,10 +134,10 @@ def _goal(
 
 def _earlier_goals(
     reader: GoalReader, tree: Tree, unit: str, since: int
-) -> list[schemas.ReportGoal]:
+) -> list[schemas.AnnualReportGoal]:
     """Return each year's goals as that year's own report has them."""
     history = load_history(reader.session)
-    goals: list[schemas.ReportGoal] = []
+    goals: list[schemas.AnnualReportGoal] = []
     for year in range(since, reader.period.year):
         period = Period(year, reader.period.day)
         of_year = GoalReader(reader.session, subtree.tree_on(tree, history, period.as_of), period)
@@ -169,24 +169,24 @@ def _values(goals: Sequence[Goal], measures: Mapping[str, int]) -> dict[str, flo
     return {goal.key: _reported(goal, goal.value(measures)) for goal in goals}
 
 
-def _years(reader: GoalReader, unit: str, goals: Sequence[Goal]) -> list[schemas.ReportPeriod]:
+def _years(reader: GoalReader, unit: str, goals: Sequence[Goal]) -> list[schemas.AnnualReportPeriod]:
     """Return the report's year and the years before it, without those that lack data."""
     years = []
     for year in range(reader.period.year - EARLIER_YEARS, reader.period.year + 1):
         of_year = replace(reader, period=Period(year, reader.period.day))
         if _has_data(of_year, unit):
             figures = _values(goals, of_year.measures([unit])[unit])
-            years.append(schemas.ReportPeriod(last_day=of_year.period.as_of, values=figures))
+            years.append(schemas.AnnualReportPeriod(last_day=of_year.period.as_of, values=figures))
     return years
 
 
-def _months(reader: GoalReader, unit: str, goals: Sequence[Goal]) -> list[schemas.ReportPeriod]:
+def _months(reader: GoalReader, unit: str, goals: Sequence[Goal]) -> list[schemas.AnnualReportPeriod]:
     last = reader.period.as_of
     months = cut_into_steps(date(last.year, 1, 1), last, "month")
     series = StepReader(reader.session, unit, months, last)
     values = {goal.key: series.values(goal) for goal in goals}
     return [
-        schemas.ReportPeriod(
+        schemas.AnnualReportPeriod(
             last_day=month.last,
             values={goal.key: _reported(goal, values[goal.key][index].value) for goal in goals},
         )
@@ -194,13 +194,13 @@ def _months(reader: GoalReader, unit: str, goals: Sequence[Goal]) -> list[schema
     ]
 
 
-def _units(reader: GoalReader, unit: str, goals: Sequence[Goal]) -> list[schemas.ReportUnit]:
+def _units(reader: GoalReader, unit: str, goals: Sequence[Goal]) -> list[schemas.AnnualReportUnit]:
     """Return the units one level down. A closed unit is left out unless it has figures."""
     nodes = reader.units_below(unit, None)
     measures = reader.measures([node.code for node in nodes])
     figures = {node.code: _values(goals, measures[node.code]) for node in nodes}
     return [
-        schemas.ReportUnit(unit=node.code, name=node.name, values=figures[node.code])
+        schemas.AnnualReportUnit(unit=node.code, name=node.name, values=figures[node.code])
         for node in nodes
         if node.open or any(figures[node.code].values())
     ]

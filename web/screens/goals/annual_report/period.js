@@ -1,6 +1,6 @@
 /** A report that covers several years. */
 
-/** @import { Goal, Report } from "./tables.js" */
+/** @import { Goal, AnnualReport } from "./tables.js" */
 import { addressWith } from "../../../parts/address.js";
 import { html, keyed, nothing } from "../../../parts/html.js";
 import { formatValue } from "../../../subjects/goals/goal_card.js";
@@ -24,22 +24,22 @@ export function periodMenu(earliest, chosen, year) {
   if (first >= year) return nothing;
   const label = (/** @type {number} */ first_year) => {
     const years = yearsOf({ first_year, year });
-    if (first_year === year) return t("report.only_year", { year: years });
-    return first_year === earliest ? t("report.whole_period", { years }) : years;
+    if (first_year === year) return t("annual_report.only_year", { year: years });
+    return first_year === earliest ? t("annual_report.whole_period", { years }) : years;
   };
   const choose = (/** @type {Event & {target: HTMLSelectElement}} */ event) =>
     location.assign(addressWith({ from: event.target.value }));
   const options = Array.from({ length: year - first + 1 }, (_, index) => year - index).map((each) =>
     keyed(each, html`<option value=${each} ?selected=${each === chosen}>${label(each)}</option>`),
   );
-  return html`<select class="ds-input year" aria-label=${t("report.period")} autocomplete="off" @change=${choose}>${options}</select>`;
+  return html`<select class="ds-input year" aria-label=${t("annual_report.period")} autocomplete="off" @change=${choose}>${options}</select>`;
 }
 
 /** @param {Goal | undefined} goal */
 function resultOfYear(goal) {
   if (!goal) return "";
   const value = formatValue(goal, goal.target);
-  const target = t(goal.kind === "ceiling" ? "goals.at_most" : "report.target_was", { target: value });
+  const target = t(goal.kind === "ceiling" ? "goals.at_most" : "annual_report.target_was", { target: value });
   return html`${result(goal)}${goal.target ? html`<small>${target}</small>` : nothing}<div>${status(goal)}</div>`;
 }
 
@@ -50,7 +50,7 @@ function sumOf(years) {
   return reported[0] ? html`<b>${formatValue(reported[0], sum)}</b>` : "";
 }
 
-/** Each goal in each year, and the heading for the last year's details. @param {Report} report */
+/** Each goal in each year, and the heading for the last year's details. @param {AnnualReport} report */
 export function wholePeriod({ first_year, year, earlier_goals, goals }) {
   if (first_year === year) return nothing;
   const all = [...goals, ...earlier_goals];
@@ -66,9 +66,9 @@ export function wholePeriod({ first_year, year, earlier_goals, goals }) {
       ...(hasSum ? [sumOf(row)] : []),
     ]);
     tables.push(
-      table([t("goals.target"), ...shown.map(String), ...(hasSum ? [t("report.sum")] : [])], cells, "period"),
+      table([t("goals.target"), ...shown.map(String), ...(hasSum ? [t("annual_report.sum")] : [])], cells, "period"),
     );
   }
-  return html`${section(t("report.year_by_year"), html`<p class="soft">${t("report.about_period")}</p>${tables}`)}
-    <h3>${t("report.last_year", { year: String(year) })}</h3>`;
+  return html`${section(t("annual_report.year_by_year"), html`<p class="soft">${t("annual_report.about_period")}</p>${tables}`)}
+    <h3>${t("annual_report.last_year", { year: String(year) })}</h3>`;
 }

@@ -100,11 +100,11 @@ export function lessonSections(lessons) {
     [t("meetings.template"), ...USAGE_COLUMNS.map(({ label }) => label)],
     templates.map((template) => [template.title, ...USAGE_COLUMNS.map(({ cell }) => cell(template))]),
   );
-  const aboutTrials = note(t(trials.length ? "report.about_trials" : "report.no_trials"));
-  const aboutTemplates = note(t(templates.length ? "report.about_templates" : "report.no_templates"));
+  const aboutTrials = note(t(trials.length ? "annual_report.about_trials" : "annual_report.no_trials"));
+  const aboutTemplates = note(t(templates.length ? "annual_report.about_templates" : "annual_report.no_templates"));
   // The warning comes first, so that it is read before anything that the sender wrote.
-  return html`<div class="sent">${note(t("report.about_lessons"))}
+  return html`<div class="sent">${note(t("annual_report.about_lessons"))}
     ${section(t("retention.title"), retention(lessons))}
-    ${section(t("report.trials"), html`${aboutTrials}${trials.map(trialResult)}`)}
-    ${section(t("report.templates"), html`${aboutTemplates}${usage}`)}</div>`;
+    ${section(t("annual_report.trials"), html`${aboutTrials}${trials.map(trialResult)}`)}
+    ${section(t("annual_report.templates"), html`${aboutTemplates}${usage}`)}</div>`;
 }

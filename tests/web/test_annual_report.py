@@ -1,4 +1,4 @@
-"""The follow-up report in a browser, and on paper."""
+"""The annual report in a browser, and on paper."""
 
 import re
 from uuid import uuid4
@@ -18,7 +18,7 @@ A4_POINTS = (595, 842)
 
 def freeze(page: Page) -> None:
     """Freeze this year's report of the chair's unit. The page stays on the report."""
-    page.goto("/report")
+    page.goto("/annual-report")
     page.get_by_role("button", name="Frys rapporten").click()
     page.get_by_role("dialog").get_by_role("button", name="Frys rapporten").click()
     expect(page.get_by_text("Siffrorna ändras inte.")).to_be_visible()
@@ -58,6 +58,6 @@ def test_frozen_report_keeps_its_figures(page: Page, embedded: System) -> None:
     expect(page.locator(".report header")).to_contain_text("av ordförande (Västerbotten).")
     expect(cells.nth(2)).to_have_text("7")
 
-    page.goto("/report?year=2001")
+    page.goto("/annual-report?year=2001")
     expect(page.locator(".report")).to_contain_text("Det finns inga uppgifter om Västerbotten")
     expect(page.get_by_role("button", name="Frys rapporten")).to_have_count(0)

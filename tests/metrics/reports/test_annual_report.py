@@ -1,4 +1,4 @@
-"""Tests what the follow-up report says, above all about what is missing."""
+"""Tests what the annual report says, above all about what is missing."""
 
 from datetime import date
 from uuid import uuid4
@@ -11,8 +11,8 @@ from services.metrics.counting.panel_answers import PanelCount
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
 from services.metrics.goals.targets.use_cases import set_target
-from services.metrics.reports.follow_up import first_year, write_report
-from services.metrics.reports.schemas import Report, ReportGoal
+from services.metrics.reports.annual_report import first_year, write_annual_report
+from services.metrics.reports.schemas import AnnualReport, AnnualReportGoal
 from tests.metrics.factories import (
     ONCE,
     TODAY,
@@ -33,19 +33,19 @@ def count(metrics: Metrics, *increments: tuple[str, str, date, int]) -> None:
             increment(session, *each)
 
 
-def report_of(metrics: Metrics, unit: str, year: int = 2025) -> Report:
+def report_of(metrics: Metrics, unit: str, year: int = 2025) -> AnnualReport:
     with metrics.database.read_only() as session:
-        return write_report(session, load_tree(session), unit, Period(year, TODAY))
+        return write_annual_report(session, load_tree(session), unit, Period(year, TODAY))
 
 
-def goals_of(report: Report) -> dict[str, ReportGoal]:
+def goals_of(report: AnnualReport) -> dict[str, AnnualReportGoal]:
     return {goal.key: goal for goal in report.goals}
 
 
 def test_period_has_the_goals_of_each_year_with_data(metrics: Metrics) -> None:
     count(metrics, *(("1001", "conversations.door", date(y, 5, 1), y) for y in (2022, 2024, 2025)))
     with metrics.database.read_only() as session:
-        report = write_report(session, load_tree(session), "north", Period(2025, TODAY), since=2021)
+        report = write_annual_report(session, load_tree(session), "north", Period(2025, TODAY), since=2021)
     earlier = [report_of(metrics, "north", year).goals for year in (2022, 2024)]
     assert report.earlier_goals == earlier[0] + earlier[1]
     values = {goal.year: goal.value for goal in report.earlier_goals if goal.key == "conversations"}

@@ -1,4 +1,4 @@
-"""Tests that snapshots freeze the follow-up report and cannot be changed."""
+"""Tests that a frozen annual report cannot be changed."""
 
 import json
 from hashlib import sha256
@@ -17,22 +17,22 @@ from infra.security.caller import Caller
 from infra.validation.schema import dump
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
-from services.metrics.reports.follow_up import write_report
-from services.metrics.reports.schemas import SnapshotRequest, SnapshotResponse
-from services.metrics.reports.snapshots import get_snapshot, redact_snapshot, store_snapshot
+from services.metrics.reports.annual_report import write_annual_report
+from services.metrics.reports.schemas import FrozenReportRequest, FrozenReportResponse
+from services.metrics.reports.frozen_reports import get_frozen_report, redact_frozen_report, store_frozen_report
 from tests.conftest import System
 from tests.contract.given.values import LESSONS
 from tests.metrics.factories import TODAY, fetch_goal, increment, new_goal
 from tests.metrics.feeds import Metrics
 
 
-def post_snapshot(system: System, status: int = 201, **changes: Any) -> dict[str, Any]:
-    """Request a snapshot of Malmö in 2023, check the status code and return the response body."""
+def post_frozen_report(system: System, status: int = 201, **changes: Any) -> dict[str, Any]:
+    """Freeze the report of Malmö in 2023, check the status code and return the response body."""
     body = {"unit": "1280", "year": 2023, **changes}
-    response = system.call("POST", "metrics", "/snapshots", body)
+    response = system.call("POST", "metrics", "/frozen-reports", body)
     assert response.status_code == status, response.text
-    snapshot: dict[str, Any] = response.json()
-    return snapshot
+    frozen_report: dict[str, Any] = response.json()
+    return frozen_report
 
 
 def log_conversations(system: System) -> int:
@@ -48,34 +48,34 @@ def checksum_of(content: object) -> str:
     return sha256(plain.encode()).hexdigest()
 
 
-def test_snapshot_is_unaffected_by_later_events(system: System) -> None:
+def test_frozen_report_is_unaffected_by_later_events(system: System) -> None:
     before = log_conversations(system)
-    first = post_snapshot(system)
+    first = post_frozen_report(system)
     assert first["checksum"] == checksum_of(first["content"])
-    draft = system.call("GET", "metrics", "/report?unit=1280&year=2023").json()
-    party = system.call("GET", "metrics", "/report").json()["name"]
+    draft = system.call("GET", "metrics", "/annual-report?unit=1280&year=2023").json()
+    party = system.call("GET", "metrics", "/annual-report").json()["name"]
     draft["frozen_by"] = {"posts": [], "unit_name": party}
     assert first["content"] == {**draft, "lagging": first["content"]["lagging"]}
     after = log_conversations(system)
-    assert post_snapshot(system, 200, id=first["id"]) == first
-    assert system.call("GET", "metrics", f"/snapshots/{first['id']}").json() == first
-    second = post_snapshot(system)
+    assert post_frozen_report(system, 200, id=first["id"]) == first
+    assert system.call("GET", "metrics", f"/frozen-reports/{first['id']}").json() == first
+    second = post_frozen_report(system)
     values = [each["content"]["years"][-1]["values"]["conversations"] for each in (first, second)]
     assert values == [before, after] == [before, before + 7]
-    listed = system.call("GET", "metrics", "/snapshots?unit=1280").json()["items"]
+    listed = system.call("GET", "metrics", "/frozen-reports?unit=1280").json()["items"]
     assert [each["id"] for each in listed[:2]] == [second["id"], first["id"]]
-    post_snapshot(system, 409, id=first["id"], unit="skane")
+    post_frozen_report(system, 409, id=first["id"], unit="skane")
 
 
-def test_snapshot_includes_leavers_even_if_creator_cannot_see_them(system: System) -> None:
+def test_frozen_report_includes_leavers_even_if_creator_cannot_see_them(system: System) -> None:
     body = {"id": str(uuid4()), "year": 2023, "unit": "1280"}
     token = system.token("metrics:targets", "1280")
-    first, replay = (system.call("POST", "metrics", "/snapshots", body, token) for _ in range(2))
+    first, replay = (system.call("POST", "metrics", "/frozen-reports", body, token) for _ in range(2))
     assert (first.status_code, replay.status_code) == (201, 200)
     assert first.json() == replay.json()
     assert "members_left" not in first.text
     assert first.json()["checksum"] == checksum_of(first.json()["content"])
-    path = f"/snapshots/{body['id']}"
+    path = f"/frozen-reports/{body['id']}"
     whole = system.call("GET", "metrics", path)
     assert "members_left" in whole.text
     for unit, expected in (("1280", whole), ("1281", first)):
@@ -84,70 +84,70 @@ def test_snapshot_includes_leavers_even_if_creator_cannot_see_them(system: Syste
 
 
 def test_lessons_are_frozen_and_kept_from_other_units(system: System) -> None:
-    frozen = post_snapshot(system, first_year=2021, lessons=LESSONS)
+    frozen = post_frozen_report(system, first_year=2021, lessons=LESSONS)
     assert (frozen["first_year"], frozen["content"]["lessons"]) == (2021, LESSONS)
     assert frozen["checksum"] == checksum_of(frozen["content"])
     outsider = system.token("metrics:read membership:read", "1281")
-    seen = system.call("GET", "metrics", f"/snapshots/{frozen['id']}", token=outsider).json()
+    seen = system.call("GET", "metrics", f"/frozen-reports/{frozen['id']}", token=outsider).json()
     assert (seen["content"]["lessons"], seen["checksum"]) == (None, checksum_of(seen["content"]))
-    post_snapshot(system, 409, id=frozen["id"], first_year=2022)
+    post_frozen_report(system, 409, id=frozen["id"], first_year=2022)
 
 
 def test_curves_cannot_give_the_table_endless_columns(system: System) -> None:
     curve = {"by": "unit", "name": "Malmö", "members": 40}
     curves = [curve | {"points": [{"months": n, "percent": 85}]} for n in range(1, 14)]
-    refusal = post_snapshot(system, 422, lessons=LESSONS | {"curves": curves})
+    refusal = post_frozen_report(system, 422, lessons=LESSONS | {"curves": curves})
     assert set(refusal["errors"]) == {"lessons.curves"}
 
 
 def test_earlier_years_keep_leavers_from_other_units(system: System) -> None:
     log_conversations(system)
-    frozen = post_snapshot(system, first_year=2023, year=2024)
+    frozen = post_frozen_report(system, first_year=2023, year=2024)
     outsider = system.token("metrics:read membership:read", "1281")
     assert "members_left" in str(frozen["content"]["earlier_goals"])
-    for path in (f"/snapshots/{frozen['id']}", "/report?unit=1280&first_year=2023&year=2024"):
+    for path in (f"/frozen-reports/{frozen['id']}", "/annual-report?unit=1280&first_year=2023&year=2024"):
         seen = system.call("GET", "metrics", path, token=outsider)
         assert seen.ok
         assert "members_left" not in seen.text
 
 
 def test_first_year_cannot_follow_the_last(system: System) -> None:
-    assert set(post_snapshot(system, 422, first_year=2024)["errors"]) == {"first_year"}
+    assert set(post_frozen_report(system, 422, first_year=2024)["errors"]) == {"first_year"}
 
 
 def test_year_that_has_not_begun_cannot_be_frozen(system: System) -> None:
-    assert set(post_snapshot(system, 422, year=today().year + 1)["errors"]) == {"year"}
+    assert set(post_frozen_report(system, 422, year=today().year + 1)["errors"]) == {"year"}
 
 
-def test_database_rejects_changes_to_snapshots(metrics: Metrics, postgresql: Metrics) -> None:
+def test_database_rejects_changes_to_frozen_reports(metrics: Metrics, postgresql: Metrics) -> None:
     for database in (metrics.database, postgresql.database):
-        request = SnapshotRequest(year=TODAY.year)
+        request = FrozenReportRequest(year=TODAY.year)
         with database.transaction() as session:
             increment(session, "1001", "conversations.door", TODAY, 3)
-            report = write_report(session, load_tree(session), "SE", Period(TODAY.year, TODAY))
-            store_snapshot(session, request, report, "somebody")
-        for statement in ("UPDATE snapshot SET content = '{}'", "DELETE FROM snapshot"):
+            report = write_annual_report(session, load_tree(session), "SE", Period(TODAY.year, TODAY))
+            store_frozen_report(session, request, report, "somebody")
+        for statement in ("UPDATE frozen_report SET content = '{}'", "DELETE FROM frozen_report"):
             with pytest.raises(DBAPIError, match="never changed"), database.transaction() as other:
                 other.execute(text(statement))
         with database.read_only() as session:
-            stored = json.loads(get_snapshot(session, request.id).content)
+            stored = json.loads(get_frozen_report(session, request.id).content)
         assert stored["months"][-1]["values"]["conversations"] == 3
     with pytest.raises(DBAPIError, match="never changed"), database.transaction() as session:
-        session.execute(text("TRUNCATE snapshot"))
+        session.execute(text("TRUNCATE frozen_report"))
 
 
-def test_snapshot_keeps_its_goals_after_programme_changes(metrics: Metrics) -> None:
-    request = SnapshotRequest(year=TODAY.year)
+def test_frozen_report_keeps_its_goals_after_programme_changes(metrics: Metrics) -> None:
+    request = FrozenReportRequest(year=TODAY.year)
     with metrics.database.transaction() as session:
         increment(session, "1001", "activities.social", TODAY, 3)
         tree = load_tree(session)
-        report = write_report(session, tree, "SE", Period(TODAY.year, TODAY))
-        store_snapshot(session, request, report, "somebody")
+        report = write_annual_report(session, tree, "SE", Period(TODAY.year, TODAY))
+        store_frozen_report(session, request, report, "somebody")
 
     def read(caller: Caller) -> Any:
         with metrics.database.read_only() as session:
-            response = redact_snapshot(get_snapshot(session, request.id), caller, tree)
-        return json.loads(dumps(dump(SnapshotResponse, response)))
+            response = redact_frozen_report(get_frozen_report(session, request.id), caller, tree)
+        return json.loads(dumps(dump(FrozenReportResponse, response)))
 
     readers = [Caller("anna", frozenset({"metrics:read"}), unit, 0) for unit in ("SE", "1001")]
     before = [read(caller) for caller in readers]

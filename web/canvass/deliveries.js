@@ -74,7 +74,7 @@ async function sendFirstUndo(onSession) {
  */
 async function sendBatches(path, isIncluded, onSession, replace) {
   for await (const batch of batches(BATCH_SIZE, isIncluded)) {
-    /** @type {Campaign["ReportsResponse"]} */
+    /** @type {Campaign["ConversationReportsResponse"]} */
     const { results } = await sendSigned(onSession, path, { items: batch.map((entry) => entry.body) });
     if (results?.length !== batch.length) throw new Unreachable();
     const answered = batch.map((entry, index) => ({ ...entry, problem: Object.keys(results[index].errors ?? {})[0] }));

@@ -36,7 +36,7 @@ class MemberEntrypoints(Service):
     @subscribe("membership.assignment_started.v1", AppointmentData)
     @subscribe("membership.assignment_ended.v1", EndedData)
     @subscribe("membership.assignment_voided.v1", AssignmentData)
-    @subscribe("membership.recipient_changed.v1", RecipientData)
+    @subscribe("membership.report_recipient_changed.v1", RecipientData)
     @subscribe("membership.member_erased.v1", MemberData)
     def sync_posts(
         self, session: Session, events: list[Event[AssignmentData | MemberData]]

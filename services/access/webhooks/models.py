@@ -8,7 +8,7 @@ from infra.database import Base, Instant
 from services.access.connections.models import Connection
 
 OPERATOR_EVENTS = (
-    "membership.recipient_",
+    "membership.report_recipient_",
     "membership.member_left.",
     "membership.member_merged.",
     "membership.membership_voided.",

@@ -85,7 +85,7 @@ class ConversationEntrypoints(Service):
         return Created(_response(body, stored), new)
 
     @route("POST", "/conversations/batch", "campaign:report", public=True)
-    def log_conversations(self, body: ConversationsBatch) -> schemas.ReportsResponse:
+    def log_conversations(self, body: ConversationsBatch) -> schemas.ConversationReportsResponse:
         """Log up to 1,000 reports and return a result for each."""
         return self._log_all(body.items)
 
@@ -274,7 +274,7 @@ class ConversationEntrypoints(Service):
         limits = DailyLimits(session, self.caller, Conversation, reports)
         return use_cases.log_conversations(session, tree, reports, None, limits.add_conversations)
 
-    def _log_all(self, items: list[Any]) -> schemas.ReportsResponse:
+    def _log_all(self, items: list[Any]) -> schemas.ConversationReportsResponse:
         dropped: dict[UUID, list[str]] = {}
 
         def store(

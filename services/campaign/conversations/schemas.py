@@ -81,7 +81,7 @@ class LoggedResponse(ConversationResponse):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ReportResult(Result):
+class ConversationReportResult(Result):
     """The result for one report in a batch."""
 
     dropped_topics: list[str] = UNSET
@@ -89,10 +89,10 @@ class ReportResult(Result):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ReportsResponse(BatchResponse):
+class ConversationReportsResponse(BatchResponse):
     """The result for each report, in request order, and the totals by status."""
 
-    results: Sequence[ReportResult]
+    results: Sequence[ConversationReportResult]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -141,10 +141,10 @@ def dropped_by_id(
     return dropped
 
 
-def name_dropped(response: BatchResponse, dropped: Mapping[UUID, list[str]]) -> ReportsResponse:
+def name_dropped(response: BatchResponse, dropped: Mapping[UUID, list[str]]) -> ConversationReportsResponse:
     """Return the batch response with `dropped_topics` added to the results."""
     results = []
     for each in response.results:
         topics = dropped.get(each.id, UNSET) if each.id else UNSET
-        results.append(from_attributes(ReportResult, each, dropped_topics=topics))
-    return from_attributes(ReportsResponse, response, results=results)
+        results.append(from_attributes(ConversationReportResult, each, dropped_topics=topics))
+    return from_attributes(ConversationReportsResponse, response, results=results)

@@ -25,7 +25,7 @@ from services.campaign.conversations.permissions import (
     check_reference,
     is_volunteer,
 )
-from services.campaign.conversations.schemas import ReportsResponse, VoidRequest, name_dropped
+from services.campaign.conversations.schemas import ConversationReportsResponse, VoidRequest, name_dropped
 from services.campaign.door_knocking import schemas, visits, void
 from services.campaign.door_knocking.dropped_topics import find_dropped_topics
 from services.campaign.door_knocking.hand_outs import (
@@ -99,7 +99,7 @@ class DoorKnockingEntrypoints(Service):
         return take_back_areas(session, tree, body)
 
     @route("POST", "/visits/batch", "campaign:report")
-    def log_visits(self, body: VisitsBatch) -> ReportsResponse:
+    def log_visits(self, body: VisitsBatch) -> ConversationReportsResponse:
         """Log up to 1,000 visits and return a result for each.
 
         A visit with the outcome `conversation` also logs a conversation report.

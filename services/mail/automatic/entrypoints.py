@@ -158,12 +158,12 @@ class AutomaticMailEntrypoints(MailBase):
                 session, event, "passkey_registered", [event.data.member_id], unit=event.data.unit
             )
 
-    @subscribe("membership.recipient_alerted.v1")
+    @subscribe("membership.report_recipient_alerted.v1")
     def alert_recipients(self, session: Session, events: list[Event[schemas.AlertData]]) -> None:
         for event in new_events(session, events):
             queue_notice(session, event, "report_waiting", [event.data.member_id])
 
-    @subscribe("membership.recipient_reset.v1")
+    @subscribe("membership.report_recipient_reset.v1")
     def warn_recipients(self, session: Session, events: list[Event[schemas.ResetData]]) -> None:
         for event in new_events(session, events):
             queue_notice(session, event, "recipient_reset", event.data.partner_ids)

@@ -21,14 +21,14 @@ from services.mail.messages.households import housemates_of
 from services.mail.messages.kinds import KINDS
 from services.mail.messages.models import Message
 from services.mail.messages.returns import reason_of, record_return
-from services.mail.sending.reports import Report, parse_headers, read_report
+from services.mail.sending.bounce_notices import BounceNotice, parse_headers, read_bounce_notice
 
 log = structlog.get_logger(__name__)
 
 RECIPIENT_HEADERS = ("Delivered-To", "X-Original-To", "Envelope-To", "To")
 
 
-def find_delivery_id(raw: bytes, report: Report, bounce_address: Address) -> UUID | None:
+def find_delivery_id(raw: bytes, notice: BounceNotice, bounce_address: Address) -> UUID | None:
     """Return the delivery whose return address the message was sent to, if any.
 
     Providers send complaints to a fixed address, and quote the return address.
@@ -37,7 +37,7 @@ def find_delivery_id(raw: bytes, report: Report, bounce_address: Address) -> UUI
     pattern = rf"(?<![\w.+-]){local}\+([0-9a-f]{{32}})@{domain}(?![\w.-])"
     message = parse_headers(raw)
     places = [str(value) for name in RECIPIENT_HEADERS for value in message.get_all(name, [])]
-    if report.kind == "complaint":
+    if notice.kind == "complaint":
         places.append(raw.decode("latin-1"))
     match = re.search(pattern, "\n".join(places), re.IGNORECASE | re.ASCII)
     return UUID(match[1]) if match else None
@@ -49,17 +49,17 @@ def record_notifications(
     """Record and commit the reports. Returns the UIDs of all messages that name a delivery."""
     handled, kinds = [], Counter[str]()
     for [(uid, raw)] in in_chunks(messages.items(), 1):
-        report = read_report(raw)
-        delivery_id = find_delivery_id(raw, report, bounce_address)
+        notice = read_bounce_notice(raw)
+        delivery_id = find_delivery_id(raw, notice, bounce_address)
         if delivery_id is None:
             continue
         with database.transaction() as session:
-            if report.kind == "failure":
-                record_failure(session, delivery_id, report.status)
-            elif report.kind == "complaint":
+            if notice.kind == "failure":
+                record_failure(session, delivery_id, notice.status)
+            elif notice.kind == "complaint":
                 record_complaint(session, delivery_id)
         handled.append(uid)
-        kinds[report.kind] += 1
+        kinds[notice.kind] += 1
     if handled:
         log.info(
             "notifications_read",

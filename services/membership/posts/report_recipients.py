@@ -88,7 +88,7 @@ def receives_reports(member_id: UUID | InstrumentedAttribute[UUID]) -> ColumnEle
 
 
 @dataclass(frozen=True, kw_only=True)
-class RecipientChanged(MembershipFact, subject="member/{member_id}"):
+class ReportRecipientChanged(MembershipFact, subject="member/{member_id}"):
     """A member was named to receive harassment reports, or can no longer read any."""
 
     member_id: UUID
@@ -96,7 +96,7 @@ class RecipientChanged(MembershipFact, subject="member/{member_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
-class RecipientReset(MembershipFact, subject="member/{member_id}"):
+class ReportRecipientReset(MembershipFact, subject="member/{member_id}"):
     """A recipient of harassment reports had their passkeys reset, or their address changed.
 
     `partner_ids` are the members who receive reports with them, and are to be told.
@@ -116,7 +116,7 @@ def close_reports(session: Session, member_id: UUID, closure: Literal["reset", "
         if report.closure_of(member_id) != "address":
             report.set_closure(member_id, closure)
     partners = {each for pair in pairs if member_id in pair for each in pair} - {member_id}
-    outbox.append(session, RecipientReset(member_id=member_id, partner_ids=sorted(partners)))
+    outbox.append(session, ReportRecipientReset(member_id=member_id, partner_ids=sorted(partners)))
 
 
 def reopen_reports(session: Session, member_id: UUID, *, agreed_by: UUID) -> None:
@@ -139,7 +139,7 @@ def remove_recipient(session: Session, member_id: UUID) -> None:
     """Permanently remove a member as a harassment contact and as a report recipient."""
     if is_recipient(session, member_id):
         session.execute(delete(ReportRecipient).filter_by(member_id=member_id))
-        outbox.append(session, RecipientChanged(member_id=member_id, is_recipient=False))
+        outbox.append(session, ReportRecipientChanged(member_id=member_id, is_recipient=False))
     is_contact = or_(HarassmentContacts.first == member_id, HarassmentContacts.second == member_id)
     session.execute(delete(HarassmentContacts).where(is_contact))
     for column in (HarassmentReport.first, HarassmentReport.second):

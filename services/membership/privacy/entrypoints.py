@@ -71,7 +71,7 @@ from services.membership.privacy.export import (
     export_prospect,
     unit_names,
 )
-from services.membership.privacy.harassment import DailyReports
+from services.membership.privacy.harassment import DailyHarassmentReports
 from services.membership.privacy.history import HistoryResponse
 from services.membership.privacy.readers import AccessQuery, AccessResponse, describe_accesses
 from services.membership.privacy.pseudonymise import CodeNameResponse, pseudonymise
@@ -88,7 +88,7 @@ READING_PURPOSE = TEXTS["purposes"]["harassment_reports"]
 
 
 class PrivacyEntrypoints(EntrypointsBase):
-    daily_reports = DailyReports()
+    daily_harassment_reports = DailyHarassmentReports()
 
     @route("GET", "/me/access-log", "me")
     def list_my_access_log(
@@ -355,7 +355,7 @@ class PrivacyEntrypoints(EntrypointsBase):
             raise invalid("unit", "Use a unit from GET /me/harassment-contacts.")
         report, is_new = harassment.report_harassment(session, vault, body)
         if is_new:
-            self.daily_reports.count(person.member_id)
+            self.daily_harassment_reports.count(person.member_id)
         return Created(report, is_new)
 
     @route("GET", "/me/harassment-reports", "me", writes=True)

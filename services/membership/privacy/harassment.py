@@ -28,7 +28,7 @@ from services.membership.member_details.views import Names
 from services.membership.posts.report_recipients import (
     HarassmentContacts,
     HarassmentReport,
-    RecipientChanged,
+    ReportRecipientChanged,
     ReportRecipient,
 )
 
@@ -96,7 +96,7 @@ class StoredReport(TypedDict):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ReportContent:
+class HarassmentReportContent:
     unit: UnitCode
     unit_name: str
     text: str
@@ -122,12 +122,12 @@ class HarassmentReportResponse:
     """
 
     id: UUID
-    content: ReportContent | None
+    content: HarassmentReportContent | None
     waiting: WaitingRecipient | None
 
 
 @dataclass(frozen=True, kw_only=True)
-class RecipientAlerted(MembershipFact, subject="member/{member_id}"):
+class ReportRecipientAlerted(MembershipFact, subject="member/{member_id}"):
     """A member has new harassment reports to read. Published at 09:00, however many there are."""
 
     member_id: UUID
@@ -148,7 +148,7 @@ def name_contacts(
     record(session, "recipient_named", unit, new)
     upsert_all(session, HarassmentContacts, [row], "first", "second")
     for member_id in new:
-        outbox.append(session, RecipientChanged(member_id=member_id, is_recipient=True))
+        outbox.append(session, ReportRecipientChanged(member_id=member_id, is_recipient=True))
     insert_ignore(session, ReportRecipient, [{"member_id": each} for each in members], "member_id")
     return HarassmentContacts(**row)
 
@@ -207,7 +207,7 @@ def alert_recipients(session: Session, now: datetime) -> None:
     for report in reports:
         report.notice_due_at = None
     for member_id in sorted({each for report in reports for each in report.members}):
-        outbox.append(session, RecipientAlerted(member_id=member_id))
+        outbox.append(session, ReportRecipientAlerted(member_id=member_id))
 
 
 def describe_report(
@@ -216,7 +216,7 @@ def describe_report(
     content, waiting = None, None
     if report.closure_of(reader) is None:
         stored = vault.decrypt_as(StoredReport, report.content)
-        content = ReportContent(
+        content = HarassmentReportContent(
             unit=stored["unit"],
             unit_name=tree.check_known(stored["unit"]).name,
             text=stored["text"],
@@ -242,7 +242,7 @@ def _are_members(session: Session, ids: Collection[UUID]) -> bool:
     return session.scalar(query) == len(ids)
 
 
-class DailyReports:
+class DailyHarassmentReports:
     """Counts today's reports in this process's memory, since no sender may be stored."""
 
     def __init__(self) -> None:

@@ -13,7 +13,7 @@ def notification(name: str, delivery_id: UUID) -> bytes:
     return raw.replace(b"RETURN_ADDRESS", address.encode()).replace(b"\n", b"\r\n")
 
 
-def plain_report(delivery_id: UUID, headers: str, text: str) -> bytes:
+def plain_notice(delivery_id: UUID, headers: str, text: str) -> bytes:
     raw = f"To: studs+{delivery_id.hex}@parti.example\n{headers}\n\n{text}\n"
     return raw.replace("\n", "\r\n").encode()
 

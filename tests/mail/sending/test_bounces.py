@@ -13,7 +13,7 @@ from services.mail.messages.deliveries import Delivery
 from services.mail.sending.bounces import record_notifications
 from tests.mail.factories import published_data, stored_delivery, stored_message
 from tests.mail.office import Office
-from tests.mail.sending.samples import BOUNCE_ADDRESS, complaint, notification, plain_report
+from tests.mail.sending.samples import BOUNCE_ADDRESS, complaint, notification, plain_notice
 
 PERSON, ADDRESS = uuid4(), uuid4()
 ARRIVED, UNREADABLE = "arrived", "unreadable"
@@ -29,7 +29,7 @@ def sent(database: Database, days_ago: float = 1, kind: str = "mailing", **field
 
 def report(delivery_id: UUID, status: str = "5.1.1") -> bytes:
     if status == UNREADABLE:
-        return plain_report(delivery_id, "From: system@post.example", "Det gick inte.")
+        return plain_notice(delivery_id, "From: system@post.example", "Det gick inte.")
     return notification("postfix", delivery_id).replace(b"5.1.1", status.encode())
 
 

@@ -7,42 +7,42 @@ from hypothesis import strategies as st
 
 from services.mail.sending.bounces import find_delivery_id
 from services.mail.sending.imap import MAX_MESSAGE_BYTES
-from services.mail.sending.reports import Report, read_report
-from tests.mail.sending.samples import BOUNCE_ADDRESS, complaint, notification, plain_report
+from services.mail.sending.bounce_notices import BounceNotice, read_bounce_notice
+from tests.mail.sending.samples import BOUNCE_ADDRESS, complaint, notification, plain_notice
 
 ID = UUID("0f6b1c1e-52f1-4a4b-9d55-7f0c2a3b4c5d")
 POSTFIX = notification("postfix", ID)
 
 
-OTHER = Report("other")
+OTHER = BounceNotice("other")
 DAEMON, PERSON = "From: MAILER-DAEMON@post.example", "From: asa@post.example"
 
 
-def parse_bounce(raw: bytes) -> tuple[UUID | None, Report]:
-    report = read_report(raw)
-    return find_delivery_id(raw, report, BOUNCE_ADDRESS), report
+def parse_bounce(raw: bytes) -> tuple[UUID | None, BounceNotice]:
+    notice = read_bounce_notice(raw)
+    return find_delivery_id(raw, notice, BOUNCE_ADDRESS), notice
 
 
 @pytest.mark.parametrize(
-    ("name", "report"),
+    ("name", "notice"),
     [
-        ("postfix", Report("failure", "5.1.1")),
-        ("gmail_full", Report("failure", "5.2.2")),
-        ("microsoft", Report("failure", "5.1.10")),
-        ("exim", Report("failure", "5.7.1")),
+        ("postfix", BounceNotice("failure", "5.1.1")),
+        ("gmail_full", BounceNotice("failure", "5.2.2")),
+        ("microsoft", BounceNotice("failure", "5.1.10")),
+        ("exim", BounceNotice("failure", "5.7.1")),
         ("delay", OTHER),
         ("holiday", OTHER),
     ],
 )
-def test_only_failures_have_a_status(name: str, report: Report) -> None:
-    assert parse_bounce(notification(name, ID)) == (ID, report)
+def test_only_failures_have_a_status(name: str, notice: BounceNotice) -> None:
+    assert parse_bounce(notification(name, ID)) == (ID, notice)
 
 
 @pytest.mark.parametrize(
-    ("action", "report"), [(b"failed", Report("failure", "4.4.1")), (b"relayed", OTHER)]
+    ("action", "notice"), [(b"failed", BounceNotice("failure", "4.4.1")), (b"relayed", OTHER)]
 )
-def test_action_decides_over_status(action: bytes, report: Report) -> None:
-    assert read_report(notification("delay", ID).replace(b"delayed", action)) == report
+def test_action_decides_over_status(action: bytes, notice: BounceNotice) -> None:
+    assert read_bounce_notice(notification("delay", ID).replace(b"delayed", action)) == notice
 
 
 @pytest.mark.parametrize(
@@ -56,7 +56,7 @@ def test_action_decides_over_status(action: bytes, report: Report) -> None:
     ],
 )
 def test_unknown_format_is_a_failure(headers: str, text: str, status: str | None) -> None:
-    assert read_report(plain_report(ID, headers, text)) == Report("failure", status)
+    assert read_bounce_notice(plain_notice(ID, headers, text)) == BounceNotice("failure", status)
 
 
 @pytest.mark.parametrize(
@@ -72,13 +72,13 @@ def test_unknown_format_is_a_failure(headers: str, text: str, status: str | None
     ],
 )
 def test_warnings_replies_and_receipts_are_no_failures(headers: str, text: str) -> None:
-    assert read_report(plain_report(ID, headers, text)) == OTHER
+    assert read_bounce_notice(plain_notice(ID, headers, text)) == OTHER
 
 
 @pytest.mark.parametrize(
     ("feedback", "result"),
     [
-        ("abuse", (ID, Report("complaint"))),
+        ("abuse", (ID, BounceNotice("complaint"))),
         ("auth-failure", (None, OTHER)),
         ("not-spam", (None, OTHER)),
     ],
@@ -89,8 +89,8 @@ def test_complaint_names_its_delivery_in_the_body(feedback: str, result: object)
 
 def test_outlook_complaint_needs_no_feedback_part() -> None:
     text = "--b\nContent-Type: message/rfc822\n\nX-HmXmrOriginalRecipient: asa@post.example"
-    raw = plain_report(ID, "Content-Type: multipart/mixed; boundary=b", text)
-    assert read_report(raw) == Report("complaint")
+    raw = plain_notice(ID, "Content-Type: multipart/mixed; boundary=b", text)
+    assert read_bounce_notice(raw) == BounceNotice("complaint")
 
 
 def test_return_address_may_change_case() -> None:

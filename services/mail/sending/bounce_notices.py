@@ -42,7 +42,7 @@ DELAY_TEXT = re.compile(
 )
 
 
-class Report(NamedTuple):
+class BounceNotice(NamedTuple):
     """A failure has a `status`, such as `5.1.1`, if the report gives one."""
 
     kind: Literal["failure", "complaint", "other"]
@@ -54,23 +54,23 @@ def parse_headers(raw: bytes) -> Message:
     return BytesHeaderParser().parsebytes(raw)
 
 
-def read_report(raw: bytes) -> Report:
+def read_bounce_notice(raw: bytes) -> BounceNotice:
     """Read a standard report (RFC 3464, RFC 5965) by its fields, and any other by its wording."""
     parts = list(_own_parts(raw))
     text = RETURNED_HEADER.split("\n".join(text for _, text in parts), maxsplit=1)[0]
     for content_type, fields in parts:
         if content_type == "message/feedback-report":
-            return Report("complaint" if COMPLAINT.search(fields) else "other")
+            return BounceNotice("complaint" if COMPLAINT.search(fields) else "other")
         if content_type.endswith("disposition-notification"):
-            return Report("other")
+            return BounceNotice("other")
         if content_type.endswith("delivery-status") and (actions := ACTION.findall(fields)):
             is_harmless = {action.lower() for action in actions} <= HARMLESS_ACTIONS
-            return Report("other") if is_harmless else _failure(f"{fields}\n{text}")
+            return BounceNotice("other") if is_harmless else _failure(f"{fields}\n{text}")
     if OUTLOOK_COMPLAINT.search(raw):
-        return Report("complaint")
+        return BounceNotice("complaint")
     message = parse_headers(raw)
     is_delay = DELAY_SUBJECT.search(str(message["Subject"])) or DELAY_TEXT.search(text)
-    return Report("other") if is_delay or _is_reply(message) else _failure(text)
+    return BounceNotice("other") if is_delay or _is_reply(message) else _failure(text)
 
 
 def _own_parts(raw: bytes) -> Iterator[tuple[str, str]]:
@@ -84,13 +84,13 @@ def _own_parts(raw: bytes) -> Iterator[tuple[str, str]]:
             yield part.get_content_type(), body[:MAX_TEXT_LENGTH].decode("latin-1")
 
 
-def _failure(text: str) -> Report:
+def _failure(text: str) -> BounceNotice:
     """Exim always reports 5.0.0. The remote server's reply can then have the real status.
 
     A reply without one that names a blocklist is about the sender, as 5.7.1 is.
     """
     statuses = (status for status in STATUS.findall(text) if not status.endswith(".0.0"))
-    return Report("failure", next(statuses, "5.7.1" if BLOCKLIST.search(text) else None))
+    return BounceNotice("failure", next(statuses, "5.7.1" if BLOCKLIST.search(text) else None))
 
 
 def _is_reply(message: Message) -> bool:

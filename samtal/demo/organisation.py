@@ -148,11 +148,11 @@ def commitments(plan: Plan) -> Iterator[Fact]:
 def agreements(plan: Plan) -> Iterator[Fact]:
     """Yield what the demo branch's district has agreed with its branches."""
     for unit, text, first, last in AGREEMENTS:
-        follow_up_id, agreed_on, until = plan.id("follow-up", text), plan.day(first), plan.day(last)
-        body = {"id": follow_up_id, "unit": unit, "agreed_on": agreed_on, "until": until}
-        steps = [Request("membership", "/follow-ups", {**body, "text": text})]
+        agreement_id, agreed_on, until = plan.id("follow-up", text), plan.day(first), plan.day(last)
+        body = {"id": agreement_id, "unit": unit, "agreed_on": agreed_on, "until": until}
+        steps = [Request("membership", "/support-agreements", {**body, "text": text})]
         if last < -ENDED_AFTER_DAYS:
-            path = f"/follow-ups/{follow_up_id}/end"
+            path = f"/support-agreements/{agreement_id}/end"
             steps.append(Request("membership", path, {"ended_on": until}))
         count = Count("organise.weak_areas", agreed_on, plan.demo.path[1:])
         yield Fact(plan.started_on, steps, [count])

@@ -183,7 +183,7 @@ def ask_a_prospect(site: Site, person: Person) -> None:
 
 
 def write_texts(site: Site, person: Person, text: str) -> None:
-    """Submit free text through the policy input and follow-up routes."""
+    """Submit free text through the policy input and support agreement routes."""
     heard = {"unit": site.unit, "topic": "skola", "text": text, "from": "conversation"}
     assert site.ask("POST", "campaign", "/policy-inputs", heard).status_code == 201
     for secret in (person.phone, person.email, person.number):
@@ -191,7 +191,7 @@ def write_texts(site: Site, person: Person, text: str) -> None:
         assert site.tell("POST", "campaign", "/policy-inputs", wrong).status_code == 422
     days = {"agreed_on": str(clock.today()), "until": str(clock.today())}
     agreed = {"unit": site.unit, **days, "text": f"Stöd till {person.name}"}
-    assert site.ask("POST", "membership", "/follow-ups", agreed).status_code == 201
+    assert site.ask("POST", "membership", "/support-agreements", agreed).status_code == 201
 
 
 def use_public_form(site: Site, person: Person) -> str:

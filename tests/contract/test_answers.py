@@ -124,7 +124,7 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
     assert lists
     given.access.device()
     given.access.webhook()
-    given.membership.follow_up()
+    given.membership.support_agreement()
     given.access.connection()
     given.campaign.own_conversation()
     given.campaign.led_activity()

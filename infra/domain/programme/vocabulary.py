@@ -84,7 +84,7 @@ FACTS = (
     "activity",
     "open_activity",
     "course",
-    "follow_up",
+    "support_agreement",
     "district_target",
     "role_outside_board",
 )

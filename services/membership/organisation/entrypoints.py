@@ -37,7 +37,7 @@ from services.membership.organisation.contact_addresses import (
 )
 from services.membership.organisation.merges import UnitMergeRequest, merge_on_request
 from services.membership.organisation.programme_changes import apply_programme
-from services.membership.organisation.support import FollowUp, get_support_need, list_support_needs
+from services.membership.organisation.support import SupportAgreement, get_support_need, list_support_needs
 from services.membership.organisation.units import get_unit
 
 
@@ -172,49 +172,49 @@ class OrganisationEntrypoints(EntrypointsBase):
         """Show how much support a unit and each of its child units need."""
         return get_support_need(session, tree, get_unit(session, code).code, clock.today())
 
-    @route("GET", "/follow-ups", "membership:read")
-    def list_follow_ups(
+    @route("GET", "/support-agreements", "membership:read")
+    def list_support_agreements(
         self, session: Session, tree: Tree, vault: Vault, query: UnitPageQuery
-    ) -> Page[support.ListedFollowUp]:
+    ) -> Page[support.ListedSupportAgreement]:
         """List the open and ended follow-ups of a unit and its descendants, latest first."""
-        return support.list_follow_ups(session, tree, query, vault)
+        return support.list_support_agreements(session, tree, query, vault)
 
-    @route("POST", "/follow-ups", "membership:appoint")
-    def start_follow_up(
-        self, session: Session, tree: Tree, vault: Vault, body: support.FollowUpRequest
-    ) -> Created[support.FollowUpResponse]:
+    @route("POST", "/support-agreements", "membership:appoint")
+    def start_support_agreement(
+        self, session: Session, tree: Tree, vault: Vault, body: support.SupportAgreementRequest
+    ) -> Created[support.SupportAgreementResponse]:
         """Record the support that was agreed for a unit."""
         reaches = partial(self.caller.reaches, tree)
-        follow_up, new = support.create_follow_up(session, tree, body, vault, reaches)
-        return Created(support.decrypt_follow_up(vault, follow_up), new)
+        agreement, new = support.create_support_agreement(session, tree, body, vault, reaches)
+        return Created(support.decrypt_support_agreement(vault, agreement), new)
 
-    @route("POST", "/follow-ups/<uuid:follow_up_id>/end", "membership:appoint")
-    def end_follow_up(
-        self, session: Session, vault: Vault, follow_up: FollowUp, body: support.FollowUpEndRequest
-    ) -> support.FollowUpResponse:
+    @route("POST", "/support-agreements/<uuid:agreement_id>/end", "membership:appoint")
+    def end_support_agreement(
+        self, session: Session, vault: Vault, agreement: SupportAgreement, body: support.SupportAgreementEndRequest
+    ) -> support.SupportAgreementResponse:
         """End a follow-up."""
-        follow_up.end(body.ended_on)
-        return support.decrypt_follow_up(vault, follow_up)
+        agreement.end(body.ended_on)
+        return support.decrypt_support_agreement(vault, agreement)
 
-    @route("POST", "/follow-ups/<uuid:follow_up_id>/reopen", "membership:appoint")
-    def reopen_follow_up(
-        self, session: Session, vault: Vault, follow_up: FollowUp, body: support.FollowUpUndoRequest
-    ) -> support.FollowUpResponse:
+    @route("POST", "/support-agreements/<uuid:agreement_id>/reopen", "membership:appoint")
+    def reopen_support_agreement(
+        self, session: Session, vault: Vault, agreement: SupportAgreement, body: support.SupportAgreementUndoRequest
+    ) -> support.SupportAgreementResponse:
         """Undo the end of a follow-up."""
-        follow_up.reopen()
-        return support.decrypt_follow_up(vault, follow_up)
+        agreement.reopen()
+        return support.decrypt_support_agreement(vault, agreement)
 
-    @route("POST", "/follow-ups/<uuid:follow_up_id>/void", "membership:appoint")
-    def void_follow_up(
-        self, session: Session, vault: Vault, follow_up: FollowUp, body: support.FollowUpUndoRequest
-    ) -> support.FollowUpResponse:
+    @route("POST", "/support-agreements/<uuid:agreement_id>/void", "membership:appoint")
+    def void_support_agreement(
+        self, session: Session, vault: Vault, agreement: SupportAgreement, body: support.SupportAgreementUndoRequest
+    ) -> support.SupportAgreementResponse:
         """Void a follow-up that was a mistake, and delete its text.
 
         If it was made from above, the caller needs access to the unit `counted_for`.
         """
-        self.authorise_unit(session, follow_up.counted_for or follow_up.unit)
-        support.void_follow_up(session, follow_up)
-        return support.decrypt_follow_up(vault, follow_up)
+        self.authorise_unit(session, agreement.counted_for or agreement.unit)
+        support.void_support_agreement(session, agreement)
+        return support.decrypt_support_agreement(vault, agreement)
 
     @subscribe("campaign.conversation_logged.v1")
     def count_conversations(self, session: Session, events: list[Event[HeldData]]) -> None:

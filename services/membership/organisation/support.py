@@ -61,11 +61,11 @@ The period is long because a small branch often has months without a new member.
 NO_DAY = cast(null(), Date)
 
 
-class FollowUpText(TypedDict):
+class SupportAgreementText(TypedDict):
     text: str
 
 
-class FollowUp(Base):
+class SupportAgreement(Base):
     """An agreement to support a unit.
 
     The `until` column is only the planned end date. The follow-up stays open as long as `ended_on`
@@ -76,7 +76,7 @@ class FollowUp(Base):
     `counted_for` is the unit above, if the agreement was made from above.
     """
 
-    __tablename__ = "follow_up"
+    __tablename__ = "support_agreement"
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
     unit: Mapped[str] = mapped_column(String(64))
@@ -93,10 +93,10 @@ class FollowUp(Base):
         if self.ended_on not in (None, ended_on):
             raise Conflict(
                 "already_ended",
-                "The follow-up has already ended, on another day. The first day stays.",
+                "The support agreement has already ended, on another day. The first day stays.",
             )
         check_not_future("ended_on", ended_on)
-        check_not_before("ended_on", ended_on, self.agreed_on, "the follow-up was agreed")
+        check_not_before("ended_on", ended_on, self.agreed_on, "the agreement was made")
         self.ended_on = ended_on
 
     def reopen(self) -> None:
@@ -105,11 +105,11 @@ class FollowUp(Base):
 
     def _check_not_voided(self) -> None:
         if self.voided:
-            raise Conflict("follow_up_voided", "The follow-up was voided. Record a new one.")
+            raise Conflict("support_agreement_voided", "The support agreement was voided. Record a new one.")
 
 
 @dataclass(frozen=True, kw_only=True)
-class FollowUpRequest:
+class SupportAgreementRequest:
     id: NewId = field(default_factory=new_id)
     unit: UnitCode
     agreed_on: date
@@ -118,7 +118,7 @@ class FollowUpRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class FollowUpResponse(FollowUpRequest):
+class SupportAgreementResponse(SupportAgreementRequest):
     """An agreement to support a unit.
 
     `counted_for` is the unit above, if the agreement was made from above. For a district, it
@@ -131,17 +131,17 @@ class FollowUpResponse(FollowUpRequest):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ListedFollowUp(FollowUpResponse):
+class ListedSupportAgreement(SupportAgreementResponse):
     unit_name: str
 
 
 @dataclass(frozen=True, kw_only=True)
-class FollowUpUndoRequest:
+class SupportAgreementUndoRequest:
     """An empty object."""
 
 
 @dataclass(frozen=True, kw_only=True)
-class FollowUpEndRequest:
+class SupportAgreementEndRequest:
     ended_on: date
 
 
@@ -158,7 +158,7 @@ class NeedResponse:
     `silent` is true if the unit has been inactive for more than 90 days. A unit must have had
     members in Samtal for that long, so a newly imported one is not silent. Nor is an association.
 
-    `open_follow_ups` counts the open agreements with the unit and its descendants. `follow_up_on`
+    `open_agreements` counts the open agreements with the unit and its descendants. `follow_up_on`
     is the earliest of their planned end dates.
     """
 
@@ -171,7 +171,7 @@ class NeedResponse:
     heard_on: date | None
     members: int
     members_a_year_ago: int
-    open_follow_ups: int
+    open_agreements: int
     follow_up_on: date | None
 
 
@@ -182,68 +182,68 @@ class UnitNeedResponse(NeedResponse):
     children: list[NeedResponse]
 
 
-def create_follow_up(
-    session: Session, tree: Tree, request: FollowUpRequest, vault: Vault, reaches: Reaches
-) -> tuple[FollowUp, bool]:
+def create_support_agreement(
+    session: Session, tree: Tree, request: SupportAgreementRequest, vault: Vault, reaches: Reaches
+) -> tuple[SupportAgreement, bool]:
     """Record an agreement to support a unit.
 
     If the unit is a branch, the agreement also counts towards the parent district's commitments.
     This happens only if the caller has access to the district.
     """
     values = {name: value for name, value in vars(request).items() if name != "id"}
-    follow_up = FollowUp(**vars(request), voided=False, digest=vault.digest("follow_up", values))
-    follow_up.text = (
-        None if request.text is None else vault.encrypt(FollowUpText(text=request.text))
+    agreement = SupportAgreement(**vars(request), voided=False, digest=vault.digest("support_agreement", values))
+    agreement.text = (
+        None if request.text is None else vault.encrypt(SupportAgreementText(text=request.text))
     )
     unit = tree.get(request.unit)
     if unit and unit.parent is not None and reaches(unit.parent):
-        follow_up.counted_for = unit.parent
+        agreement.counted_for = unit.parent
 
     def check() -> None:
         check_not_future("agreed_on", request.agreed_on)
-        check_not_before("until", request.until, request.agreed_on, "the follow-up was agreed")
+        check_not_before("until", request.until, request.agreed_on, "the agreement was made")
         tree.check_active_on(request.unit, request.agreed_on)
 
     stored, is_new = create_one(
-        session, follow_up, check=check, is_replay=lambda stored: stored.digest == follow_up.digest
+        session, agreement, check=check, is_replay=lambda stored: stored.digest == agreement.digest
     )
     if is_new:
-        _count_follow_up(session, stored, 1)
+        _count_support_agreement(session, stored, 1)
     return stored, is_new
 
 
-def void_follow_up(session: Session, follow_up: FollowUp) -> None:
+def void_support_agreement(session: Session, agreement: SupportAgreement) -> None:
     """Void a locked follow-up and delete its text. It no longer counts for the district."""
-    if not follow_up.voided:
-        follow_up.voided, follow_up.text = True, None
-        _count_follow_up(session, follow_up, -1)
+    if not agreement.voided:
+        agreement.voided, agreement.text = True, None
+        _count_support_agreement(session, agreement, -1)
 
 
-def _count_follow_up(session: Session, follow_up: FollowUp, change: int) -> None:
-    if follow_up.counted_for is not None:
-        count_facts(session, [(follow_up.counted_for, "follow_up", follow_up.agreed_on)], change)
+def _count_support_agreement(session: Session, agreement: SupportAgreement, change: int) -> None:
+    if agreement.counted_for is not None:
+        count_facts(session, [(agreement.counted_for, "support_agreement", agreement.agreed_on)], change)
 
 
-def decrypt_follow_up(vault: Vault, follow_up: FollowUp) -> FollowUpResponse:
+def decrypt_support_agreement(vault: Vault, agreement: SupportAgreement) -> SupportAgreementResponse:
     text = (
-        None if follow_up.text is None else vault.decrypt_as(FollowUpText, follow_up.text)["text"]
+        None if agreement.text is None else vault.decrypt_as(SupportAgreementText, agreement.text)["text"]
     )
-    return from_attributes(FollowUpResponse, follow_up, text=text)
+    return from_attributes(SupportAgreementResponse, agreement, text=text)
 
 
-def list_follow_ups(
+def list_support_agreements(
     session: Session, tree: Tree, query: UnitPageQuery, vault: Vault
-) -> Page[ListedFollowUp]:
+) -> Page[ListedSupportAgreement]:
     """Return the open and ended follow-ups of a unit and its descendants, latest first."""
-    statement = select(FollowUp).where(is_within(FollowUp.unit, tree, query.unit), ~FollowUp.voided)
-    stored = page(session, statement, (FollowUp.agreed_on, FollowUp.id), query)
+    statement = select(SupportAgreement).where(is_within(SupportAgreement.unit, tree, query.unit), ~SupportAgreement.voided)
+    stored = page(session, statement, (SupportAgreement.agreed_on, SupportAgreement.id), query)
     items = [
         from_attributes(
-            ListedFollowUp,
-            decrypt_follow_up(vault, follow_up),
-            unit_name=tree.check_known(follow_up.unit).name,
+            ListedSupportAgreement,
+            decrypt_support_agreement(vault, agreement),
+            unit_name=tree.check_known(agreement.unit).name,
         )
-        for follow_up in stored.items
+        for agreement in stored.items
     ]
     return Page(items, stored.next)
 
@@ -302,7 +302,7 @@ def _need(node: Node, activity: UnitActivity, today: date) -> NeedResponse:
         heard_on=activity.active_on,
         members=activity.members,
         members_a_year_ago=activity.members - activity.change,
-        open_follow_ups=len(activity.follow_up_days),
+        open_agreements=len(activity.follow_up_days),
         follow_up_on=min(activity.follow_up_days, default=None),
     )
 
@@ -333,8 +333,8 @@ def _activities(
             activity.add_active_day(max(filter(None, days), default=None))
     for unit, roles in vacancies_of_units(session, units).items():
         activities[unit].vacancies = roles
-    is_open = FollowUp.ended_on.is_(None) & ~FollowUp.voided
-    agreements = select(FollowUp.unit, FollowUp.until).where(FollowUp.unit.in_(by_unit), is_open)
+    is_open = SupportAgreement.ended_on.is_(None) & ~SupportAgreement.voided
+    agreements = select(SupportAgreement.unit, SupportAgreement.until).where(SupportAgreement.unit.in_(by_unit), is_open)
     for unit, until in session.execute(agreements):
         for activity in by_unit[unit]:
             activity.follow_up_days.append(until)

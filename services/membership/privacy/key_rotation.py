@@ -20,7 +20,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import OfficerName
 from services.membership.member_details.vault import BlindKey, Vaults, WrongDataKey
 from services.membership.organisation.contact_addresses import ContactAddress
-from services.membership.organisation.support import FollowUp
+from services.membership.organisation.support import SupportAgreement
 from services.membership.posts.nominees import Nomination
 from services.membership.posts.report_recipients import HarassmentReport
 from services.membership.register.addresses import AddressChange, AddressRequest
@@ -32,7 +32,7 @@ ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (
     Prospect.personal,
     Application.personal,
     Signature.personal,
-    FollowUp.text,
+    SupportAgreement.text,
     ContactAddress.content,
     HarassmentReport.content,
     Nomination.content,

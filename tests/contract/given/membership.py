@@ -263,9 +263,9 @@ class MembershipFactory(Factory):
         (token,) = panel_tokens(self.api.system.running["membership"], wave_id).values()
         return token
 
-    def follow_up(self) -> str:
-        """Create a follow-up agreement and return its id."""
-        return str(self.write("POST", "/follow-ups", _follow_up(self.given))["id"])
+    def support_agreement(self) -> str:
+        """Create a support agreement and return its id."""
+        return str(self.write("POST", "/support-agreements", _support_agreement(self.given))["id"])
 
 
 def _unit(given: Given) -> Body:
@@ -411,7 +411,7 @@ def _panel_answer(given: Given) -> Body:
     }
 
 
-def _follow_up(given: Given) -> Body:
+def _support_agreement(given: Given) -> Body:
     return {
         "id": str(uuid4()),
         "unit": given.home,
@@ -493,7 +493,7 @@ IN_PATHS: PathValues = {
     "assignment_id": lambda given: given.membership.assignment(),
     "code": lambda given: given.membership.unit(),
     "commitment": lambda _: "organise.delegate_roles",
-    "follow_up_id": lambda given: given.membership.follow_up(),
+    "agreement_id": lambda given: given.membership.support_agreement(),
     "import_id": lambda given: given.membership.previewed_import,
     "match_id": lambda given: given.membership.match(),
     "member_id": lambda given: given.membership.member(),
@@ -545,12 +545,12 @@ EXAMPLES = {
         },
         replay="harmless",
     ),
-    "membership POST /follow-ups": Example(_follow_up, conflict={"text": "Något annat."}),
-    "membership POST /follow-ups/{follow_up_id}/end": Example(
+    "membership POST /support-agreements": Example(_support_agreement, conflict={"text": "Något annat."}),
+    "membership POST /support-agreements/{agreement_id}/end": Example(
         lambda _: {"ended_on": str(TODAY)}, conflict={"ended_on": str(RECENT)}
     ),
-    "membership POST /follow-ups/{follow_up_id}/reopen": Example(empty, replay="harmless"),
-    "membership POST /follow-ups/{follow_up_id}/void": Example(empty, replay="harmless"),
+    "membership POST /support-agreements/{agreement_id}/reopen": Example(empty, replay="harmless"),
+    "membership POST /support-agreements/{agreement_id}/void": Example(empty, replay="harmless"),
     "membership POST /imports": Example(
         lambda given: {
             "id": str(uuid4()),

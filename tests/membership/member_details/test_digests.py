@@ -22,7 +22,7 @@ from tests.membership.factories.members import Row
             {"phone": "070-123 45 68"},
         ),
         (
-            "/follow-ups",
+            "/support-agreements",
             {"agreed_on": "2024-05-06", "until": "2024-12-31", "text": "Besök."},
             {"text": "Samtal."},
         ),

@@ -25,7 +25,7 @@ from services.membership.organisation.commitments import (
     publish_commitments,
 )
 from services.membership.organisation.entrypoints import OrganisationEntrypoints
-from services.membership.organisation.support import FollowUpRequest, create_follow_up
+from services.membership.organisation.support import SupportAgreementRequest, create_support_agreement
 from services.membership.posts.assignments import end_assignment
 from services.membership.posts.models import Assignment
 from services.membership.welcome.entrypoints import WelcomeEntrypoints
@@ -242,18 +242,18 @@ def test_commitment_is_fulfilled_while_required_role_is_filled(
     assert fulfilled_on(database, "1280", key, 2024) == STARTED
 
 
-def test_follow_up_by_district_fulfils_commitment_on_weak_areas(
+def test_support_agreement_by_district_fulfils_commitment_on_weak_areas(
     small_database: Database, vault: Vault
 ) -> None:
-    request = FollowUpRequest(id=uuid4(), unit="0001", agreed_on=DAY, until=LATER, text=None)
+    request = SupportAgreementRequest(id=uuid4(), unit="0001", agreed_on=DAY, until=LATER, text=None)
     of_branch = replace(request, id=uuid4())
     with small_database.transaction() as session:
-        create_follow_up(session, load_tree(session), of_branch, vault, lambda unit: unit == "0001")
+        create_support_agreement(session, load_tree(session), of_branch, vault, lambda unit: unit == "0001")
     assert fulfilled_on(small_database, "norr", "organise.weak_areas") is None
 
     for _ in range(2):
         with small_database.transaction() as session:
-            create_follow_up(session, load_tree(session), request, vault, reaches_all)
+            create_support_agreement(session, load_tree(session), request, vault, reaches_all)
 
     assert fulfilled_on(small_database, "norr", "organise.weak_areas") == DAY
     assert fulfilled_on(small_database, "syd", "organise.weak_areas") is None

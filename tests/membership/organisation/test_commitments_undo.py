@@ -45,18 +45,18 @@ def test_voided_fulfilment_is_not_counted_and_can_recur(embedded: System, key: s
         assert count() == before
 
 
-def test_voided_follow_ups_reopen_the_districts_commitment(embedded: System) -> None:
+def test_voided_support_agreements_reopen_the_districts_commitment(embedded: System) -> None:
     count = counter(embedded, "gotland")
     before = count()
     body = {"unit": "0980", "agreed_on": DAY, "until": DAY}
-    first, second = (post(embedded, "/follow-ups", body)["id"] for _ in range(2))
+    first, second = (post(embedded, "/support-agreements", body)["id"] for _ in range(2))
     eventually(lambda: count() == before + 1, "the agreement counts")
 
     for _ in range(2):
-        post(embedded, f"/follow-ups/{first}/void", {})
+        post(embedded, f"/support-agreements/{first}/void", {})
     listed = embedded.call("GET", "membership", "/commitments?unit=gotland&year=2025").json()
     days = {each["key"]: each["fulfilled_on"] for each in listed["items"]}
     assert days["organise.weak_areas"] == DAY
 
-    post(embedded, f"/follow-ups/{second}/void", {})
+    post(embedded, f"/support-agreements/{second}/void", {})
     eventually(lambda: count() == before, "neither agreement counts")

@@ -1,4 +1,4 @@
-"""Tests for ranking units by their need for support, and for recording follow-ups."""
+"""Tests for ranking units by their need for support, and for recording support agreements."""
 
 from dataclasses import asdict, replace
 from datetime import date, timedelta
@@ -26,11 +26,11 @@ from services.membership.organisation.activity_counts import (
 from services.membership.organisation.commitments import fulfil_commitment
 from services.membership.organisation.support import (
     INACTIVE_AFTER,
-    FollowUp,
-    FollowUpRequest,
-    create_follow_up,
-    decrypt_follow_up,
-    list_follow_ups,
+    SupportAgreement,
+    SupportAgreementRequest,
+    create_support_agreement,
+    decrypt_support_agreement,
+    list_support_agreements,
     list_support_needs,
 )
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree, register_unit
@@ -286,8 +286,8 @@ class Counting:
         self.asked += 1
 
 
-def follow_up_request(**changes: Any) -> FollowUpRequest:
-    """Build a follow-up request with default values."""
+def support_agreement_request(**changes: Any) -> SupportAgreementRequest:
+    """Build a support agreement request with default values."""
     request = {
         "id": uuid4(),
         "unit": "0001",
@@ -295,48 +295,48 @@ def follow_up_request(**changes: Any) -> FollowUpRequest:
         "until": TODAY + timedelta(days=60),
         "text": "Två besök och hjälp att hitta en medlemsansvarig.",
     }
-    return FollowUpRequest(**{**request, **changes})
+    return SupportAgreementRequest(**{**request, **changes})
 
 
-def add_follow_up(
-    database: Database, vault: Vault, request: FollowUpRequest
-) -> tuple[FollowUp, bool]:
-    """Create a follow-up in its own transaction."""
+def add_support_agreement(
+    database: Database, vault: Vault, request: SupportAgreementRequest
+) -> tuple[SupportAgreement, bool]:
+    """Create a support agreement in its own transaction."""
     with database.transaction() as session:
-        return create_follow_up(session, load_tree(session), request, vault, reaches_all)
+        return create_support_agreement(session, load_tree(session), request, vault, reaches_all)
 
 
-def end(database: Database, follow_up_id: UUID, on: date) -> FollowUp:
-    """End the follow-up on the given day."""
+def end(database: Database, agreement_id: UUID, on: date) -> SupportAgreement:
+    """End the support agreement on the given day."""
     with database.transaction() as session:
-        follow_up = get_row(session, FollowUp, follow_up_id, lock=True)
-        follow_up.end(on)
-    return follow_up
+        agreement = get_row(session, SupportAgreement, agreement_id, lock=True)
+        agreement.end(on)
+    return agreement
 
 
 def end_days(database: Database, vault: Vault, unit: str) -> dict[UUID, date | None]:
-    """Return the day on which each listed follow-up ended, by id."""
+    """Return the day on which each listed support agreement ended, by id."""
     with database.read_only() as session:
-        page = list_follow_ups(session, load_tree(session), UnitPageQuery(unit=unit), vault)
+        page = list_support_agreements(session, load_tree(session), UnitPageQuery(unit=unit), vault)
     return {each.id: each.ended_on for each in page.items}
 
 
-def test_follow_up_is_stored_once_with_encrypted_text(
+def test_support_agreement_is_stored_once_with_encrypted_text(
     small_database: Database, vault: Vault
 ) -> None:
-    request = follow_up_request()
+    request = support_agreement_request()
     first, again = (
-        add_follow_up(small_database, vault, request),
-        add_follow_up(small_database, vault, request),
+        add_support_agreement(small_database, vault, request),
+        add_support_agreement(small_database, vault, request),
     )
 
     assert (first[1], again[1]) == (True, False)
     state = {"ended_on": None, "counted_for": "norr", "voided": False}
-    assert asdict(decrypt_follow_up(vault, again[0])) == {**asdict(request), **state}
+    assert asdict(decrypt_support_agreement(vault, again[0])) == {**asdict(request), **state}
     assert b"medlemsansvarig" not in bytes(again[0].text or b"")
     for change in ({"text": "Annat"}, {"text": None}, {"until": TODAY}, {"unit": "0002"}):
         with pytest.raises(Conflict):
-            add_follow_up(small_database, vault, replace(request, **change))
+            add_support_agreement(small_database, vault, replace(request, **change))
 
 
 @pytest.mark.parametrize(
@@ -348,23 +348,23 @@ def test_follow_up_is_stored_once_with_encrypted_text(
         ({"unit": "ssu"}, "unit"),
     ],
 )
-def test_follow_up_with_invalid_date_or_unit_is_rejected(
+def test_support_agreement_with_invalid_date_or_unit_is_rejected(
     small_database: Database, vault: Vault, changes: Row, field: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
-        add_follow_up(small_database, vault, follow_up_request(**changes))
+        add_support_agreement(small_database, vault, support_agreement_request(**changes))
 
     assert set(refused.value.errors) == {field}
 
 
-def test_ended_follow_up_is_not_listed_as_open(small_database: Database, vault: Vault) -> None:
-    sooner, _ = add_follow_up(small_database, vault, follow_up_request(until=TODAY))
-    later, _ = add_follow_up(small_database, vault, follow_up_request())
-    other, _ = add_follow_up(small_database, vault, follow_up_request(unit="0003", text=None))
+def test_ended_support_agreement_is_not_listed_as_open(small_database: Database, vault: Vault) -> None:
+    sooner, _ = add_support_agreement(small_database, vault, support_agreement_request(until=TODAY))
+    later, _ = add_support_agreement(small_database, vault, support_agreement_request())
+    other, _ = add_support_agreement(small_database, vault, support_agreement_request(unit="0003", text=None))
 
     def open_ones() -> tuple[int, date]:
         need = needs_by_unit(small_database, "norr")["0001"]
-        return need["open_follow_ups"], need["follow_up_on"]
+        return need["open_agreements"], need["follow_up_on"]
 
     assert open_ones() == (2, TODAY)
     end(small_database, sooner.id, TODAY)
@@ -384,7 +384,7 @@ def test_ended_follow_up_is_not_listed_as_open(small_database: Database, vault: 
 
 
 def body(**changes: Any) -> Row:
-    """Build a request body for `POST /follow-ups`."""
+    """Build a request body for `POST /support-agreements`."""
     return {
         "unit": "2583",
         "agreed_on": str(LATELY),
@@ -394,21 +394,21 @@ def body(**changes: Any) -> Row:
     }
 
 
-def test_follow_up_is_created_listed_and_ended_over_http(membership: Client) -> None:
+def test_support_agreement_is_created_listed_and_ended_over_http(membership: Client) -> None:
     request = body(id=str(uuid4()))
-    first, again = (membership.send("POST", "/follow-ups", request) for _ in "ab")
+    first, again = (membership.send("POST", "/support-agreements", request) for _ in "ab")
     changed = {**request, "until": "2031-01-01"}
-    other = membership.send("POST", "/follow-ups", changed)
+    other = membership.send("POST", "/support-agreements", changed)
 
     def get(path: str) -> Any:
         return membership.send("GET", path).json()
 
     def post(verb: str, sent: Row) -> Any:
-        return membership.send("POST", f"/follow-ups/{request['id']}/{verb}", sent)
+        return membership.send("POST", f"/support-agreements/{request['id']}/{verb}", sent)
 
     def open_by_unit(unit: str) -> dict[str, int]:
         items = get(f"/support-needs?unit={unit}")["items"]
-        return {item["unit"]: item["open_follow_ups"] for item in items}
+        return {item["unit"]: item["open_agreements"] for item in items}
 
     assert [first.status_code, again.status_code, other.status_code] == [201, 200, 409]
     expected = {**request, "ended_on": None, "counted_for": "norrbotten", "voided": False}
@@ -423,14 +423,14 @@ def test_follow_up_is_created_listed_and_ended_over_http(membership: Client) -> 
     ended = {**expected, "ended_on": str(TODAY)}
     assert post("end", {"ended_on": str(TODAY)}).json() == ended
     assert open_by_unit("norrbotten")["2583"] == 0
-    assert get("/follow-ups?unit=norrbotten")["items"] == [{**ended, "unit_name": "Haparanda"}]
+    assert get("/support-agreements?unit=norrbotten")["items"] == [{**ended, "unit_name": "Haparanda"}]
 
     assert post("reopen", {}).json() == expected
     assert open_by_unit("norrbotten")["2583"] == 1
 
     assert post("void", {}).json() == {**expected, "voided": True, "text": None}
     assert open_by_unit("norrbotten")["2583"] == 0
-    assert get("/follow-ups?unit=norrbotten")["items"] == []
+    assert get("/support-agreements?unit=norrbotten")["items"] == []
     assert post("reopen", {}).status_code == 409
 
 
@@ -439,8 +439,8 @@ def test_unit_cannot_void_an_agreement_made_from_above(membership: Client, unit:
     token = membership.token("membership:appoint", unit)
     statuses = []
     for creator in (None, token):
-        created = membership.send("POST", "/follow-ups", body(unit=unit), creator)
-        path = f"/follow-ups/{created.json()['id']}/void"
+        created = membership.send("POST", "/support-agreements", body(unit=unit), creator)
+        path = f"/support-agreements/{created.json()['id']}/void"
         statuses.append(membership.send("POST", path, {}, token).status_code)
 
     assert statuses == [403, 200]
@@ -466,15 +466,15 @@ def test_unit_cannot_void_an_agreement_made_from_above(membership: Client, unit:
 def test_note_with_contact_details_or_invalid_text_is_rejected(
     membership: Client, text: object
 ) -> None:
-    answer = membership.send("POST", "/follow-ups", body(text=text))
+    answer = membership.send("POST", "/support-agreements", body(text=text))
 
     assert (answer.status_code, set(answer.json()["errors"])) == (422, {"text"})
 
 
 def test_validation_error_says_which_fields_are_invalid(membership: Client) -> None:
-    missing = membership.send("POST", "/follow-ups", {})
-    follow_up_id = membership.send("POST", "/follow-ups", body()).json()["id"]
-    path = f"/follow-ups/{follow_up_id}/end"
+    missing = membership.send("POST", "/support-agreements", {})
+    agreement_id = membership.send("POST", "/support-agreements", body()).json()["id"]
+    path = f"/support-agreements/{agreement_id}/end"
 
     assert set(missing.json()["errors"]) == {"unit", "agreed_on", "until"}
     for sent in ({}, {"ended_on": "2027-02-30"}, {"ended_on": "2020-01-01"}):

@@ -289,7 +289,7 @@ export default {
   "refusal.email_address_shared": "Another member has that address. Enter one that is theirs alone.",
   "refusal.email_address_unreachable":
     "Mail cannot reach your address in the register. Ask the {post.register} to correct it.",
-  "refusal.follow_up_voided": "The follow-up was voided. Record a new one.",
+  "refusal.support_agreement_voided": "The support agreement was voided. Record a new one.",
   "refusal.forbidden": "You do not have access to this.",
   "refusal.higher_passkey_needed":
     "That passkey opens higher roles than the one that you signed in with. Sign in with one that does too.",

@@ -293,7 +293,7 @@ export default {
   "refusal.email_address_shared": "En annan medlem har den adressen. Ange en som bara är hens.",
   "refusal.email_address_unreachable":
     "Det går inte att mejla till din adress i registret. Be {post.register} att rätta den.",
-  "refusal.follow_up_voided": "Uppföljningen är struken. Registrera en ny.",
+  "refusal.support_agreement_voided": "Uppföljningen är struken. Registrera en ny.",
   "refusal.forbidden": "Du har inte behörighet till det här.",
   "refusal.higher_passkey_needed":
     "Den nyckeln gäller för högre uppdrag än den som du loggade in med. Logga in med en som också gör det.",

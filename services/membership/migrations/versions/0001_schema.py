@@ -305,7 +305,7 @@ def upgrade() -> None:
     op.create_index("ix_member_call_member_id", "member_call", ["member_id"])
     op.create_index("ix_member_call_call_again_on", "member_call", ["call_again_on"])
     op.create_table(
-        "follow_up",
+        "support_agreement",
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("agreed_on", sa.Date, nullable=False),
@@ -316,7 +316,7 @@ def upgrade() -> None:
         sa.Column("counted_for", sa.String(64)),
         sa.Column("voided", sa.Boolean, nullable=False),
     )
-    op.create_index("follow_up_by_unit", "follow_up", ["unit", "ended_on"])
+    op.create_index("support_agreement_by_unit", "support_agreement", ["unit", "ended_on"])
     op.create_table(
         "harassment_contacts",
         sa.Column("unit", sa.String(64), primary_key=True),

@@ -14,7 +14,7 @@ import { t } from "../../../texts/app/index.js";
 import { addDays, formatDate, formatDay, today } from "../../../texts/formats.js";
 import { followUpTag, unitAddress } from "./needs.js";
 
-/** @typedef {Membership["ListedFollowUp"]} Agreement */
+/** @typedef {Membership["ListedSupportAgreement"]} Agreement */
 
 const FOLLOW_UP_DAYS = 30;
 
@@ -23,13 +23,13 @@ const FOLLOW_UP_DAYS = 30;
  * @param {string} day
  */
 const end = (id, day) =>
-  post("/membership/follow-ups/{follow_up_id}/end", { path: { follow_up_id: id }, body: { ended_on: day } });
+  post("/membership/support-agreements/{agreement_id}/end", { path: { agreement_id: id }, body: { ended_on: day } });
 
 /** @param {string} id */
-const reopen = (id) => post("/membership/follow-ups/{follow_up_id}/reopen", { path: { follow_up_id: id }, body: {} });
+const reopen = (id) => post("/membership/support-agreements/{agreement_id}/reopen", { path: { agreement_id: id }, body: {} });
 
 /** @param {string} id */
-const discard = (id) => post("/membership/follow-ups/{follow_up_id}/void", { path: { follow_up_id: id }, body: {} });
+const discard = (id) => post("/membership/support-agreements/{agreement_id}/void", { path: { agreement_id: id }, body: {} });
 
 /** @param {Unit} unit */
 export function addAgreement(unit) {
@@ -41,7 +41,7 @@ export function addAgreement(unit) {
       ${fields.input("until", t("units.follow_up"), { type: "date", min: day, value: addDays(day, FOLLOW_UP_DAYS), invalid: t("units.until_invalid") })}`,
     save: async (values) => {
       const body = { id, unit: unit.code, agreed_on: day, text: values.text("text"), until: values.text("until") };
-      await post("/membership/follow-ups", { body });
+      await post("/membership/support-agreements", { body });
       return { done: t("units.agreed"), undo: () => discard(id) };
     },
   });
@@ -103,7 +103,7 @@ const urgency = (agreement) => (agreement.ended_on ? Number.MAX_SAFE_INTEGER : D
  */
 export function agreementList(unit, session) {
   const agreements = load(async () => {
-    const all = await getAll("/membership/follow-ups", { query: { unit } });
+    const all = await getAll("/membership/support-agreements", { query: { unit } });
     return all.sort((first, second) => urgency(first) - urgency(second));
   });
   /** @param {Agreement} each */

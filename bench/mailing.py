@@ -105,7 +105,7 @@ def time_mailing(system: System, arrivals: Arrivals, members: int) -> Results:
 def time_confirmation(system: System, arrivals: Arrivals, member_id: str) -> float:
     """Return the seconds from a sign-up's request until the mail server has its confirmation."""
     starts_at = clock.now() + timedelta(days=5)
-    meeting = {
+    activity = {
         "unit": BRANCHES[0],
         "kind": "theme_meeting",
         "title": "Skolan",
@@ -114,7 +114,7 @@ def time_confirmation(system: System, arrivals: Arrivals, member_id: str) -> flo
         "starts_at": clock.rfc3339(starts_at),
         "ends_at": clock.rfc3339(starts_at + timedelta(hours=2)),
     }
-    path = f"/activities/{call(system, 'campaign', '/activities', meeting)['id']}/signups"
+    path = f"/activities/{call(system, 'campaign', '/activities', activity)['id']}/signups"
     before, start = arrivals.confirmations, time.perf_counter()
     call(system, "campaign", path, {"member_id": member_id})
     eventually(lambda: arrivals.read().confirmations > before, "the confirmation arrives")

@@ -68,7 +68,7 @@ def measure(home: Path) -> Results:
 
 
 def seed(url: str, members: int) -> None:
-    """Every tenth member is in the largest branch, and every third has come to a meeting."""
+    """Every tenth member is in the largest branch, and every third has come to an activity."""
     random = Random(1)
     with closing(Database(url, "membership")) as database:
         vault = Vaults(Cipher([process.DATA_KEY])).open(database)

@@ -26,7 +26,7 @@ SCALES = {"full": 1, "default": DEFAULT_SCALE}
 LARGEST_BRANCH = "0180"
 CHAIRS = {"party": "SE", "district": "skane", "largest branch": LARGEST_BRANCH}
 VARIANTS = (
-    *("/goals?goal=members_total", "/meetings?list=held", "/units?list=agreements"),
+    *("/goals?goal=members_total", "/activities?list=held", "/units?list=agreements"),
     *("/calls?list=offers", "/calls?list=fees", "/calls?list=done"),
 )
 BY_LINK = ("/svara", "/avregistrera")
@@ -35,10 +35,10 @@ BY_LINK = ("/svara", "/avregistrera")
 LISTS = {
     "/doors/areas/{id}": "/doors",
     "/doors/campaigns/{id}": "/doors/results",
-    "/me/meetings/{id}": "/me",
+    "/me/activities/{id}": "/me",
     "/prospects/{id}": "/calls",
     f"{ADDRESSES['petition']}/{{id}}": "/me/help",
-    "/meetings/{id}": "/meetings?list=held",
+    "/activities/{id}": "/activities?list=held",
 }
 """The screens that link to a thing's screen, where that is not the address above it."""
 

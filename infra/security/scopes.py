@@ -22,7 +22,7 @@ SCOPES = (
     "campaign:read",
     "campaign:write",
     "campaign:calendar",
-    "campaign:meetings",
+    "campaign:activities",
     "campaign:report",
     "campaign:answer",
     "campaign:mail",
@@ -48,7 +48,7 @@ SCOPES = (
 )
 INCLUDED_SCOPES = {
     "campaign:read": ("campaign:calendar",),
-    "campaign:write": ("campaign:report", "campaign:meetings"),
+    "campaign:write": ("campaign:report", "campaign:activities"),
     "membership:personal": ("membership:contacts", "membership:names"),
     "membership:contacts": ("membership:names",),
     "membership:welcome": ("membership:prospect", "membership:join"),

@@ -10,7 +10,7 @@ from infra.domain.organisation.apportion import apportion
 from infra.domain.organisation.commitments import CATALOGUE
 from infra.domain.tree import ROOT
 from samtal.client import Client
-from samtal.demo import meetings
+from samtal.demo import activities
 from samtal.demo.facts import Count, Fact, Request, Step
 from samtal.demo.members import ASSOCIATIONS, JOINS
 from samtal.demo.plan import MEMBERS, Path, Plan, is_election_year
@@ -92,8 +92,8 @@ def targets(plan: Plan) -> Iterator[Fact]:
     # Later years must exceed the year before, but these two have no complete year before them.
     for year in plan.years[:2]:
         counts: Counter[str] = Counter()
-        for branch in meetings.yearly_counts(plan, year):
-            counts.update(dict.fromkeys(branch.path, meetings.usual_count(plan, branch, year - 1)))
+        for branch in activities.yearly_counts(plan, year):
+            counts.update(dict.fromkeys(branch.path, activities.usual_count(plan, branch, year - 1)))
         for unit, target in counts.items():
             yield Fact(plan.first_day, [_target("local_activities", year, unit, target)])
 

@@ -12,7 +12,7 @@ class Profile:
     """How a branch works.
 
     `recruiting` and `talking` are percentages of an average branch's joins and conversations per
-    member. `leaving` is the share of members who leave in a year. `meetings` is the number that a
+    member. `leaving` is the share of members who leave in a year. `activities` is the number that a
     branch of 50 members holds in the first year, and `growth` is its change per year.
     """
 
@@ -21,7 +21,7 @@ class Profile:
     recruiting: int = 105
     talking: int = 112
     leaving: float = 0.03
-    meetings: int = 2
+    activities: int = 2
     growth: int = 1
 
     @property
@@ -35,7 +35,7 @@ class Profile:
 
 
 STEADY = Profile()
-THRIVING = Profile(recruiting=160, talking=160, leaving=0.02, meetings=3)
+THRIVING = Profile(recruiting=160, talking=160, leaving=0.02, activities=3)
 UNWELCOMING = Profile(
     posts=(CHAIR, "programme_officer", "union_leader"), recruiting=70, leaving=0.1
 )
@@ -48,11 +48,11 @@ INDOORS = Profile(
     growth=-1,
 )
 LEADERLESS = Profile(
-    posts=(), knocks_doors=False, recruiting=15, talking=8, leaving=0.08, meetings=1, growth=-1
+    posts=(), knocks_doors=False, recruiting=15, talking=8, leaving=0.08, activities=1, growth=-1
 )
 
 FEATURED = {
-    DEMO_BRANCH: replace(THRIVING, recruiting=140, talking=88, meetings=13, growth=4),
+    DEMO_BRANCH: replace(THRIVING, recruiting=140, talking=88, activities=13, growth=4),
     "1280": STEADY,  # Malmö
     "1283": UNWELCOMING,  # Helsingborg
     "1287": LEADERLESS,  # Trelleborg

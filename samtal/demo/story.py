@@ -7,7 +7,7 @@ from infra.config import SERVICES
 from samtal.demo import (
     conversations,
     education,
-    meetings,
+    activities,
     members,
     organisation,
     posts,
@@ -35,7 +35,7 @@ def stages(plan: Plan) -> list[Stage]:
     held = posts.generate(plan, by_branch)
     first_posts = [post for post in held if post.member.branch.is_demo and post.member.is_active]
     other_posts = [post for post in held if post not in first_posts]
-    calendar = meetings.generate(plan)
+    calendar = activities.generate(plan)
     waves = [replies.Wave(plan, number) for number in range(len(replies.WAVES))]
     return [
         stage("Units", organisation.units(plan)),
@@ -70,21 +70,21 @@ def stages(plan: Plan) -> list[Stage]:
             organisation.agreements(plan),
         ),
         stage(
-            "Meetings and doors",
+            "Activities and doors",
             voice.consultations(plan, everybody),
             voice.policy_inputs(plan, own),
             voice.nominations(plan, own),
             conversations.areas(plan),
-            meetings.series(plan, own),
-            meetings.conferences(plan),
-            (meetings.planning(plan, meeting, own) for meeting in calendar),
+            activities.series(plan, own),
+            activities.conferences(plan),
+            (activities.planning(plan, activity, own) for activity in calendar),
             after=("campaign",),
         ),
         stage(
-            "Meetings and doors",
-            meetings.reports(plan, calendar, by_branch),
-            meetings.guests(plan, calendar),
-            voice.leaders(plan, first_posts, meetings.next_open(plan, calendar)),
+            "Activities and doors",
+            activities.reports(plan, calendar, by_branch),
+            activities.guests(plan, calendar),
+            voice.leaders(plan, first_posts, activities.next_open(plan, calendar)),
         ),
         stage("Courses", education.offers(plan, everybody, held), after=("training",)),
         stage("Courses", education.completions(plan, everybody), education.own_sessions(plan, own)),
@@ -97,6 +97,6 @@ def stages(plan: Plan) -> list[Stage]:
             voice.visibility(plan, held),
         ),
         stage("Leavers", members.leaves(plan, everybody)),
-        stage("Mailings", voice.mailings(plan, meetings.next_open(plan, calendar))),
+        stage("Mailings", voice.mailings(plan, activities.next_open(plan, calendar))),
         stage("Counting", organisation.reports(plan), after=("training", "membership", "metrics")),
     ]

@@ -9,7 +9,7 @@ from infra.security.auth import Tokens
 from infra.security.caller import NO_UNIT, Person
 from samtal.client import TOKEN_LIFE_SECONDS, Client
 from samtal.demo.facts import Fact, Request, Step
-from samtal.demo.meetings import Meeting
+from samtal.demo.activities import Activity
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
 from samtal.demo.posts import ELECTED_IN_DEMO, Post
@@ -160,7 +160,7 @@ def visibility(plan: Plan, posts: list[Post]) -> Iterator[Fact]:
         yield Fact(plan.started_on, [request])
 
 
-def leaders(plan: Plan, posts: list[Post], open_meetings: list[Meeting]) -> Iterator[Fact]:
+def leaders(plan: Plan, posts: list[Post], open_activities: list[Activity]) -> Iterator[Fact]:
     """Let the councillor offer to lead meetings. They and an activity leader lead the next two."""
     begun = [each for each in posts if each.path == plan.demo.path and not each.member.is_recruit]
     chosen = [each for each in begun if ELECTED_IN_DEMO.get(each.title) == "public"]
@@ -171,10 +171,10 @@ def leaders(plan: Plan, posts: list[Post], open_meetings: list[Meeting]) -> Iter
     ]
     chosen += [each for each in begun if each.role == "activity_leader"]
     answer = {"accepts": True, "is_public": True}
-    for post, meeting in zip(chosen, open_meetings, strict=False):
+    for post, activity in zip(chosen, open_activities, strict=False):
         hosts = {"leader_id": post.member.id, "partners": ["abf"]}
-        path, token = f"/me/led-meetings/{meeting.id}/answer", partial(_own_token, post.member.id)
-        steps.append(Request("campaign", f"/activities/{meeting.id}", hosts, "PATCH"))
+        path, token = f"/me/led-activities/{activity.id}/answer", partial(_own_token, post.member.id)
+        steps.append(Request("campaign", f"/activities/{activity.id}", hosts, "PATCH"))
         steps.append(Request("campaign", path, answer, token=token))
     yield Fact(plan.started_on, steps)
 
@@ -184,7 +184,7 @@ def _own_token(member_id: str, tokens: Tokens) -> str:
     return tokens.sign(member_id, "me", NO_UNIT, TOKEN_LIFE_SECONDS, person=person)
 
 
-def mailings(plan: Plan, open_meetings: list[Meeting]) -> Iterator[Fact]:
+def mailings(plan: Plan, open_activities: list[Activity]) -> Iterator[Fact]:
     """Yield what the demo branch sends. The news goes first, or it would bury the mailbox."""
     news = {"id": plan.id("news"), "subject": NEWS_SUBJECT, "text": NEWS_TEXT}
     everybody = {"unit": plan.demo.code, "member_list": "all"}
@@ -192,6 +192,6 @@ def mailings(plan: Plan, open_meetings: list[Meeting]) -> Iterator[Fact]:
     audience = {"unit": plan.demo.code, "member_list": "new"}
     mailing = {"id": plan.id("mailing"), "subject": SUBJECT, "text": TEXT, **audience}
     yield Fact(plan.started_on, [Request("mail", "/mailings", mailing)])
-    for meeting in open_meetings[:1]:
-        invitation = {"id": plan.id("invitation"), "kind": "meeting", "about_id": meeting.id}
+    for activity in open_activities[:1]:
+        invitation = {"id": plan.id("invitation"), "kind": "activity", "about_id": activity.id}
         yield Fact(plan.started_on, [Request("mail", "/invitations", invitation | audience)])

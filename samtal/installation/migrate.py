@@ -18,7 +18,7 @@ RETRY_SECONDS = 0.5
 
 DATA_CHECKS = {
     "membership": "services.membership.organisation.programme_changes",
-    "campaign": "services.campaign.meetings.kinds",
+    "campaign": "services.campaign.activities.kinds",
     "training": "services.training.courses.programme_changes",
 }
 """The module with `find_faults`, for each service whose data can rule out a programme."""

@@ -4,8 +4,8 @@ from services.campaign.campaigns.entrypoints import CampaignEntrypoints
 from services.campaign.consultations.entrypoints import ConsultationEntrypoints
 from services.campaign.conversations.entrypoints import ConversationEntrypoints
 from services.campaign.door_knocking.entrypoints import DoorKnockingEntrypoints
-from services.campaign.meetings.entrypoints import MeetingEntrypoints
-from services.campaign.meetings.led_meetings.entrypoints import LeaderEntrypoints
+from services.campaign.activities.entrypoints import ActivityEntrypoints
+from services.campaign.activities.led_activities.entrypoints import LeaderEntrypoints
 from services.campaign.members.entrypoints import MemberEntrypoints
 from services.campaign.proposals.entrypoints import ProposalEntrypoints
 from services.campaign.annual_plans.entrypoints import AnnualPlanEntrypoints
@@ -17,7 +17,7 @@ class CampaignService(
     ConsultationEntrypoints,
     ConversationEntrypoints,
     DoorKnockingEntrypoints,
-    MeetingEntrypoints,
+    ActivityEntrypoints,
     LeaderEntrypoints,
     MemberEntrypoints,
     ProposalEntrypoints,

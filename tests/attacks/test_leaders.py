@@ -1,4 +1,4 @@
-"""A meeting's leader reads the names of those who signed up for it, and no others."""
+"""An activity's leader reads the names of those who signed up for it, and no others."""
 
 from contextlib import closing
 from datetime import timedelta
@@ -27,11 +27,11 @@ def test_leader_reads_one_sheet_until_they_leave(embedded: System) -> None:
         for change in ({"kind": "board_meeting"}, {"leader_id": outsider.member_id}):
             assert call(chair, "campaign POST /activities", body | change)[0] == 422
         assert call(chair, "campaign POST /activities", body | {"unit": OTHER_BRANCH})[0] == 403
-        meeting = ok(send(embedded, tokens[chair], "campaign POST /activities", body))["id"]
+        activity = ok(send(embedded, tokens[chair], "campaign POST /activities", body))["id"]
         for each in (guest, outsider):
-            path = f"/activities/{meeting}/signups"
+            path = f"/activities/{activity}/signups"
             ok(embedded.call("POST", "campaign", path, {"member_id": each.member_id}))
-        own, yes = f"/me/led-meetings/{meeting}", {"accepts": True}
+        own, yes = f"/me/led-activities/{activity}", {"accepts": True}
 
         assert call(friend, f"membership GET {own}/sheet")[0] == 404
         assert call(guest, f"campaign POST {own}/answer", yes)[0] == 404
@@ -44,7 +44,7 @@ def test_leader_reads_one_sheet_until_they_leave(embedded: System) -> None:
         assert [each["what"] for each in log if each["who"] == friend.member_id] == ["list"]
         for request in (
             "membership GET /member-list",
-            f"campaign GET /activities/{meeting}/signups",
+            f"campaign GET /activities/{activity}/signups",
         ):
             assert call(friend, request)[0] == 403
 
@@ -52,4 +52,4 @@ def test_leader_reads_one_sheet_until_they_leave(embedded: System) -> None:
         ok(embedded.call("POST", "membership", f"/members/{friend.member_id}/leave", left))
         assert call(friend, f"membership GET {own}/sheet")[0] == 403
         embedded.settle()
-        assert ok(embedded.call("GET", "campaign", f"/activities/{meeting}"))["leader_id"] is None
+        assert ok(embedded.call("GET", "campaign", f"/activities/{activity}"))["leader_id"] is None

@@ -40,9 +40,9 @@ def test_board_invitation_is_hidden_from_the_district(officer: Officers) -> None
         "starts_at": clock.rfc3339(start),
         "ends_at": clock.rfc3339(start + timedelta(hours=1)),
     }
-    meeting = {"unit": BRANCH, "kind": "board_meeting", "title": "Uteslutning", "mode": "physical"}
-    about_id = ok(ask(secretary, "campaign POST /activities", meeting | times))["id"]
-    body = {"unit": BRANCH, "kind": "meeting", "about_id": about_id, "member_list": "board"}
+    activity = {"unit": BRANCH, "kind": "board_meeting", "title": "Uteslutning", "mode": "physical"}
+    about_id = ok(ask(secretary, "campaign POST /activities", activity | times))["id"]
+    body = {"unit": BRANCH, "kind": "activity", "about_id": about_id, "member_list": "board"}
 
     def errors(sender: Member, **changes: str) -> Any:
         return ask(sender, "mail POST /invitations", body | changes).json()["errors"]

@@ -48,7 +48,7 @@ WHO_HAS = {
     "membership:fees": {TREASURER, REGISTRAR, CHAIR},
     "membership:nominations": {COMMITTEE, CHAIR},
     "campaign:calendar": {WELCOME, SECRETARY, PROGRAMME, UNION, CHAIR},
-    "campaign:meetings": {SECRETARY, PROGRAMME, UNION, CHAIR},
+    "campaign:activities": {SECRETARY, PROGRAMME, UNION, CHAIR},
     "campaign:read": {WELCOME, PROGRAMME, UNION, CHAIR},
     "campaign:write": {PROGRAMME, UNION, CHAIR},
     "campaign:report": {"phone", PROGRAMME, UNION, CHAIR},

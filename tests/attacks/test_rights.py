@@ -42,7 +42,7 @@ BY_A_TOKEN_OF_ITS_OWN = {
     "/interest/invited",
     "/interest/withdraw",
     "/guest-signups/lookup",
-    "/meeting-leaders/search",
+    "/activity-leaders/search",
     "/guest-signups/withdraw",
     "/joining",
     "/joining/confirm",

@@ -65,7 +65,7 @@ class HostileBranch(RuleBasedStateMachine):
         self.ids = [*(each.member_id for each in members), *self.untouchable]
         self.proposal_id = self.show_proposal(supporter=members[0])
         self.mailboxes: set[str] = set()
-        self.meetings: list[str] = []
+        self.activities: list[str] = []
         self.owed: Counter[str] = Counter()
         self.accounts, self.audit = self.read_accounts(), self.read_audit()
         for post in POSTS:
@@ -159,13 +159,13 @@ class HostileBranch(RuleBasedStateMachine):
         self.attempt(post, f"GET {path.format(self.pick(record))}")
 
     @rule(record=RECORDS)
-    def lead_meeting(self, record: int) -> None:
-        """The chair leads a meeting for which a record has signed up, and then asks that record."""
+    def lead_activity(self, record: int) -> None:
+        """The chair leads an activity for which a record has signed up, and then asks that record."""
         chair, member_id = self.cast["chair"], self.pick(record)
         start, end = (clock.rfc3339(clock.now() + timedelta(hours=n)) for n in (1, 2))
         body = {"id": str(uuid4()), "unit": BRANCH, "kind": "theme_meeting", "title": "Skolan"}
         body |= {"mode": "physical", "starts_at": start, "ends_at": end}
-        path, own = f"/activities/{body['id']}", f"/me/led-meetings/{body['id']}"
+        path, own = f"/activities/{body['id']}", f"/me/led-activities/{body['id']}"
         self.system.settle()
         assert self.attempt(
             "chair", "POST /activities", body | {"leader_id": chair.member_id}, "campaign"
@@ -174,13 +174,13 @@ class HostileBranch(RuleBasedStateMachine):
         send(self.system, self.operator, f"campaign POST {path}/signups", {"member_id": member_id})
         assert self.attempt("chair", f"GET {own}/sheet")
         self.attempt("chair", f"PATCH {path}", {"leader_id": member_id}, "campaign")
-        self.meetings.append(body["id"])
+        self.activities.append(body["id"])
 
     @invariant()
     def no_leader_outside_is_named(self) -> None:
-        if self.meetings:
-            token, body = self.cast["chair"].session()["token"], {"activity_ids": self.meetings}
-            names = ok(send(self.system, token, "membership POST /me/meeting-leaders/search", body))
+        if self.activities:
+            token, body = self.cast["chair"].session()["token"], {"activity_ids": self.activities}
+            names = ok(send(self.system, token, "membership POST /me/activity-leaders/search", body))
             assert SECRET not in str(names)
 
     @rule(post=WRITERS, record=RECORDS)
@@ -332,10 +332,10 @@ def test_rules_hold_over_one_sequence_of_every_step(embedded: System, cast: Cast
         lambda: branch.import_file("registrar", 2),
         branch.ask_for_codes,
         lambda: branch.undo("chair", 0),
-        lambda: branch.lead_meeting(1),
+        lambda: branch.lead_activity(1),
         lambda: branch.lose_to_other_branch(1),
         lambda: branch.name_recruiter("registrar", 0, 1),
-        lambda: branch.lead_meeting(1),
+        lambda: branch.lead_activity(1),
         lambda: branch.move("chair", 1, BRANCH),
         lambda: branch.export("chair", 1, READS[0]),
         lambda: branch.pose_as_signer("registrar", 3),

@@ -21,7 +21,7 @@ DISTRICT, BRANCH = "uppsala-lan", "0305"
 TODAY = str(clock.today())
 SECRET = "Endast Medlemmar"
 PAGES = (
-    "campaign GET /me/meetings",
+    "campaign GET /me/activities",
     "campaign GET /me/campaigns",
     "campaign GET /me/published-proposals",
     "access GET /me/canvasses",
@@ -41,13 +41,13 @@ def plan_closed_things(given: Given, system: System) -> dict[str, dict[str, Any]
     start, end = (clock.rfc3339(clock.now() + timedelta(hours=n)) for n in (2, 3))
     about = {"kind": "theme_meeting", "mode": "physical", "place": "Folkets hus", "title": SECRET}
     closed = {"open": False, "closed_reason": "Beslut", "starts_at": start, "ends_at": end}
-    meeting = create(system, "campaign", "/activities", **about, **closed)
+    activity = create(system, "campaign", "/activities", **about, **closed)
     asked = given.campaign.consultation(unit=BRANCH, units=None, question=SECRET)
     recipients = {"members": [Member(system, BRANCH, name=SECRET).member_id for _ in range(2)]}
     ok(system.call("PUT", "membership", f"/units/{DISTRICT}/harassment-contacts", recipients))
     Member(system, BRANCH, name=SECRET).appoint("welcome_officer", BRANCH)
     create(system, "mail", "/mailings", subject="Nytt", text=SECRET)
-    for kind, about_id in (("meeting", meeting), ("consultation", asked)):
+    for kind, about_id in (("activity", activity), ("consultation", asked)):
         create(system, "mail", "/invitations", kind=kind, about_id=about_id, text=SECRET)
     canvass = create(system, "access", "/canvass-links", until=end, devices=5)
     task = create(system, "membership", "/tasks", title=SECRET)
@@ -58,7 +58,7 @@ def plan_closed_things(given: Given, system: System) -> dict[str, dict[str, Any]
     ok(system.call("PATCH", "campaign", f"/campaigns/{campaign}", {"arguments": [SECRET]}))
     own = ("campaign POST /me/conversations", "campaign POST /me/policy-inputs")
     return {
-        "campaign POST /me/signups": {"activity_id": meeting},
+        "campaign POST /me/signups": {"activity_id": activity},
         "access POST /me/canvasses/join": {"link_id": canvass, "device_id": str(uuid4())},
         f"campaign PUT /me/published-proposals/{proposal}/support": {"is_supported": True},
         "membership POST /me/tasks": {"task_id": task},

@@ -15,9 +15,9 @@ from services.campaign import known_members
 from services.campaign.areas.schemas import AreaAssignmentRequest, AreaChange
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import CorrectionRequest, VoidRequest
-from services.campaign.meetings import schemas
-from services.campaign.meetings.series import SeriesRequest
-from services.campaign.meetings.signups import SignupCancelRequest, SignupRequest
+from services.campaign.activities import schemas
+from services.campaign.activities.series import SeriesRequest
+from services.campaign.activities.signups import SignupCancelRequest, SignupRequest
 from services.campaign.service import CampaignService
 from services.campaign.annual_plans.conferences import ConferenceRequest
 from tests.campaign.factories.activities import NOW, activity_request

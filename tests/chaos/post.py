@@ -40,7 +40,7 @@ UNFINISHED = """
 
 
 class Correspondent(Reporter):
-    """Registers members with addresses, signs them up for a meeting, and sends them mailings.
+    """Registers members with addresses, signs them up for an activity, and sends them mailings.
 
     `due` has every letter that must be attempted, with the states in which it may end.
     """
@@ -53,7 +53,7 @@ class Correspondent(Reporter):
         self.pause = 0.5
         self._branch = self._home()
         self._readers: list[str] = []
-        self._meeting_id = self._plan_meeting()
+        self._activity_id = self._plan_activity()
 
     def hurry(self) -> None:
         """Keep the pace, or the mail would queue up for long."""
@@ -74,7 +74,7 @@ class Correspondent(Reporter):
         if self._members:
             member_id = self._take(self._members)["id"]
             body = {"id": self._id(), "member_id": member_id}
-            self._ask("campaign", f"/activities/{self._meeting_id}/signups", body)
+            self._ask("campaign", f"/activities/{self._activity_id}/signups", body)
             self.due[member_id, "confirmation"] = self.due[member_id, "welcome"]
 
     def _mailing(self) -> None:
@@ -83,7 +83,7 @@ class Correspondent(Reporter):
         self._ask("mail", "/mailings", body)
         self.due |= {(each, subject): self.due[each, "welcome"] for each in self._readers}
 
-    def _plan_meeting(self) -> Any:
+    def _plan_activity(self) -> Any:
         start = clock.now() + timedelta(days=5)
         body = {
             "id": self._id(),

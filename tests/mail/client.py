@@ -61,7 +61,7 @@ class MailSystem(System):
         body = {"unit": unit, "member_list": names}
         return self.call("POST", "mail", "/audience", body, token=token).json()
 
-    def plan_meeting(self, unit: str, **changes: object) -> str:
+    def plan_activity(self, unit: str, **changes: object) -> str:
         start = clock.now() + timedelta(days=5)
         body = {
             "unit": unit,

@@ -44,8 +44,8 @@ TREE = Tree(
 )
 
 
-def meeting(**changes: Any) -> OccasionDetails:
-    """Return a meeting that starts in twenty hours."""
+def activity(**changes: Any) -> OccasionDetails:
+    """Return an activity that starts in twenty hours."""
     start = clock.now() + timedelta(hours=20)
     values = {
         "id": uuid4(),
@@ -81,7 +81,7 @@ class FakeLookups:
     bounced: set[UUID] = field(default_factory=set)
     former: dict[UUID, Recipient] = field(default_factory=dict)
     waiting: set[UUID] = field(default_factory=set)
-    details: OccasionDetails = field(default_factory=meeting)
+    details: OccasionDetails = field(default_factory=activity)
     contacts: dict[str | None, str] = field(default_factory=dict)
     is_down: bool = False
     read_ids: list[UUID] = field(default_factory=list)
@@ -149,7 +149,7 @@ class Office:
         values: dict[str, Any] = {"unit": "1280", "subject": "Nytt", "text": "Hej"}
         if kind != "mailing":
             values |= {"source": "campaign", "about_id": self.others.details.id}
-        if kind in ("mailing", "meeting", "course"):
+        if kind in ("mailing", "activity", "course"):
             values["audience"] = AudienceRequest(units=["1280"])
         with self.database.transaction() as session:
             session.add(new_message(id=uuid4(), kind=kind, **values))

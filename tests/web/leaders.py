@@ -1,4 +1,4 @@
-"""The steps by which a meeting gets its leader, and the leader ticks who came."""
+"""The steps by which an activity gets its leader, and the leader ticks who came."""
 
 from playwright.sync_api import Page, expect
 
@@ -13,7 +13,7 @@ def offer_to_lead(page: Page, *topics: str) -> None:
 
 
 def choose_representative(page: Page, name: str) -> None:
-    """In the open form of a meeting, search all districts."""
+    """In the open form of an activity, search all districts."""
     page.get_by_role("button", name="Hitta en folkvald").click()
     dialog = page.get_by_role("dialog", name="Hitta en folkvald")
     dialog.get_by_label("Distrikt").select_option(label="Alla")
@@ -22,7 +22,7 @@ def choose_representative(page: Page, name: str) -> None:
 
 
 def choose_member(page: Page, name: str) -> None:
-    """In the open form of a meeting."""
+    """In the open form of an activity."""
     page.get_by_role("button", name="Välj en medlem").click()
     dialog = page.get_by_role("dialog", name="Välj en medlem")
     dialog.get_by_role("searchbox").fill(name)
@@ -41,7 +41,7 @@ def accept_to_lead(page: Page, title: str, *, is_public: bool = False) -> None:
 
 
 def tick_who_came(page: Page, ticks: dict[str, bool], others: int = 0) -> None:
-    """The meeting must have begun. The members who signed up are ticked at first."""
+    """The activity must have begun. The members who signed up are ticked at first."""
     page.goto("/me")
     page.get_by_role("link", name="Bocka av vilka som kom").click()
     for name, came in ticks.items():

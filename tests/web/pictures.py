@@ -107,12 +107,12 @@ def unsubscribe_link() -> str:
 def take_all(browser: Browser) -> None:
     with visit(browser, "chair") as page:
         take(page, "overview", "/")
-        for name in ("goals", "calls", "meetings", "doors", "plan", "posts", "mailings", "fees"):
+        for name in ("goals", "calls", "activities", "doors", "plan", "posts", "mailings", "fees"):
             take(page, name, f"/{name}")
         take(page, "members", "/members?list=new")
-        take(page, "meeting", first_row(page, "/meetings"))
-        take(page, "meeting-templates", "/meetings/templates")
-        take(page, "meeting-template", first_row(page, "/meetings/templates"))
+        take(page, "activity", first_row(page, "/activities"))
+        take(page, "activity-templates", "/activities/templates")
+        take(page, "activity-template", first_row(page, "/activities/templates"))
         for name in ("tasks", "nominations"):
             take(page, f"posts-{name}", f"/posts/{name}")
         take(page, "consultations", "/consultations")

@@ -21,8 +21,8 @@ from tests.support.secret_mail import code_sent_to, joining_code_sent_to, other_
 from tests.web.conftest import check, expect_on_board, new_page, sign_in
 from tests.web.menus import choose_more
 from tests.web.phone import ALL_SENT
-from tests.web.test_meetings import click, field, save
-from tests.web.test_mot_oss import plan_meeting, prospects, send
+from tests.web.test_activities import click, field, save
+from tests.web.test_mot_oss import plan_activity, prospects, send
 from tests.web.test_sign_in import ask_for_code, enter
 
 EDA, TORSBY, KIL, MUNKFORS = "1730", "1737", "1715", "1762"
@@ -54,11 +54,11 @@ def goal(system: System, unit: str) -> Any:
     )
 
 
-def tick_as_present(browser: Browser, system: System, meeting: str, name: str) -> None:
+def tick_as_present(browser: Browser, system: System, activity: str, name: str) -> None:
     with new_page(browser, system) as officer:
         sign_in(officer, system, unit="SE")
-        officer.goto(f"/meetings/{meeting}")
-        # The clock cannot be moved to the day of the meeting, so the meeting moves.
+        officer.goto(f"/activities/{activity}")
+        # The clock cannot be moved to the day of the activity, so the activity moves.
         click(officer, "Ändra")
         for label, value in (("Dag", str(today())), ("Från", "00:00"), ("Till", "00:01")):
             field(officer, label).fill(value)
@@ -103,10 +103,10 @@ def confirm_newcomer(officer: Page, browser: Browser, system: System, address: s
 
 
 @pytest.mark.story(3)
-def test_prospect_comes_to_a_meeting_and_joins(
+def test_prospect_comes_to_an_activity_and_joins(
     page: Page, browser: Browser, embedded: System, new_link: Callable[..., dict[str, Any]]
 ) -> None:
-    meeting, address = plan_meeting(embedded, EDA, "Språkkafé"), f"{uuid4().hex}@example.se"
+    activity, address = plan_activity(embedded, EDA, "Språkkafé"), f"{uuid4().hex}@example.se"
     area = {"id": str(uuid4()), "unit": EDA, "name": "Torget", "mode": "visits"}
     entrances = [{"label": "Torget 1", "floors": 1, "doors": 2}]
     ok(embedded.call("POST", "campaign", "/areas", {**area, "entrances": entrances}))
@@ -115,7 +115,7 @@ def test_prospect_comes_to_a_meeting_and_joins(
     expect(page.locator("h1")).to_contain_text("Vi ses")
     assert len(prospects(embedded, EDA)) == 1
     embedded.settle()
-    tick_as_present(browser, embedded, meeting, "Bo Ström")
+    tick_as_present(browser, embedded, activity, "Bo Ström")
 
     page.get_by_role("link", name="Bli medlem").click()
     expect(page.get_by_label("Kommun där du bor")).to_have_value(EDA)
@@ -218,7 +218,7 @@ def test_joiner_ends_signed_in_with_all_signups_and_registrar_decides(
             "consent": True,
         }
         form |= {"name": name, "email": address, "phone": phone}
-        form["activity_id"] = plan_meeting(embedded, KIL, title)
+        form["activity_id"] = plan_activity(embedded, KIL, title)
         ok(embedded.call("POST", "membership", "/interest", form))
 
     visitor.goto(f"/bli-medlem/{KIL}")

@@ -18,7 +18,7 @@ from tests.web.test_tasks import choose
 @pytest.mark.parametrize(
     ("post", "places"),
     [
-        ("secretary", ["/members", "/mailings", "/meetings"]),
+        ("secretary", ["/members", "/mailings", "/activities"]),
         ("treasurer", ["/fees", "/members"]),
         ("nominating_committee", ["/members", "/posts/nominations"]),
     ],

@@ -155,9 +155,9 @@ def test_officer_calls_invites_and_gives_newcomer_a_mentor(page: Page, embedded:
 def test_prospect_declines_is_brought_back_and_joins(page: Page, embedded: System) -> None:
     unit, name = "2403", "Linnéa Lindén"
     starts_at, ends_at = (rfc3339(now() + timedelta(hours=hours)) for hours in (48, 50))
-    meeting = {"unit": unit, "kind": "theme_meeting", "title": "Kafé", "mode": "physical"}
+    activity = {"unit": unit, "kind": "theme_meeting", "title": "Kafé", "mode": "physical"}
     times = {"starts_at": starts_at, "ends_at": ends_at}
-    activity_id = create(embedded, "campaign", "/activities", {**meeting, **times})
+    activity_id = create(embedded, "campaign", "/activities", {**activity, **times})
     send_form(embedded, unit)
     send_form(embedded, unit, wish="come", activity_id=activity_id)
     sign_in(page, embedded, unit=unit)

@@ -16,7 +16,7 @@ from tests.web.test_first_day import (
     new_device,
     set_contact_address,
 )
-from tests.web.test_meetings import call, create_meeting
+from tests.web.test_activities import call, create_activity
 from tests.web.test_tasks import choose
 
 __all__ = ["empty"]
@@ -53,7 +53,7 @@ def test_branch_checklist_leads_to_each_step(browser: Browser, empty: System) ->
         expect(page.get_by_text("vakant: verksamhetsansvarig, facklig ledare.")).to_be_visible()
         for post in ("programme_officer", "union_leader"):
             member.appoint(post, BRANCH)
-        create_meeting(empty, BRANCH, "Fika", str(today() + timedelta(days=3)))
+        create_activity(empty, BRANCH, "Fika", str(today() + timedelta(days=3)))
         expect_steps_done(page, empty, 3)
         plan_ready_course(page)
         expect_steps_done(page, empty, 4)
@@ -74,17 +74,17 @@ def test_branch_checklist_leads_to_each_step(browser: Browser, empty: System) ->
         expect_no_checklist(page)
 
 
-def test_branch_is_new_until_90_days_after_a_meeting(browser: Browser, empty: System) -> None:
-    def hold_meeting(days_ago: int) -> None:
-        path = create_meeting(empty, BRANCH, "Fika", str(today() - timedelta(days=days_ago)))
+def test_branch_is_new_until_90_days_after_an_activity(browser: Browser, empty: System) -> None:
+    def hold_activity(days_ago: int) -> None:
+        path = create_activity(empty, BRANCH, "Fika", str(today() - timedelta(days=days_ago)))
         call(empty, f"{path}/attendance", {})
 
     with new_device(browser, empty) as page:
         sign_in(page, empty, "chair", BRANCH)
-        hold_meeting(89)
+        hold_activity(89)
         page.goto("/")
         expect_steps_done(page, empty, 1)
-        hold_meeting(90)
+        hold_activity(90)
         expect_no_checklist(page)
 
 

@@ -37,16 +37,16 @@ SMALL_TEXTS = """() => [...document.querySelectorAll(":is(main, .side) *")]
 
 @pytest.fixture(scope="module")
 def addresses(embedded: System) -> list[str]:
-    """Every route's address. The meeting, the area and the people have markup in their names."""
-    meeting, area = str(uuid4()), str(uuid4())
+    """Every route's address. The activity, the area and the people have markup in their names."""
+    activity, area = str(uuid4()), str(uuid4())
     question = str(uuid4())
     starts_at = now() + timedelta(days=3)
     times = {"starts_at": rfc3339(starts_at), "ends_at": rfc3339(starts_at + timedelta(hours=1))}
     kind = {"kind": "theme_meeting", "mode": "physical"}
     bodies: dict[str, dict[str, Any]] = {
-        # With the meeting's id, since both addresses begin alike.
-        "/templates": {"id": meeting, "title": MARKUP, "material": MARKUP},
-        "/activities": {"id": meeting, "title": MARKUP, **kind, **times},
+        # With the activity's id, since both addresses begin alike.
+        "/templates": {"id": activity, "title": MARKUP, "material": MARKUP},
+        "/activities": {"id": activity, "title": MARKUP, **kind, **times},
         # The screens below /doors share one id.
         "/campaigns": {"id": area, "name": MARKUP, "method": "listen", "starts_on": str(today())},
         "/workplaces": {"id": area, "name": MARKUP},
@@ -66,8 +66,8 @@ def addresses(embedded: System) -> list[str]:
     for path, body in bodies.items():
         response = embedded.call("POST", "campaign", path, {"unit": BRANCH, **body})
         assert response.ok, response.text
-    values = {"meetings": meeting, "doors": area, "units": BRANCH, "mot-oss": BRANCH}
-    values["bli-medlem"], values["me"] = BRANCH, meeting
+    values = {"activities": activity, "doors": area, "units": BRANCH, "mot-oss": BRANCH}
+    values["bli-medlem"], values["me"] = BRANCH, activity
     values["courses"] = plan_session(embedded, BRANCH, "academy", MARKUP)
     values["consultations"] = question
     wave = {"id": question, "name": MARKUP, "opens_on": str(today()), "closes_on": str(today())}
@@ -126,7 +126,7 @@ def test_every_screen_survives_services_that_are_down(
         for address in addresses:
             page.goto(address)
             wait_until_loaded(page)
-            if address.startswith("/meetings?"):
+            if address.startswith("/activities?"):
                 expect(page.locator(".failure").first).to_be_visible()
 
 
@@ -148,12 +148,12 @@ def test_unknown_and_mangled_addresses_lead_on(page: Page, embedded: System) -> 
     expect(page.locator("h1")).to_have_text("Utskick")
     page.goto("/mailings?unit=1280).")
     expect(page.locator("h1")).to_have_text("Utskick")
-    for address in ("/doors/areas/progress", "/meetings?unit=nowhere", "/campaign/nowhere"):
+    for address in ("/doors/areas/progress", "/activities?unit=nowhere", "/campaign/nowhere"):
         page.goto(address)
         expect(page.locator("h1")).to_have_text("Sidan finns inte")
     page.get_by_role("link", name="Till startsidan").click()
     expect(page.locator("h1")).to_have_text("Översikt")
-    for address in ("/settings", "/meetings?unit=1286"):
+    for address in ("/settings", "/activities?unit=1286"):
         page.goto(address)
         expect(page.locator("h1")).to_have_text("Du har inte behörighet till den här sidan")
 
@@ -195,7 +195,7 @@ def test_chosen_unit_follows_the_menu_until_sign_out(page: Page, embedded: Syste
     page.get_by_role("button", name="Ystad Arbetarekommun").click()
     page.wait_for_url("/?unit=1286")
     open_place(page, "Kalender")
-    page.wait_for_url("/meetings?unit=1286")
+    page.wait_for_url("/activities?unit=1286")
     page.get_by_role("button", name="Mer", exact=True).click()
     expect(page.get_by_role("dialog").get_by_role("link", name="Inställningar")).to_have_count(0)
     other_tab = page.context.new_page()
@@ -204,5 +204,5 @@ def test_chosen_unit_follows_the_menu_until_sign_out(page: Page, embedded: Syste
     page.get_by_role("button", name="Logga ut").click()
     page.wait_for_url("/start")
     other_tab.wait_for_url("/start")
-    page.goto("/meetings")
-    page.wait_for_url("/start?next=%2Fmeetings")
+    page.goto("/activities")
+    page.wait_for_url("/start?next=%2Factivities")

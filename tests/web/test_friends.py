@@ -12,8 +12,8 @@ from tests.support.secret_mail import joining_code_sent_to, texts_sent_to
 from tests.web.conftest import check, new_page, share_cookies, sign_in
 from tests.web.menus import choose_more
 from tests.web.test_bli_medlem import enter_code, send_details
-from tests.web.test_meetings import click, field, save
-from tests.web.test_mot_oss import plan_meeting, prospects
+from tests.web.test_activities import click, field, save
+from tests.web.test_mot_oss import plan_activity, prospects
 
 BRANCH, OTHER_BRANCH = "2460", "2462"
 """Vännäs and Vilhelmina, which no other browser test uses."""
@@ -26,8 +26,8 @@ def share(page: Page, button: str) -> str:
     return str(page.evaluate("window.shared"))
 
 
-def invite_prospects(officer: Page, meeting_id: str, count: str) -> None:
-    officer.goto(f"/meetings/{meeting_id}")
+def invite_prospects(officer: Page, activity_id: str, count: str) -> None:
+    officer.goto(f"/activities/{activity_id}")
     click(officer, "Bjud in")
     dialog = officer.get_by_role("dialog")
     dialog.get_by_label("Mottagare i").select_option("prospects")
@@ -59,7 +59,7 @@ def test_friend_comes_joins_later_and_is_credited(
     page: Page, browser: Browser, embedded: System
 ) -> None:
     address = f"{uuid4().hex}@example.se"
-    plan_meeting(embedded, BRANCH, "Språkkafé")
+    plan_activity(embedded, BRANCH, "Språkkafé")
     maja = Member(embedded, BRANCH, name="Maja Testdal")
     ok(maja.use_code())
     share_cookies(page, maja)
@@ -80,7 +80,7 @@ def test_friend_comes_joins_later_and_is_credited(
         come_as_guest(friend, "Frej Vännman", address, wants_mail=True)
     with new_page(browser, embedded) as officer, new_page(browser, embedded) as friend:
         sign_in(officer, embedded, unit=BRANCH)
-        invite_prospects(officer, plan_meeting(embedded, BRANCH, "Bussen"), "1 intresserad får")
+        invite_prospects(officer, plan_activity(embedded, BRANCH, "Bussen"), "1 intresserad får")
         friend.goto(mailed_path(embedded, address, f"/mot-oss/{BRANCH}#a="))
         expect(friend.locator("h1")).to_have_text("Bussen")
         friend.locator(".hero").get_by_role("button", name="Jag kommer").click()

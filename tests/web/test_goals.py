@@ -140,16 +140,16 @@ def test_panel_goal_has_a_chart_and_its_table(page: Page, embedded: System) -> N
     check(page)
 
 
-def test_overview_shows_goals_and_meetings_independently(page: Page, embedded: System) -> None:
+def test_overview_shows_goals_and_activities_independently(page: Page, embedded: System) -> None:
     day = today() + timedelta(days=1)
-    meeting = {"unit": BRANCH, "kind": "social", "title": "<b>Fika</b>", "mode": "physical"}
+    activity = {"unit": BRANCH, "kind": "social", "title": "<b>Fika</b>", "mode": "physical"}
     times = {"starts_at": f"{day}T18:00:00+01:00", "ends_at": f"{day}T19:00:00+01:00"}
-    planned = embedded.call("POST", "campaign", "/activities", {**meeting, **times}).json()
+    planned = embedded.call("POST", "campaign", "/activities", {**activity, **times}).json()
     sign_in(page, embedded, "chair", BRANCH)
     link, cards = page.get_by_role("link", name="<b>Fika</b>"), page.locator("[data-goal]")
     page.route("**/metrics/**", lambda route: route.abort())
     page.goto("/")
-    expect(link).to_have_attribute("href", f"/meetings/{planned['id']}")
+    expect(link).to_have_attribute("href", f"/activities/{planned['id']}")
     expect(page.get_by_role("alert")).to_have_count(1)
     page.unroute("**/metrics/**")
     page.route("**/campaign/**", lambda route: route.abort())

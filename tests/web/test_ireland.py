@@ -160,15 +160,15 @@ def follow_checklist(leader: Visitor, ireland: Installation) -> None:
 
 
 def plan_ten_weeks(officer: Visitor) -> None:
-    """Plan weekly meetings from tomorrow, and invite to the first."""
+    """Plan weekly activities from tomorrow, and invite to the first."""
     page = officer.page
-    page.goto("/meetings")
-    officer.click("Plan a meeting")
+    page.goto("/activities")
+    officer.click("Plan an activity")
     page.get_by_role("dialog").get_by_label("Template").select_option(label=TEMPLATE)
     page.get_by_label("Repeat").select_option("week")
     officer.fill({"Day": str(today() + timedelta(days=1)), "Place": "The library"})
-    officer.save("Save", "10 meetings are planned")
-    page.goto("/meetings")
+    officer.save("Save", "10 activities are planned")
+    page.goto("/activities")
     officer.click(TEMPLATE, "link")
     officer.click("Invite")
     page.get_by_label("Interest").select_option("buses")
@@ -209,14 +209,14 @@ def sign_up(visitor: Visitor) -> None:
     expect(visitor.page.locator("h1")).to_contain_text("See you")
 
 
-def hold_meeting(officer: Visitor) -> None:
-    """The clock cannot be moved to the day of the meeting, so the meeting moves."""
+def hold_activity(officer: Visitor) -> None:
+    """The clock cannot be moved to the day of the activity, so the activity moves."""
     page = officer.page
-    page.goto("/meetings")
+    page.goto("/activities")
     officer.click(TEMPLATE, "link")
     officer.click("Change")
     officer.fill({"Day": str(today()), "From": "00:00", "To": "00:01"})
-    officer.save("Save", "The meeting was changed.")
+    officer.save("Save", "The activity was changed.")
     officer.click("Who came?")
     page.get_by_role("checkbox", name="Sean Doyle").check()
     officer.save("Save: 1 came", "1 came")
@@ -255,7 +255,7 @@ def meet_and_join(officer: Visitor, ireland: Installation) -> None:
     with ireland.visit(show_code_at_door(officer, ireland)) as visitor:
         sign_up(visitor)
         ireland.system.settle()
-        hold_meeting(officer)
+        hold_activity(officer)
         join(visitor, ireland.system)
         ireland.leftovers.follow_links(visitor.page, "/meet-us", "/join")
         sign_in(visitor, ireland.system)

@@ -1,4 +1,4 @@
-"""A representative offers to lead and is asked, and a member leads a meeting and ticks who came."""
+"""A representative offers to lead and is asked, and a member leads an activity and ticks who came."""
 
 from datetime import timedelta
 
@@ -33,7 +33,7 @@ def test_branch_asks_a_representative_who_accepts(
         phone.get_by_role("link", name="Förtroendeuppdrag").click()
         expect(phone.get_by_text("Du företräder andra")).to_be_visible()
 
-        page.goto("/meetings")
+        page.goto("/activities")
         page.get_by_role("button", name="Planera").first.click()
         page.locator("[name=title]").fill("Skolan i Strömsund")
         page.locator("[name=place]").fill("Folkets hus")
@@ -73,7 +73,7 @@ def test_member_leads_and_ticks_who_came(page: Page, browser: Browser, embedded:
         path = f"/activities/{ok(embedded.call('POST', 'campaign', '/activities', body))['id']}"
         for each in others:
             ok(embedded.call("POST", "campaign", f"{path}/signups", {"member_id": each.member_id}))
-        page.goto(path.replace("activities", "meetings"))
+        page.goto(path.replace("activities", "activities"))
         page.get_by_role("button", name="Ändra").click()
         leaders.choose_member(page, "Omar Ledare")
         save(page, "ändrat")

@@ -18,7 +18,7 @@ from tests.web.test_sign_in import ask_for_code, enter
 DISTRICT, BRANCH, OTHER_BRANCH = "dalarna", "2062", "2034"
 """Mora and Orsa, which no other test uses."""
 
-MEETING, TASK, QUESTION = "Möte om skolan", "Koka kaffe på mötena", "Ska skoldagen börja senare?"
+ACTIVITY, TASK, QUESTION = "Möte om skolan", "Koka kaffe på mötena", "Ska skoldagen börja senare?"
 
 
 def press(place: Page | Locator, name: str) -> None:
@@ -36,7 +36,7 @@ def expect_notice(page: Page, text: str) -> None:
 
 
 def plan_week(system: System) -> dict[str, str]:
-    """Give the branch a course, a meeting, a task and a question. Returns two of their paths."""
+    """Give the branch a course, an activity, a task and a question. Returns two of their paths."""
 
     def create(service: str, path: str, **body: object) -> str:
         return f"{path}/{ok(system.call('POST', service, path, {'unit': BRANCH, **body}))['id']}"
@@ -55,8 +55,8 @@ def plan_week(system: System) -> dict[str, str]:
     ok(system.call("PUT", "membership", path, {"members": recipients}))
     return {
         "session": create("training", "/sessions", **seats, starts_on=day, place=BRANCH),
-        "meeting": create(
-            "campaign", "/activities", kind="theme_meeting", title=MEETING, **times, **here
+        "activity": create(
+            "campaign", "/activities", kind="theme_meeting", title=ACTIVITY, **times, **here
         ),
     }
 
@@ -119,14 +119,14 @@ def test_member_goes_from_introduction_to_first_task(page: Page, embedded: Syste
     expect(page.get_by_role("switch", name="Utskick")).not_to_be_checked()
     expect(page.get_by_role("row", name="Eva Läsgren")).to_contain_text("Rätta adress")
     follow(page, "Kalender")
-    press(page, f"Jag kommer: {MEETING}")
-    expect(page.get_by_role("listitem").filter(has_text=MEETING)).to_contain_text("Anmäld")
+    press(page, f"Jag kommer: {ACTIVITY}")
+    expect(page.get_by_role("listitem").filter(has_text=ACTIVITY)).to_contain_text("Anmäld")
 
     ok(member.use_code())
     assert not ok(member.call("GET", "mail", "/me/choices"))["mailings"]
     enrolled = ok(embedded.call("GET", "training", f"{paths['session']}/enrolments"))["items"]
     assert [each["member_id"] for each in enrolled] == [member.member_id]
-    signups = ok(embedded.call("GET", "campaign", f"{paths['meeting']}/signups"))["items"]
+    signups = ok(embedded.call("GET", "campaign", f"{paths['activity']}/signups"))["items"]
     assert [each["member_id"] for each in signups] == [member.member_id]
     assert figures(embedded, "SE")["courses_completed"] == completed + 1
     page.context.clear_cookies()

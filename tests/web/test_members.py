@@ -100,7 +100,7 @@ def test_welcome_officer_registers_and_invites_member(page: Page, embedded: Syst
         if field.evaluate("(field) => field.type") == "radio":
             page.get_by_label(title).check()
         else:
-            # Other tests' open meetings and courses can make the choice a menu.
+            # Other tests' open activities and courses can make the choice a menu.
             field.select_option(field.get_by_text(title).get_attribute("value"))
         page.get_by_role("button", name="Bjud in 1 medlem").click()
         expect(page.get_by_role("dialog")).to_have_count(0)

@@ -1,4 +1,4 @@
-"""A visitor asks to join, signs up to a meeting, and deletes the request."""
+"""A visitor asks to join, signs up to an activity, and deletes the request."""
 
 import re
 from datetime import timedelta
@@ -15,17 +15,17 @@ from tests.support.process import eventually
 from tests.web.conftest import check
 
 BODEN, LULEA, KALIX, PAJALA, HAPARANDA, KIRUNA = "2582", "2580", "2514", "2521", "2583", "2584"
-"""Branches of Norrbotten. No other test plans meetings there."""
+"""Branches of Norrbotten. No other test plans activities there."""
 
 
-def plan_meeting(
+def plan_activity(
     system: System, unit: str, title: str, place: str = "Biblioteket", **series: Any
 ) -> str:
     tomorrow = today() + timedelta(days=1)
     times = {"starts_at": f"{tomorrow}T17:00:00Z", "ends_at": f"{tomorrow}T19:00:00Z"}
-    meeting = {"unit": unit, "kind": "theme_meeting", "title": title, "mode": "physical"}
+    activity = {"unit": unit, "kind": "theme_meeting", "title": title, "mode": "physical"}
     path = "/activities/series" if series else "/activities"
-    response = system.call("POST", "campaign", path, {**meeting, **times, "place": place, **series})
+    response = system.call("POST", "campaign", path, {**activity, **times, "place": place, **series})
     assert response.ok, response.text
     return str(response.json()["id"])
 
@@ -78,10 +78,10 @@ def test_visitor_asks_to_join_and_deletes_the_request(page: Page, embedded: Syst
     expect(page.locator("h1")).to_have_text("Var med och förändra Pajala")
 
 
-def test_meeting_of_another_branch_names_its_town(page: Page, embedded: System) -> None:
+def test_activity_of_another_branch_names_its_town(page: Page, embedded: System) -> None:
     for number in range(6):
-        plan_meeting(embedded, LULEA, f"Fika {number}")
-    plan_meeting(embedded, BODEN, "Eget <b>möte</b>", "Torget")
+        plan_activity(embedded, LULEA, f"Fika {number}")
+    plan_activity(embedded, BODEN, "Eget <b>möte</b>", "Torget")
     page.route(
         re.compile(r"[?&]limit=\d+"),
         lambda route: route.continue_(url=re.sub(r"limit=\d+", "limit=2", route.request.url)),
@@ -103,7 +103,7 @@ def test_meeting_of_another_branch_names_its_town(page: Page, embedded: System) 
 def test_second_choice_replaces_request_whose_response_was_lost(
     page: Page, embedded: System
 ) -> None:
-    meetings = [plan_meeting(embedded, KALIX, title) for title in ("Quiz", "Bokcirkel")]
+    activities = [plan_activity(embedded, KALIX, title) for title in ("Quiz", "Bokcirkel")]
 
     def lose_response(route: Route) -> None:
         assert route.fetch().ok
@@ -126,11 +126,11 @@ def test_second_choice_replaces_request_whose_response_was_lost(
     embedded.settle()
     items = embedded.call("GET", "campaign", f"/activities?unit={KALIX}").json()["items"]
     counts = {item["id"]: item["signed_up_prospects"] for item in items}
-    assert [counts[each] for each in meetings] == [0, 1]
+    assert [counts[each] for each in activities] == [0, 1]
 
 
-def test_link_to_meeting_opens_its_invitation(page: Page, embedded: System) -> None:
-    page.goto(f"/mot-oss/{LULEA}#a={plan_meeting(embedded, LULEA, 'Kaffe', 'Hamnen')}.")
+def test_link_to_activity_opens_its_invitation(page: Page, embedded: System) -> None:
+    page.goto(f"/mot-oss/{LULEA}#a={plan_activity(embedded, LULEA, 'Kaffe', 'Hamnen')}.")
     expect(page.locator("h1")).to_have_text("Kaffe")
     send(page, "Jag kommer")
     expect(page.locator("h1")).to_contain_text("Vi ses")
@@ -141,9 +141,9 @@ def test_link_to_meeting_opens_its_invitation(page: Page, embedded: System) -> N
 
 
 def test_guest_withdraws_with_the_link_in_the_confirmation(page: Page, embedded: System) -> None:
-    meeting, email = plan_meeting(embedded, HAPARANDA, "Bussarna"), f"{uuid4().hex}@example.se"
+    activity, email = plan_activity(embedded, HAPARANDA, "Bussarna"), f"{uuid4().hex}@example.se"
     body = {"token": uuid4().hex, "unit": HAPARANDA, "wish": "come", "consent": True}
-    body |= {"name": "Kim Öst", "email": email, "activity_id": meeting}
+    body |= {"name": "Kim Öst", "email": email, "activity_id": activity}
     assert embedded.call("POST", "membership", "/interest", body).ok
     folder = Path(embedded.running["mail"].env["SAMTAL_HOME"]) / "mailbox" / "new"
 
@@ -156,7 +156,7 @@ def test_guest_withdraws_with_the_link_in_the_confirmation(page: Page, embedded:
         )
 
     def statuses() -> list[str]:
-        signups = embedded.call("GET", "campaign", f"/activities/{meeting}/signups").json()
+        signups = embedded.call("GET", "campaign", f"/activities/{activity}/signups").json()
         return [each["status"] for each in signups["items"]]
 
     link = eventually(links, "the confirmation is in the mailbox")[0]
@@ -173,7 +173,7 @@ def test_guest_withdraws_with_the_link_in_the_confirmation(page: Page, embedded:
 
 
 def test_visitor_signs_up_for_a_series(page: Page, embedded: System) -> None:
-    first = plan_meeting(embedded, KIRUNA, "Studiecirkel", every="week", count=3)
+    first = plan_activity(embedded, KIRUNA, "Studiecirkel", every="week", count=3)
     page.goto(f"/mot-oss/{KIRUNA}")
     send(page, "Alla 3 gånger: Studiecirkel")
     rows = page.get_by_role("listitem").filter(has_text="Studiecirkel")

@@ -1,4 +1,4 @@
-"""Story 14: a petition brings a friend, who joins and later leads a meeting."""
+"""Story 14: a petition brings a friend, who joins and later leads an activity."""
 
 from uuid import uuid4
 
@@ -13,14 +13,14 @@ from tests.web import leaders
 from tests.web.conftest import check, expect_on_board, new_page, share_cookies, sign_in
 from tests.web.test_bli_medlem import enter_code, send_details
 from tests.web.test_friends import invite_prospects, mailed_path, share
-from tests.web.test_meetings import click, field, save
+from tests.web.test_activities import click, field, save
 from tests.web.test_petitions import sign_petition, start_petition
 
 BRANCH = "1382"
 """Falkenberg, which no other test uses."""
 
 MEMBER, SIGNER, REPRESENTATIVE = "Maja Testdal", "Sixten Uppman", "Rut Provlind"
-FIRST_MEETING, SECOND_MEETING = "Kvällsbussen i riksdagen", "Bussgruppen träffas"
+FIRST_ACTIVITY, SECOND_ACTIVITY = "Kvällsbussen i riksdagen", "Bussgruppen träffas"
 
 
 def record_election(chair: Page) -> None:
@@ -34,24 +34,24 @@ def record_election(chair: Page) -> None:
 
 
 def begin_planning(chair: Page, title: str) -> None:
-    chair.goto("/meetings")
+    chair.goto("/activities")
     click(chair, "Planera ett möte")
     field(chair, "Vad händer?").fill(title)
     field(chair, "Plats").fill("Folkets hus")
 
 
 def plan_with_representative(chair: Page, phone: Page, system: System) -> str:
-    """Return the meeting's id."""
+    """Return the activity's id."""
     sign_in(phone, system, "member", BRANCH, name=REPRESENTATIVE)
     record_election(chair)
     system.settle()
     leaders.offer_to_lead(phone)
-    begin_planning(chair, FIRST_MEETING)
+    begin_planning(chair, FIRST_ACTIVITY)
     leaders.choose_representative(chair, REPRESENTATIVE)
     save(chair, "planera")
-    leaders.accept_to_lead(phone, FIRST_MEETING, is_public=True)
+    leaders.accept_to_lead(phone, FIRST_ACTIVITY, is_public=True)
     link = chair.locator(".notice").get_by_role("link").get_attribute("href")
-    return str(link).removeprefix("/meetings/")
+    return str(link).removeprefix("/activities/")
 
 
 def accept_invitation_and_join(phone: Page, system: System, email: str) -> None:
@@ -79,8 +79,8 @@ def confirm_recruit(chair: Page) -> None:
 
 
 def plan_with_recruit(chair: Page) -> None:
-    begin_planning(chair, SECOND_MEETING)
-    # The clock cannot be moved to the meeting, so the meeting has begun.
+    begin_planning(chair, SECOND_ACTIVITY)
+    # The clock cannot be moved to the activity, so the activity has begun.
     for label, value in (("Dag", str(today())), ("Från", "00:00"), ("Till", "23:59")):
         field(chair, label).fill(value)
     leaders.choose_member(chair, SIGNER)
@@ -90,12 +90,12 @@ def plan_with_recruit(chair: Page) -> None:
 def sign_up(phone: Page, member: Member) -> None:
     share_cookies(phone, member)
     phone.goto("/me/calendar")
-    phone.get_by_role("button", name=f"Jag kommer: {SECOND_MEETING}").click()
+    phone.get_by_role("button", name=f"Jag kommer: {SECOND_ACTIVITY}").click()
     expect(phone.locator(".notice")).to_contain_text("anmäld")
 
 
 @pytest.mark.story(14)
-def test_signer_joins_as_a_recruit_and_leads_a_meeting(
+def test_signer_joins_as_a_recruit_and_leads_an_activity(
     page: Page, browser: Browser, embedded: System
 ) -> None:
     email = f"{uuid4().hex}@example.se"
@@ -110,8 +110,8 @@ def test_signer_joins_as_a_recruit_and_leads_a_meeting(
         phone.goto(link)
         sign_petition(phone, embedded, SIGNER, email, may_contact=True)
     with new_page(browser, embedded) as phone:
-        meeting_id = plan_with_representative(page, phone, embedded)
-    invite_prospects(page, meeting_id, "1 intresserad får")
+        activity_id = plan_with_representative(page, phone, embedded)
+    invite_prospects(page, activity_id, "1 intresserad får")
 
     # This visit has no personal link, so the credit must come from the signature.
     with new_page(browser, embedded) as recruit:
@@ -119,7 +119,7 @@ def test_signer_joins_as_a_recruit_and_leads_a_meeting(
         confirm_recruit(page)
         embedded.settle()
         plan_with_recruit(page)
-        leaders.accept_to_lead(recruit, SECOND_MEETING)
+        leaders.accept_to_lead(recruit, SECOND_ACTIVITY)
         with new_page(browser, embedded) as phone:
             sign_up(phone, member)
         leaders.tick_who_came(recruit, {MEMBER: True}, others=3)

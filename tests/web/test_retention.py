@@ -45,14 +45,14 @@ def add_members(system: System, source: str, leavers: int) -> None:
             ok(system.call("POST", "membership", f"/members/{member['id']}/leave", leave))
 
 
-def hold_meeting(system: System, template_id: str, guests: int) -> None:
+def hold_activity(system: System, template_id: str, guests: int) -> None:
     day = date(YEAR - 1, 5, 5)
     starts, ends = (datetime.combine(day, time(hour), clock.TIME_ZONE) for hour in (18, 20))
-    meeting = {"id": str(uuid4()), "unit": BRANCH, "kind": "social", "title": "Kafé"}
-    meeting |= {"starts_at": starts.isoformat(), "ends_at": ends.isoformat(), "place": "Huset"}
-    meeting |= {"mode": "physical", "template_id": template_id}
-    ok(system.call("POST", "campaign", "/activities", meeting))
-    path = f"/activities/{meeting['id']}/attendance"
+    activity = {"id": str(uuid4()), "unit": BRANCH, "kind": "social", "title": "Kafé"}
+    activity |= {"starts_at": starts.isoformat(), "ends_at": ends.isoformat(), "place": "Huset"}
+    activity |= {"mode": "physical", "template_id": template_id}
+    ok(system.call("POST", "campaign", "/activities", activity))
+    path = f"/activities/{activity['id']}/attendance"
     ok(system.call("POST", "campaign", path, {"members": [], "guests": guests}))
 
 
@@ -62,7 +62,7 @@ def test_curves_and_templates_reach_the_frozen_period_report(page: Page, system:
     template = {"id": str(uuid4()), "unit": "SE", "title": "Språkkafé"}
     ok(system.call("POST", "campaign", "/templates", template))
     for guests in (4, 7):
-        hold_meeting(system, template["id"], guests)
+        hold_activity(system, template["id"], guests)
     system.settle()
     sign_in(page, system, "chair", "SE")
 
@@ -87,7 +87,7 @@ def test_curves_and_templates_reach_the_frozen_period_report(page: Page, system:
     page.get_by_role("button", name="Frys rapporten").click()
     page.get_by_role("dialog").get_by_role("button", name="Frys rapporten").click()
     expect(page.get_by_text("Siffrorna ändras inte.")).to_be_visible()
-    hold_meeting(system, template["id"], 30)
+    hold_activity(system, template["id"], 30)
     page.reload()
     expect(page.locator(".report h2")).to_have_text(f"Uppföljningsrapport {YEAR - 3}–{YEAR}")
     expect(page.get_by_role("row", name="Språkkafé")).to_contain_text("5,5")

@@ -13,7 +13,7 @@ from infra.clock import today
 from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.web.conftest import check, expect_on_board, sign_in
-from tests.web.test_meetings import click, field, save
+from tests.web.test_activities import click, field, save
 
 BRANCH, DISTRICT, BRANCH_BELOW = "1444", "sjuharadsbygden", "1465"
 """Grästorp, and Svenljunga with its district, which no other test uses."""
@@ -34,7 +34,7 @@ def addresses(system: System, subject: str) -> list[str]:
 
 
 def plan(page: Page, kind: str, title: str) -> None:
-    page.goto("/meetings")
+    page.goto("/activities")
     click(page, "Planera ett möte")
     field(page, "Typ av möte").select_option(label=kind)
     field(page, "Vad händer?").fill(title)

@@ -1,4 +1,4 @@
-"""Story 9: a union leader's workplace, meeting, conversations and contacts."""
+"""Story 9: a union leader's workplace, activity, conversations and contacts."""
 
 import pytest
 from playwright.sync_api import Browser, Page, expect
@@ -33,7 +33,7 @@ def conversations_on_board(system: System, unit: str) -> int:
     return int(ok(system.call("GET", "metrics", path))["value"])
 
 
-def add_workplace_with_meeting(page: Page) -> None:
+def add_workplace_with_activity(page: Page) -> None:
     page.goto("/doors")
     page.get_by_role("link", name="Arbetsplatser").click()
     press(page, "Ny arbetsplats")
@@ -72,7 +72,7 @@ def test_union_leader_works_with_a_workplace_and_contacts(
 ) -> None:
     before = conversations_on_board(embedded, BRANCH)
     sign_in(page, embedded, "union_leader", BRANCH)
-    add_workplace_with_meeting(page)
+    add_workplace_with_activity(page)
     report_and_correct(page)
     open_place(page, "Medlemmar")
     open_tab(page, "Fackliga kontakter")

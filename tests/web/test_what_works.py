@@ -85,7 +85,7 @@ def join_and_opt_out(page: Page, phone: Page, system: System) -> None:
 
 
 def let_the_days_pass(system: System) -> None:
-    """Those who were offered a mentor come to a meeting. Then the job runs on the planned day."""
+    """Those who were offered a mentor come to an activity. Then the job runs on the planned day."""
     path = f"/call-list?unit={BRANCH}&list=newcomers&limit=100"
     tomorrow = clock.today() + timedelta(days=1)
     came = [

@@ -12,7 +12,7 @@ export const AREAS = /** @type {const} */ ([
   "campaigns",
   "union",
   "training",
-  "meetings",
+  "activities",
   "fees",
   "nominations",
   "mailings",

@@ -3,8 +3,8 @@
 /** @typedef {Mail["TemplateResponse"]["language"]} Language */
 /** @typedef {Record<string, string>} Translated A text by language. */
 /** @typedef {{name: Translated, areas: string[], board: boolean, expected_in: string[], single: boolean}} Post */
-/** @typedef {"decides" | "board_only" | "members_only" | "at_doors" | "at_workplace" | "signatures" | "conference"} MeetingRule */
-/** @typedef {{name: Translated, about: Translated | null} & Record<MeetingRule, boolean>} MeetingKind */
+/** @typedef {"decides" | "board_only" | "members_only" | "at_doors" | "at_workplace" | "signatures" | "conference"} ActivityRule */
+/** @typedef {{name: Translated, about: Translated | null} & Record<ActivityRule, boolean>} ActivityKind */
 
 /**
  * @typedef {object} Programme The volunteer's page has only the properties up to `posts`.
@@ -27,7 +27,7 @@
  * @property {{first_year: number, years: number}} term
  * @property {Record<string, {within_days: number | null, within_months: number | null}>} obligations
  * @property {Record<string, {name: Translated, meaning: Translated | null, counts: string, main: boolean, must_exceed: boolean, must_grow: boolean, years_without_target: number[]}>} goals
- * @property {Record<string, MeetingKind>} meeting_kinds
+ * @property {Record<string, ActivityKind>} activity_kinds
  * @property {Record<string, Translated>} course_kinds
  * @property {Record<string, Translated>} partners
  * @property {Record<string, Translated>} competences

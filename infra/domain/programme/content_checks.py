@@ -20,23 +20,23 @@ MAX_MATERIAL_LENGTH = 19_000
 
 
 def find_content_faults(programme: Programme) -> Iterator[Fault]:
-    for check in (_meeting_kinds, _topics, _commitments, _templates, _guides, _courses):
+    for check in (_activity_kinds, _topics, _commitments, _templates, _guides, _courses):
         yield from check(programme)
 
 
-def _meeting_kinds(programme: Programme) -> Iterator[Fault]:
-    if not programme.meeting_kinds:
-        yield Fault("meeting_kinds", 'Is empty. Add one, such as social = { name = "Social" }.')
-    conferences = [key for key, kind in programme.meeting_kinds.items() if kind.conference]
+def _activity_kinds(programme: Programme) -> Iterator[Fault]:
+    if not programme.activity_kinds:
+        yield Fault("activity_kinds", 'Is empty. Add one, such as social = { name = "Social" }.')
+    conferences = [key for key, kind in programme.activity_kinds.items() if kind.conference]
     if programme.features.conference and len(conferences) != 1:
         message = "Give exactly one kind conference = true, or remove features.conference."
-        yield Fault("meeting_kinds", message)
+        yield Fault("activity_kinds", message)
     for key in conferences:
-        if programme.meeting_kinds[key].board_only:
-            yield Fault(f"meeting_kinds.{key}.board_only", "All units see a conference. Remove it.")
+        if programme.activity_kinds[key].board_only:
+            yield Fault(f"activity_kinds.{key}.board_only", "All units see a conference. Remove it.")
     if conferences and not programme.features.conference:
         message = "Remove it, or set conference = true under [features]."
-        yield Fault(f"meeting_kinds.{conferences[0]}.conference", message)
+        yield Fault(f"activity_kinds.{conferences[0]}.conference", message)
 
 
 def _topics(programme: Programme) -> Iterator[Fault]:
@@ -59,7 +59,7 @@ def _commitments(programme: Programme) -> Iterator[Fault]:
     facts = [
         *FACTS,
         *(["conference_attended"] if programme.features.conference else []),
-        *(f"activity.{kind}" for kind in programme.meeting_kinds),
+        *(f"activity.{kind}" for kind in programme.activity_kinds),
         *(f"course.{kind}" for kind in programme.course_kinds),
         *(f"post.{post}" for post in programme.posts),
     ]
@@ -82,8 +82,8 @@ def _templates(programme: Programme) -> Iterator[Fault]:
     titles = set()
     for number, template in enumerate(programme.templates, 1):
         key = f"templates[{number}]"
-        if template.kind not in programme.meeting_kinds:
-            message = unknown("meeting kind", template.kind, programme.meeting_kinds)
+        if template.kind not in programme.activity_kinds:
+            message = unknown("activity kind", template.kind, programme.activity_kinds)
             yield Fault(f"{key}.kind", message, TEMPLATES_FILE)
         if any(last < first for first, last in template.months):
             message = "Ends before it begins. Write [[2, 5]] for February to May."

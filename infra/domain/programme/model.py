@@ -186,7 +186,7 @@ class Commitment:
 
 
 @dataclass(frozen=True, kw_only=True)
-class MeetingKind:
+class ActivityKind:
     name: Translated
     about: Translated | None = None
     """What members and guests read about a meeting that has no description of its own."""
@@ -227,7 +227,7 @@ class Decisions:
     )
     goals: dict[Annotated[str, GOAL_KEY], Goal]
     commitments: dict[Annotated[str, Text(1, 60)], Commitment] = field(default_factory=dict)
-    meeting_kinds: dict[Key, MeetingKind]
+    activity_kinds: dict[Key, ActivityKind]
     course_kinds: dict[Key, Translated]
     partners: dict[Key, Translated] = field(default_factory=dict)
     topics: dict[Annotated[str, Text(1, 50)], Translated]

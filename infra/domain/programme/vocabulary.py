@@ -16,7 +16,7 @@ LEADERSHIP = "leadership"
 
 AREAS = (
     LEADERSHIP,
-    "meetings",
+    "activities",
     "mailings",
     "fees",
     "welcome",

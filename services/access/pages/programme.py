@@ -16,7 +16,7 @@ DETAILS = (
     "term",
     "obligations",
     "goals",
-    "meeting_kinds",
+    "activity_kinds",
     "course_kinds",
     "partners",
     "competences",

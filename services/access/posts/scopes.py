@@ -12,12 +12,12 @@ RESPONDENT = "campaign:answer"
 
 _EVERY_POST = "membership:read membership:names metrics:read history:read"
 # The menu follows the scopes that a token names, so an area also names those that it includes.
-_MEETINGS = "campaign:calendar campaign:meetings"
-_DOORS = f"campaign:read campaign:write access:invite {_MEETINGS}"
+_ACTIVITIES = "campaign:calendar campaign:activities"
+_DOORS = f"campaign:read campaign:write access:invite {_ACTIVITIES}"
 
 SCOPES_OF_AREAS = {
     LEADERSHIP: "membership:appoint metrics:targets access:settings mail:templates",
-    "meetings": f"{_MEETINGS} mail:invite",
+    "activities": f"{_ACTIVITIES} mail:invite",
     "mailings": "mail:send membership:letters campaign:calendar",
     "fees": "membership:fees",
     "welcome": "membership:contacts membership:welcome training:offer campaign:read "

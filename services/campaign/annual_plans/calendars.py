@@ -22,7 +22,7 @@ from infra.security.link_tokens import digest, new_token
 from infra.domain.texts import ADDRESSES, TEXTS
 from infra.validation.fields import NewId, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
-from services.campaign.meetings.models import Activity
+from services.campaign.activities.models import Activity
 from services.campaign.annual_plans.adaptations import adaptations_for_unit, apply_adaptations
 from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanAdaptation, AnnualPlanEntry
 
@@ -203,7 +203,7 @@ def _activities(
     activities = session.scalars(query).all()
     if len(activities) > MAX_ENTRIES:
         yield _omission_notice(
-            f"omitted-{unit}@activity.samtal", WORDS["meetings_are_full"], activities[-1].held_on
+            f"omitted-{unit}@activity.samtal", WORDS["activities_are_full"], activities[-1].held_on
         )
     for activity in reversed(activities[:MAX_ENTRIES]):
         starts, ends = period(activity.starts_at, activity.ends_at)
@@ -224,7 +224,7 @@ def _how_to_take_part(tree: Tree, activity: Activity, site: str | None) -> str:
     node = tree.get(activity.unit)
     paragraphs = [
         node.name if node else None,
-        WORDS["meeting_modes"].get(activity.mode),
+        WORDS["activity_modes"].get(activity.mode),
         activity.description,
         site and f"{WORDS['sign_up']}: {site}{ADDRESSES['meet']}/{activity.unit}",
     ]

@@ -17,9 +17,9 @@ from infra.events import outbox
 from infra.domain.tree import Tree
 from infra.validation.fields import UnitCode, Word
 from services.campaign.events import CampaignFact
-from services.campaign.meetings.models import STATUSES, Activity, ConferenceYear
-from services.campaign.meetings.queries import get_activity
-from services.campaign.meetings.use_cases import publish_activity
+from services.campaign.activities.models import STATUSES, Activity, ConferenceYear
+from services.campaign.activities.queries import get_activity
+from services.campaign.activities.use_cases import publish_activity
 from services.campaign.annual_plans.models import AnnualPlan
 
 MAX_UNITS = 400

@@ -213,7 +213,7 @@ class AnnualPlanEntrypoints(Service):
         unit = self._viewing_unit(tree, plan, query.unit)
         return annual_plan_progress(session, tree, plan.id, unit or plan.unit)
 
-    @route("POST", "/templates", "campaign:meetings")
+    @route("POST", "/templates", "campaign:activities")
     def add_template(
         self, session: Session, tree: Tree, body: TemplateRequest
     ) -> Created[TemplateResponse]:
@@ -224,7 +224,7 @@ class AnnualPlanEntrypoints(Service):
     @route(
         "POST",
         "/templates/<uuid:template_id>/versions",
-        "campaign:meetings",
+        "campaign:activities",
         response=VersionResponse,
     )
     def add_template_version(
@@ -233,7 +233,7 @@ class AnnualPlanEntrypoints(Service):
         """Add a version to a template."""
         return Created(*templates.add_version(session, template, body))
 
-    @route("POST", "/templates/<uuid:template_id>/share", "campaign:meetings")
+    @route("POST", "/templates/<uuid:template_id>/share", "campaign:activities")
     def share_template(
         self, session: Session, template: Template, body: ShareRequest
     ) -> TemplateResponse:
@@ -241,7 +241,7 @@ class AnnualPlanEntrypoints(Service):
         template.share()
         return describe_template(session, template)
 
-    @route("POST", "/templates/<uuid:template_id>/unshare", "campaign:meetings")
+    @route("POST", "/templates/<uuid:template_id>/unshare", "campaign:activities")
     def unshare_template(
         self, session: Session, template: Template, body: ShareRequest
     ) -> TemplateResponse:
@@ -271,7 +271,7 @@ class AnnualPlanEntrypoints(Service):
     @route(
         "POST",
         "/templates/<uuid:template_id>/reviews",
-        "campaign:meetings",
+        "campaign:activities",
         response=ReviewResponse,
     )
     def review_template(

@@ -21,9 +21,9 @@ from infra.errors import NotFound
 from infra.security.link_tokens import digest, new_token
 from infra.validation.fields import Text
 from services.campaign.known_members import has_left, resolve_member_ids
-from services.campaign.meetings.boards import boards_of_member, is_seen_from
-from services.campaign.meetings.mail_lookups import details_of
-from services.campaign.meetings.models import Activity, Signup
+from services.campaign.activities.boards import boards_of_member, is_seen_from
+from services.campaign.activities.mail_lookups import details_of
+from services.campaign.activities.models import Activity, Signup
 
 WRONG_TOKEN = "The address no longer works. Create a new one on your own page."
 

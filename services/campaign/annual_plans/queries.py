@@ -14,7 +14,7 @@ from infra.errors import NotFound, invalid
 from infra.domain.tree import Tree
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
-from services.campaign.meetings.models import Activity
+from services.campaign.activities.models import Activity
 from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanAdaptation, AnnualPlanEntry
 from services.campaign.annual_plans.schemas import AdoptionResponse, UnitAdoption
 

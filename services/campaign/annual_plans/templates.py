@@ -31,10 +31,10 @@ from infra.validation.fields import (
 from infra.validation.query_strings import DaysQuery, Paging, UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.campaign.fields import FIRST_DAY, ImpersonalText
-from services.campaign.meetings.events import MAX_KIND_LENGTH
-from services.campaign.meetings.kinds import check_kind
-from services.campaign.meetings.models import Activity
-from services.campaign.meetings.schemas import KindWord, Link
+from services.campaign.activities.events import MAX_KIND_LENGTH
+from services.campaign.activities.kinds import check_kind
+from services.campaign.activities.models import Activity
+from services.campaign.activities.schemas import KindWord, Link
 
 MAX_VERSIONS = 200
 MAX_MATERIAL_LENGTH = 20_000
@@ -144,12 +144,12 @@ class TemplateRequest(VersionRequest):
 class Usage:
     """The held meetings that used a template, and how many came in all, guests included."""
 
-    meetings: int
+    activities: int
     participants: int
     guests: int
 
 
-UNUSED = Usage(meetings=0, participants=0, guests=0)
+UNUSED = Usage(activities=0, participants=0, guests=0)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -194,11 +194,11 @@ class TemplateListed(Usage):
 
 @dataclass(frozen=True, kw_only=True)
 class TemplatesQuery(UnitPageQuery, DaysQuery):
-    """`from`, `to` and `own_meetings` choose the meetings to count, not the templates to list."""
+    """`from`, `to` and `own_activities` choose the meetings to count, not the templates to list."""
 
     kind: KindWord | None = None
     shared: QueryFlag | None = None
-    own_meetings: QueryFlag = False
+    own_activities: QueryFlag = False
     """Whether to count only the meetings of `unit` and the units below it."""
 
 
@@ -389,8 +389,8 @@ def _usage(
     query = query.where(Activity.template_id.in_(template_ids), *conditions)
     rows = session.execute(query.where(Activity.status == "held", ~Activity.board_only))
     return {
-        key: Usage(meetings=meetings, participants=participants, guests=guests)
-        for key, meetings, participants, guests in rows
+        key: Usage(activities=activities, participants=participants, guests=guests)
+        for key, activities, participants, guests in rows
     }
 
 
@@ -402,7 +402,7 @@ def with_results(
     usage = _usage(
         session,
         ids,
-        is_within(Activity.unit, tree, query.unit if query.own_meetings else ROOT),
+        is_within(Activity.unit, tree, query.unit if query.own_activities else ROOT),
         Activity.held_on.between(query.first_day or date.min, query.last_day or date.max),
     )
     return [

@@ -18,7 +18,7 @@ from infra.errors import Conflict, invalid
 from infra.ids import new_id
 from infra.domain.tree import Tree
 from infra.validation.schema import provided_fields
-from services.campaign.meetings.models import Activity
+from services.campaign.activities.models import Activity
 from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanEntry
 from services.campaign.annual_plans.queries import active_entries, get_entry
 from services.campaign.annual_plans.schemas import (

@@ -27,7 +27,7 @@ from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.areas.progress import rounds_of_area, unit_progress
 from services.campaign.conversations.permissions import check_own
 from services.campaign.door_knocking.limits import check_done
-from services.campaign.meetings.use_cases import unlist_area
+from services.campaign.activities.use_cases import unlist_area
 
 EXPIRY_BATCH_SIZE = 500
 """The number of assignments per transaction. Small batches keep row locks short."""

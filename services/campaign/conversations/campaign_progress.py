@@ -25,7 +25,7 @@ from services.campaign.campaigns.campaigns import (
     targets_by_unit,
 )
 from services.campaign.conversations.models import UNNAMED, Conversation, Participation
-from services.campaign.meetings.models import Activity
+from services.campaign.activities.models import Activity
 
 MAX_INACTIVE_DAYS = 3660
 

@@ -21,7 +21,7 @@ from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from infra.validation.schema import from_attributes
 from services.campaign.conversations.models import Conversation
 from services.campaign.fields import FIRST_DAY, ImpersonalText
-from services.campaign.meetings.models import STATUSES, Activity
+from services.campaign.activities.models import STATUSES, Activity
 
 LAST_YEAR = 2100
 

@@ -48,7 +48,7 @@ from services.campaign.door_knocking.results import (
 from services.campaign.door_knocking.retention import delete_outcomes
 from services.campaign.door_knocking.tallies import Tally, log_tally
 from services.campaign.known_members import lock_merges
-from services.campaign.meetings.models import Activity
+from services.campaign.activities.models import Activity
 
 RETENTION_BATCH_SIZE = 10
 """The number of door-knocking rounds whose visits are deleted in one transaction.

@@ -41,7 +41,7 @@ from services.campaign.areas.schemas import (
 from services.campaign.areas.use_cases import lock_unit
 from services.campaign.campaigns.topics import known_topics, offered_topics
 from services.campaign.fields import ImpersonalText
-from services.campaign.meetings.models import Activity
+from services.campaign.activities.models import Activity
 
 MAX_DOORS = 200
 """The maximum number of doors listed for an area in `tally` mode.

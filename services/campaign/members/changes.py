@@ -27,14 +27,14 @@ from services.campaign.known_members import (
     store_merge,
     with_merged_ids,
 )
-from services.campaign.meetings.attendance import (
+from services.campaign.activities.attendance import (
     erase_attendance,
     link_prospect,
     reassign_attendance,
 )
-from services.campaign.meetings.boards import erase_seats
-from services.campaign.meetings.leaders import reassign_leader, release_leaders
-from services.campaign.meetings.models import Activity
+from services.campaign.activities.boards import erase_seats
+from services.campaign.activities.leaders import reassign_leader, release_leaders
+from services.campaign.activities.models import Activity
 from services.campaign.members.signups import (
     erase_signups,
     make_cancellations_final,

@@ -12,7 +12,7 @@ from infra.rpc.internal import internal
 from infra.service import subscribe
 from infra.service.token_revocations import TokenRevocations, RevokedTokens
 from services.campaign.known_members import store_confirmations, store_units, void_merge
-from services.campaign.meetings.boards import EndedSeatData, SeatData, StartedSeatData
+from services.campaign.activities.boards import EndedSeatData, SeatData, StartedSeatData
 from services.campaign.members.changes import (
     ConfirmedData,
     ErasedData,

@@ -14,10 +14,10 @@ from services.campaign.consultations.ballots import Respondent
 from services.campaign.consultations.models import Consultation
 from services.campaign.conversations.models import Conversation, Participation
 from services.campaign.known_members import MemberConfirmation, MemberDeparture, MemberUnit
-from services.campaign.meetings.attendance import Attendance, ProspectAttendance
-from services.campaign.meetings.boards import BoardSeat
-from services.campaign.meetings.leaders import LeaderOffer
-from services.campaign.meetings.models import Activity, Signup
+from services.campaign.activities.attendance import Attendance, ProspectAttendance
+from services.campaign.activities.boards import BoardSeat
+from services.campaign.activities.leaders import LeaderOffer
+from services.campaign.activities.models import Activity, Signup
 from services.campaign.proposals.debate import Support
 from services.campaign.proposals.policy_inputs import PolicyInput
 from services.campaign.annual_plans.calendars import CalendarToken
@@ -43,7 +43,7 @@ SECTIONS = {
         _ACTIVITIES.join(ProspectAttendance, ProspectAttendance.activity_id == Activity.id),
         ProspectAttendance.prospect_id,
     ),
-    "led_meetings": Section(
+    "led_activities": Section(
         _ACTIVITIES.add_columns(Activity.leader_answer.label("answer"), Activity.leader_is_public),
         Activity.leader_id,
     ),

@@ -10,11 +10,11 @@ from infra import clock
 from infra.database import AdvisoryLock, advisory_lock
 from infra.events.event import Event
 from services.campaign.known_members import resolve_member_ids
-from services.campaign.meetings.announcements import one_change
-from services.campaign.meetings.boards import SeatData, store_seats
-from services.campaign.meetings.models import Activity, Signup
-from services.campaign.meetings.queries import get_activity
-from services.campaign.meetings.signups import (
+from services.campaign.activities.announcements import one_change
+from services.campaign.activities.boards import SeatData, store_seats
+from services.campaign.activities.models import Activity, Signup
+from services.campaign.activities.queries import get_activity
+from services.campaign.activities.signups import (
     announce_release,
     announce_signup,
     fill_free_places,

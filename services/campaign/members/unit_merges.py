@@ -9,9 +9,9 @@ from sqlalchemy.orm import Session
 
 from infra.domain.organisation.units import UnitMergeData
 from services.campaign.conversations.workplaces import Workplace
-from services.campaign.meetings.announcements import one_change
-from services.campaign.meetings.models import Activity
-from services.campaign.meetings.use_cases import cancel_activity, publish_activity
+from services.campaign.activities.announcements import one_change
+from services.campaign.activities.models import Activity
+from services.campaign.activities.use_cases import cancel_activity, publish_activity
 from services.campaign.proposals.policy_inputs import PolicyInput
 
 

@@ -17,9 +17,9 @@ from services.mail.mailings.extras import extra_columns
 from services.mail.mailings.schemas import InvitationRequest
 from services.mail.messages.models import Message, morning_of, new_message
 
-SOURCES = {"meeting": "campaign", "course": "training", "consultation": "campaign"}
+SOURCES = {"activity": "campaign", "course": "training", "consultation": "campaign"}
 LISTS = {
-    "meeting": "/campaign/activities",
+    "activity": "/campaign/activities",
     "course": "/training/sessions",
     "consultation": "/campaign/consultations",
 }
@@ -74,8 +74,8 @@ def _check_occasion(
         raise NotFound("Only the board sees a board meeting.")
     if occasion.board_only and (request.member_list, request.unit) != ("board", occasion.unit):
         raise invalid("member_list", "Only the board is invited to a board meeting. Use `board`.")
-    if request.member_list == "prospects" and not (request.kind == "meeting" and occasion.open):
-        raise invalid("member_list", "Prospects can come only to an open meeting. Use `all`.")
+    if request.member_list == "prospects" and not (request.kind == "activity" and occasion.open):
+        raise invalid("member_list", "Prospects can come only to an open activity. Use `all`.")
     if not occasion.open:
         caller.must_reach(tree, occasion.unit)
     if occasion.is_over or occasion.is_cancelled:

@@ -26,7 +26,7 @@ from services.mail.sending.screening import EXPIRED, outcome_for_all
 from services.mail.texts.contents import is_outdated, skip_cancelled_date
 from services.mail.texts.phrases import PHRASES
 
-ON_PAPER = ("mailing", "meeting", "course")
+ON_PAPER = ("mailing", "activity", "course")
 
 MISSED = ("bounced", "suppressed", "failed")
 """The states of a delivery that has certainly not arrived."""

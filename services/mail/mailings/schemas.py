@@ -118,7 +118,7 @@ class InvitationRequest(Addressees):
     """
 
     id: NewId = field(default_factory=new_id)
-    kind: Literal["meeting", "course", "consultation"]
+    kind: Literal["activity", "course", "consultation"]
     about_id: UUID
     text: Annotated[str | None, Text(high=2000)] = None
     files: Files = field(default_factory=list)

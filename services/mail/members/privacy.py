@@ -47,7 +47,7 @@ SECTIONS = {
 }
 
 
-VISIBLE_KINDS = ("welcome", "meeting", "course", "mailing")
+VISIBLE_KINDS = ("welcome", "activity", "course", "mailing")
 """The others repeat a sign-up, concern signing in, or would reveal who is in the panel."""
 
 

@@ -48,7 +48,7 @@ KINDS = {
     "welcome": Kind(TIMELY),
     "reminder": Kind(TIMELY, "reminders"),
     "week": Kind(BULK, "week"),
-    "meeting": Kind(BULK, "invitations"),
+    "activity": Kind(BULK, "invitations"),
     "course": Kind(BULK, "invitations"),
     "consultation": Kind(BULK, "questions"),
     "panel": Kind(BULK, "questions"),
@@ -72,4 +72,4 @@ CANCELLATIONS = ("cancelled", "released")
 TO_APPLICANTS = ("joining", "joining_declined")
 TO_SIGNERS = ("signature_code", "petition_outcome")
 QUESTIONS = ("consultation", "panel")
-SENT_BY_OFFICERS = ("meeting", "course", *QUESTIONS, "mailing")
+SENT_BY_OFFICERS = ("activity", "course", *QUESTIONS, "mailing")

@@ -112,9 +112,9 @@ class ContentReader:
         return Content(values | {"when": self.phrases.format_instant(message.created_at)})
 
     def _welcome_content(self, unit: str) -> Content:
-        meeting = self.lookups.welcome_occasion("campaign", unit)
+        activity = self.lookups.welcome_occasion("campaign", unit)
         introduction = self.lookups.welcome_occasion("training", unit)
-        values = (self._invitation_values(meeting) if meeting else {}) | {
+        values = (self._invitation_values(activity) if activity else {}) | {
             "unit": self._unit_name(unit)
         }
         if introduction is None or introduction.link is None:
@@ -174,8 +174,8 @@ class ContentReader:
         if not occasions:
             return {}
         occasion, ids = occasions[0], [each.person_id for each in recipients]
-        if kind == "meeting":
-            invitation = self._meeting_invitation(message, occasion)
+        if kind == "activity":
+            invitation = self._activity_invitation(message, occasion)
             return {each.person_id: _with_token(invitation, each) for each in recipients}
         if kind == "leader_request":
             values = self._with_dates(self._invitation_values(occasion), occasion, occasions)
@@ -209,7 +209,7 @@ class ContentReader:
                 contents[person_id] = self._participant_content(kind, source, dates, seats)
         return contents
 
-    def _meeting_invitation(self, message: Message, occasion: OccasionDetails) -> Content:
+    def _activity_invitation(self, message: Message, occasion: OccasionDetails) -> Content:
         later = [replace(occasion, **vars(each)) for each in occasion.later_dates]
         leader = self.lookups.byline(occasion.leader_id) if occasion.leader_id else None
         values = self._invitation_values(occasion, leader=leader)
@@ -292,7 +292,7 @@ class ContentReader:
 def skip_cancelled_date(kind: str, occasion: OccasionDetails) -> OccasionDetails:
     """An invitation to a series whose first date is cancelled still invites to the coming ones."""
     coming = [each for each in occasion.later_dates if each.ends_at > clock.now()]
-    if kind != "meeting" or not occasion.is_cancelled or not coming:
+    if kind != "activity" or not occasion.is_cancelled or not coming:
         return occasion
     first = replace(occasion, **vars(coming[0]), starts_on=clock.day_of(coming[0].starts_at))
     return replace(first, is_cancelled=False, is_over=False, later_dates=coming[1:])

@@ -32,7 +32,7 @@ def format_things(things: Sequence[Thing], phrases: Phrases, site: str, unit: st
     for number, thing in enumerate(things[:MAX_THINGS], start=1):
         name = thing.kind
         title = texts[name].get("one" if thing.count == 1 else "title", texts[name]["title"])
-        reason = texts[name]["reason"] if thing.day or name != "plan_meeting" else texts["never"]
+        reason = texts[name]["reason"] if thing.day or name != "plan_activity" else texts["never"]
         lines = [f"{number}. {title}", reason]
         lines = [line.format_map(_values(thing, phrases)) for line in lines]
         if thing.may_act:

@@ -52,7 +52,7 @@ VARIABLES = {
     "leader_request": (*_OCCASION, "overview_link"),
     "reminder": _SEAT,
     "week": (*_COMMON, "things", "overview_link"),
-    "meeting": (*_OCCASION, "text", "signup_link", "is_formal"),
+    "activity": (*_OCCASION, "text", "signup_link", "is_formal"),
     "course": (*_OCCASION, "text", "signup_link"),
     "consultation": _QUESTION,
     "panel": _QUESTION,

@@ -26,7 +26,7 @@ Kind = Literal[
     "plan_course",
     "offer_course",
     "fill_post",
-    "plan_meeting",
+    "plan_activity",
     "support_branches",
     "catch_up",
 ]
@@ -101,12 +101,12 @@ AREAS_OF_ACTIONS: Mapping[Kind | Remedy, Collection[str]] = {
     "plan_course": ("training",),
     "offer_course": ("training",),
     "fill_post": (LEADERSHIP,),
-    "plan_meeting": ("meetings", "union"),
+    "plan_activity": ("activities", "union"),
     "support_branches": (LEADERSHIP,),
     "call": ("welcome",),
     "knock": ("campaigns", "union"),
     "talk": ("campaigns", "union"),
-    "plan": ("meetings", "union"),
+    "plan": ("activities", "union"),
     "teach": ("training",),
 }
 """The areas that can do each kind of thing. For `catch_up`, its remedy decides."""
@@ -175,12 +175,12 @@ def fill_post(facts: Facts) -> Thing | None:
     return Thing(kind="fill_post", count=people.willing.count, post=post, is_undone=is_undone)
 
 
-def plan_meeting(facts: Facts) -> Thing | None:
+def plan_activity(facts: Facts) -> Thing | None:
     """Nothing is planned for the next 30 days."""
     if not facts.calendar or not _is_empty(facts.calendar, facts.today):
         return None
     is_undone = _is_quiet(facts.calendar, facts)
-    return Thing(kind="plan_meeting", day=facts.calendar.last_on, is_undone=is_undone)
+    return Thing(kind="plan_activity", day=facts.calendar.last_on, is_undone=is_undone)
 
 
 def support_branches(facts: Facts) -> Thing | None:
@@ -207,7 +207,7 @@ RULES = (
     call_newcomers,
     offer_course,
     call_prospects,
-    plan_meeting,
+    plan_activity,
     fill_post,
     support_branches,
     catch_up,

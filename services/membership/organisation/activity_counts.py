@@ -27,7 +27,7 @@ Fact = tuple[str, str, date]
 
 
 SIGNS_OF_LIFE = ("conversation", "activity", "course")
-BOARD_KINDS = [key for key, kind in PROGRAMME.meeting_kinds.items() if kind.board_only]
+BOARD_KINDS = [key for key, kind in PROGRAMME.activity_kinds.items() if kind.board_only]
 
 DIVIDED_GOALS = [
     key for key, goal in PROGRAMME.goals.items() if is_divisible(goal) and goal.counter != "left"

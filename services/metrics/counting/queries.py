@@ -20,7 +20,7 @@ YEAR = cast("Table", YearCounter.__table__).c
 DAY = cast("Table", DayCounter.__table__).c
 
 DECIDING_KINDS = [
-    key for key, kind in PROGRAMME.meeting_kinds.items() if kind.decides or kind.board_only
+    key for key, kind in PROGRAMME.activity_kinds.items() if kind.decides or kind.board_only
 ]
 OF_DECISION_MEETINGS = frozenset(
     f"{name}.{kind}" for name in ("activities", "participants", "guests") for kind in DECIDING_KINDS

@@ -150,7 +150,7 @@ def _earlier_goals(
 
 def _part_names(goal: Goal) -> Mapping[str, Mapping[str, str]]:
     if goal.counter in ("activities", "participants", "guests"):
-        return {key: kind.name for key, kind in PROGRAMME.meeting_kinds.items()}
+        return {key: kind.name for key, kind in PROGRAMME.activity_kinds.items()}
     return PROGRAMME.course_kinds if goal.counter == "courses" else {}
 
 

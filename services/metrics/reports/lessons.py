@@ -67,7 +67,7 @@ class LessonTemplate:
     """A template from campaign's `GET /templates`."""
 
     title: Annotated[str, Text()]
-    meetings: Annotated[int, Count(1)]
+    activities: Annotated[int, Count(1)]
     participants: Annotated[int, Count()]
     guests: Annotated[int, Count()]
     grade: Annotated[float | None, fields.Float(), Range(1, 5)] = None

@@ -15,7 +15,7 @@ def fetch(system: System, path: str, headers: dict[str, str] | None = None) -> r
 
 
 @pytest.mark.parametrize(
-    "path", ["/", "/goals", "/meetings/1", "/mot-oss/1280).", "/ute", "/start"]
+    "path", ["/", "/goals", "/activities/1", "/mot-oss/1280).", "/ute", "/start"]
 )
 def test_screen_gets_its_page_with_a_strict_policy(embedded: System, path: str) -> None:
     page = fetch(embedded, path)

@@ -9,10 +9,10 @@ from sqlalchemy.orm import Session
 
 from infra.errors import Conflict, Invalid, NotFound
 from infra.domain.organisation import units
-from services.campaign.meetings.models import Activity
-from services.campaign.meetings.queries import get_activity
-from services.campaign.meetings.schemas import ActivityChange
-from services.campaign.meetings.use_cases import cancel_activity, change_activity, plan_activity
+from services.campaign.activities.models import Activity
+from services.campaign.activities.queries import get_activity
+from services.campaign.activities.schemas import ActivityChange
+from services.campaign.activities.use_cases import cancel_activity, change_activity, plan_activity
 from services.campaign.annual_plans.conferences import (
     ConferenceResponse,
     attend_conference,
@@ -137,12 +137,12 @@ def test_recorded_attendance_does_not_prevent_cancelling_ongoing_conference(
 def test_attendance_at_future_cancelled_or_unknown_conference_is_refused(session: Session) -> None:
     later, cancelled = conference(session, NEXT_YEAR), conference(session)
     cancel_activity(session, cancelled, "no_venue")
-    meeting = make_activity(session, unit="norr")
+    activity = make_activity(session, unit="norr")
 
     for activity_id in (later.id, cancelled.id):
         with pytest.raises(Conflict):
             attend(session, activity_id, "0001")
-    for unknown in (meeting.id, uuid4()):
+    for unknown in (activity.id, uuid4()):
         with pytest.raises(NotFound):
             attend(session, unknown, "0001")
 

@@ -15,7 +15,7 @@ from tests.campaign.factories.activities import make_activity
 from tests.campaign.factories.annual_plan import make_template, unit_tree_of
 
 
-def test_usage_counts_held_meetings_of_chosen_unit_and_days(session: Session) -> None:
+def test_usage_counts_held_activities_of_chosen_unit_and_days(session: Session) -> None:
     template, unused = make_template(session), make_template(session)
     changes: list[dict[str, Any]] = [
         {},
@@ -36,11 +36,11 @@ def test_usage_counts_held_meetings_of_chosen_unit_and_days(session: Session) ->
     def usage(**options: Any) -> list[tuple[int, int, int]]:
         tree, query = unit_tree_of(session), TemplatesQuery(unit="1280", **options)
         rows = with_results(session, tree, list_templates(session, tree, query).items, query)
-        by_id = {row.id: (row.meetings, row.participants, row.guests) for row in rows}
+        by_id = {row.id: (row.activities, row.participants, row.guests) for row in rows}
         return [by_id[template.id], by_id[unused.id]]
 
     assert usage() == [(3, 24, 4), (0, 0, 0)]
-    assert usage(own_meetings=True)[0] == (2, 14, 4)
+    assert usage(own_activities=True)[0] == (2, 14, 4)
     assert usage(first_day=date(2026, 1, 1))[0] == (2, 17, 2)
     assert usage(last_day=date(2025, 12, 31))[0] == (1, 7, 2)
     assert describe_template(session, template).participants == 24

@@ -28,7 +28,7 @@ from services.campaign.door_knocking.hand_outs import (
     hand_out_area_of_activity,
     hand_out_area_of_unit,
 )
-from services.campaign.meetings.models import Activity
+from services.campaign.activities.models import Activity
 
 Row = dict[str, Any]
 

@@ -16,8 +16,8 @@ from infra.database import Database
 from infra.errors import Invalid
 from infra.events.event import Event
 from infra.domain.organisation.departures import JoinedData, LeftData
-from services.campaign.meetings.attendance import get_attendees
-from services.campaign.meetings.models import Signup
+from services.campaign.activities.attendance import get_attendees
+from services.campaign.activities.models import Signup
 from services.campaign.members.changes import (
     JoinedProspectData,
     erase_members,

@@ -7,7 +7,7 @@ from services.campaign.members.unit_merges import hand_over
 from tests.campaign.factories.activities import make_activity, past_times
 
 
-def test_successor_gets_coming_meetings_except_board_meetings(session: Session) -> None:
+def test_successor_gets_coming_activities_except_board_meetings(session: Session) -> None:
     coming, past = make_activity(session), make_activity(session, **past_times())
     board = make_activity(session, kind="board_meeting")
 

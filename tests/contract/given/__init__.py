@@ -52,8 +52,8 @@ def example_of(op: Operation) -> Example:
 class Given:
     """Creates and holds the test data that the contract tests share.
 
-    Most data belongs to `self.home`, a new unit under `self.branch`. The annual plan (an annual
-    activity plan) belongs to `self.district`.
+    Most data belongs to `self.home`, a new unit under `self.branch`. The annual plan
+    belongs to `self.district`.
     """
 
     def __init__(self, api: Api, branch: str = "1280", district: str = "skane") -> None:

@@ -126,12 +126,12 @@ class CampaignFactory(Factory):
             f"{TODAY - timedelta(days=1)}T12:00:00Z",
         )
         activity_id = self.activity(unit="SE", leader_id=leader_id, ends_at=ends_at)
-        op = self.api.operation("campaign POST /me/led-meetings/{activity_id}/answer")
+        op = self.api.operation("campaign POST /me/led-activities/{activity_id}/answer")
         assert self.api.send(op, {"activity_id": activity_id}, {"accepts": True}).ok
         return activity_id
 
     def leader_offer(self) -> None:
-        """Give a new member a public office, and let them offer to lead meetings."""
+        """Give a new member a public office, and let them offer to lead activities."""
         member_id = self.given.membership.member()
         office = {"role": "elected_post", "sphere": "public", "title": letters_only()}
         office |= {"member_id": member_id, "unit": self.given.home, "started_on": str(TODAY)}
@@ -581,12 +581,12 @@ EXAMPLES = {
     "campaign PUT /me/leader-offer": Example(
         lambda _: {"is_offered": False, "topics": ["skola"]}, replay="harmless"
     ),
-    "campaign POST /me/led-meetings/{activity_id}/answer": Example(
+    "campaign POST /me/led-activities/{activity_id}/answer": Example(
         lambda _: {"accepts": True, "is_public": True, "series": True},
         path={"activity_id": lambda given: given.campaign.led_activity()},
         replay="harmless",
     ),
-    "campaign POST /me/led-meetings/{activity_id}/sheet": Example(
+    "campaign POST /me/led-activities/{activity_id}/sheet": Example(
         lambda given: {"present": [str(given.api.person.member_id)], "guests": 3, "version": 1},
         path={"activity_id": lambda given: given.campaign.led_activity()},
         replay="harmless",

@@ -42,7 +42,7 @@ class MailFactory(Factory):
         eventually(lambda: self.api.send(op).json()["items"], "the mailing is prepared")
 
     def invitation(self) -> str:
-        """Invite `given.member_id` to a meeting, and return the message's id."""
+        """Invite `given.member_id` to an activity, and return the message's id."""
         return str(self.write("POST", "/invitations", _invitation(self.given))["id"])
 
 
@@ -55,7 +55,7 @@ def _mailing(given: Given) -> Body:
 
 
 def _invitation(given: Given) -> Body:
-    about = {"kind": "meeting", "about_id": given.campaign.activity_id, "text": "Ta med en vän."}
+    about = {"kind": "activity", "about_id": given.campaign.activity_id, "text": "Ta med en vän."}
     audience = {"unit": given.home, "member_list": "all", "member_ids": [given.member_id]}
     return {"id": str(uuid4()), **about, **audience}
 

@@ -656,11 +656,11 @@ EXAMPLES = {
         lambda given: {"member_id": given.membership.mentor_id}, replay="harmless"
     ),
     "membership POST /me/leave": Example(_own_leave, replay="differs"),
-    "membership GET /me/led-meetings/{activity_id}/sheet": Example(
+    "membership GET /me/led-activities/{activity_id}/sheet": Example(
         path={"activity_id": lambda given: given.campaign.led_activity()}
     ),
     **{
-        f"membership POST {path}/meeting-leaders/search": Example(
+        f"membership POST {path}/activity-leaders/search": Example(
             lambda given: {"activity_ids": [given.campaign.activity_id]}, replay="harmless"
         )
         for path in ("", "/me")

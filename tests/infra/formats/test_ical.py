@@ -10,7 +10,7 @@ from infra.clock import TIME_ZONE
 from infra.formats.ical import Occasion, render
 
 TODAY = date(2027, 3, 10)
-MEETING = Occasion(
+ACTIVITY = Occasion(
     uid="one@activity.samtal",
     title="Öppet möte; kaffe, te\noch samtal",
     starts=datetime(2027, 3, 27, 18, tzinfo=TIME_ZONE),
@@ -43,17 +43,17 @@ def plain(event: Event, name: str) -> Any:
 
 
 def test_rendered_calendar_survives_a_round_trip() -> None:
-    calendar, (meeting, window) = parse_calendar(render("1280", "Malmö", TODAY, (MEETING, WINDOW)))
+    calendar, (activity, window) = parse_calendar(render("1280", "Malmö", TODAY, (ACTIVITY, WINDOW)))
 
     assert (str(calendar["VERSION"]), calendar.calendar_name) == ("2.0", "Malmö")
     assert calendar.refresh_interval == timedelta(hours=4)
-    assert str(meeting["SUMMARY"]) == MEETING.title
-    assert (str(meeting["UID"]), meeting["SEQUENCE"], str(meeting["STATUS"])) == (
-        MEETING.uid,
+    assert str(activity["SUMMARY"]) == ACTIVITY.title
+    assert (str(activity["UID"]), activity["SEQUENCE"], str(activity["STATUS"])) == (
+        ACTIVITY.uid,
         2,
         "CONFIRMED",
     )
-    assert (str(meeting["DESCRIPTION"]), str(meeting["LOCATION"])) == ("Malmö", "Folkets hus")
+    assert (str(activity["DESCRIPTION"]), str(activity["LOCATION"])) == ("Malmö", "Folkets hus")
     assert (plain(window, "DTSTART"), plain(window, "DTEND")) == (WINDOW.starts, WINDOW.ends)
     assert (str(window["STATUS"]), str(window["TRANSP"])) == ("CANCELLED", "TRANSPARENT")
     assert {"DESCRIPTION", "LOCATION"}.isdisjoint(window)
@@ -61,9 +61,9 @@ def test_rendered_calendar_survives_a_round_trip() -> None:
 
 
 def test_first_day_of_summer_time_has_23_hours() -> None:
-    text = render("1280", "Malmö", TODAY, (MEETING,))
-    _, (meeting,) = parse_calendar(text)
-    starts, ends = plain(meeting, "DTSTART"), plain(meeting, "DTEND")
+    text = render("1280", "Malmö", TODAY, (ACTIVITY,))
+    _, (activity,) = parse_calendar(text)
+    starts, ends = plain(activity, "DTSTART"), plain(activity, "DTEND")
 
     assert b"DTSTART;TZID=Europe/Stockholm:20270327T180000\r\n" in text
     assert ends.astimezone(UTC) - starts.astimezone(UTC) == timedelta(hours=23)
@@ -71,7 +71,7 @@ def test_first_day_of_summer_time_has_23_hours() -> None:
 
 
 def test_vtimezone_matches_the_time_zone_database() -> None:
-    decades = MEETING._replace(starts=date(2015, 1, 1), ends=date(2037, 1, 1))
+    decades = ACTIVITY._replace(starts=date(2015, 1, 1), ends=date(2037, 1, 1))
     calendar, _ = parse_calendar(render("1280", "Malmö", TODAY, (decades,)))
     (zone,) = calendar.walk("VTIMEZONE")
     assert isinstance(zone, Timezone)
@@ -87,7 +87,7 @@ def test_vtimezone_matches_the_time_zone_database() -> None:
 
 
 def test_long_lines_are_folded_at_75_bytes() -> None:
-    long = MEETING._replace(title="Å" * 200)
+    long = ACTIVITY._replace(title="Å" * 200)
     text = render("1280", "Ö" * 100, TODAY, (long,))
 
     assert text.endswith(b"END:VCALENDAR\r\n")
@@ -97,26 +97,26 @@ def test_long_lines_are_folded_at_75_bytes() -> None:
 
 
 def test_rendering_is_deterministic() -> None:
-    texts = {render("1280", "Malmö", TODAY, (MEETING,)) for _ in range(2)}
+    texts = {render("1280", "Malmö", TODAY, (ACTIVITY,)) for _ in range(2)}
     render.cache_clear()
-    assert texts == {render("1280", "Malmö", TODAY, (MEETING,))}
+    assert texts == {render("1280", "Malmö", TODAY, (ACTIVITY,))}
     assert texts != {render("1280", "Malmö", TODAY, (WINDOW,))}
 
 
 def test_title_cannot_inject_calendar_properties() -> None:
-    evil = MEETING._replace(title="Möte\r\nATTENDEE:mailto:x\r\nEND:VEVENT", about="a\nb\rc")
-    _, (meeting,) = parse_calendar(render("1280", "Malmö", TODAY, (evil,)))
+    evil = ACTIVITY._replace(title="Möte\r\nATTENDEE:mailto:x\r\nEND:VEVENT", about="a\nb\rc")
+    _, (activity,) = parse_calendar(render("1280", "Malmö", TODAY, (evil,)))
 
-    assert "ATTENDEE" not in meeting
-    assert "ATTENDEE" in str(meeting["SUMMARY"])
+    assert "ATTENDEE" not in activity
+    assert "ATTENDEE" in str(activity["SUMMARY"])
 
 
 @pytest.mark.parametrize("end", ["\n", "\r\n", "\r", "\v", "\f", "\x85", "\u2028", "\u2029"])
 def test_every_kind_of_line_break_is_escaped(end: str) -> None:
     text = f"Möte{end}ATTENDEE:mailto:x"
-    written = render("1280", text, TODAY, (MEETING._replace(title=text, about=text, place=text),))
+    written = render("1280", text, TODAY, (ACTIVITY._replace(title=text, about=text, place=text),))
 
     assert not [line for line in written.decode().splitlines() if line.startswith("ATTENDEE")]
-    calendar, (meeting,) = parse_calendar(written)
+    calendar, (activity,) = parse_calendar(written)
     assert calendar.calendar_name == "Möte ATTENDEE:mailto:x"
-    assert str(meeting["SUMMARY"]) == "Möte\nATTENDEE:mailto:x"
+    assert str(activity["SUMMARY"]) == "Möte\nATTENDEE:mailto:x"

@@ -38,7 +38,7 @@ def test_signed_token_carries_subject_scopes_and_unit() -> None:
     token = tokens.sign("kim", "campaign:read campaign:write", "skane", 60)
     holder = tokens.caller(f"Bearer {token}")
     assert (holder.subject, holder.unit) == ("kim", "skane")
-    included = ("read", "calendar", "write", "report", "meetings")
+    included = ("read", "calendar", "write", "report", "activities")
     assert holder.scopes == {f"campaign:{each}" for each in included}
 
 

@@ -11,7 +11,7 @@ from services.mail.messages.deliveries import count_deliveries
 from services.mail.messages.models import Message, new_message
 from services.mail.sending.preparation import prepare_messages
 from services.mail.texts.contents import Content, ContentReader
-from tests.mail.office import TREE, Office, meeting
+from tests.mail.office import TREE, Office, activity
 
 
 class Series:
@@ -21,7 +21,7 @@ class Series:
         self.office, self.person = office, office.person()
         starts = [clock.now() + timedelta(weeks=week) for week in (1, 2, 3)]
         self.dates = [
-            meeting(uid=str(number), starts_at=start, ends_at=start + timedelta(hours=1))
+            activity(uid=str(number), starts_at=start, ends_at=start + timedelta(hours=1))
             for number, start in enumerate(starts)
         ]
         ids, by_id = [self.person.person_id], {each.id: each for each in self.dates}

@@ -24,7 +24,7 @@ from services.mail.texts.contents import Content, calendar_entry
 from services.mail.texts.phrases import PHRASES
 from services.mail.texts.templates import Wording
 from tests.mail.client import MailSystem
-from tests.mail.office import Office, meeting
+from tests.mail.office import Office, activity
 from tests.servers.smtp import Received, SmtpServer
 
 PDF = b"%PDF-1.7\n\x00\xff"
@@ -133,9 +133,9 @@ def test_each_recipient_gets_files_and_formatting(office: Office, smtp: SmtpServ
 def test_files_follow_calendar_file_and_template_stays_plain(office: Office) -> None:
     files = encode_files([File("a.pdf", TYPES["pdf"], PDF)])
     template = Wording("{{ text }}", "*{{ title }}*\n\n{{ text }}")
-    entry = calendar_entry(meeting(), "", PHRASES["sv"])
+    entry = calendar_entry(activity(), "", PHRASES["sv"])
     content = Content({"title": "A", "text": "*b*"}, (entry,))
-    composer = Composer(office.settings, "meeting", template, files=files)
+    composer = Composer(office.settings, "activity", template, files=files)
     received = Received(*composer.compose(uuid4(), "asa@example.se", "token", content))
     types = [each.get_content_type() for each in received.email.iter_attachments()]
     assert types == ["text/calendar", "application/pdf"]
@@ -176,8 +176,8 @@ def test_series_invitation_outlives_its_cancelled_first_date(
     second = SeriesDate(
         starts_at=start, ends_at=start + timedelta(hours=1), mode="physical", place="Biblioteket"
     )
-    office.others.details = meeting(is_cancelled=True, later_dates=[second])
-    office.write("meeting")
+    office.others.details = activity(is_cancelled=True, later_dates=[second])
+    office.write("activity")
     office.send()
     [received] = smtp.received(person.email)
     assert "Var: Biblioteket" in received.text
@@ -193,8 +193,8 @@ def test_time_in_past_or_far_future_is_refused(office: Office, days: int) -> Non
 @pytest.mark.long
 def test_invitation_takes_five_megabytes_and_refusals_store_nothing(mail: MailSystem) -> None:
     reader, content = mail.join("2513"), PDF.ljust(MAX_BYTES)
-    body = {"id": str(uuid4()), "unit": "2513", "member_ids": [reader.id], "kind": "meeting"}
-    body |= {"about_id": mail.plan_meeting("2513"), "files": [vars(file("a.pdf", content))]}
+    body = {"id": str(uuid4()), "unit": "2513", "member_ids": [reader.id], "kind": "activity"}
+    body |= {"about_id": mail.plan_activity("2513"), "files": [vars(file("a.pdf", content))]}
     soon, late = (clock.rfc3339(clock.now() + timedelta(days=days)) for days in (1, 6))
 
     def invite(token: str | None = None, **changes: object) -> Any:

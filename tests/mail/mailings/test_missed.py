@@ -15,7 +15,7 @@ from services.mail.choices.preferences import save_choices
 from services.mail.mailings.missed import list_missed, read_paper_copy, resend
 from services.mail.messages.models import Message
 from tests.mail.factories import stored_delivery, stored_message
-from tests.mail.office import Office, meeting
+from tests.mail.office import Office, activity
 from tests.servers.smtp import SmtpServer
 
 OUTCOMES = {
@@ -85,15 +85,15 @@ def test_resend_does_not_revive_deliveries_from_before_a_restore(office: Office)
     assert office.state_of(maybe_sent) == ("unknown", "restored")
 
 
-def test_letters_need_address_fault_and_coming_meeting(office: Office) -> None:
+def test_letters_need_address_fault_and_coming_activity(office: Office) -> None:
     about = {"source": "campaign", "about_id": office.others.details.id}
-    message, ids = sent_long_ago(office, kind="meeting", **about)
+    message, ids = sent_long_ago(office, kind="activity", **about)
     copy = read_paper_copy(office.database, office.others, message.id)
     faults = ("no_such_address", "no_address", "bounced_before")
     assert {*copy.member_ids} == {ids[each] for each in faults}
     assert "Var: Folkets hus" in copy.details
     assert "video.example" not in copy.details
-    office.others.details = meeting(is_cancelled=True)
+    office.others.details = activity(is_cancelled=True)
     assert read_paper_copy(office.database, office.others, message.id) is None
 
 
@@ -113,8 +113,8 @@ def test_board_message_skips_member_who_left_the_post(office: Office) -> None:
 
 @pytest.mark.parametrize("change", ["is_over", "is_cancelled"])
 def test_outdated_invitation_cannot_be_sent_again(office: Office, change: str) -> None:
-    message, _ = sent_long_ago(office, kind="meeting", source="campaign", about_id=uuid4())
-    office.others.details = meeting(**{change: True})
+    message, _ = sent_long_ago(office, kind="activity", source="campaign", about_id=uuid4())
+    office.others.details = activity(**{change: True})
     with pytest.raises(Conflict, match="over or cancelled"):
         resend(office.database, office.others, message)
 

@@ -36,7 +36,7 @@ def test_five_latest_mailings_to_all_are_listed(session: Session) -> None:
         ({"interest": "skola"}, {}),
         ({"competence": "ekonomi"}, {}),
         ({"member_ids": [uuid4()]}, {}),
-        ({}, {"kind": "meeting"}),
+        ({}, {"kind": "activity"}),
         ({}, {"unit": "skane"}),
         ({}, {"is_prepared": False}),
         ({}, {"stopped_at": clock.now()}),

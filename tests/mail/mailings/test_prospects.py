@@ -18,7 +18,7 @@ from services.mail.members.changes import merge_joined_prospects
 from services.mail.messages.models import new_message
 from services.mail.sending.preparation import prepare_messages
 from tests.mail.factories import published_data, stored_token, stored_message
-from tests.mail.office import TREE, FakeLookups, Office, meeting
+from tests.mail.office import TREE, FakeLookups, Office, activity
 from tests.servers.smtp import SmtpServer
 
 AUDIENCE = {"units": ["1280"], "member_list": "prospects"}
@@ -28,7 +28,7 @@ def invite(office: Office) -> None:
     about = {"source": "campaign", "about_id": office.others.details.id, "unit": "1280"}
     audience = AudienceRequest(units=["1280"], member_list="prospects")
     with office.database.transaction() as session:
-        session.add(new_message(audience, id=uuid4(), kind="meeting", **about))
+        session.add(new_message(audience, id=uuid4(), kind="activity", **about))
     prepare_messages(office.database, office.others)
 
 
@@ -46,7 +46,7 @@ def test_invitation_links_to_public_page_and_withdrawal(office: Office, smtp: Sm
 def test_meeting_that_decides_gets_a_notice(
     office: Office, smtp: SmtpServer, is_formal: bool, word: str
 ) -> None:
-    office.others.details = meeting(is_formal=is_formal)
+    office.others.details = activity(is_formal=is_formal)
     office.others.contacts["1280"] = "malmo@party.example"
     person = office.person(first_name=None)
     invite(office)
@@ -61,7 +61,7 @@ def test_invitation_names_a_leader_who_is_still_a_member(
     office: Office, smtp: SmtpServer, has_left: bool
 ) -> None:
     leader_id = uuid4()
-    office.others.details = meeting(leader_id=leader_id)
+    office.others.details = activity(leader_id=leader_id)
     office.others.gone = {leader_id} if has_left else set()
     person = office.person(first_name=None)
     invite(office)
@@ -80,26 +80,26 @@ def test_prospect_who_left_the_list_gets_nothing(
     assert office.state_of(prospect) == ("suppressed", "left_unit")
 
 
-def test_invitation_stops_when_the_meeting_is_closed(office: Office) -> None:
+def test_invitation_stops_when_the_activity_is_closed(office: Office) -> None:
     prospect = office.person(first_name=None)
     invite(office)
-    office.others.details = meeting(open=False)
+    office.others.details = activity(open=False)
     office.send()
     assert office.state_of(prospect) == ("suppressed", "outdated")
 
 
-@pytest.mark.parametrize(("kind", "is_open"), [("meeting", False), ("course", True)])
-def test_prospects_are_invited_only_to_open_meetings(kind: Any, is_open: bool) -> None:
-    lookups: Any = FakeLookups(details=meeting(open=is_open))
+@pytest.mark.parametrize(("kind", "is_open"), [("activity", False), ("course", True)])
+def test_prospects_are_invited_only_to_open_activities(kind: Any, is_open: bool) -> None:
+    lookups: Any = FakeLookups(details=activity(open=is_open))
     request = InvitationRequest(unit="1280", member_list="prospects", kind=kind, about_id=uuid4())
-    with pytest.raises(Invalid, match="open meeting"):
+    with pytest.raises(Invalid, match="open activity"):
         new_invitation(lookups, TREE, Caller("test", frozenset(), "1280", 0), request)
 
 
 def test_prospects_have_no_posts() -> None:
     with pytest.raises(ValidationError, match="Leave this out"):
         InvitationRequest(
-            unit="1280", member_list="prospects", post="chair", kind="meeting", about_id=uuid4()
+            unit="1280", member_list="prospects", post="chair", kind="activity", about_id=uuid4()
         )
 
 

@@ -82,8 +82,8 @@ def test_mailing_goes_to_filtered_list_or_chosen_members(mail: MailSystem) -> No
 def test_invitation_reaches_only_chosen_members_within_reach(mail: MailSystem) -> None:
     chosen, other, outsider = mail.join("2583"), mail.join("2583"), mail.join("2584")
     welcomer = mail.token("mail:invite", "2583")
-    closed = mail.plan_meeting("2584", open=False, closed_reason="Styrelse")
-    request = {"kind": "meeting", "about_id": mail.plan_meeting("2583"), "unit": "2583"}
+    closed = mail.plan_activity("2584", open=False, closed_reason="Styrelse")
+    request = {"kind": "activity", "about_id": mail.plan_activity("2583"), "unit": "2583"}
 
     def invite(**changes: object):
         return mail.call("POST", "mail", "/invitations", request | changes, welcomer)
@@ -103,8 +103,8 @@ def test_invitation_reaches_only_chosen_members_within_reach(mail: MailSystem) -
     assert not mail.smtp.received(other.email)
 
 
-def test_new_member_is_welcomed_with_next_open_meeting(mail: MailSystem) -> None:
-    mail.plan_meeting("2560", title="Fika för nya")
+def test_new_member_is_welcomed_with_next_open_activity(mail: MailSystem) -> None:
+    mail.plan_activity("2560", title="Fika för nya")
     old = mail.join("2560")
     new = mail.join("2560", name="Maja Prov", joined_on=str(clock.today()))
     welcome = mail.wait_for_mail(new, "Välkommen till Exempelpartiet i Älvsbyn")

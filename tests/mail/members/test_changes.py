@@ -84,7 +84,7 @@ def test_prospect_keeps_choices_and_links_after_joining(session: Session) -> Non
 
 def test_waiting_participant_mail_moves_to_new_id(session: Session) -> None:
     news, sent = (stored_message(session, "cancelled", about_id=uuid4()) for _ in range(2))
-    invitation = stored_message(session, "meeting", about_id=uuid4(), audience={"units": ["SE"]})
+    invitation = stored_message(session, "activity", about_id=uuid4(), audience={"units": ["SE"]})
     for message, person_id in ((news, DUPLICATE), (news, PROSPECT), (invitation, DUPLICATE)):
         stored_delivery(session, message, person_id, state="waiting")
     stored_delivery(session, sent, DUPLICATE)

@@ -43,7 +43,7 @@ def send(office: Office, travel: Travel, kind: str = "mailing", rounds: int = 2)
         travel(minutes=5)
 
 
-@pytest.mark.parametrize(("kind", "copies"), [("mailing", 1), ("meeting", 2)])
+@pytest.mark.parametrize(("kind", "copies"), [("mailing", 1), ("activity", 2)])
 @pytest.mark.parametrize("prefix", ["", "later"])
 def test_household_shares_only_mailings(
     office: Office, smtp: SmtpServer, travel: Travel, kind: str, copies: int, prefix: str

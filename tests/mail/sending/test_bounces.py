@@ -151,7 +151,7 @@ def test_forged_reports_change_nothing(database: Database) -> None:
 
 
 @pytest.mark.parametrize(
-    ("kind", "groups"), [("welcome", {"mailings"}), ("meeting", {"mailings", "invitations"})]
+    ("kind", "groups"), [("welcome", {"mailings"}), ("activity", {"mailings", "invitations"})]
 )
 def test_complaint_turns_off_mailings_and_its_group(
     database: Database, kind: str, groups: set[str]

@@ -9,7 +9,7 @@ from services.mail.sending.composing import Composer
 from services.mail.texts.contents import Content, calendar_entry
 from services.mail.texts.phrases import PHRASES
 from services.mail.texts.templates import BUILT_IN, Wording
-from tests.mail.office import Office, meeting
+from tests.mail.office import Office, activity
 from tests.servers.smtp import Received, SmtpServer
 
 TOKEN = "k" * 32
@@ -81,7 +81,7 @@ def test_each_delivery_has_its_own_return_address(office: Office) -> None:
 def test_calendar_file_updates_entry_by_uid(
     office: Office, is_cancelled: bool, method: str
 ) -> None:
-    occasion = meeting(version=3, is_cancelled=is_cancelled)
+    occasion = activity(version=3, is_cancelled=is_cancelled)
     content = Content({}, [calendar_entry(occasion, "Ta med; fika", PHRASES["sv"])])
     message = compose(office, "moved", content)
     calendar = Calendar.from_ical(message.calendar)

@@ -13,18 +13,18 @@ from infra.errors import Unavailable
 from services.mail.lookups import Lookups
 from services.mail.messages.models import Message, morning_of, new_message
 from services.mail.sending.preparation import prepare_messages
-from tests.mail.office import Office, meeting
+from tests.mail.office import Office, activity
 
 
 @pytest.mark.parametrize("kind", ["moved", "reminder"])
 def test_duplicate_waiting_message_is_sent_once(office: Office, smtp, kind: str) -> None:
     person = office.person()
     office.write(kind)
-    office.others.details = meeting()
+    office.others.details = activity()
     for _ in range(3):
         office.write(kind)
     office.send()
-    # One for each of the two meetings.
+    # One for each of the two activities.
     assert len(smtp.received(person.email)) == 2
 
 

@@ -27,7 +27,7 @@ from services.mail.sending.relay import Pause
 from services.mail.sending.sender import RateLimiter
 from services.mail.sending.smtp import ServerDown
 from tests.mail.automatic.test_sign_in import queue_sign_in_mail
-from tests.mail.office import Office, meeting
+from tests.mail.office import Office, activity
 from tests.mail.sending.odd_server import Conversation
 from tests.servers import PostgresServer
 from tests.support.databases import copied, new_database
@@ -176,7 +176,7 @@ def test_scattered_dead_addresses_end_although_retried_together(office: Office, 
     for _ in range(5):
         write(office, 3, "dead", "reminder")
         write(office, 1)
-        office.others.details = meeting()
+        office.others.details = activity()
         run(1)
     run(50)
     assert (states(office), pause_of(office)) == ({"sent": 5, "failed": 15}, None)

@@ -24,7 +24,7 @@ def send(office: Office, smtp: SmtpServer, kind: str, unit: str = "1280") -> Rec
     return message
 
 
-@pytest.mark.parametrize("kind", ["mailing", "meeting", "course", "confirmation", "reminder"])
+@pytest.mark.parametrize("kind", ["mailing", "activity", "course", "confirmation", "reminder"])
 def test_replies_go_to_the_unit_that_writes(office: Office, smtp: SmtpServer, kind: str) -> None:
     office.others.contacts = CONTACTS
     assert send(office, smtp, kind).email["Reply-To"] == MALMO

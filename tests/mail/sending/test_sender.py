@@ -19,7 +19,7 @@ from services.mail.sending import sender
 from services.mail.sending.sender import RateLimiter
 from services.mail.sending.smtp import Envelope, ServerDown, Smtp, _tls_context, open_transport
 from services.mail.texts.templates import Template
-from tests.mail.office import Office, meeting, with_smtp
+from tests.mail.office import Office, activity, with_smtp
 from tests.servers import free_ports
 from tests.servers.smtp import LOGIN, SmtpServer
 
@@ -109,12 +109,12 @@ def test_silent_server_times_out_as_down(office: Office) -> None:
             pass
 
 
-def test_no_address_is_read_while_the_meeting_is_unknown(office: Office, monkeypatch) -> None:
+def test_no_address_is_read_while_the_activity_is_unknown(office: Office, monkeypatch) -> None:
     def fail(*_: object) -> None:
         raise Unavailable
 
     person = office.person()
-    office.write("meeting")
+    office.write("activity")
     monkeypatch.setattr(office.others, "occasion", fail)
     assert not office.send()
     assert (office.state_of(person), office.others.read_ids) == (WAITING, [])
@@ -191,7 +191,7 @@ def test_move_notice_to_waiting_list_omits_link(office: Office, smtp) -> None:
     assert ("video.example" in second.text, second.calendar) == (False, None)
 
 
-@pytest.mark.parametrize("kind", ["meeting", "course"])
+@pytest.mark.parametrize("kind", ["activity", "course"])
 def test_invitation_leads_to_signup_and_hides_link(office: Office, smtp, kind: str) -> None:
     invited = office.person()
     office.write(kind)
@@ -203,9 +203,9 @@ def test_invitation_leads_to_signup_and_hides_link(office: Office, smtp, kind: s
 
 def test_cancellation_that_was_undone_is_not_sent(office: Office) -> None:
     person = office.person()
-    office.others.details = meeting(is_cancelled=True)
+    office.others.details = activity(is_cancelled=True)
     office.write("cancelled")
-    office.others.details = meeting()
+    office.others.details = activity()
     office.send()
     assert office.state_of(person) == ("suppressed", "outdated")
 

@@ -79,7 +79,7 @@ def test_officer_gets_one_mail_with_own_links(
     assert "1. Ring 3 nya medlemmar\n" in swedish.text
     assert "sedan 21 december 2026" in swedish.text
     assert "/calls?list=newcomers&unit=1280" in swedish.text
-    assert "1. Set the next meeting\n" in english.text
+    assert "1. Set the next activity\n" in english.text
     assert "2. Call 3 new members\n" in english.text
     assert "/calls" not in english.text
 
@@ -148,7 +148,7 @@ def test_monday_mail_formats_every_kind_of_thing(language) -> None:
         "Lund": Thing(kind="invite_to_course", count=4, day=DAY, seats=seats, may_act=True),
         " 4\n": Thing(kind="plan_course", count=4, day=DAY, may_act=True),
         "21 ": Thing(kind="call_prospects", count=1, day=DAY, may_act=True),
-        "2026": Thing(kind="plan_meeting", day=DAY, may_act=True),
+        "2026": Thing(kind="plan_activity", day=DAY, may_act=True),
         PHRASES[language].posts["union_leader"]: Thing(kind="fill_post", post="union_leader"),
     }
     goal = weeks.GoalPace(

@@ -38,12 +38,12 @@ def test_district_sees_undone_things_until_branch_acts(embedded: System) -> None
     prospect |= {"phone": somebody()["phone"], "consent_at": rfc3339(now())}
     ok(embedded.call("POST", "membership", "/prospects", prospect))
     assert things(embedded, "1761", "1761")["call_prospects"]["count"] == 1
-    assert undone() == {"call_newcomers": 1, "plan_meeting": 0}
+    assert undone() == {"call_newcomers": 1, "plan_activity": 0}
     # Most of the district's 16 branches have no members.
     assert things(embedded, "varmland", "varmland")["support_branches"]["count"] < 16
 
     start = now() + timedelta(days=3)
-    meeting = {"unit": "1761", "kind": "social", "title": "Fika", "mode": "physical"}
-    meeting |= {"starts_at": rfc3339(start), "ends_at": rfc3339(start + timedelta(hours=1))}
-    ok(embedded.call("POST", "campaign", "/activities", meeting))
+    activity = {"unit": "1761", "kind": "social", "title": "Fika", "mode": "physical"}
+    activity |= {"starts_at": rfc3339(start), "ends_at": rfc3339(start + timedelta(hours=1))}
+    ok(embedded.call("POST", "campaign", "/activities", activity))
     assert undone() == {"call_newcomers": 1}

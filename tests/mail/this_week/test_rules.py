@@ -71,8 +71,8 @@ def test_vacancy_needs_willing_members_and_waits_from_later_day() -> None:
 
 def test_empty_calendar_is_undone_after_a_quiet_week() -> None:
     assert kinds(calendar=calendar(None, 30)) == []
-    assert kinds(calendar=calendar(-7, 31)) == [("plan_meeting", False)]
-    assert kinds(calendar=calendar(-8, None)) == [("plan_meeting", True)]
+    assert kinds(calendar=calendar(-7, 31)) == [("plan_activity", False)]
+    assert kinds(calendar=calendar(-8, None)) == [("plan_activity", True)]
 
 
 def test_district_counts_its_quiet_branches() -> None:
@@ -88,10 +88,10 @@ def test_branch_without_members_gets_no_advice_but_calls() -> None:
     assert kinds(people=people(unit="district", without_members=["0581"]), branches=[quiet]) == []
 
 
-def test_just_started_branch_leaves_no_meeting_undone() -> None:
+def test_just_started_branch_leaves_no_activity_undone() -> None:
     new, quiet = people(just_started=["0581"]), calendar(None, None)
     assert kinds(people=new, branches=[quiet]) == []
-    assert kinds(people=new, calendar=quiet) == [("plan_meeting", False)]
+    assert kinds(people=new, calendar=quiet) == [("plan_activity", False)]
 
 
 @pytest.mark.parametrize(
@@ -129,10 +129,10 @@ def test_remedy_follows_from_the_goals_counter(counts: str, remedy: str) -> None
 
 def test_own_things_come_first() -> None:
     things = sort_for_posts(
-        [Thing(kind="call_newcomers"), Thing(kind="plan_meeting")], ["union_leader"]
+        [Thing(kind="call_newcomers"), Thing(kind="plan_activity")], ["union_leader"]
     )
     assert [(e.kind, e.may_act) for e in things] == [
-        ("plan_meeting", True),
+        ("plan_activity", True),
         ("call_newcomers", False),
     ]
 
@@ -146,7 +146,7 @@ def test_buttons_go_to_the_posts_with_their_scope() -> None:
         "membership:welcome": ("call_newcomers", "call_prospects", "call"),
         "training:write": ("invite_to_course", "plan_course", "offer_course", "teach"),
         "membership:appoint": ("fill_post",),
-        "campaign:meetings": ("plan_meeting", "plan"),
+        "campaign:activities": ("plan_activity", "plan"),
         "campaign:write": ("knock", "talk"),
         "metrics:targets": ("support_branches",),
     }

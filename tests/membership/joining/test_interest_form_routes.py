@@ -83,9 +83,9 @@ def count_prospects(system: System, activity_id: str) -> int:
 def test_withdrawn_or_discarded_signup_is_no_longer_counted(embedded: System) -> None:
     tomorrow = today() + timedelta(days=1)
     times = {"starts_at": f"{tomorrow}T17:00:00Z", "ends_at": f"{tomorrow}T19:00:00Z"}
-    meeting = {"unit": UNIT, "kind": "theme_meeting", "title": "Skolan", "mode": "physical"}
+    body = {"unit": UNIT, "kind": "theme_meeting", "title": "Skolan", "mode": "physical"}
     first, second = (
-        embedded.call("POST", "campaign", "/activities", {**meeting, **times}).json()["id"]
+        embedded.call("POST", "campaign", "/activities", {**body, **times}).json()["id"]
         for _ in range(2)
     )
     person = {"name": "Kim Ek", "wish": "come"}
@@ -111,8 +111,8 @@ def test_withdrawing_form_does_not_erase_member_with_same_id(embedded: System) -
     embedded.settle()
     tomorrow = today() + timedelta(days=1)
     times = {"starts_at": f"{tomorrow}T17:00:00Z", "ends_at": f"{tomorrow}T19:00:00Z"}
-    meeting = {"unit": UNIT, "kind": "theme_meeting", "title": "Skolan", "mode": "physical"}
-    activity = embedded.call("POST", "campaign", "/activities", {**meeting, **times}).json()
+    body = {"unit": UNIT, "kind": "theme_meeting", "title": "Skolan", "mode": "physical"}
+    activity = embedded.call("POST", "campaign", "/activities", {**body, **times}).json()
     path = f"/activities/{activity['id']}/signups"
     response = embedded.call("POST", "campaign", path, {"member_id": member_id})
     assert response.status_code == 201, response.text

@@ -52,7 +52,7 @@ def interrupted(tmp_path_factory: pytest.TempPathFactory) -> Path:
             stderr=file,
         )
     try:
-        eventually(lambda: b"Meetings" in (home / "output").read_bytes(), "the demo is halfway")
+        eventually(lambda: b"Activities" in (home / "output").read_bytes(), "the demo is halfway")
         demo.send_signal(signal.SIGINT)
         assert demo.wait(30) == 130
         with pytest.raises(requests.ConnectionError):

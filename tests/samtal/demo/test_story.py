@@ -111,8 +111,8 @@ def test_results_follow_from_posts_and_doors() -> None:
 @on_any_day
 def test_demo_branch_has_things_to_do(today: date) -> None:
     paths = {request.path for request in requests_of(first_run(today))}
-    meetings = [each for each in bodies(today, "/activities") if each["unit"] == "1293"]
-    unreported = [m for m in meetings if f"/activities/{m['id']}/attendance" not in paths]
+    activities = [each for each in bodies(today, "/activities") if each["unit"] == "1293"]
+    unreported = [m for m in activities if f"/activities/{m['id']}/attendance" not in paths]
     coming = [each for each in unreported if each["starts_at"] > str(today)]
     assert len(coming) >= 2
     assert len(unreported) - len(coming) == 2
@@ -132,7 +132,7 @@ def test_posts_to_try_are_filled_in_first_stages() -> None:
 
 def test_later_run_adds_facts_and_changes_none() -> None:
     def played(plan: Plan) -> list[object]:
-        """Leave out sign-ups, which are sent only while their meeting is to come."""
+        """Leave out sign-ups, which are sent only while their activity is to come."""
         facts = [fact for fact in facts_of(plan) if fact.on <= SUMMER]
         sent = [r for r in requests_of(facts) if not r.path.endswith("/signups")]
         return [[(r.path, r.body) for r in sent], [fact.counts for fact in facts]]

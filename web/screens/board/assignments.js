@@ -100,7 +100,7 @@ export function evaluate(assignment) {
   /** @param {Membership["AssignmentEvaluationRequest"]} body */
   const save = (body) =>
     put("/membership/assignments/{assignment_id}/evaluation", { path: { assignment_id: id }, body });
-  const grades = GRADES.map((each) => ({ value: String(each), label: t(`meetings.grade.${each}`) }));
+  const grades = GRADES.map((each) => ({ value: String(each), label: t(`activities.grade.${each}`) }));
   const text = { isOptional: true, maxLength: 1000, hint: t("tasks.experience_hint"), invalid: t("tasks.no_contact") };
   return openForm({
     title: t("tasks.evaluate_title", { title: titleOf(assignment) }),

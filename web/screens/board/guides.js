@@ -27,7 +27,7 @@ const titleOf = (guide) => translate(guide.title);
 function changeGuide({ word, title, text }) {
   /** @param {Campaign["GuideRequest"]} body */
   const save = (body) => put("/campaign/guides/{word}", { path: { word }, body });
-  const short = { maxLength: 200, invalid: t("meetings.impersonal") };
+  const short = { maxLength: 200, invalid: t("activities.impersonal") };
   const long = { ...short, maxLength: 10_000, rows: 9, hint: t("guides.format") };
   return openForm({
     title: t("guides.change"),

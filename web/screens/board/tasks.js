@@ -82,7 +82,7 @@ const willing = (unit) =>
 /** @param {Assignment} assignment */
 const evaluationCell = ({ grade, experience }) =>
   grade &&
-  html`${t("meetings.grade_of", { grade })}${experience ? html`<small class="detail anywhere">${experience}</small>` : nothing}`;
+  html`${t("activities.grade_of", { grade })}${experience ? html`<small class="detail anywhere">${experience}</small>` : nothing}`;
 
 /** @param {Assignment} assignment */
 function assignmentButtons(assignment) {

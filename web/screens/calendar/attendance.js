@@ -1,7 +1,7 @@
 /** The dialog that ticks who came, and corrects that afterwards. */
 
 /** @import { Fields, Values } from "../../parts/fields.js" */
-/** @import { Meeting } from "../../subjects/meetings/meeting_form.js" */
+/** @import { Activity } from "../../subjects/activities/activity_form.js" */
 import { get, post } from "../../api/client.js";
 import { openDialog } from "../../parts/dialog.js";
 import { loadStyles, redraw } from "../../parts/drawing.js";
@@ -10,13 +10,13 @@ import { Form } from "../../parts/form.js";
 import { html, nothing, repeat } from "../../parts/html.js";
 import { button } from "../../parts/layout.js";
 import { loadOnce, part } from "../../parts/loading.js";
-import { hasRule } from "../../subjects/meetings/details.js";
+import { hasRule } from "../../subjects/activities/details.js";
 import { t } from "../../texts/app/index.js";
 import { formatLongDay } from "../../texts/formats.js";
 import { postVoid } from "./outcomes.js";
 import { findMembers, idsOf, readParticipants, readRegulars } from "./people.js";
 
-await loadStyles(new URL("meetings.css", import.meta.url));
+await loadStyles(new URL("activities.css", import.meta.url));
 
 const TYPING_PAUSE_MS = 200;
 const MAX_HITS = 8;
@@ -30,26 +30,26 @@ class Sheet {
   #timer = 0;
 
   /**
-   * @param {Campaign["ActivityResponse"]} meeting
+   * @param {Campaign["ActivityResponse"]} activity
    * @param {Awaited<ReturnType<typeof readParticipants>>} people
    * @param {Awaited<ReturnType<typeof readRegulars>>} regulars
    */
-  constructor(meeting, people, regulars) {
-    this.meeting = meeting;
-    this.isHeld = meeting.status === "held";
+  constructor(activity, people, regulars) {
+    this.activity = activity;
+    this.isHeld = activity.status === "held";
     /** @type {Row[]} */
     this.rows = people.map(({ signup, ...each }) => {
       const status = signup?.status;
-      const place = status && t(status === "waiting" ? "meetings.in_queue" : "meetings.has_signed_up");
-      const about = [place, !each.isMember && t("meetings.prospect")].filter(Boolean).join(" · ");
+      const place = status && t(status === "waiting" ? "activities.in_queue" : "activities.has_signed_up");
+      const about = [place, !each.isMember && t("activities.prospect")].filter(Boolean).join(" · ");
       return { ...each, about, isTicked: this.isHeld ? each.came : each.isMember && status === "signed_up" };
     });
     for (const regular of regulars.filter(({ id }) => !people.some((each) => each.id === id)))
       this.rows.push({ ...regular, isMember: true, about: "", came: false, isTicked: false, isRegular: true });
     const recorded = idsOf(people.filter((each) => each.came));
     /** Members who came, and have been erased since. */
-    this.erased = meeting.members - recorded.members.length;
-    this.guests = Math.max(0, meeting.guests - recorded.prospects.length);
+    this.erased = activity.members - recorded.members.length;
+    this.guests = Math.max(0, activity.guests - recorded.prospects.length);
     this.form = new Form({ fields: (fields) => this.#fields(fields), save: (values) => this.#save(values) });
   }
 
@@ -59,7 +59,7 @@ class Sheet {
 
   /** @param {() => Promise<unknown>} close */
   view(close) {
-    this.form.options.submit = t("meetings.save_count", { count: this.#count });
+    this.form.options.submit = t("activities.save_count", { count: this.#count });
     return html`${this.#searchView()}${this.form.view(close)}`;
   }
 
@@ -98,7 +98,7 @@ class Sheet {
         <b>${hit.name}</b> <span class="soft">${hit.unit_name}</span></button></li>`,
     );
     return html`<div>
-      <label class="ds-field"><span class="ds-label">${t("meetings.add_member")}</span>
+      <label class="ds-field"><span class="ds-label">${t("activities.add_member")}</span>
         <input class="ds-input" id="add-member" type="search" autocomplete="off" maxlength="100" @input=${onInput}></label>
       <p class="soft" role="status">${error ? describeError(error) : found}</p>
       <ul class="hits">${buttons}</ul></div>`;
@@ -144,30 +144,30 @@ class Sheet {
       ...count,
       max: 10_000_000,
       isOptional: true,
-      hint: t("meetings.signatures_hint"),
-      value: this.meeting.signatures,
+      hint: t("activities.signatures_hint"),
+      value: this.activity.signatures,
     };
     const regulars = this.rows.filter((row) => row.isRegular);
     return html`
-      ${this.rows.length ? nothing : html`<p class="soft">${t("meetings.add_first")}</p>`}
+      ${this.rows.length ? nothing : html`<p class="soft">${t("activities.add_first")}</p>`}
       ${this.#tickList(this.rows.filter((row) => !row.isRegular))}
-      ${regulars.length ? html`<h3>${t("meetings.regulars")}</h3>${this.#tickList(regulars)}` : nothing}
+      ${regulars.length ? html`<h3>${t("activities.regulars")}</h3>${this.#tickList(regulars)}` : nothing}
       <div class="stepper">
-        ${fields.input("guests", t("meetings.guests"), { ...count, value: this.guests, onChange })}
-        ${step(t("meetings.fewer_guests"), "minus", -1)}${step(t("meetings.more_guests"), "plus", 1)}
+        ${fields.input("guests", t("activities.guests"), { ...count, value: this.guests, onChange })}
+        ${step(t("activities.fewer_guests"), "minus", -1)}${step(t("activities.more_guests"), "plus", 1)}
       </div>
-      ${hasRule(this.meeting.kind, "signatures") ? fields.input("signatures", t("meetings.signatures"), signatures) : nothing}`;
+      ${hasRule(this.activity.kind, "signatures") ? fields.input("signatures", t("activities.signatures"), signatures) : nothing}`;
   }
 
   /** @param {Values} values */
   async #save(values) {
-    const { id, guests: earlier, signatures } = this.meeting;
+    const { id, guests: earlier, signatures } = this.activity;
     const path = { activity_id: id };
     /** @param {Campaign["AttendanceRequest"]} body */
     const send = (body) => post("/campaign/activities/{activity_id}/attendance", { path, body });
     // Undoing a second report would delete the first one too.
     if (!this.isHeld && (await get("/campaign/activities/{activity_id}", { path })).status === "held")
-      return { done: t("meetings.already_reported") };
+      return { done: t("activities.already_reported") };
     const added = this.rows.filter((row) => row.isTicked && !row.came);
     const removed = this.rows.filter((row) => !row.isTicked && row.came);
     const guests = this.guests + this.rows.filter((row) => row.isTicked && !row.isMember).length;
@@ -175,21 +175,21 @@ class Sheet {
     const saved = await send({ ...idsOf(added), absent: removed.map((row) => row.id), guests, signatures: signed });
     const back = { ...idsOf(removed), absent: added.map((row) => row.id), guests: earlier, signatures };
     return {
-      done: t("meetings.reported", { count: saved.members + saved.guests }),
+      done: t("activities.reported", { count: saved.members + saved.guests }),
       rowId: id,
-      undo: () => (this.isHeld ? send(back) : postVoid(this.meeting)),
+      undo: () => (this.isHeld ? send(back) : postVoid(this.activity)),
     };
   }
 }
 
-/** @param {Meeting} meeting */
+/** @param {Activity} activity */
 export function reportAttendance({ id, title, starts_at }) {
   const sheet = loadOnce(async () => {
-    const meeting = get("/campaign/activities/{activity_id}", { path: { activity_id: id } });
-    return new Sheet(...(await Promise.all([meeting, readParticipants(id), readRegulars(id)])));
+    const activity = get("/campaign/activities/{activity_id}", { path: { activity_id: id } });
+    return new Sheet(...(await Promise.all([activity, readParticipants(id), readRegulars(id)])));
   });
   return openDialog(
-    t("meetings.who_came"),
+    t("activities.who_came"),
     (close) => html`<p class="soft">${title}, ${formatLongDay(starts_at)}</p>
       ${part(sheet, (loaded) => loaded.view(close))}`,
   );

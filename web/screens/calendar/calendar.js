@@ -1,4 +1,4 @@
-/** Addresses with which a calendar program follows a unit's open meetings and its annual plan. */
+/** Addresses with which a calendar program follows a unit's open activities and its annual plan. */
 
 /** @import { Unit } from "../../types.js" */
 import { getAll, post } from "../../api/client.js";
@@ -23,26 +23,26 @@ async function create(unit) {
   const id = newId();
   const { address } = await post("/campaign/units/{code}/calendar", { path: { code: unit.code }, body: { id } });
   addresses.set(id, `${location.origin}${address}`);
-  return { done: t("meetings.calendar_created"), undo: () => postRevoke(id) };
+  return { done: t("activities.calendar_created"), undo: () => postRevoke(id) };
 }
 
 /** @param {string} id */
 async function revoke(id) {
-  const action = t("meetings.calendar_revoke");
-  await askAndAct({ title: `${action}?`, consequence: t("meetings.calendar_revoke_about"), action }, async () => {
+  const action = t("activities.calendar_revoke");
+  await askAndAct({ title: `${action}?`, consequence: t("activities.calendar_revoke_about"), action }, async () => {
     await postRevoke(id);
-    return { done: t("meetings.calendar_revoked") };
+    return { done: t("activities.calendar_revoked") };
   });
 }
 
 /** @param {Campaign["CalendarTokenResponse"]} token */
 function row({ id, made_at }) {
   const address = addresses.get(id);
-  const title = t("meetings.calendar_address", { time: formatInstant(made_at) });
+  const title = t("activities.calendar_address", { time: formatInstant(made_at) });
   return {
     title,
-    about: address && html`${t("meetings.calendar_once")}${copyableLink(address)}`,
-    end: button(t("meetings.calendar_revoke"), () => revoke(id), { variant: "tertiary", about: title }),
+    about: address && html`${t("activities.calendar_once")}${copyableLink(address)}`,
+    end: button(t("activities.calendar_revoke"), () => revoke(id), { variant: "tertiary", about: title }),
   };
 }
 
@@ -53,9 +53,9 @@ export function openSubscription(unit) {
     return all.filter((token) => token.unit === unit.code && !token.revoked_at);
   });
   return openDialog(
-    t("meetings.calendar"),
-    () => html`<p>${t("meetings.calendar_about")}</p>
+    t("activities.calendar"),
+    () => html`<p>${t("activities.calendar_about")}</p>
       ${part(tokens, (active) => (active.length ? rows(active.map(row)) : nothing))}
-      <div class="buttons">${button(t("meetings.calendar_create"), () => act(() => create(unit)), { variant: "primary" })}</div>`,
+      <div class="buttons">${button(t("activities.calendar_create"), () => act(() => create(unit)), { variant: "primary" })}</div>`,
   );
 }

@@ -1,7 +1,7 @@
 /** @import { Unit } from "../../types.js" */
 import { get } from "../../api/client.js";
 
-/** Returns how many of the unit's meetings wait for a report. @param {Unit} unit */
+/** Returns how many of the unit's activities wait for a report. @param {Unit} unit */
 export async function count(unit) {
   const years = await get("/campaign/activities/counts", { query: { unit: unit.code, own: true } });
   return years.items.reduce((sum, year) => sum + year.unreported, 0);

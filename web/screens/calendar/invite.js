@@ -1,7 +1,7 @@
-/** The dialog that invites a list of members, or the prospects, to one meeting. */
+/** The dialog that invites a list of members, or the prospects, to one activity. */
 
 /** @import { Selection } from "../../subjects/mail/selection.js" */
-/** @import { Meeting } from "../../subjects/meetings/meeting_form.js" */
+/** @import { Activity } from "../../subjects/activities/activity_form.js" */
 import { post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
 import { addressOf } from "../../parts/address.js";
@@ -21,7 +21,7 @@ import {
 import { readWords } from "../../subjects/posts/cells.js";
 import { t } from "../../texts/app/index.js";
 
-/** @param {Meeting} meeting */
+/** @param {Activity} activity */
 export function inviteMembers({ id: about_id, unit, unit_name, board_only, open }) {
   const id = newId();
   const extras = new Extras(unit);
@@ -50,18 +50,18 @@ export function inviteMembers({ id: about_id, unit, unit_name, board_only, open 
       }),
     )}`;
   return openForm({
-    title: t(board_only ? "meetings.call_board" : "invite.title.meeting"),
-    submit: t(board_only ? "meetings.send_notice" : "meetings.send_invitation"),
+    title: t(board_only ? "activities.call_board" : "invite.title.activity"),
+    submit: t(board_only ? "activities.send_notice" : "activities.send_invitation"),
     fields: (fields) => html`
-      ${board_only ? html`<p>${t("meetings.call_board_about")}</p>` : listFields(fields)}
+      ${board_only ? html`<p>${t("activities.call_board_about")}</p>` : listFields(fields)}
       ${extras.view(fields)}
       <div aria-live="polite">${part(audience, summary)}</div>
-      <p class="soft">${t("meetings.invitation_about")}</p>`,
+      <p class="soft">${t("activities.invitation_about")}</p>`,
     async save() {
       const counts = await count();
       if (!counts.recipients && !describeLetters(counts, selection))
         throw new Invalid({ member_list: t("mailings.nobody") });
-      await extras.invite({ id, unit, kind: "meeting", about_id, ...selection });
+      await extras.invite({ id, unit, kind: "activity", about_id, ...selection });
       return { done: extras.done(t("invite.done")), address: addressOf(`/mailings/${id}`) };
     },
   });

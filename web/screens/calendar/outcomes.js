@@ -1,106 +1,106 @@
-/** What became of a meeting: how it went, or why it was cancelled. */
+/** What became of an activity: how it went, or why it was cancelled. */
 
-/** @import { Meeting } from "../../subjects/meetings/meeting_form.js" */
+/** @import { Activity } from "../../subjects/activities/activity_form.js" */
 import { post } from "../../api/client.js";
 import { openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
 import { act, askAndAct } from "../../parts/notice.js";
-import { REASONS, reasonOf } from "../../subjects/meetings/details.js";
-import { signupNotice } from "../../subjects/meetings/meeting_form.js";
-import { reachField, readLaterDates } from "../../subjects/meetings/series.js";
+import { REASONS, reasonOf } from "../../subjects/activities/details.js";
+import { signupNotice } from "../../subjects/activities/activity_form.js";
+import { reachField, readLaterDates } from "../../subjects/activities/series.js";
 import { t } from "../../texts/app/index.js";
 
 const GRADES = /** @type {const} */ ([5, 4, 3, 2, 1]);
 
 export const gradeChoices = () =>
-  GRADES.map((grade) => ({ value: String(grade), label: t(`meetings.grade.${grade}`) }));
+  GRADES.map((grade) => ({ value: String(grade), label: t(`activities.grade.${grade}`) }));
 
-/** @param {{id: string}} meeting */
-const pathOf = (meeting) => ({ activity_id: meeting.id });
+/** @param {{id: string}} activity */
+const pathOf = (activity) => ({ activity_id: activity.id });
 
-/** @type {(meeting: {id: string}) => Promise<unknown>} */
-export const postVoid = (meeting) =>
-  post("/campaign/activities/{activity_id}/attendance/void", { path: pathOf(meeting), body: {} });
+/** @type {(activity: {id: string}) => Promise<unknown>} */
+export const postVoid = (activity) =>
+  post("/campaign/activities/{activity_id}/attendance/void", { path: pathOf(activity), body: {} });
 
-/** @type {(meeting: Meeting, body: Campaign["ActivityEvaluationRequest"]) => Promise<unknown>} */
-const postEvaluation = (meeting, body) =>
-  post("/campaign/activities/{activity_id}/evaluation", { path: pathOf(meeting), body });
+/** @type {(activity: Activity, body: Campaign["ActivityEvaluationRequest"]) => Promise<unknown>} */
+const postEvaluation = (activity, body) =>
+  post("/campaign/activities/{activity_id}/evaluation", { path: pathOf(activity), body });
 
-/** @type {(meeting: Meeting, reason: string | null) => Promise<unknown>} */
-const postCancel = (meeting, reason) =>
-  post("/campaign/activities/{activity_id}/cancel", { path: pathOf(meeting), body: { reason: reasonOf(reason) } });
+/** @type {(activity: Activity, reason: string | null) => Promise<unknown>} */
+const postCancel = (activity, reason) =>
+  post("/campaign/activities/{activity_id}/cancel", { path: pathOf(activity), body: { reason: reasonOf(reason) } });
 
-/** @type {(meeting: Meeting) => Promise<unknown>} */
-const postRestore = (meeting) =>
-  post("/campaign/activities/{activity_id}/restore", { path: pathOf(meeting), body: {} });
+/** @type {(activity: Activity) => Promise<unknown>} */
+const postRestore = (activity) =>
+  post("/campaign/activities/{activity_id}/restore", { path: pathOf(activity), body: {} });
 
-/** @param {Meeting} meeting */
-export async function removeReport(meeting) {
-  const action = t("meetings.remove_report");
-  await askAndAct({ title: `${action}?`, consequence: t("meetings.remove_report_about"), action }, async () => {
-    await postVoid(meeting);
-    return { done: t("meetings.report_removed") };
+/** @param {Activity} activity */
+export async function removeReport(activity) {
+  const action = t("activities.remove_report");
+  await askAndAct({ title: `${action}?`, consequence: t("activities.remove_report_about"), action }, async () => {
+    await postVoid(activity);
+    return { done: t("activities.report_removed") };
   });
 }
 
-/** @param {Meeting} meeting */
-export function evaluate(meeting) {
-  const { grade, worked, improve } = meeting;
-  const text = { isOptional: true, maxLength: 1000, invalid: t("meetings.impersonal") };
+/** @param {Activity} activity */
+export function evaluate(activity) {
+  const { grade, worked, improve } = activity;
+  const text = { isOptional: true, maxLength: 1000, invalid: t("activities.impersonal") };
   return openForm({
-    title: t("meetings.evaluation"),
+    title: t("activities.evaluation"),
     fields: (fields) => html`
-      ${fields.choices("grade", t("meetings.how"), gradeChoices(), { value: String(grade) })}
-      ${fields.textarea("worked", t("meetings.worked"), { ...text, value: worked })}
-      ${fields.textarea("improve", t("meetings.improve"), { ...text, value: improve })}`,
+      ${fields.choices("grade", t("activities.how"), gradeChoices(), { value: String(grade) })}
+      ${fields.textarea("worked", t("activities.worked"), { ...text, value: worked })}
+      ${fields.textarea("improve", t("activities.improve"), { ...text, value: improve })}`,
     async save(values) {
       const texts = { worked: values.optional("worked"), improve: values.optional("improve") };
-      await postEvaluation(meeting, { grade: values.number("grade"), ...texts });
-      return { done: t("meetings.evaluated"), undo: () => postEvaluation(meeting, { grade, worked, improve }) };
+      await postEvaluation(activity, { grade: values.number("grade"), ...texts });
+      return { done: t("activities.evaluated"), undo: () => postEvaluation(activity, { grade, worked, improve }) };
     },
   });
 }
 
 /**
- * @param {Meeting} meeting
+ * @param {Activity} activity
  * @param {boolean} hasInvited
  */
-export function cancelMeeting(meeting, hasInvited) {
-  const reasons = REASONS.map((value) => ({ value, label: t(`meetings.reason.${value}`) }));
-  const isOver = Date.parse(meeting.ends_at) <= Date.now();
+export function cancelActivity(activity, hasInvited) {
+  const reasons = REASONS.map((value) => ({ value, label: t(`activities.reason.${value}`) }));
+  const isOver = Date.parse(activity.ends_at) <= Date.now();
   return openForm({
-    title: t(isOver ? "meetings.missed" : "meetings.cancel_title"),
-    submit: t(isOver ? "action.save" : "meetings.cancel_title"),
+    title: t(isOver ? "activities.missed" : "activities.cancel_title"),
+    submit: t(isOver ? "action.save" : "activities.cancel_title"),
     fields: (fields) =>
-      html`${isOver ? nothing : signupNotice(meeting, hasInvited)}${isOver ? nothing : reachField(fields, meeting)}
-        ${fields.choices("reason", t("meetings.reason"), reasons)}`,
+      html`${isOver ? nothing : signupNotice(activity, hasInvited)}${isOver ? nothing : reachField(fields, activity)}
+        ${fields.choices("reason", t("activities.reason"), reasons)}`,
     async save(values) {
-      if (values.text("reach") === "series") return cancelSeries(meeting, values.text("reason"));
-      await postCancel(meeting, values.text("reason"));
-      return { done: t("meetings.cancelled"), undo: () => postRestore(meeting) };
+      if (values.text("reach") === "series") return cancelSeries(activity, values.text("reason"));
+      await postCancel(activity, values.text("reason"));
+      return { done: t("activities.cancelled"), undo: () => postRestore(activity) };
     },
   });
 }
 
 /**
- * @param {Meeting} meeting
+ * @param {Activity} activity
  * @param {string} reason
  */
-async function cancelSeries(meeting, reason) {
-  const dates = await readLaterDates(meeting);
-  const request = { path: pathOf(meeting), body: { reason: reasonOf(reason) } };
+async function cancelSeries(activity, reason) {
+  const dates = await readLaterDates(activity);
+  const request = { path: pathOf(activity), body: { reason: reasonOf(reason) } };
   await post("/campaign/activities/{activity_id}/series/cancel", request);
   return {
-    done: t("meetings.cancelled_series", { count: dates.length }),
+    done: t("activities.cancelled_series", { count: dates.length }),
     async undo() {
       for (const date of dates) await postRestore(date);
     },
   };
 }
 
-/** @param {Meeting} meeting */
-export const restoreMeeting = (meeting) =>
+/** @param {Activity} activity */
+export const restoreActivity = (activity) =>
   act(async () => {
-    await postRestore(meeting);
-    return { done: t("meetings.restored"), undo: () => postCancel(meeting, meeting.cancel_reason) };
+    await postRestore(activity);
+    return { done: t("activities.restored"), undo: () => postCancel(activity, activity.cancel_reason) };
   });

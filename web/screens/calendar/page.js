@@ -1,8 +1,8 @@
-/** A unit's meetings: coming, waiting for a report, held and cancelled. */
+/** A unit's activities: coming, waiting for a report, held and cancelled. */
 
 /** @import { Screen, Unit } from "../../types.js" */
 /** @import { Column } from "../../parts/table.js" */
-/** @import { Meeting } from "../../subjects/meetings/meeting_form.js" */
+/** @import { Activity } from "../../subjects/activities/activity_form.js" */
 import { download, get } from "../../api/client.js";
 import { addressOf, addressWith } from "../../parts/address.js";
 import { html, nothing } from "../../parts/html.js";
@@ -11,9 +11,9 @@ import { load, loadPages, part } from "../../parts/loading.js";
 import { listMenu } from "../../parts/menus.js";
 import { act } from "../../parts/notice.js";
 import { Table } from "../../parts/table.js";
-import { cancelReasonOf, gradeOf, kindOf, placeOf } from "../../subjects/meetings/details.js";
-import { planMeeting } from "../../subjects/meetings/meeting_form.js";
-import { startTimeOf } from "../../subjects/meetings/times.js";
+import { cancelReasonOf, gradeOf, kindOf, placeOf } from "../../subjects/activities/details.js";
+import { planActivity } from "../../subjects/activities/activity_form.js";
+import { startTimeOf } from "../../subjects/activities/times.js";
 import { t } from "../../texts/app/index.js";
 import { formatDate, formatNumber } from "../../texts/formats.js";
 import { reportAttendance } from "./attendance.js";
@@ -28,7 +28,7 @@ const MAX_REMINDERS = 2;
 /** @typedef {Campaign["StageCounts"][]} Years */
 
 /** @type {Screen} */
-export default function meetings({ session, unit, query }) {
+export default function activities({ session, unit, query }) {
   const filter = filterOf(query);
   const { stage, year, own } = filter;
   const organiser = { unit: unit.code, own };
@@ -39,24 +39,24 @@ export default function meetings({ session, unit, query }) {
   const counts = load(async () => (await get("/campaign/activities/counts", { query: organiser })).items);
   const reminders = query.has("list") ? () => nothing : reminderCard(unit);
   const table = new Table({
-    label: t(`meetings.stage.${stage}`),
-    key: (meeting) => meeting.id,
+    label: t(`activities.stage.${stage}`),
+    key: (activity) => activity.id,
     columns: columnsOf(stage, unit),
-    empty: empty(t(`meetings.empty.${stage}`)),
+    empty: empty(t(`activities.empty.${stage}`)),
   });
   const save = () =>
-    download("/campaign/activities.xlsx", { query: { ...organiser, ...days, stage } }, t("meetings.file"));
-  const actions = button(t("meetings.plan"), () => planMeeting(unit), { variant: "primary", icon: "plus" });
+    download("/campaign/activities.xlsx", { query: { ...organiser, ...days, stage } }, t("activities.file"));
+  const actions = button(t("activities.plan"), () => planActivity(unit), { variant: "primary", icon: "plus" });
   // The unit's calendar has the annual plan too.
   const subscribe =
     session.scopes.includes("campaign:write") &&
-    button(t("meetings.calendar"), () => openSubscription(unit), { icon: "calendar-days" });
+    button(t("activities.calendar"), () => openSubscription(unit), { icon: "calendar-days" });
   return () => {
     const total = sum(
       counts.value?.filter((each) => !year || each.year === year),
       stage,
     );
-    const more = [subscribe, Boolean(total) && button(t("meetings.download"), () => act(save), { icon: "download" })];
+    const more = [subscribe, Boolean(total) && button(t("activities.download"), () => act(save), { icon: "download" })];
     const content = html`<div class="toolbar">
         ${stageMenu(filter, counts.value)}${yearMenu(filter, counts.value ?? [])}${organiserLink(unit, filter)}</div>
       ${part(list, ({ items, more }) => table.view(items, { more, total }))}`;
@@ -65,7 +65,7 @@ export default function meetings({ session, unit, query }) {
 }
 
 /**
- * Starts to load the unit's own meetings that wait for a report, which the menu counts.
+ * Starts to load the unit's own activities that wait for a report, which the menu counts.
  * @param {Unit} unit
  */
 function reminderCard(unit) {
@@ -74,14 +74,14 @@ function reminderCard(unit) {
   return () => {
     if (!waiting.value?.[0]) return nothing;
     const [count, { items }] = waiting.value;
-    const address = addressOf("/meetings", { list: "unreported", own: 1 });
-    const title = html`<span data-total=${count}>${t("meetings.to_report", { count })}</span>`;
+    const address = addressOf("/activities", { list: "unreported", own: 1 });
+    const title = html`<span data-total=${count}>${t("activities.to_report", { count })}</span>`;
     const entries = items.map((each) => ({
       lead: dateBadge(each.starts_at),
       title: titleLink(each),
       end: reportButton(each),
     }));
-    const actions = count > items.length && countLink(count, address, t("meetings.show_all"));
+    const actions = count > items.length && countLink(count, address, t("activities.show_all"));
     return card({ title, actions }, rows(entries));
   };
 }
@@ -102,7 +102,7 @@ const sum = (years, stage) => years?.reduce((total, year) => total + year[stage]
  */
 function stageMenu(filter, years) {
   const entries = STAGES.map((stage) => ({
-    label: t(`meetings.stage.${stage}`),
+    label: t(`activities.stage.${stage}`),
     address: addressWith({ list: stage, year: null }),
     isCurrent: stage === filter.stage,
     count: sum(years, stage),
@@ -119,8 +119,8 @@ function yearMenu({ stage, year: chosen }, counts) {
   if (!chosen && (stage === "upcoming" || years.length < 2)) return nothing;
   const choose = (/** @type {Event & {target: HTMLSelectElement}} */ { target }) =>
     location.assign(addressWith({ year: target.value }));
-  return html`<select class="ds-input year" aria-label=${t("meetings.years")} autocomplete="off" @change=${choose}>
-    <option value="">${t("meetings.all_years")}</option>
+  return html`<select class="ds-input year" aria-label=${t("activities.years")} autocomplete="off" @change=${choose}>
+    <option value="">${t("activities.all_years")}</option>
     ${years.map((year) => html`<option ?selected=${year === chosen}>${year}</option>`)}</select>`;
 }
 
@@ -131,60 +131,60 @@ function yearMenu({ stage, year: chosen }, counts) {
 function organiserLink(unit, { stage, own }) {
   if (!["party", "district", "branch"].includes(unit.kind)) return nothing;
   const address = addressWith({ list: stage, own: own ? null : 1 });
-  return html`<a href=${address}>${t(own ? "meetings.show_below" : "meetings.show_own")}</a>`;
+  return html`<a href=${address}>${t(own ? "activities.show_below" : "activities.show_own")}</a>`;
 }
 
 /**
  * @param {Stage} stage
  * @param {Unit} unit
- * @returns {Column<Meeting>[]}
+ * @returns {Column<Activity>[]}
  */
 function columnsOf(stage, unit) {
-  const where = (/** @type {Meeting} */ meeting) =>
-    [meeting.unit !== unit.code && meeting.unit_name, placeOf(meeting)].filter(Boolean).join(", ");
-  const startOf = (/** @type {Meeting} */ meeting) => Date.parse(meeting.starts_at);
+  const where = (/** @type {Activity} */ activity) =>
+    [activity.unit !== unit.code && activity.unit_name, placeOf(activity)].filter(Boolean).join(", ");
+  const startOf = (/** @type {Activity} */ activity) => Date.parse(activity.starts_at);
   return [
-    { label: t("meetings.meeting"), cell: titleCell, sortBy: (meeting) => meeting.title },
-    { label: t("meetings.when"), cell: timeCell, sortBy: startOf, onPhone: "unlabelled" },
-    { label: t("meetings.place"), cell: where, sortBy: where, onPhone: "unlabelled" },
+    { label: t("activities.activity"), cell: titleCell, sortBy: (activity) => activity.title },
+    { label: t("activities.when"), cell: timeCell, sortBy: startOf, onPhone: "unlabelled" },
+    { label: t("activities.place"), cell: where, sortBy: where, onPhone: "unlabelled" },
     ...STAGE_COLUMNS[stage],
   ];
 }
 
-/** @param {Meeting} meeting */
-const titleLink = (meeting) => html`<a href=${addressOf(`/meetings/${meeting.id}`)}>${meeting.title}</a>`;
+/** @param {Activity} activity */
+const titleLink = (activity) => html`<a href=${addressOf(`/activities/${activity.id}`)}>${activity.title}</a>`;
 
-/** @param {Meeting} meeting */
-const reportButton = (meeting) =>
-  button(t("meetings.who_came"), () => reportAttendance(meeting), { about: meeting.title });
+/** @param {Activity} activity */
+const reportButton = (activity) =>
+  button(t("activities.who_came"), () => reportAttendance(activity), { about: activity.title });
 
-/** @param {Meeting} meeting */
-const titleCell = (meeting) => html`${titleLink(meeting)}
-  ${meeting.open ? nothing : tag(t(meeting.board_only ? "meetings.board" : "meetings.closed"))}`;
+/** @param {Activity} activity */
+const titleCell = (activity) => html`${titleLink(activity)}
+  ${activity.open ? nothing : tag(t(activity.board_only ? "activities.board" : "activities.closed"))}`;
 
-/** @param {Meeting} meeting */
-function timeCell(meeting) {
-  const day = formatDate(meeting.starts_at, { weekday: "short", day: "numeric", month: "short", year: "numeric" });
-  return html`<span class="nowrap">${day}</span> <span class="soft">${startTimeOf(meeting)}</span>`;
+/** @param {Activity} activity */
+function timeCell(activity) {
+  const day = formatDate(activity.starts_at, { weekday: "short", day: "numeric", month: "short", year: "numeric" });
+  return html`<span class="nowrap">${day}</span> <span class="soft">${startTimeOf(activity)}</span>`;
 }
 
-/** @type {(label: string, count: (meeting: Meeting) => number) => Column<Meeting>} */
+/** @type {(label: string, count: (activity: Activity) => number) => Column<Activity>} */
 const numberColumn = (label, count) => ({
   label,
-  cell: (meeting) => formatNumber(count(meeting)),
+  cell: (activity) => formatNumber(count(activity)),
   sortBy: count,
   isNumber: true,
 });
 
-const signedUp = numberColumn(t("meetings.signed_up"), (each) => each.signed_up_members + each.signed_up_prospects);
+const signedUp = numberColumn(t("activities.signed_up"), (each) => each.signed_up_members + each.signed_up_prospects);
 
-/** @type {Record<Stage, Column<Meeting>[]>} */
+/** @type {Record<Stage, Column<Activity>[]>} */
 const STAGE_COLUMNS = {
-  upcoming: [{ label: t("meetings.kind"), cell: kindOf, sortBy: kindOf, onPhone: "hidden" }, signedUp],
+  upcoming: [{ label: t("activities.kind"), cell: kindOf, sortBy: kindOf, onPhone: "hidden" }, signedUp],
   unreported: [signedUp, { cell: reportButton }],
   held: [
-    numberColumn(t("meetings.came"), (meeting) => meeting.members + meeting.guests),
-    { label: t("meetings.grade"), cell: gradeOf, sortBy: (meeting) => meeting.grade, isNumber: true },
+    numberColumn(t("activities.came"), (activity) => activity.members + activity.guests),
+    { label: t("activities.grade"), cell: gradeOf, sortBy: (activity) => activity.grade, isNumber: true },
   ],
-  cancelled: [{ label: t("meetings.reason"), cell: (meeting) => tag(cancelReasonOf(meeting)) }],
+  cancelled: [{ label: t("activities.reason"), cell: (activity) => tag(cancelReasonOf(activity)) }],
 };

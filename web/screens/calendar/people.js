@@ -38,7 +38,7 @@ async function readNames(people) {
 async function withNames(people) {
   const names = await readNames(people);
   let number = 0;
-  return people.map((each) => ({ ...each, name: names.get(each.id) ?? t("meetings.no_name", { number: ++number }) }));
+  return people.map((each) => ({ ...each, name: names.get(each.id) ?? t("activities.no_name", { number: ++number }) }));
 }
 
 /** Returns who has signed up, in their order, and then the others who came. @param {string} activity_id */

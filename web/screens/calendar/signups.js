@@ -1,6 +1,6 @@
-/** Who has signed up for a meeting, and who waits for a seat. */
+/** Who has signed up for an activity, and who waits for a seat. */
 
-/** @import { Meeting } from "../../subjects/meetings/meeting_form.js" */
+/** @import { Activity } from "../../subjects/activities/activity_form.js" */
 /** @import { Participant } from "./people.js" */
 /** @import { Resource } from "../../parts/loading.js" */
 import { post } from "../../api/client.js";
@@ -19,20 +19,20 @@ const postCancel = ({ activity_id, id }) =>
     body: {},
   });
 
-/** @param {Meeting} meeting */
-async function add(meeting) {
+/** @param {Activity} activity */
+async function add(activity) {
   const member = await pick({
-    title: t("meetings.sign_up"),
-    label: t("meetings.member_name"),
+    title: t("activities.sign_up"),
+    label: t("activities.member_name"),
     search: findMembers,
     name: (each) => each.name,
     about: (each) => each.unit_name,
   });
   if (!member) return;
-  const request = { path: { activity_id: meeting.id }, body: { member_id: member.id } };
+  const request = { path: { activity_id: activity.id }, body: { member_id: member.id } };
   await act(async () => {
     const signup = await post("/campaign/activities/{activity_id}/signups", request);
-    const done = t(signup.status === "waiting" ? "meetings.is_waiting" : "meetings.is_signed_up", {
+    const done = t(signup.status === "waiting" ? "activities.is_waiting" : "activities.is_signed_up", {
       name: member.name,
     });
     return { done, undo: () => postCancel(signup) };
@@ -43,49 +43,49 @@ async function add(meeting) {
 
 /** @param {Entry} entry */
 function cancel({ name, signup }) {
-  const action = t("meetings.cancel_signup");
+  const action = t("activities.cancel_signup");
   return askAndAct(
-    { title: `${action}?`, consequence: t("meetings.cancel_signup_about", { name }), action },
+    { title: `${action}?`, consequence: t("activities.cancel_signup_about", { name }), action },
     async () => {
       await postCancel(signup);
-      return { done: t("meetings.signup_cancelled") };
+      return { done: t("activities.signup_cancelled") };
     },
   );
 }
 
 /**
- * @param {Meeting} meeting
+ * @param {Activity} activity
  * @param {Entry[]} entries
  * @param {boolean} canChange
  */
-function lists(meeting, entries, canChange) {
-  if (!entries.length) return empty(t(meeting.open ? "meetings.no_signups" : "meetings.no_signups_closed"));
+function lists(activity, entries, canChange) {
+  if (!entries.length) return empty(t(activity.open ? "activities.no_signups" : "activities.no_signups_closed"));
   const row = (/** @type {Entry} */ entry) => {
-    const isRemote = meeting.mode === "hybrid" && entry.signup.remote;
-    const about = [!entry.isMember && t("meetings.prospect"), isRemote && t("meetings.mode.remote")];
+    const isRemote = activity.mode === "hybrid" && entry.signup.remote;
+    const about = [!entry.isMember && t("activities.prospect"), isRemote && t("activities.mode.remote")];
     const look = /** @type {const} */ ({ variant: "tertiary", about: entry.name });
     return {
       title: entry.name,
       about: about.filter(Boolean).join(" · "),
-      end: canChange && button(t("meetings.cancel_signup"), () => cancel(entry), look),
+      end: canChange && button(t("activities.cancel_signup"), () => cancel(entry), look),
     };
   };
   const waiting = entries.filter(({ signup }) => signup.status === "waiting");
-  const queue = html`<h3>${t("meetings.waiting", { count: waiting.length })}</h3>${rows(waiting.map(row))}`;
+  const queue = html`<h3>${t("activities.waiting", { count: waiting.length })}</h3>${rows(waiting.map(row))}`;
   return html`${rows(entries.filter((each) => !waiting.includes(each)).map(row))}${waiting.length ? queue : nothing}`;
 }
 
 /**
- * @param {Meeting} meeting
+ * @param {Activity} activity
  * @param {Resource<(Participant & {name: string})[]>} people
  * @param {boolean} canChange
  */
-export function signupsCard(meeting, people, canChange) {
-  const count = meeting.signed_up_members + meeting.signed_up_prospects;
-  const actions = canChange && button(t("meetings.sign_up"), () => add(meeting), { icon: "plus" });
+export function signupsCard(activity, people, canChange) {
+  const count = activity.signed_up_members + activity.signed_up_prospects;
+  const actions = canChange && button(t("activities.sign_up"), () => add(activity), { icon: "plus" });
   const content = part(people, (all) => {
     const entries = all.flatMap(({ signup, ...person }) => (signup ? { ...person, signup } : []));
-    return lists(meeting, entries, canChange);
+    return lists(activity, entries, canChange);
   });
-  return card({ title: t("meetings.signups", { count }), actions }, content);
+  return card({ title: t("activities.signups", { count }), actions }, content);
 }

@@ -8,7 +8,7 @@ import { html, nothing } from "../../parts/html.js";
 import { card, countBars, empty, page, rows, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { isMeasured, notMeasured } from "../../subjects/goals/goal_card.js";
-import { averageAttendance, USAGE_COLUMNS } from "../../subjects/meetings/template_usage.js";
+import { averageAttendance, USAGE_COLUMNS } from "../../subjects/activities/template_usage.js";
 import { readTopicsOfYear, topicBars } from "../../subjects/topics.js";
 import { loadYearMenu } from "../../subjects/years.js";
 import { t } from "../../texts/app/index.js";
@@ -65,21 +65,21 @@ function templatesCard({ session, unit }) {
   if (!session.scopes.includes("campaign:calendar")) return () => nothing;
   const templates = load(async () => {
     const all = await getAll("/campaign/templates", { query: { unit: unit.code } });
-    const used = all.filter(({ meetings }) => meetings);
+    const used = all.filter(({ activities }) => activities);
     return used.sort((a, b) => (averageAttendance(b) ?? 0) - (averageAttendance(a) ?? 0)).slice(0, MAX_TEMPLATES);
   });
-  const mayOpen = session.scopes.includes("campaign:meetings");
+  const mayOpen = session.scopes.includes("campaign:activities");
   /** @param {Campaign["TemplateListed"]} template */
   const entry = (template) => {
-    const [meetings = "", participants = "", guests = "", grade] = USAGE_COLUMNS.map(({ cell }) => cell(template));
+    const [activities = "", participants = "", guests = "", grade] = USAGE_COLUMNS.map(({ cell }) => cell(template));
     const { id, title } = template;
     return {
-      title: mayOpen ? html`<a href=${addressOf(`/meetings/templates/${id}`)}>${title}</a>` : title,
-      about: t("usage.summary", { meetings, participants, guests }),
+      title: mayOpen ? html`<a href=${addressOf(`/activities/templates/${id}`)}>${title}</a>` : title,
+      about: t("usage.summary", { activities, participants, guests }),
       end: grade && tag(grade),
     };
   };
-  const all = html`<a href=${addressOf("/meetings/templates")}>${t("usage.all")}</a>`;
+  const all = html`<a href=${addressOf("/activities/templates")}>${t("usage.all")}</a>`;
   const about = html`<small class="soft">${t("usage.about")}</small>`;
   return () =>
     card(

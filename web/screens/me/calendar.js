@@ -1,4 +1,4 @@
-/** The address with which a member's calendar app follows their meetings and courses. */
+/** The address with which a member's calendar app follows their activities and courses. */
 
 /** @import { Card } from "./cards.js" */
 import { get, post, remove } from "../../api/client.js";

@@ -1,4 +1,4 @@
-/** A member's meetings and courses. */
+/** A member's activities and courses. */
 
 /** @import { Screen } from "../../types.js" */
 /** @import { Card } from "./cards.js" */
@@ -7,12 +7,12 @@ import { t } from "../../texts/app/index.js";
 import { subscriptionCard } from "./calendar.js";
 import { columns } from "./cards.js";
 import { coursesCard } from "./courses.js";
-import { meetingsCard } from "./meetings.js";
+import { activitiesCard } from "./activities.js";
 
 /** @type {Screen} */
 export default function calendar() {
   /** @type {Card[]} */
-  const first = [meetingsCard()];
+  const first = [activitiesCard()];
   /** @type {Card[]} */
   const second = [coursesCard(), subscriptionCard()];
   return () => page({ title: t("me.calendar") }, columns(first, second));

@@ -1,4 +1,4 @@
-/** What a member can share with a friend: a petition, an open meeting, or the form for joining. */
+/** What a member can share with a friend: a petition, an open activity, or the form for joining. */
 
 /** @import { Card } from "./cards.js" */
 import { get, getAll } from "../../api/client.js";
@@ -23,9 +23,9 @@ const loadPetitions = () =>
     })),
   );
 
-const loadMeetings = () =>
+const loadActivities = () =>
   load(async () =>
-    (await getAll("/campaign/me/meetings", {})).flatMap(({ public_path: path, title, starts_at }) =>
+    (await getAll("/campaign/me/activities", {})).flatMap(({ public_path: path, title, starts_at }) =>
       path ? [{ path, title, about: capitalise(formatLongDay(starts_at)) }] : [],
     ),
   );
@@ -42,7 +42,7 @@ export function askFriendCard() {
 
 /** Everything to share. @returns {Card} */
 export function friendsCard() {
-  const [share, lists] = [personalLink(), [loadPetitions(), loadMeetings()]];
+  const [share, lists] = [personalLink(), [loadPetitions(), loadActivities()]];
   return () => {
     const pages = [...lists.flatMap(({ value }) => value?.slice(0, MAX_EACH) ?? []), joining()];
     const list = rows(

@@ -1,4 +1,4 @@
-/** The meetings that a member is asked to lead, and an elected representative's offer to lead. */
+/** The activities that a member is asked to lead, and an elected representative's offer to lead. */
 
 /** @import { Explain } from "../../parts/errors.js" */
 /** @import { Card } from "./cards.js" */
@@ -9,8 +9,8 @@ import { html, nothing } from "../../parts/html.js";
 import { button, card, facts, rows } from "../../parts/layout.js";
 import { load, loadOnce, part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
-import { descriptionOf } from "../../subjects/meetings/description.js";
-import { hoursOf } from "../../subjects/meetings/times.js";
+import { descriptionOf } from "../../subjects/activities/description.js";
+import { hoursOf } from "../../subjects/activities/times.js";
 import { topicOptions } from "../../subjects/topics.js";
 import { t } from "../../texts/app/index.js";
 import { capitalise, formatLongDay } from "../../texts/formats.js";
@@ -18,11 +18,11 @@ import { topicName } from "../../texts/names.js";
 import { programme } from "../../texts/programme.js";
 import { loadTasks } from "./tasks.js";
 
-/** @typedef {Campaign["LedMeeting"]} Meeting */
+/** @typedef {Campaign["LedActivity"]} Activity */
 
-export const readLedMeetings = () => getAll("/campaign/me/led-meetings", {});
+export const readLedActivities = () => getAll("/campaign/me/led-activities", {});
 
-/** @param {Meeting} meeting */
+/** @param {Activity} activity */
 export const canTick = ({ has_sheet, starts_at }) => has_sheet && Date.parse(starts_at) <= Date.now();
 
 export const guideLink = () =>
@@ -30,65 +30,65 @@ export const guideLink = () =>
     ? html`<p><a href="/guides?guide=activity_leader">${t("leading.guide")}</a></p>`
     : nothing;
 
-/** @type {(meeting: Meeting, body: Campaign["LeaderAnswerRequest"]) => Promise<unknown>} */
+/** @type {(activity: Activity, body: Campaign["LeaderAnswerRequest"]) => Promise<unknown>} */
 export const postAnswer = ({ id }, body) =>
-  post("/campaign/me/led-meetings/{activity_id}/answer", { path: { activity_id: id }, body });
+  post("/campaign/me/led-activities/{activity_id}/answer", { path: { activity_id: id }, body });
 
 /** @type {Explain} */
 export const explain = ({ code }) => (code === "not_found" ? t("leading.changed") : undefined);
 
-/** @type {(meeting: Meeting, dates?: Meeting[]) => unknown} */
-export const meetingFacts = (meeting, dates = [meeting]) =>
+/** @type {(activity: Activity, dates?: Activity[]) => unknown} */
+export const activityFacts = (activity, dates = [activity]) =>
   facts([
     [
-      t("own_meetings.when"),
+      t("own_activities.when"),
       dates.map((each) => html`<div>${capitalise(formatLongDay(each.starts_at))} ${hoursOf(each)}</div>`),
     ],
-    [t("own_meetings.where"), meeting.place ?? t(`meetings.mode.${meeting.mode}`)],
+    [t("own_activities.where"), activity.place ?? t(`activities.mode.${activity.mode}`)],
     [
-      t("own_meetings.link"),
-      meeting.link && html`<a href=${meeting.link} rel="noreferrer">${t("own_meetings.open_link")}</a>`,
+      t("own_activities.link"),
+      activity.link && html`<a href=${activity.link} rel="noreferrer">${t("own_activities.open_link")}</a>`,
     ],
-    [t("own_meetings.organiser"), meeting.unit_name],
-    [t("meetings.description"), descriptionOf(meeting)],
+    [t("own_activities.organiser"), activity.unit_name],
+    [t("activities.description"), descriptionOf(activity)],
   ]);
 
-/** The answer is for all `dates`: the meeting and the later ones of its series. @type {(meeting: Meeting, dates?: Meeting[]) => unknown} */
-export function answer(meeting, dates = [meeting]) {
+/** The answer is for all `dates`: the activity and the later ones of its series. @type {(activity: Activity, dates?: Activity[]) => unknown} */
+export function answer(activity, dates = [activity]) {
   const series = dates.length > 1;
   const decline = () =>
     act(async () => {
-      await postAnswer(meeting, { accepts: false, series });
-      return { done: t("leading.declined"), address: `/me/meetings/${meeting.id}` };
+      await postAnswer(activity, { accepts: false, series });
+      return { done: t("leading.declined"), address: `/me/activities/${activity.id}` };
     }, explain);
   const form = new Form({
     submit: t("leading.accept"),
     explain,
-    fields: (fields) => html`${meetingFacts(meeting, dates)}<p>${t("leading.accept_about")}</p>
-      ${meeting.open ? fields.checkbox("is_public", t("leading.public"), { hint: t("leading.public_about") }) : nothing}`,
+    fields: (fields) => html`${activityFacts(activity, dates)}<p>${t("leading.accept_about")}</p>
+      ${activity.open ? fields.checkbox("is_public", t("leading.public"), { hint: t("leading.public_about") }) : nothing}`,
     async save(values) {
-      await postAnswer(meeting, { accepts: true, is_public: values.isTicked("is_public"), series });
+      await postAnswer(activity, { accepts: true, is_public: values.isTicked("is_public"), series });
       return { done: t("leading.accepted") };
     },
   });
-  return openDialog(t("leading.question", { title: meeting.title }), (close) => {
+  return openDialog(t("leading.question", { title: activity.title }), (close) => {
     form.options.secondary = button(t("leading.decline"), () => close().then(decline));
     return form.view(close);
   });
 }
 
-/** @type {(meeting: Meeting, dates: Meeting[]) => unknown} */
-function entry(meeting, dates) {
-  const { title, unit_name: unit, signed_up: count } = meeting;
-  const day = formatLongDay(meeting.starts_at);
-  if (meeting.leader_answer === "asked")
+/** @type {(activity: Activity, dates: Activity[]) => unknown} */
+function entry(activity, dates) {
+  const { title, unit_name: unit, signed_up: count } = activity;
+  const day = formatLongDay(activity.starts_at);
+  if (activity.leader_answer === "asked")
     return html`<p>${t("leading.asked", { unit, title, day })}</p>
-      <div class="buttons">${button(t("leading.answer"), () => answer(meeting, dates), { about: title })}</div>`;
-  const isOver = meeting.status === "held" || Date.parse(meeting.ends_at) <= Date.now();
+      <div class="buttons">${button(t("leading.answer"), () => answer(activity, dates), { about: title })}</div>`;
+  const isOver = activity.status === "held" || Date.parse(activity.ends_at) <= Date.now();
   const text = isOver ? t("leading.led", { title, day }) : t("leading.leads", { title, day, count });
-  const label = t(meeting.status === "held" ? "leading.correct" : canTick(meeting) ? "leading.tick" : "leading.see");
+  const label = t(activity.status === "held" ? "leading.correct" : canTick(activity) ? "leading.tick" : "leading.see");
   return html`<p>${text}</p>
-    <p><a href="/me/meetings/${meeting.id}">${label}</a></p>`;
+    <p><a href="/me/activities/${activity.id}">${label}</a></p>`;
 }
 
 /**
@@ -97,19 +97,19 @@ function entry(meeting, dates) {
  * @returns {Card}
  */
 export function leadingCard() {
-  const [meetings, tasks] = [load(readLedMeetings), loadTasks()];
+  const [activities, tasks] = [load(readLedActivities), loadTasks()];
   return () => {
-    const open = (meetings.value ?? []).filter((each) =>
+    const open = (activities.value ?? []).filter((each) =>
       each.status === "planned" ? each.leader_answer !== "declined" : each.has_sheet,
     );
-    const entries = open.flatMap((meeting) => {
+    const entries = open.flatMap((activity) => {
       const dates = open.filter(
         (each) =>
-          (each.series_id ?? each.id) === (meeting.series_id ?? meeting.id) &&
-          each.leader_answer === meeting.leader_answer &&
-          each.status === meeting.status,
+          (each.series_id ?? each.id) === (activity.series_id ?? activity.id) &&
+          each.leader_answer === activity.leader_answer &&
+          each.status === activity.status,
       );
-      return dates[0] === meeting ? [entry(meeting, dates)] : [];
+      return dates[0] === activity ? [entry(activity, dates)] : [];
     });
     const held = (tasks.value?.held ?? []).flatMap(({ title }) =>
       title ? [{ title: html`<a href="/me/help">${title}</a>` }] : [],

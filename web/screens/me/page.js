@@ -14,7 +14,7 @@ import { contactsCard } from "./contacts.js";
 import { askFriendCard } from "./friends.js";
 import { recipientCard } from "./harassment.js";
 import { leadingCard } from "./leading.js";
-import { nearCard } from "./meetings.js";
+import { nearCard } from "./activities.js";
 import { newsCard } from "./news.js";
 import { nextStepCard } from "./next_step.js";
 import { questionsCard } from "./questions.js";

@@ -7,7 +7,7 @@ import { html } from "../../parts/html.js";
 import { button } from "../../parts/layout.js";
 import { askAndAct, reportFailure } from "../../parts/notice.js";
 import { MAIL_LISTS, writeTo } from "../../subjects/mail/selection.js";
-import { inviteToCourse, inviteToMeeting } from "../../subjects/members/invite.js";
+import { inviteToCourse, inviteToActivity } from "../../subjects/members/invite.js";
 import { PURPOSES } from "../../subjects/members/purposes.js";
 import { t } from "../../texts/app/index.js";
 import { formatNumber, today } from "../../texts/formats.js";
@@ -47,7 +47,7 @@ function mailButtons(list, unit, selection, count) {
   const isList = "member_list" in selection;
   return [
     list.may("mail:send") && button(t("members.write"), write, { icon: "mail", variant: "tertiary" }),
-    button(t(isList ? "members.invite_meeting" : "invite.title.meeting"), () => inviteToMeeting(invited, unit)),
+    button(t(isList ? "members.invite_activity" : "invite.title.activity"), () => inviteToActivity(invited, unit)),
     list.may("training:offer") &&
       button(t(isList ? "members.invite_course" : "invite.title.course"), () => inviteToCourse(invited, unit)),
   ];

@@ -11,7 +11,7 @@ import { programme } from "../../texts/programme.js";
 
 /**
  * @typedef {object} Step
- * @property {"name" | "register" | "fee" | "contact" | "recipients" | "chairs" | "branch_chairs" | "invitations" | "targets" | "members" | "officers" | "meeting" | "course" | "mentor" | "task"} key
+ * @property {"name" | "register" | "fee" | "contact" | "recipients" | "chairs" | "branch_chairs" | "invitations" | "targets" | "members" | "officers" | "activity" | "course" | "mentor" | "task"} key
  * @property {boolean} isDone
  * @property {string} address Where the step is done.
  * @property {Record<string, string>} [words] For its description.
@@ -19,7 +19,7 @@ import { programme } from "../../texts/programme.js";
 
 /** A party with this many members has a register, also if it imported none. */
 const MIN_MEMBERS = 10;
-/** A unit that held a meeting this long ago is no longer new, whatever it has left undone. */
+/** A unit that held an activity this long ago is no longer new, whatever it has left undone. */
 const NEW_UNIT_DAYS = 90;
 
 /** @param {Promise<{items: unknown[]}>} page */
@@ -111,7 +111,7 @@ function isInProgramme({ key }) {
 /** Returns no steps for a branch that is no longer new. @type {(unit: string) => Promise<Step[]>} */
 export async function readBranchSteps(unit) {
   if (await isEstablished(unit)) return [];
-  const [need, meetings, course, counts, contact, holders] = await Promise.all([
+  const [need, activities, course, counts, contact, holders] = await Promise.all([
     get("/membership/units/{code}/support-need", { path: { code: unit } }),
     getAll("/campaign/activities", { query: { unit } }),
     hasCourse(unit),
@@ -128,7 +128,7 @@ export async function readBranchSteps(unit) {
     { key: "members", isDone: need.members > 1, address: addressOf("/members/import") },
     { key: "officers", isDone: !posts, address: addressOf("/posts"), words: { posts } },
     contact,
-    { key: "meeting", isDone: meetings.some((each) => each.status !== "cancelled"), address: addressOf("/meetings") },
+    { key: "activity", isDone: activities.some((each) => each.status !== "cancelled"), address: addressOf("/activities") },
     { key: "course", isDone: course, address: addressOf("/courses/sessions") },
     { key: "mentor", isDone: counts.mentors > 0, address: addressOf("/posts/tasks", { list: "mentors" }) },
     { key: "task", isDone: tasks > 0, address: addressOf("/posts/tasks") },

@@ -1,4 +1,4 @@
-/** The overview: the first day's checklist, the week, the main goals and the coming meetings. */
+/** The overview: the first day's checklist, the week, the main goals and the coming activities. */
 
 /** @import { Context, Screen } from "../../types.js" */
 import { get } from "../../api/client.js";
@@ -9,7 +9,7 @@ import { button, card, dateBadge, empty, page, rows } from "../../parts/layout.j
 import { load, part } from "../../parts/loading.js";
 import { goalRows, isMeasured, notMeasured } from "../../subjects/goals/goal_card.js";
 import { lagNotice } from "../../subjects/goals/live_board.js";
-import { startTimeOf } from "../../subjects/meetings/times.js";
+import { startTimeOf } from "../../subjects/activities/times.js";
 import { weekCard } from "../../subjects/week/week.js";
 import { t } from "../../texts/app/index.js";
 import { firstDay } from "./first_day.js";
@@ -21,15 +21,15 @@ await loadStyles(new URL("overview.css", import.meta.url));
 const MAX_ROWS = 3;
 
 /**
- * @param {Campaign["ListedActivity"]} meeting
- * @param {string} unit The chosen unit. Meetings of other units name their organiser.
+ * @param {Campaign["ListedActivity"]} activity
+ * @param {string} unit The chosen unit. Activities of other units name their organiser.
  */
-function meetingRow(meeting, unit) {
-  const count = meeting.signed_up_members + meeting.signed_up_prospects;
+function activityRow(activity, unit) {
+  const count = activity.signed_up_members + activity.signed_up_prospects;
   return {
-    lead: dateBadge(meeting.starts_at),
-    title: html`<a href=${addressOf(`/meetings/${meeting.activity_id}`)}>${meeting.title}</a>`,
-    about: [startTimeOf(meeting), meeting.unit === unit ? meeting.place : meeting.unit_name].filter(Boolean).join(", "),
+    lead: dateBadge(activity.starts_at),
+    title: html`<a href=${addressOf(`/activities/${activity.activity_id}`)}>${activity.title}</a>`,
+    about: [startTimeOf(activity), activity.unit === unit ? activity.place : activity.unit_name].filter(Boolean).join(", "),
     end: count ? html`<span class="soft">${t("overview.signed_up", { count })}</span>` : undefined,
   };
 }
@@ -37,18 +37,18 @@ function meetingRow(meeting, unit) {
 /** @param {Context} context */
 function coming({ session, unit }) {
   if (!session.scopes.includes("campaign:calendar")) return () => nothing;
-  const meetings = load(() =>
+  const activities = load(() =>
     get("/campaign/activities", { query: { unit: unit.code, stage: "upcoming", limit: MAX_ROWS } }),
   );
-  const canPlan = session.scopes.includes("campaign:meetings");
-  const all = canPlan && html`<a href=${addressOf("/meetings")}>${t("overview.all_meetings")}</a>`;
-  const plan = canPlan ? button(t("overview.plan"), addressOf("/meetings")) : nothing;
+  const canPlan = session.scopes.includes("campaign:activities");
+  const all = canPlan && html`<a href=${addressOf("/activities")}>${t("overview.all_activities")}</a>`;
+  const plan = canPlan ? button(t("overview.plan"), addressOf("/activities")) : nothing;
   return () =>
     card(
       { title: t("overview.coming"), actions: all },
-      part(meetings, ({ items }) =>
+      part(activities, ({ items }) =>
         items.length
-          ? rows(items.map((meeting) => meetingRow(meeting, unit.code)))
+          ? rows(items.map((activity) => activityRow(activity, unit.code)))
           : empty(t("overview.nothing_planned"), plan),
       ),
     );
@@ -67,7 +67,7 @@ export default function overview(context) {
   if (context.query.get("list") === "unplanned") return unplannedBranches(context);
   const board = load(() => get("/metrics/goals", { query: { unit: context.unit.code } }));
   const week = weekCard(context);
-  const meetings = coming(context);
+  const activities = coming(context);
   const checklist = firstDay(context);
   const givesSupport = context.unit.kind !== "branch" && context.session.scopes.includes("metrics:targets");
   const actions = givesSupport && html`<a href=${addressOf("/units")}>${t("overview.support")}</a>`;
@@ -76,6 +76,6 @@ export default function overview(context) {
       { title, actions: searchButton(context) },
       html`${checklist()}
         <div class="split overview">${week()}${card({ title: t("overview.this_year"), actions }, part(board, mainGoals))}</div>
-        ${meetings()}`,
+        ${activities()}`,
     );
 }

@@ -63,28 +63,28 @@ const day = (when) => html`<span class="nowrap">${formatDay(when)}</span>`;
 const tags = (all) => (all.length ? html`<div class="buttons">${all}</div>` : null);
 
 /** @type {Intl.DateTimeFormatOptions} */
-const MEETING_TIME = { day: "numeric", month: "short", hour: "2-digit", minute: "2-digit" };
+const ACTIVITY_TIME = { day: "numeric", month: "short", hour: "2-digit", minute: "2-digit" };
 
 /** @type {Map<string, Campaign["ActivityResponse"] | null>} */
-const meetings = new Map();
+const activities = new Map();
 
 /**
- * Names a meeting once it has been fetched. The list never waits for that, and does without it if it fails.
+ * Names an activity once it has been fetched. The list never waits for that, and does without it if it fails.
  * @param {string} activity_id
  */
-function describeMeeting(activity_id) {
-  if (!meetings.has(activity_id)) {
-    meetings.set(activity_id, null);
+function describeActivity(activity_id) {
+  if (!activities.has(activity_id)) {
+    activities.set(activity_id, null);
     get("/campaign/activities/{activity_id}", { path: { activity_id } })
-      .then((meeting) => meetings.set(activity_id, meeting))
+      .then((activity) => activities.set(activity_id, activity))
       .then(redraw, () => {});
   }
-  const meeting = meetings.get(activity_id);
-  if (!meeting) return nothing;
-  const isOver = Date.parse(meeting.ends_at) < Date.now();
+  const activity = activities.get(activity_id);
+  if (!activity) return nothing;
+  const isOver = Date.parse(activity.ends_at) < Date.now();
   const key =
-    meeting.status === "cancelled" ? "calls.meeting_cancelled" : isOver ? "calls.meeting_over" : "calls.meeting";
-  return html`<small class="detail">${t(key, { title: meeting.title, time: formatDate(meeting.starts_at, MEETING_TIME) })}</small>`;
+    activity.status === "cancelled" ? "calls.activity_cancelled" : isOver ? "calls.activity_over" : "calls.activity";
+  return html`<small class="detail">${t(key, { title: activity.title, time: formatDate(activity.starts_at, ACTIVITY_TIME) })}</small>`;
 }
 
 const WISH_COLOURS = /** @type {const} */ ({ join: "success", come: "info", know_more: "neutral" });
@@ -95,7 +95,7 @@ function wishes({ prospect }) {
   const kinds = new Set(prospect.wishes.map(({ wish }) => wish));
   if (!kinds.size) kinds.add("know_more");
   const ids = prospect.wishes.flatMap(({ wish, activity_id: id }) => (wish === "come" && id ? [id] : []));
-  return html`${tags([...kinds].map((wish) => tag(t(`calls.wish.${wish}`), WISH_COLOURS[wish])))}${ids.map(describeMeeting)}`;
+  return html`${tags([...kinds].map((wish) => tag(t(`calls.wish.${wish}`), WISH_COLOURS[wish])))}${ids.map(describeActivity)}`;
 }
 
 /**

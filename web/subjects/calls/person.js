@@ -12,7 +12,7 @@ import { button, facts, mailLink, phoneLink, rows } from "../../parts/layout.js"
 import { act, askAndAct, report } from "../../parts/notice.js";
 import { t } from "../../texts/app/index.js";
 import { formatDay } from "../../texts/formats.js";
-import { inviteToCourse, inviteToMeeting } from "../members/invite.js";
+import { inviteToCourse, inviteToActivity } from "../members/invite.js";
 import { CallForm } from "./call_form.js";
 import { COLUMNS, nameOf } from "./cells.js";
 import { callEntry, mentorEntry, STEPS, taskEntry, withdrawOffers } from "./entries.js";
@@ -125,7 +125,7 @@ function invitations({ id, unit, member, contact, email_bounced: hasBounced }, s
   return () => html`<div>
     <div class="buttons">
       ${scopes.includes("training:offer") ? button(t("invite.title.course"), open(inviteToCourse)) : nothing}
-      ${button(t("invite.title.meeting"), open(inviteToMeeting))}
+      ${button(t("invite.title.activity"), open(inviteToActivity))}
     </div>
     <p class="soft" role="status">${isSent ? t("invite.done") : nothing}</p></div>`;
 }

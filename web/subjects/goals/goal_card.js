@@ -40,7 +40,7 @@ export const counterOf = ({ counts }) => counts.split(".")[0];
 /** Whether a goal is about offering a course that members are owed. @param {{counts: string}} goal */
 export const isOffer = (goal) => counterOf(goal) === "obligations" && goal.counts !== "obligations.welcome_call";
 
-/** A side organisation's members and meetings count in the branches of its clubs. @param {{kind: string}} unit */
+/** A side organisation's members and activities count in the branches of its clubs. @param {{kind: string}} unit */
 export const isMeasured = ({ kind }) => kind !== "side_organisation";
 
 export const notMeasured = () => card({}, empty(t("goals.not_measured")));
@@ -73,7 +73,7 @@ export function partName(goal, key) {
   const counter = counterOf(goal) ?? "";
   if (counter === "posts") return capitalise(translate(programme.levels[key]?.other));
   if (!["courses", "activities", "participants", "guests"].includes(counter)) return labelOf(key);
-  const name = counter === "courses" ? programme.course_kinds[key] : programme.meeting_kinds[key]?.name;
+  const name = counter === "courses" ? programme.course_kinds[key] : programme.activity_kinds[key]?.name;
   return translate(name) || key.replaceAll("_", " ");
 }
 

@@ -1,4 +1,4 @@
-/** Dialogs that invite members to a meeting or a course. Each resolves when it has closed, to true if it invited. */
+/** Dialogs that invite members to an activity or a course. Each resolves when it has closed, to true if it invited. */
 
 /** @import { Unit } from "../../types.js" */
 /** @import { Selection } from "../mail/selection.js" */
@@ -20,11 +20,11 @@ import { Extras } from "../mail/message_fields.js";
 const MAX_RADIO_BUTTONS = 6;
 
 /**
- * Returns the unit's own meetings, and the open ones around it. Not every post may read the former.
+ * Returns the unit's own activities, and the open ones around it. Not every post may read the former.
  * @param {string} unit
  * @returns {Promise<Occasion[]>}
  */
-async function readMeetings(unit) {
+async function readActivities(unit) {
   const query = /** @type {const} */ ({ unit, stage: "upcoming", own: true });
   const [own, open] = await Promise.all([
     getAll("/campaign/activities", { query }).catch((error) => {
@@ -74,7 +74,7 @@ function occasionField(fields, label, occasions) {
 }
 
 /**
- * @param {"meeting" | "course"} kind
+ * @param {"activity" | "course"} kind
  * @param {Invited} invited
  * @param {Pick<Unit, "code"> | string} within
  */
@@ -83,7 +83,7 @@ function invite(kind, invited, within) {
   const { selection, count } = Array.isArray(invited)
     ? { selection: { member_ids: invited }, count: invited.length }
     : invited;
-  const occasions = loadOnce(() => (kind === "meeting" ? readMeetings(unit) : readSessions(unit)));
+  const occasions = loadOnce(() => (kind === "activity" ? readActivities(unit) : readSessions(unit)));
   const id = newId();
   const extras = new Extras(unit);
   let isSent = false;
@@ -107,7 +107,7 @@ function invite(kind, invited, within) {
 }
 
 /** Needs `mail:invite`, and `mail:send` for a whole list. @type {(invited: Invited, unit: Pick<Unit, "code"> | string) => Promise<unknown>} */
-export const inviteToMeeting = (invited, unit) => invite("meeting", invited, unit);
+export const inviteToActivity = (invited, unit) => invite("activity", invited, unit);
 
-/** Also needs `training:offer`. @type {typeof inviteToMeeting} */
+/** Also needs `training:offer`. @type {typeof inviteToActivity} */
 export const inviteToCourse = (invited, unit) => invite("course", invited, unit);

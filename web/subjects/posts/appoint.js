@@ -104,7 +104,7 @@ function describeRights(name, role, unit) {
   if (!areas.length) return t("posts.rights.none", words);
   if (isLeader(role))
     return t(unit.code === PARTY ? "posts.rights.party_leadership" : "posts.rights.leadership", words);
-  const shown = areas.filter((area) => area !== "meetings" || !areas.includes("campaigns"));
+  const shown = areas.filter((area) => area !== "activities" || !areas.includes("campaigns"));
   const seesContacts = areas.some((area) => ["register", "welcome", "union", "nominations"].includes(area));
   return [
     ...shown.map((area) => t(`posts.rights.${area}`, words)),

@@ -18,7 +18,7 @@ import { shown } from "../posts/cells.js";
 import { PURPOSE, placeName } from "../posts/holders.js";
 
 export { planSession } from "../courses/session_form.js";
-export { planMeeting } from "../meetings/meeting_form.js";
+export { planActivity } from "../activities/activity_form.js";
 
 const KIND = "member_education";
 const MAX_INVITED = 1000;

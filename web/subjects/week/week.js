@@ -24,7 +24,7 @@ const ICONS = {
   plan_course: "graduation-cap",
   offer_course: "graduation-cap",
   fill_post: "key-round",
-  plan_meeting: "calendar-days",
+  plan_activity: "calendar-days",
   support_branches: "network",
   catch_up: "target",
 };
@@ -61,7 +61,7 @@ function reasonOf(thing) {
   }
   if (kind === "fill_post") return t("week.why.willing", { count });
   if (kind === "support_branches") return t("week.why.quiet");
-  if (kind === "plan_meeting") return day ? t("week.why.last", { day: dayText(day) }) : t("week.why.unplanned");
+  if (kind === "plan_activity") return day ? t("week.why.last", { day: dayText(day) }) : t("week.why.unplanned");
   if (kind !== "call_newcomers" && kind !== "call_prospects") return courseReason(thing);
   return day && day < today() ? t("week.why.waiting", { count, day: dayText(day) }) : t("week.why.today");
 }
@@ -82,7 +82,7 @@ function actionOf({ kind, remedy, post }, unit) {
   if (remedy === "teach" || kind === "plan_course") return async () => (await actions()).planSession(unit);
   if (kind === "invite_to_course") return async () => (await actions()).inviteOwed(unit);
   if (kind === "fill_post") return async () => (await actions()).chooseWilling(unit, post);
-  return async () => (await actions()).planMeeting(unit);
+  return async () => (await actions()).planActivity(unit);
 }
 
 /** @type {(thing: Thing, unit: Unit) => Content} */

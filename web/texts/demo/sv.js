@@ -22,7 +22,7 @@ export default {
   "about.training": "Ordna kurser för medlemmarna",
   "about.union": "Planera det fackliga arbetet",
   "about.register": "Håll medlemsregistret i ordning",
-  "about.meetings": "Kalla till möten och pricka av vilka som kom",
+  "about.activities": "Kalla till möten och pricka av vilka som kom",
   "about.fees": "Se och registrera vilka som har betalat",
   "about.nominations": "Hitta kandidater till valen",
   "about.mailings": "Skriv till medlemmarna",

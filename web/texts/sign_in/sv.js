@@ -73,7 +73,7 @@ export default {
   "task.union": "Planera det fackliga arbetet",
   "task.register": "Håll medlemsregistret i ordning",
   "invitation.post": "{post} i {unit}",
-  "task.meetings": "Kalla till möten och pricka av vilka som kom",
+  "task.activities": "Kalla till möten och pricka av vilka som kom",
   "task.fees": "Se och registrera vilka som har betalat",
   "task.nominations": "Hitta kandidater till valen",
   "task.mailings": "Skriv till medlemmarna",

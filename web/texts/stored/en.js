@@ -1,6 +1,6 @@
 export default {
   "purpose.applications": "Deciding on applications for membership",
-  "purpose.attendance": "Sign-up and attendance at a meeting",
+  "purpose.attendance": "Sign-up and attendance at an activity",
   "purpose.call_search": "Search before a call",
   "purpose.correction": "Correction of details",
   "purpose.course_offer": "Offer of a course",
@@ -13,7 +13,7 @@ export default {
   "purpose.follow_up": "Following up calls",
   "purpose.history": "The person's history",
   "purpose.import": "Import of the register",
-  "purpose.leader": "Choosing a meeting's leader",
+  "purpose.leader": "Choosing an activity's leader",
   "purpose.letters": "Letters to members without e-mail",
   "purpose.list": "List of members",
   "purpose.matches": "Comparing a new member with the register",

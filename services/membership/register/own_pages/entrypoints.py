@@ -186,7 +186,7 @@ class OwnPageEntrypoints(EntrypointsBase):
 
 
 class LeaderEntrypoints(EntrypointsBase):
-    @route("POST", "/meeting-leaders/search", None, writes=False)
+    @route("POST", "/activity-leaders/search", None, writes=False)
     def find_public_leaders(
         self, vault: Vault, body: leaders.LeadersSearch
     ) -> Page[leaders.NamedLeader]:
@@ -205,7 +205,7 @@ class LeaderEntrypoints(EntrypointsBase):
             self.authorise_unit(session, ROOT)
             return leaders.get_byline(session, vault, body.member_id)
 
-    @route("POST", "/me/meeting-leaders/search", "me", writes=False)
+    @route("POST", "/me/activity-leaders/search", "me", writes=False)
     def find_leaders(
         self, tree: Tree, vault: Vault, body: leaders.LeadersSearch
     ) -> Page[leaders.NamedLeader]:
@@ -235,7 +235,7 @@ class LeaderEntrypoints(EntrypointsBase):
             view = self._view(session, vault, leaders.FINDING)
             return leaders.name_offers(view, tree, offers.items, query)
 
-    @route("GET", "/me/led-meetings/<uuid:activity_id>/sheet", "me", checks_itself=("activity_id",))
+    @route("GET", "/me/led-activities/<uuid:activity_id>/sheet", "me", checks_itself=("activity_id",))
     def get_leader_sheet(self, tree: Tree, vault: Vault, activity_id: UUID) -> leaders.NamedSheet:
         """List who signed up for a meeting that the caller leads, from a week before to one after.
 
@@ -244,7 +244,7 @@ class LeaderEntrypoints(EntrypointsBase):
         request = SheetRequest(activity_id=activity_id, leader_id=self._own_id())
         sheet = self._ask_campaign("get_leader_sheet", request, Sheet)
         if sheet.unit is None:
-            raise NotFound("You lead no such meeting within a week. Choose one from your list.")
+            raise NotFound("You lead no such activity within a week. Choose one from your list.")
         with self.database.transaction() as session:
             view = self._view(session, vault, leaders.LEADING)
             return leaders.name_sheet(view, vault, set(tree.subtree(sheet.unit)), sheet)

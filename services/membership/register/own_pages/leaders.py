@@ -28,14 +28,14 @@ from services.membership.posts.models import Assignment
 from services.membership.register.lists.profiles import NamesRequest, read_names
 from services.membership.welcome.contacts import visible_details
 
-MAX_MEETINGS = 100
+MAX_ACTIVITIES = 100
 LEADING = TEXTS["purposes"]["leading"]
 FINDING = TEXTS["purposes"]["finding_leader"]
 
 
 @dataclass(frozen=True, kw_only=True)
 class LeadersSearch:
-    activity_ids: Annotated[list[UUID], Length(max=MAX_MEETINGS)]
+    activity_ids: Annotated[list[UUID], Length(max=MAX_ACTIVITIES)]
 
 
 @dataclass(frozen=True, kw_only=True)

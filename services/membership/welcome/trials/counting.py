@@ -106,11 +106,11 @@ def _has_outcome(outcome: str) -> ColumnElement[bool]:
     # A rejoin clears `paid_until`, but takes no payment back.
     has_rejoined = Member.previous_left_on.is_not(None) & (Member.previous_left_on >= RandomAssignment.enrolled_on)
     # A meeting on the day of the draw is mostly the one at which the member joined.
-    is_later_meeting = (done.kind == "activity") & (done.completed_on > RandomAssignment.enrolled_on)
+    is_later_activity = (done.kind == "activity") & (done.completed_on > RandomAssignment.enrolled_on)
     was_member = exists().where(PastMembership.member_id == Member.id, _covers(PastMembership))
     return {
         "did_introduction": _in_time(*completion, done.kind == "digital_introduction"),
-        "attended": _in_time(*completion, is_later_meeting),
+        "attended": _in_time(*completion, is_later_activity),
         "took_task": _in_time(Assignment.member_id, Assignment.started_on, ~Assignment.voided),
         "paid": or_(is_paid & is_running, RandomAssignment.has_outcome & (is_paid | has_rejoined)),
         "stayed": _covers(Member) | was_member,

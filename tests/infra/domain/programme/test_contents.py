@@ -23,12 +23,12 @@ from infra.domain.programme.loader import OPTIONAL_FILES, find_folder, load_prog
         ("units.csv", "code,", '"code,', "row 1"),
         ("programme.toml", 'jobb = "arbete"', 'jobb = "work"', "topic_aliases.jobb"),
         ("programme.toml", "\nskola = ", "\nSkola = ", "topics.Skola"),
-        ("programme.toml", ", conference = true", "", "meeting_kinds"),
+        ("programme.toml", ", conference = true", "", "activity_kinds"),
         (
             "programme.toml",
             ", conference = true",
             ", conference = true, board_only = true",
-            "meeting_kinds.conference.board_only",
+            "activity_kinds.conference.board_only",
         ),
         (
             "programme.toml",

@@ -57,12 +57,12 @@ export const setDropped = (unit, annualPlan, entry, dropped) =>
 function adaptEntry(unit, annualPlan, entry) {
   const { title, from, to } = entry;
   const material = entry.material ? inReadersLanguage(entry.material) : null;
-  const text = { invalid: t("meetings.impersonal"), isOptional: true, rows: 8, maxLength: 20_000, value: material };
+  const text = { invalid: t("activities.impersonal"), isOptional: true, rows: 8, maxLength: 20_000, value: material };
   return openForm({
     title: t("annual_plan.adapt"),
     fields: (fields) => html`
       <p class="soft">${t("annual_plan.adapt_about", { unit: unit.name })}</p>
-      ${entryFields(fields, annualPlan, entry)} ${fields.textarea("material", t("meetings.material"), text)}`,
+      ${entryFields(fields, annualPlan, entry)} ${fields.textarea("material", t("activities.material"), text)}`,
     async save(values) {
       const after = { ...entryValues(values), material: values.optional("material") };
       const { changes } = difference({ title, from, to, material }, after);

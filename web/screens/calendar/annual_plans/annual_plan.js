@@ -7,7 +7,7 @@ import { addressOf } from "../../../parts/address.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, empty, rows, tag } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
-import { planMeeting } from "../../../subjects/meetings/meeting_form.js";
+import { planActivity } from "../../../subjects/activities/activity_form.js";
 import { t } from "../../../texts/app/index.js";
 import { today } from "../../../texts/formats.js";
 import { openEntry, setDropped } from "./adaptations.js";
@@ -47,7 +47,7 @@ function row(unit, year, entry) {
     return { title, end: button(t("annual_plan.restore"), restore, { variant: "tertiary", about: title }) };
   }
   const canPlan = to >= today() && (entry.unit_kind ?? unit.kind) === unit.kind;
-  const plan = () => planMeeting(unit, { entry_id: id, template_id, title, from, ...(kind && { kind }) });
+  const plan = () => planActivity(unit, { entry_id: id, template_id, title, from, ...(kind && { kind }) });
   return {
     title: html`<button class="as-link" type="button" @click=${() => openEntry(unit, entry.annualPlan, entry)}>${title}</button>`,
     about: months(entry, year),
@@ -72,7 +72,7 @@ function groupOf({ from, to, dropped }) {
 function noEntries(unit, year) {
   if (unit.kind === "party") return empty(t("annual_plan.unpublished", { year }));
   const text = t(unit.kind === "district" ? "plan.for_branches" : "plan.no_annual_plan", { year });
-  return empty(text, button(t("plan.to_meetings"), addressOf("/meetings")));
+  return empty(text, button(t("plan.to_activities"), addressOf("/activities")));
 }
 
 /**

@@ -11,15 +11,15 @@ import { listMenu } from "../../../parts/menus.js";
 import { askAndAct } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
 import { cacheNames, unitName } from "../../../parts/unit_name.js";
-import { kindWith, placeOf } from "../../../subjects/meetings/details.js";
-import { planMeeting } from "../../../subjects/meetings/meeting_form.js";
-import { hoursOf, Times } from "../../../subjects/meetings/times.js";
+import { kindWith, placeOf } from "../../../subjects/activities/details.js";
+import { planActivity } from "../../../subjects/activities/activity_form.js";
+import { hoursOf, Times } from "../../../subjects/activities/times.js";
 import { t } from "../../../texts/app/index.js";
 import { compareTexts, formatDay, instantOf, thisYear, today } from "../../../texts/formats.js";
 import { programme } from "../../../texts/programme.js";
 import { yearOf, yearSteps } from "./years.js";
 
-/** @typedef {Campaign["ConferenceResponse"] & {meeting: Campaign["ActivityResponse"] | null}} Conference */
+/** @typedef {Campaign["ConferenceResponse"] & {activity: Campaign["ActivityResponse"] | null}} Conference */
 
 const LISTS = /** @type {const} */ (["absent", "present"]);
 const INVITED_KINDS = /** @type {const} */ (["district", "branch"]);
@@ -39,12 +39,12 @@ async function getConference(unit, year) {
       ...INVITED_KINDS.map(loadNames),
     ]);
     const path = { activity_id: conference.activity_id };
-    // Only the party reads the meeting itself once it is held, or if it is closed.
-    const meeting = await get("/campaign/activities/{activity_id}", { path }).catch((error) => {
+    // Only the party reads the activity itself once it is held, or if it is closed.
+    const activity = await get("/campaign/activities/{activity_id}", { path }).catch((error) => {
       if (hasCode(error, "forbidden")) return null;
       throw error;
     });
-    return { ...conference, meeting };
+    return { ...conference, activity };
   } catch (error) {
     if (hasCode(error, "not_found")) return null;
     throw error;
@@ -61,10 +61,10 @@ function noConference(unit, year) {
   const kind = kindWith("conference") ?? "";
   const preset = {
     kind,
-    title: `${programme.meeting_kinds[kind]?.name[programme.languages[0]]} ${year}`,
+    title: `${programme.activity_kinds[kind]?.name[programme.languages[0]]} ${year}`,
     from: `${year}-01-01`,
   };
-  const plan = () => planMeeting(unit, preset, new Times(hours));
+  const plan = () => planActivity(unit, preset, new Times(hours));
   return card({}, empty(t("conference.none", { year }), button(t("conference.plan"), plan, { variant: "primary" })));
 }
 
@@ -86,11 +86,11 @@ function recordPresence({ activity_id }, units) {
 }
 
 /** @param {Conference} conference */
-function meetingCard({ meeting, activity_id, held_on }) {
-  if (!meeting) return card({ title: t("conference.title") }, html`<p>${formatDay(held_on)}</p>`);
-  const title = html`<a href=${addressOf(`/meetings/${activity_id}`)}>${meeting.title}</a>`;
-  const about = [hoursOf(meeting), placeOf(meeting)].filter(Boolean).join(" · ");
-  return card({ title: t("conference.title") }, rows([{ lead: dateBadge(meeting.starts_at), title, about }]));
+function activityCard({ activity, activity_id, held_on }) {
+  if (!activity) return card({ title: t("conference.title") }, html`<p>${formatDay(held_on)}</p>`);
+  const title = html`<a href=${addressOf(`/activities/${activity_id}`)}>${activity.title}</a>`;
+  const about = [hoursOf(activity), placeOf(activity)].filter(Boolean).join(" · ");
+  return card({ title: t("conference.title") }, rows([{ lead: dateBadge(activity.starts_at), title, about }]));
 }
 
 /** @param {(typeof LISTS)[number]} list */
@@ -104,7 +104,7 @@ function attendanceCard(list) {
     ...(list === "absent" && { selectAs: unitName }),
   });
   return (/** @type {Conference} */ conference) => {
-    const startsAt = conference.meeting?.starts_at ?? instantOf(conference.held_on);
+    const startsAt = conference.activity?.starts_at ?? instantOf(conference.held_on);
     if (Date.parse(startsAt) > Date.now()) return card({}, empty(t("conference.not_begun")));
     const units = [...conference[list]].sort((a, b) => compareTexts(unitName(a), unitName(b)));
     const chosen = units.filter((code) => table.selected.has(code));
@@ -133,6 +133,6 @@ export default function conferenceScreen(context) {
   const isInvited = ["party", ...INVITED_KINDS].includes(unit.kind);
   /** @param {Conference | null} loaded */
   const view = (loaded) =>
-    loaded ? html`${meetingCard(loaded)}${isInvited ? attendance(loaded) : nothing}` : noConference(unit, year);
+    loaded ? html`${activityCard(loaded)}${isInvited ? attendance(loaded) : nothing}` : noConference(unit, year);
   return () => page({ title: t("place.calendar") }, html`${yearSteps(year)}${part(conference, view)}`);
 }

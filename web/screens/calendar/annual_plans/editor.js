@@ -121,7 +121,7 @@ function row(annualPlan, year, entry) {
     title: entry.title,
     about: months(entry, year),
     end: html`${entry.unit_kind === "district" ? tag(t("annual_plan.for.district")) : nothing}
-      ${button(t("meetings.change"), () => changeEntry(annualPlan, entry), look)}
+      ${button(t("activities.change"), () => changeEntry(annualPlan, entry), look)}
       ${button(t("annual_plan.withdraw"), () => setWithdrawn(entry, true), look)}`,
   };
 }

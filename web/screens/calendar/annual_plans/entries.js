@@ -56,7 +56,7 @@ export function months(entry, year) {
  * @param {{title?: string, from: string, to: string}} entry
  */
 export function entryFields(fields, annualPlan, { title, from, to }) {
-  const name = { value: title, maxLength: 200, invalid: t("meetings.impersonal"), isOptional: title === undefined };
+  const name = { value: title, maxLength: 200, invalid: t("activities.impersonal"), isOptional: title === undefined };
   const day = { type: "date", min: annualPlan.starts_on, max: annualPlan.ends_on };
   return html`
     ${fields.input("title", t("annual_plan.name"), { ...name, hint: name.isOptional && t("annual_plan.name_hint") })}

@@ -39,9 +39,9 @@ function templateField(fields, templates) {
     .filter((each) => each.has_material)
     .map(({ id, title }) => ({ value: id, label: title }))
     .sort((a, b) => compareTexts(a.label, b.label));
-  const hint = html`${t("annual_plan.template_hint")} <a href=${addressOf("/meetings/templates")}>${t("meetings.templates")}</a>`;
+  const hint = html`${t("annual_plan.template_hint")} <a href=${addressOf("/activities/templates")}>${t("activities.templates")}</a>`;
   const none = { value: "", label: "–" };
-  return fields.select("template_id", t("meetings.template"), [none, ...choices], { hint });
+  return fields.select("template_id", t("activities.template"), [none, ...choices], { hint });
 }
 
 /**
@@ -80,7 +80,7 @@ export function changeEntry(annualPlan, entry) {
   const template = loadOnce(() => get("/campaign/templates/{template_id}", { path: { template_id }, query: {} }));
   /** @type {(fields: Fields, loaded: Campaign["TemplateWhole"]) => unknown} */
   const material = (fields, loaded) => html`
-    <p>${t("meetings.template")}: <a href=${addressOf(`/meetings/templates/${template_id}`)}>${loaded.title}</a></p>
+    <p>${t("activities.template")}: <a href=${addressOf(`/activities/templates/${template_id}`)}>${loaded.title}</a></p>
     ${loaded.latest > version ? fields.checkbox("version", t("annual_plan.latest"), { value: true, invalid: t("annual_plan.no_material") }) : null}`;
   return openForm({
     title: t("annual_plan.change"),

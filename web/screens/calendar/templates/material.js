@@ -8,7 +8,7 @@ import { article } from "../../../parts/article.js";
 import { openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { leaveFor } from "../../../parts/notice.js";
-import { FIRST_KIND, kinds } from "../../../subjects/meetings/details.js";
+import { FIRST_KIND, kinds } from "../../../subjects/activities/details.js";
 import { t } from "../../../texts/app/index.js";
 import { compareTexts, today } from "../../../texts/formats.js";
 import { language } from "../../../texts/language.js";
@@ -27,7 +27,7 @@ export function inReadersLanguage(material) {
 
 /** @param {Pick<Template, "material" | "links">} template */
 export function materialOf({ material, links = [] }) {
-  if (!material && !links.length) return html`<p class="soft">${t("meetings.template.no_material")}</p>`;
+  if (!material && !links.length) return html`<p class="soft">${t("activities.template.no_material")}</p>`;
   const parts = inReadersLanguage(material ?? "").split(/^#+ (.+)$/m);
   return html`
     ${parts.map((text, index) => (index % 2 ? html`<h3>${text}</h3>` : html`<div class="anywhere">${article(text)}</div>`))}
@@ -39,15 +39,15 @@ export function materialOf({ material, links = [] }) {
  * @param {Partial<Template>} template
  */
 function contentFields(fields, { title, material, links = [] }) {
-  const invalid = t("meetings.impersonal");
-  const translated = TRANSLATION.test(material ?? "") ? t("meetings.template.translated") : undefined;
+  const invalid = t("activities.impersonal");
+  const translated = TRANSLATION.test(material ?? "") ? t("activities.template.translated") : undefined;
   const text = { invalid, isOptional: true, rows: 10, maxLength: 20_000, value: material, hint: translated };
   const value = links.map((link) => `${link.title} ${link.url}`).join("\n");
-  const hint = t("meetings.template.links_hint");
+  const hint = t("activities.template.links_hint");
   return html`
-    ${fields.input("title", t("meetings.template.name"), { invalid, maxLength: 200, value: title })}
-    ${fields.textarea("material", t("meetings.material"), text)}
-    ${fields.textarea("links", t("meetings.template.links"), { isOptional: true, rows: 2, value, hint, invalid: t("meetings.invalid_link") })}`;
+    ${fields.input("title", t("activities.template.name"), { invalid, maxLength: 200, value: title })}
+    ${fields.textarea("material", t("activities.material"), text)}
+    ${fields.textarea("links", t("activities.template.links"), { isOptional: true, rows: 2, value, hint, invalid: t("activities.invalid_link") })}`;
 }
 
 /** @param {Values} values */
@@ -67,16 +67,16 @@ function contentOf(values) {
 export function addTemplate(unit) {
   const id = newId();
   return openForm({
-    title: t("meetings.template.new"),
+    title: t("activities.template.new"),
     fields: (fields) => {
       const choices = kinds.value?.map(({ word, label }) => ({ value: word, label }));
       choices?.sort((a, b) => compareTexts(a.label, b.label));
-      const kind = choices && fields.select("kind", t("meetings.kind"), choices, { value: FIRST_KIND });
+      const kind = choices && fields.select("kind", t("activities.kind"), choices, { value: FIRST_KIND });
       return html`${contentFields(fields, {})}${kind ?? nothing}`;
     },
     async save(values) {
       await post("/campaign/templates", { body: { id, unit, kind: values.optional("kind"), ...contentOf(values) } });
-      await leaveFor(addressOf(`/meetings/templates/${id}`), t("meetings.template.saved"));
+      await leaveFor(addressOf(`/activities/templates/${id}`), t("activities.template.saved"));
     },
   });
 }
@@ -89,11 +89,11 @@ export function changeTemplate(template) {
   const save = (body) =>
     post("/campaign/templates/{template_id}/versions", { path: { template_id: template.id }, body });
   return openForm({
-    title: t("meetings.template.change"),
+    title: t("activities.template.change"),
     fields: (fields) => contentFields(fields, template),
     async save(values) {
       await save({ id, ...contentOf(values) });
-      return { done: t("meetings.template.saved"), undo: () => save({ title, material, links }) };
+      return { done: t("activities.template.saved"), undo: () => save({ title, material, links }) };
     },
   });
 }
@@ -103,14 +103,14 @@ export function changeTemplate(template) {
  * @param {string} unit
  */
 export function reviewTemplate({ id }, unit) {
-  const text = { isOptional: true, maxLength: 2000, invalid: t("meetings.impersonal") };
+  const text = { isOptional: true, maxLength: 2000, invalid: t("activities.impersonal") };
   return openForm({
-    title: t("meetings.template.review"),
+    title: t("activities.template.review"),
     fields: (fields) => html`
-      <p class="soft">${t("meetings.template.review_about")}</p>
-      ${fields.choices("grade", t("meetings.how"), gradeChoices())}
-      ${fields.input("tried_on", t("meetings.template.tried_on"), { type: "date", value: today(), min: "2015-01-01", max: today() })}
-      ${fields.textarea("text", t("meetings.template.advice"), text)}`,
+      <p class="soft">${t("activities.template.review_about")}</p>
+      ${fields.choices("grade", t("activities.how"), gradeChoices())}
+      ${fields.input("tried_on", t("activities.template.tried_on"), { type: "date", value: today(), min: "2015-01-01", max: today() })}
+      ${fields.textarea("text", t("activities.template.advice"), text)}`,
     async save(values) {
       const body = {
         unit,
@@ -119,7 +119,7 @@ export function reviewTemplate({ id }, unit) {
         text: values.optional("text"),
       };
       await post("/campaign/templates/{template_id}/reviews", { path: { template_id: id }, body });
-      return { done: t("meetings.template.reviewed") };
+      return { done: t("activities.template.reviewed") };
     },
   });
 }

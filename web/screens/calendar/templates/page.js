@@ -9,9 +9,9 @@ import { button, card, empty, page } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { Table } from "../../../parts/table.js";
 import { unitName } from "../../../parts/unit_name.js";
-import { kindOf } from "../../../subjects/meetings/details.js";
-import { planFromTemplate } from "../../../subjects/meetings/meeting_form.js";
-import { USAGE_COLUMNS } from "../../../subjects/meetings/template_usage.js";
+import { kindOf } from "../../../subjects/activities/details.js";
+import { planFromTemplate } from "../../../subjects/activities/activity_form.js";
+import { USAGE_COLUMNS } from "../../../subjects/activities/template_usage.js";
 import { t } from "../../../texts/app/index.js";
 import { compareTexts } from "../../../texts/formats.js";
 import { addTemplate } from "./material.js";
@@ -27,14 +27,14 @@ const wordOf = (label) =>
   ).join("_");
 
 function addKind() {
-  const name = { maxLength: 40, apiNames: ["word"], hint: t("meetings.kind_about") };
+  const name = { maxLength: 40, apiNames: ["word"], hint: t("activities.kind_about") };
   return openForm({
-    title: t("meetings.new_kind"),
-    fields: (fields) => fields.input("label", t("meetings.template.name"), name),
+    title: t("activities.new_kind"),
+    fields: (fields) => fields.input("label", t("activities.template.name"), name),
     async save(values) {
       const label = values.text("label");
       await post("/campaign/activity-kinds", { body: { word: wordOf(label), label } });
-      return { done: t("meetings.kind_added") };
+      return { done: t("activities.kind_added") };
     },
   });
 }
@@ -49,26 +49,26 @@ export default function templatesScreen({ unit }) {
   const usageColumns = USAGE_COLUMNS;
   /** @type {Table<Campaign["TemplateListed"]>} */
   const table = new Table({
-    label: t("meetings.templates"),
+    label: t("activities.templates"),
     key: (each) => each.id,
     columns: [
       {
-        label: t("meetings.template"),
-        cell: (each) => html`<a href=${addressOf(`/meetings/templates/${each.id}`)}>${each.title}</a>`,
+        label: t("activities.template"),
+        cell: (each) => html`<a href=${addressOf(`/activities/templates/${each.id}`)}>${each.title}</a>`,
         sortBy: (each) => each.title,
       },
-      { label: t("meetings.kind"), cell: (each) => kindOf(each), sortBy: (each) => kindOf(each), onPhone: "hidden" },
-      { label: t("meetings.template.owner"), cell: (each) => unitName(each.unit), onPhone: "hidden" },
+      { label: t("activities.kind"), cell: (each) => kindOf(each), sortBy: (each) => kindOf(each), onPhone: "hidden" },
+      { label: t("activities.template.owner"), cell: (each) => unitName(each.unit), onPhone: "hidden" },
       ...usageColumns,
-      { cell: (each) => button(t("meetings.template.use"), () => planFromTemplate(unit, each), { about: each.title }) },
+      { cell: (each) => button(t("activities.template.use"), () => planFromTemplate(unit, each), { about: each.title }) },
     ],
-    empty: empty(t("meetings.template.none")),
+    empty: empty(t("activities.template.none")),
   });
-  const actions = button(t("meetings.template.new"), () => addTemplate(unit.code), {
+  const actions = button(t("activities.template.new"), () => addTemplate(unit.code), {
     variant: "primary",
     icon: "plus",
   });
-  const more = [unit.kind === "party" && button(t("meetings.new_kind"), addKind)];
+  const more = [unit.kind === "party" && button(t("activities.new_kind"), addKind)];
   const about = html`<small class="soft">${t("usage.about")}</small>`;
   const list = () => part(templates, (all) => html`${table.view(all)}${all.length ? about : nothing}`);
   return () => page({ title: t("place.calendar"), actions, more }, card({}, list()));

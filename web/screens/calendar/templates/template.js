@@ -9,9 +9,9 @@ import { button, card, empty, facts, page, rows, tag } from "../../../parts/layo
 import { load, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
 import { unitName } from "../../../parts/unit_name.js";
-import { gradeOf } from "../../../subjects/meetings/details.js";
-import { planFromTemplate } from "../../../subjects/meetings/meeting_form.js";
-import { USAGE_COLUMNS } from "../../../subjects/meetings/template_usage.js";
+import { gradeOf } from "../../../subjects/activities/details.js";
+import { planFromTemplate } from "../../../subjects/activities/activity_form.js";
+import { USAGE_COLUMNS } from "../../../subjects/activities/template_usage.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay } from "../../../texts/formats.js";
 import { changeTemplate, materialOf, reviewTemplate } from "./material.js";
@@ -23,7 +23,7 @@ async function toggleSharing({ id, shared_at }) {
   const unshare = () => post("/campaign/templates/{template_id}/unshare", request);
   await (shared_at ? unshare() : share());
   return {
-    done: t(shared_at ? "meetings.template.unshared" : "meetings.template.shared"),
+    done: t(shared_at ? "activities.template.unshared" : "activities.template.shared"),
     undo: shared_at ? share : unshare,
   };
 }
@@ -33,14 +33,14 @@ async function toggleSharing({ id, shared_at }) {
  * @param {Unit} unit
  */
 function actionsOf(template, unit) {
-  const sharing = t(template.shared_at ? "meetings.template.unshare" : "meetings.template.share");
+  const sharing = t(template.shared_at ? "activities.template.unshare" : "activities.template.share");
   // All units see the party's templates anyway.
   const canShare = unit.kind !== "party";
   const own = [
-    button(t("meetings.change"), () => changeTemplate(template), { icon: "pencil" }),
+    button(t("activities.change"), () => changeTemplate(template), { icon: "pencil" }),
     canShare && button(sharing, () => act(() => toggleSharing(template))),
   ];
-  const actions = button(t("meetings.plan"), () => planFromTemplate(unit, template), {
+  const actions = button(t("activities.plan"), () => planFromTemplate(unit, template), {
     variant: "primary",
     icon: "plus",
   });
@@ -49,7 +49,7 @@ function actionsOf(template, unit) {
 
 /** @param {Campaign["ReviewResponse"][]} reviews */
 function reviewList(reviews) {
-  if (!reviews.length) return empty(t("meetings.template.no_reviews"));
+  if (!reviews.length) return empty(t("activities.template.no_reviews"));
   return rows(
     reviews.map((each) => ({
       title: unitName(each.unit),
@@ -72,17 +72,17 @@ export default function templateScreen({ path: { id = "" }, unit }) {
   const path = { template_id: id.toLowerCase() };
   const template = load(() => get("/campaign/templates/{template_id}", { path, query: {} }));
   const reviews = load(() => getAll("/campaign/templates/{template_id}/reviews", { path }));
-  const back = { label: t("meetings.templates"), address: addressOf("/meetings/templates") };
+  const back = { label: t("activities.templates"), address: addressOf("/activities/templates") };
   /** @param {Template} loaded */
   const cards = (loaded) => {
-    const title = t("meetings.template.reviews", { count: loaded.reviews });
-    const actions = button(t("meetings.template.review"), () => reviewTemplate(loaded, unit.code));
-    return html`<div class="split">${card({ title: t("meetings.material") }, materialOf(loaded))}
+    const title = t("activities.template.reviews", { count: loaded.reviews });
+    const actions = button(t("activities.template.review"), () => reviewTemplate(loaded, unit.code));
+    return html`<div class="split">${card({ title: t("activities.material") }, materialOf(loaded))}
       <div class="stack">${usageCard(loaded)}${card({ title, actions }, part(reviews, reviewList))}</div></div>`;
   };
   return () => {
     const { value } = template;
     const heading = value && { title: value.title, subtitle: unitName(value.unit), ...actionsOf(value, unit) };
-    return page({ title: t("meetings.template"), ...heading, back }, part(template, cards));
+    return page({ title: t("activities.template"), ...heading, back }, part(template, cards));
   };
 }

@@ -1,4 +1,4 @@
-/** `/doors/workplaces/{id}`: a workplace, with its meetings and conversations. */
+/** `/doors/workplaces/{id}`: a workplace, with its activities and conversations. */
 
 /** @import { Screen } from "../../../types.js" */
 import { get, patch, remove } from "../../../api/client.js";
@@ -8,8 +8,8 @@ import { button, card, dateBadge, empty, page, rows } from "../../../parts/layou
 import { load, part } from "../../../parts/loading.js";
 import { askAndAct, leaveFor } from "../../../parts/notice.js";
 import { unitName } from "../../../parts/unit_name.js";
-import { FIRST_KIND, kindWith } from "../../../subjects/meetings/details.js";
-import { planMeeting } from "../../../subjects/meetings/meeting_form.js";
+import { FIRST_KIND, kindWith } from "../../../subjects/activities/details.js";
+import { planActivity } from "../../../subjects/activities/activity_form.js";
 import { t } from "../../../texts/app/index.js";
 import { formatInstant } from "../../../texts/formats.js";
 import { reportButton } from "../results/report_form.js";
@@ -30,7 +30,7 @@ export default function workplaceScreen({ path, unit, session }) {
   });
   const reports = reportList(unit.code, async () => (await read()).name);
   /** @param {Workplace} value */
-  const view = (value) => html`${meetingsCard(value)}${card({ title: t("doors.conversations") }, reports())}`;
+  const view = (value) => html`${activitiesCard(value)}${card({ title: t("doors.conversations") }, reports())}`;
   return () => {
     const { value } = workplace;
     const heading = { title: value?.name ?? t("workplaces.workplace"), subtitle: value && unitName(value.unit) };
@@ -48,25 +48,25 @@ const buttonsOf = (workplace) => ({
 });
 
 /** @param {Workplace} workplace */
-function meetingsCard({ name, activities, actingUnit }) {
-  // An open meeting would put the workplace on the public page.
+function activitiesCard({ name, activities, actingUnit }) {
+  // An open activity would put the workplace on the public page.
   const preset = {
     kind: kindWith("at_workplace") ?? FIRST_KIND,
     place: name,
     open: false,
     closed_reason: t("workplaces.closed_reason"),
   };
-  const plan = () => planMeeting({ code: actingUnit }, preset);
+  const plan = () => planActivity({ code: actingUnit }, preset);
   const entries = activities.map(({ id, title, starts_at }) => ({
     lead: dateBadge(starts_at),
-    title: html`<a href=${addressOf(`/meetings/${id}`)}>${title}</a>`,
+    title: html`<a href=${addressOf(`/activities/${id}`)}>${title}</a>`,
     about: formatInstant(starts_at),
   }));
   return card(
-    { title: t("meetings.title"), actions: button(t("workplaces.plan"), plan, { icon: "calendar-days" }) },
+    { title: t("activities.title"), actions: button(t("workplaces.plan"), plan, { icon: "calendar-days" }) },
     entries.length
       ? html`${rows(entries)}<p class="soft">${t("table.total", { count: entries.length })}</p>`
-      : empty(t("workplaces.no_meetings")),
+      : empty(t("workplaces.no_activities")),
   );
 }
 

@@ -3,7 +3,7 @@
 /** @import { Context } from "../../../types.js" */
 import { getAll } from "../../../api/client.js";
 import { html, nothing } from "../../../parts/html.js";
-import { USAGE_COLUMNS } from "../../../subjects/meetings/template_usage.js";
+import { USAGE_COLUMNS } from "../../../subjects/activities/template_usage.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, formatShare, today } from "../../../texts/formats.js";
 import { curveColumns, groupingsOf, groupName, readRetention } from "../retention.js";
@@ -35,12 +35,12 @@ async function readTrials(from, to) {
 
 /** @type {(unit: string, from: string, to: string) => Promise<Lessons["templates"]>} */
 async function readTemplates(unit, from, to) {
-  const templates = await getAll("/campaign/templates", { query: { unit, from, to, own_meetings: true } });
+  const templates = await getAll("/campaign/templates", { query: { unit, from, to, own_activities: true } });
   return templates
-    .filter(({ meetings }) => meetings)
-    .sort((a, b) => b.meetings - a.meetings)
+    .filter(({ activities }) => activities)
+    .sort((a, b) => b.activities - a.activities)
     .slice(0, MAX_TEMPLATES)
-    .map(({ title, meetings, participants, guests, grade }) => ({ title, meetings, participants, guests, grade }));
+    .map(({ title, activities, participants, guests, grade }) => ({ title, activities, participants, guests, grade }));
 }
 
 /**
@@ -97,7 +97,7 @@ function trialResult(trial) {
 export function lessonSections(lessons) {
   const { trials, templates } = lessons;
   const usage = table(
-    [t("meetings.template"), ...USAGE_COLUMNS.map(({ label }) => label)],
+    [t("activities.template"), ...USAGE_COLUMNS.map(({ label }) => label)],
     templates.map((template) => [template.title, ...USAGE_COLUMNS.map(({ cell }) => cell(template))]),
   );
   const aboutTrials = note(t(trials.length ? "annual_report.about_trials" : "annual_report.no_trials"));

@@ -9,7 +9,7 @@ import { html, nothing } from "../../../parts/html.js";
 import { button, card, rows } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { unitName } from "../../../parts/unit_name.js";
-import { inviteToCourse, inviteToMeeting } from "../../../subjects/members/invite.js";
+import { inviteToCourse, inviteToActivity } from "../../../subjects/members/invite.js";
 import { roleName } from "../../../subjects/posts/own_posts.js";
 import { t } from "../../../texts/app/index.js";
 import { addDays, firstDay, formatDay, today } from "../../../texts/formats.js";
@@ -39,9 +39,9 @@ export function journeySteps(journey, member, scopes, unit) {
   /** @type {(title: string, state: Membership["Step"] | null) => Step} */
   const training = (title, state) =>
     step(title, state?.completed_on, dated("person.offered", state?.offered_on) ?? dated("person.due", state?.due_on));
-  const toMeeting = !member.left_on && (scopes.includes("mail:invite") || scopes.includes("mail:send"));
-  const toCourse = toMeeting && (scopes.includes("training:offer") || scopes.includes("training:write"));
-  /** @type {(base: Step, invite: typeof inviteToMeeting | false) => Step} */
+  const toActivity = !member.left_on && (scopes.includes("mail:invite") || scopes.includes("mail:send"));
+  const toCourse = toActivity && (scopes.includes("training:offer") || scopes.includes("training:write"));
+  /** @type {(base: Step, invite: typeof inviteToActivity | false) => Step} */
   const withInvitation = (base, invite) => ({
     ...base,
     action: invite ? textButton(t("person.invite"), () => invite([member.id], unit), base.title) : null,
@@ -58,7 +58,7 @@ export function journeySteps(journey, member, scopes, unit) {
     owed.digital_introduction && training(t("calls.introduction"), journey.introduction),
     owed.member_education &&
       withInvitation(training(t("person.education"), journey.education), toCourse && inviteToCourse),
-    withInvitation(step(t("person.first_meeting"), journey.first_activity_on), toMeeting && inviteToMeeting),
+    withInvitation(step(t("person.first_activity"), journey.first_activity_on), toActivity && inviteToActivity),
     step(t("calls.task"), journey.first_task_on),
   ];
   const shown = steps

@@ -6,4 +6,4 @@ import { t } from "../../../texts/public/index.js";
 
 /** The page when there is nothing more to answer. @param {Ending} name */
 export const ending = (name) =>
-  deadEnd(t(`answer.end.${name}`), t(`answer.end.${name}_about`), button(t("meet.to_meetings"), addresses.meet));
+  deadEnd(t(`answer.end.${name}`), t(`answer.end.${name}_about`), button(t("meet.to_activities"), addresses.meet));

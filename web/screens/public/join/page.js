@@ -86,7 +86,7 @@ function lastStep(progress, place, { fee_text, payment_url }) {
     <p>${t(hasJoined ? "join.done_next" : "join.waiting_next")}</p>
     <div class="buttons">
       ${hasJoined ? ownPage : nothing}
-      ${button(t("meet.to_meetings"), `${addresses.meet}/${progress.unit}`)}
+      ${button(t("meet.to_activities"), `${addresses.meet}/${progress.unit}`)}
     </div>`;
   return step(
     t(hasJoined ? "join.done" : "join.waiting"),

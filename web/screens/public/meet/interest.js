@@ -1,7 +1,7 @@
 /** The form with which a visitor asks to be contacted, and the receipts that let them take it back. */
 
 /** @import { Fields, Values } from "../../../parts/fields.js" */
-/** @import { Meeting } from "./meetings.js" */
+/** @import { Activity } from "./activities.js" */
 import { post } from "../../../api/client.js";
 import { ApiError, hasCode, newId, Unreachable } from "../../../api/requests.js";
 import { linkValue } from "../../../parts/address.js";
@@ -15,10 +15,10 @@ import { nameIn } from "../../../parts/organisation.js";
 import { via } from "../../../parts/via.js";
 import { programme } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
-import { description, meetingFacts } from "./meetings.js";
+import { description, activityFacts } from "./activities.js";
 
 /** @typedef {Membership["InterestRequest"]["wish"]} Wish */
-/** @typedef {{token: string, unit: string, wish: Wish, meeting: Meeting | undefined, isInvited?: boolean}} Receipt */
+/** @typedef {{token: string, unit: string, wish: Wish, activity: Activity | undefined, isInvited?: boolean}} Receipt */
 
 const RECEIPTS = "receipts";
 
@@ -81,17 +81,17 @@ const addReceipt = (receipt) => sessionStorage.setItem(RECEIPTS, JSON.stringify(
  * Signs up the prospect whom the link was mailed to. Returns false if the link no longer works.
  * @param {string} invitation_token
  * @param {string} unit
- * @param {Meeting} meeting
+ * @param {Activity} activity
  */
-async function signUpInvited(invitation_token, unit, meeting) {
-  const body = { invitation_token, activity_id: meeting.id, series: Boolean(meeting.dates) };
+async function signUpInvited(invitation_token, unit, activity) {
+  const body = { invitation_token, activity_id: activity.id, series: Boolean(activity.dates) };
   try {
     await post("/membership/interest/invited", { body, token: null });
   } catch (error) {
     if (hasCode(error, "not_found")) return false;
     throw error;
   }
-  addReceipt({ token: newId(), unit, wish: "come", meeting, isInvited: true });
+  addReceipt({ token: newId(), unit, wish: "come", activity, isInvited: true });
   return true;
 }
 
@@ -140,9 +140,9 @@ const personFields = (fields, place, isGuest) => html`
  * Opens the form. Returns whether it was sent.
  * @param {Access["Branch"]} branch
  * @param {Wish} wish
- * @param {Meeting} [meeting]
+ * @param {Activity} [activity]
  */
-export async function askForContact({ code: unit, name: place }, wish, meeting) {
+export async function askForContact({ code: unit, name: place }, wish, activity) {
   let isSent = false;
   const save = async (/** @type {Values} */ values) => {
     const person = { name: values.text("name"), phone: values.optional("phone"), email: values.optional("email") };
@@ -150,14 +150,14 @@ export async function askForContact({ code: unit, name: place }, wish, meeting) 
     if (!values.isTicked("consent")) throw new Invalid({ consent: t("meet.no_consent") });
     if (values.isTicked("wants_mail") && !person.email) throw new Invalid({ email: t("meet.no_email") });
     const origin = {
-      activity_id: meeting?.id ?? null,
-      series: Boolean(meeting?.dates),
+      activity_id: activity?.id ?? null,
+      series: Boolean(activity?.dates),
       conversation_id: idInLink("c"),
       wants_mail: values.isTicked("wants_mail"),
       via: via(),
     };
     const token = await register({ unit, wish, ...person, consent: true, ...origin }).catch(explainLimit);
-    addReceipt({ token, unit, wish, meeting });
+    addReceipt({ token, unit, wish, activity });
     sessionStorage.setItem(VISITOR, JSON.stringify(person));
     isSent = true;
   };
@@ -165,9 +165,9 @@ export async function askForContact({ code: unit, name: place }, wish, meeting) 
     title: t(`meet.wish.${wish}`),
     submit: t("meet.send"),
     fields: (fields) => html`
-      ${meeting ? meetingFacts(meeting) : html`<p>${t(`meet.about.${wish}`)}</p>`}
-      ${meeting ? description(meeting) : nothing}
-      ${personFields(fields, place, Boolean(meeting))}`,
+      ${activity ? activityFacts(activity) : html`<p>${t(`meet.about.${wish}`)}</p>`}
+      ${activity ? description(activity) : nothing}
+      ${personFields(fields, place, Boolean(activity))}`,
     save,
   });
   return isSent;

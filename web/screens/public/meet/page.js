@@ -1,9 +1,9 @@
-/** The public page of a branch: join, ask for a call, or come to an open meeting. */
+/** The public page of a branch: join, ask for a call, or come to an open activity. */
 
 /** @import { Content, PublicContext, Screen } from "../../../types.js" */
 /** @import { Resource } from "../../../parts/loading.js" */
 /** @import { Receipt, Wish } from "./interest.js" */
-/** @import { Meeting } from "./meetings.js" */
+/** @import { Activity } from "./activities.js" */
 import { get } from "../../../api/client.js";
 import { linkValue } from "../../../parts/address.js";
 import { loadStyles } from "../../../parts/drawing.js";
@@ -17,7 +17,7 @@ import { addresses, programme } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
 import { branchCodeIn, readBranches } from "./branches.js";
 import { answerInvitation, askForContact, idInLink, invitationToken, receipts } from "./interest.js";
-import { invitation, meetingFacts, meetingList, readMeetings, seriesButton, startOf } from "./meetings.js";
+import { invitation, activityFacts, activityList, readActivities, seriesButton, startOf } from "./activities.js";
 import { removal } from "./removal.js";
 import { withdrawal } from "./withdrawal.js";
 
@@ -25,12 +25,12 @@ await loadStyles(new URL("meet.css", import.meta.url));
 
 /** @typedef {Access["Branch"]} Branch */
 
-/** A link to a meeting shows its invitation, although the tab has sent something before. */
+/** A link to an activity shows its invitation, although the tab has sent something before. */
 const tokenAtStart = receipts()[0]?.token;
 
-/** @param {Meeting} meeting */
+/** @param {Activity} activity */
 const isSignedUp = ({ id }) =>
-  receipts().some(({ meeting }) => (meeting?.dates ?? [meeting]).some((each) => each?.id === id));
+  receipts().some(({ activity }) => (activity?.dates ?? [activity]).some((each) => each?.id === id));
 
 /**
  * @param {string} title
@@ -41,29 +41,29 @@ const hero = (title, content) => html`<section class="hero"><h1 tabindex="-1">${
 /**
  * @param {Branch} branch
  * @param {Wish} wish
- * @param {Meeting} [meeting]
+ * @param {Activity} [activity]
  */
-async function ask(branch, wish, meeting) {
-  const token = meeting?.id === idInLink("a") && invitationToken();
-  const needsForm = token && meeting ? await answerInvitation(token, branch.code, meeting) : true;
-  if (needsForm && !(await askForContact(branch, wish, meeting))) return;
+async function ask(branch, wish, activity) {
+  const token = activity?.id === idInLink("a") && invitationToken();
+  const needsForm = token && activity ? await answerInvitation(token, branch.code, activity) : true;
+  if (needsForm && !(await askForContact(branch, wish, activity))) return;
   document.querySelector("h1")?.focus();
   scrollTo(0, 0);
 }
 
 /**
- * The top of the page: thanks for the latest request, else the meeting that the link is about, else a welcome.
+ * The top of the page: thanks for the latest request, else the activity that the link is about, else a welcome.
  * @param {Branch} branch
  * @param {Receipt[]} sent
- * @param {Meeting | undefined} linked
- * @param {Meeting[]} meetings
+ * @param {Activity | undefined} linked
+ * @param {Activity[]} activities
  */
-function greeting(branch, sent, linked, meetings) {
+function greeting(branch, sent, linked, activities) {
   const [latest] = sent;
   const place = branch.name;
   const isInvited = linked && !isSignedUp(linked);
   const come = isInvited ? [button(t("meet.come"), () => ask(branch, "come", linked), { variant: "primary" })] : [];
-  const comeToAll = isInvited ? seriesButton(linked, meetings, (series) => ask(branch, "come", series)) : nothing;
+  const comeToAll = isInvited ? seriesButton(linked, activities, (series) => ask(branch, "come", series)) : nothing;
   const join = button(t("meet.wish.join"), `${addresses.join}/${branch.code}${location.hash}`, {
     variant: isInvited ? "secondary" : "primary",
   });
@@ -72,23 +72,23 @@ function greeting(branch, sent, linked, meetings) {
   const actions = html`<div class="buttons">${come}${comeToAll}${join}${call}</div>`;
   if (isInvited && latest?.token === tokenAtStart) return hero(linked.title, html`${invitation(linked)}${actions}`);
   if (!latest) return hero(t("meet.welcome", { place }), html`<p>${t("meet.welcome_about")}</p>${actions}`);
-  const { meeting } = latest;
+  const { activity } = latest;
   const count = programme.obligations.welcome_call?.within_days;
   const thanks = count ? t("meet.thanks", { place, count }) : t("meet.thanks_soon", { place });
-  return hero(meeting ? t("meet.see_you", { time: startOf(meeting) }) : thanks, actions);
+  return hero(activity ? t("meet.see_you", { time: startOf(activity) }) : thanks, actions);
 }
 
 /** @param {Receipt} receipt */
-function receiptCard({ token, unit, wish, meeting, isInvited }) {
-  if (meeting && isInvited)
+function receiptCard({ token, unit, wish, activity, isInvited }) {
+  if (activity && isInvited)
     return card(
       { title: t("meet.signed_up") },
-      html`${meetingFacts(meeting)}<p class="soft">${t("meet.confirmation")}</p>`,
+      html`${activityFacts(activity)}<p class="soft">${t("meet.confirmation")}</p>`,
     );
   const address = `${location.origin}${addresses.meet}/${unit}#w=${token}`;
   return card(
     { title: t(`meet.sent.${wish}`) },
-    html`${meeting ? meetingFacts(meeting) : nothing}
+    html`${activity ? activityFacts(activity) : nothing}
       <p class="soft">${t("meet.keep_link")}</p>
       ${copyableLink(address)}
       <p><a href=${address}>${t("meet.remove")}</a></p>`,
@@ -97,28 +97,28 @@ function receiptCard({ token, unit, wish, meeting, isInvited }) {
 
 /**
  * @param {Branch} branch
- * @param {Resource<Meeting[]>} meetings
+ * @param {Resource<Activity[]>} activities
  * @param {string | null | undefined} email The branch's contact address. It is undefined while unknown.
  */
-function branchPage(branch, meetings, email) {
+function branchPage(branch, activities, email) {
   const sent = receipts().filter(({ unit }) => unit === branch.code);
-  const linked = meetings.value?.find(({ id }) => id === idInLink("a"));
-  const isOver = idInLink("a") && meetings.value && !linked;
+  const linked = activities.value?.find(({ id }) => id === idInLink("a"));
+  const isOver = idInLink("a") && activities.value && !linked;
   const none = empty(
-    t("meet.no_meetings"),
+    t("meet.no_activities"),
     button(t("meet.wish.come"), () => ask(branch, "come")),
   );
-  const come = (/** @type {Meeting} */ meeting) => ask(branch, "come", meeting);
-  const list = part(meetings, (all) => (all.length ? meetingList(all, come, isSignedUp) : none));
+  const come = (/** @type {Activity} */ activity) => ask(branch, "come", activity);
+  const list = part(activities, (all) => (all.length ? activityList(all, come, isSignedUp) : none));
   // The welcome must not turn into the invitation under the visitor's finger.
-  if (idInLink("a") && !meetings.value && !meetings.error) return list;
-  // The greeting shows the linked meeting already.
-  const isOnly = linked && meetings.value?.length === 1 && !sent.length;
+  if (idInLink("a") && !activities.value && !activities.error) return list;
+  // The greeting shows the linked activity already.
+  const isOnly = linked && activities.value?.length === 1 && !sent.length;
   return html`
-    ${isOver ? html`<p class="ds-alert" data-color="info">${t("meet.meeting_over")}</p>` : nothing}
+    ${isOver ? html`<p class="ds-alert" data-color="info">${t("meet.activity_over")}</p>` : nothing}
     <div class="meet">
-      <div class="stack">${greeting(branch, sent, linked, meetings.value ?? [])}${sent.map(receiptCard)}</div>
-      ${isOnly ? nothing : card({ title: t("meet.open_meetings") }, list)}
+      <div class="stack">${greeting(branch, sent, linked, activities.value ?? [])}${sent.map(receiptCard)}</div>
+      ${isOnly ? nothing : card({ title: t("meet.open_activities") }, list)}
     </div>
     ${email ? html`<p class="elsewhere anywhere">${t("meet.write")} ${mailLink(email)}</p>` : nothing}
     ${email === null ? html`<p class="elsewhere anywhere">${t("meet.no_address")}</p>` : nothing}
@@ -148,7 +148,7 @@ export default function meet({ path }) {
     if (organisation.place) document.title = `${t("meet.title")} – ${nameIn(organisation.place)}`;
     return all;
   });
-  const meetings = load(async () => (code ? readMeetings(code) : []));
+  const activities = load(async () => (code ? readActivities(code) : []));
   const contact = load(async () =>
     code ? get("/membership/units/{code}/contact-address", { path: { code }, token: null }) : null,
   );
@@ -160,6 +160,6 @@ export default function meet({ path }) {
   return () =>
     part(branches, (all) => {
       const branch = all.find((each) => each.code === code);
-      return branch ? branchPage(branch, meetings, contact.value?.email) : chooseUnit();
+      return branch ? branchPage(branch, activities, contact.value?.email) : chooseUnit();
     });
 }

@@ -8,7 +8,7 @@ import { idInLink, withdraw } from "./interest.js";
 
 export function removal() {
   const token = idInLink("w");
-  const onward = button(t("meet.to_meetings"), location.pathname);
+  const onward = button(t("meet.to_activities"), location.pathname);
   // The service accepts any token, so a cut link would seem to have deleted something.
   if (!token) return () => deadEnd(t("meet.cut_link"), t("meet.cut_link_about"), onward);
   let isRemoved = false;

@@ -7,7 +7,7 @@ import { button, deadEnd } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
 import { t } from "../../../texts/public/index.js";
-import { startOf } from "./meetings.js";
+import { startOf } from "./activities.js";
 
 /** Returns null if the link is wrong or too old. @param {string} token */
 async function read(token) {
@@ -22,7 +22,7 @@ async function read(token) {
 /** @param {string} token */
 export function withdrawal(token) {
   const signup = load(() => read(token));
-  const onward = button(t("meet.to_meetings"), location.pathname);
+  const onward = button(t("meet.to_activities"), location.pathname);
   const withdraw = (/** @type {boolean} */ series) =>
     act(async () => {
       await post("/campaign/guest-signups/withdraw", { body: { token, series }, token: null });
@@ -33,7 +33,7 @@ export function withdrawal(token) {
     const isLeft = value.is_withdrawn || value.is_over;
     const all = button(t(isLeft ? "meet.withdraw_later" : "meet.withdraw_series"), () => withdraw(true));
     const others = html`${value.later_dates ? all : nothing}${onward}`;
-    if (isLeft) return deadEnd(t(value.is_withdrawn ? "meet.withdrawn" : "meet.meeting_over"), about, others);
+    if (isLeft) return deadEnd(t(value.is_withdrawn ? "meet.withdrawn" : "meet.activity_over"), about, others);
     const label = t(value.later_dates ? "meet.withdraw_one" : "meet.withdraw");
     const buttons = html`${button(label, () => withdraw(false), { variant: "primary" })}${others}`;
     return deadEnd(t("meet.withdraw_title"), about, buttons);

@@ -57,7 +57,7 @@ const step = (petition, title, content) =>
 
 /** @param {Petition} petition */
 const meetLink = ({ unit, unit_kind }) =>
-  button(t("meet.to_meetings"), unit_kind === "branch" ? `${addresses.meet}/${unit}` : addresses.meet);
+  button(t("meet.to_activities"), unit_kind === "branch" ? `${addresses.meet}/${unit}` : addresses.meet);
 
 /** @param {Petition} petition */
 function ending(petition) {
@@ -116,7 +116,7 @@ export default function petitionPage({ path }) {
   }
   return () => {
     if (petition.value === null)
-      return deadEnd(t("petition.missing"), t("petition.missing_about"), button(t("meet.to_meetings"), addresses.meet));
+      return deadEnd(t("petition.missing"), t("petition.missing_about"), button(t("meet.to_activities"), addresses.meet));
     const content = part(petition, (loaded) => loaded && view(loaded));
     return petition.value ? content : page({ title: t("petition.title") }, content);
   };

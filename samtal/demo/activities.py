@@ -1,0 +1,234 @@
+"""The branches' meetings, from planning to report, and the party's yearly conference."""
+
+from collections.abc import Iterator
+from datetime import date, datetime, time, timedelta
+from itertools import cycle
+from math import sqrt
+from random import Random
+from typing import NamedTuple
+
+from infra import clock
+from infra.domain.tree import ROOT
+from samtal.demo import people, annual_plan
+from samtal.demo.facts import Count, Fact, Request
+from samtal.demo.members import Member
+from samtal.demo.plan import Branch, Plan
+from samtal.demo.profiles import FEATURED
+
+
+class Subject(NamedTuple):
+    """What a meeting is about, with the numbers of members and guests in the demo branch."""
+
+    kind: str
+    title: str
+    place: str
+    members: int
+    guests: int
+
+
+class Activity(NamedTuple):
+    id: str
+    branch: Branch
+    day: date
+    subject: Subject
+
+
+DECISION_MEETING = "decision_meeting"
+DOORS = Subject("door_knocking", "Dörrknackning", "Samling på torget", 8, 1)
+CIRCLE = Subject("study_circle", "Studiecirkel: skolan", "Föreningslokalen", 7, 0)
+COFFEE = Subject("social", "Fika för nya medlemmar", "Föreningslokalen", 8, 3)
+EVENINGS = (
+    Subject("theme_meeting", "Öppet möte om skolan", "Folkets hus", 14, 16),
+    COFFEE,
+    Subject("union_meeting", "Facklig kväll om arbetsmiljö", "Sjukhuset", 8, 7),
+    Subject("language_evening", "Språkkafé", "Biblioteket", 4, 14),
+    Subject("theme_meeting", "Samtal om vården", "Kulturhuset", 12, 20),
+    Subject("study_circle", "Studiecirkel: vår kommun", "Föreningslokalen", 7, 2),
+    Subject("maths_help", "Mattehjälp", "Biblioteket", 3, 9),
+    Subject("theme_meeting", "Trygg i centrum?", "Kulturhuset", 11, 18),
+    Subject(DECISION_MEETING, "Medlemsmöte", "Folkets hus", 20, 0),
+)
+TUESDAY, THURSDAY, SATURDAY = 1, 3, 5
+PLANNED_AHEAD = timedelta(days=56)
+TO_REPORT = 2
+"""The demo branch reports a meeting once this many later ones are held, so some always wait."""
+
+EVALUATION = {"worked": "Många nya ansikten kom till tals.", "improve": "Bjud in tidigare."}
+WISHES = ("come", "come", "join", "come")
+"""What the guests who sign up on the public page ask for."""
+
+
+def yearly_counts(plan: Plan, year: int) -> dict[Branch, int]:
+    """Return the number of meetings that each branch reports. Most begin in the second year."""
+    reporting = [each for each in plan.branches if year > plan.years[0] or each.code in FEATURED]
+    return {branch: usual_count(plan, branch, year) for branch in reporting}
+
+
+def usual_count(plan: Plan, branch: Branch, year: int) -> int:
+    """Return how many meetings a branch holds. The number settles after three years."""
+    growth = branch.profile.growth * min(2, year - plan.years[0])
+    return max(0, round(branch.profile.activities * sqrt(branch.size / 50)) + growth)
+
+
+def generate(plan: Plan) -> list[Activity]:
+    """Return the meetings until the end of next year, in order of their days."""
+    activities = []
+    for year in (*plan.years, plan.today.year + 1):
+        for day, branch, number in plan.schedule(yearly_counts(plan, year), year, _activity_weight):
+            subject, weekday = (
+                EVENINGS[(number * 2 // 3 + int(branch.is_demo)) % len(EVENINGS)],
+                TUESDAY,
+            )
+            if branch.profile.knocks_doors and number % 3 == 1:
+                subject, weekday = DOORS, SATURDAY
+            activity_id = plan.id("meeting", branch.code, year, number)
+            activities.append(Activity(activity_id, branch, _next(weekday, day), subject))
+        # The party has one activity to show on 2 January.
+        activities.append(
+            Activity(plan.id("new year", year), plan.branches[1], date(year, 1, 1), COFFEE)
+        )
+    # A branch with a programme officer always has something in its calendar.
+    for number, branch in enumerate(plan.branches[1:]):
+        if "programme_officer" in branch.profile.posts:
+            day = _next(THURSDAY, plan.day(12 + number % 12))
+            activities.append(Activity(plan.id("meeting", branch.code), branch, day, EVENINGS[-1]))
+    return sorted(activities, key=lambda activity: activity.day)
+
+
+def _activity_weight(day: date) -> float:
+    """Branches rest in July and over Christmas."""
+    return float(day.month != 7 and (1, 7) <= (day.month, day.day) <= (12, 12))
+
+
+def _next(weekday: int, day: date) -> date:
+    return day + timedelta(days=(weekday - day.weekday()) % 7)
+
+
+def planning(plan: Plan, activity: Activity, members: list[Member]) -> Fact:
+    """Plan a meeting. In the demo branch, members sign up unless it is over already."""
+    planned_on = activity.day - PLANNED_AHEAD
+    steps = [Request("campaign", "/activities", _body(plan, activity))]
+    if activity.branch.is_demo and activity.day > plan.today:
+        steps += _signups(plan, activity, members, max(planned_on, plan.started_on))
+    return Fact(planned_on, steps)
+
+
+def _body(plan: Plan, activity: Activity) -> dict[str, object]:
+    day, subject = activity.day, activity.subject
+    starts_at = datetime.combine(day, time(11 if subject is DOORS else 18), clock.TIME_ZONE)
+    return {
+        "id": activity.id,
+        "unit": activity.branch.code,
+        "kind": subject.kind,
+        "title": subject.title,
+        "mode": "physical",
+        "place": subject.place,
+        "starts_at": starts_at.isoformat(),
+        "ends_at": (starts_at + timedelta(hours=2)).isoformat(),
+        **annual_plan.links(plan, subject.kind, day),
+    }
+
+
+def _signups(plan: Plan, activity: Activity, members: list[Member], on: date) -> list[Request]:
+    """Return the members' sign-ups. A meeting that is further away has fewer."""
+    usual = activity.subject.members * (1 - 0.8 * (activity.day - on) / PLANNED_AHEAD)
+    staying = [member for member in members if not member.left_on]
+    path = f"/activities/{activity.id}/signups"
+    return [
+        Request("campaign", path, {"id": plan.id("sign-up", activity.id, each), "member_id": each})
+        for each in _draw_members(plan.random("sign-ups", activity.id), staying, on, usual)
+    ]
+
+
+def _draw_members(rng: Random, members: list[Member], day: date, usual: float) -> list[str]:
+    """Return the ids of about `usual` members. Active and new members come most often."""
+    there = [member for member in members if member.is_member_on(day)]
+    weights = [12 if m.is_active or (day - m.joined_on).days < 120 else 1 for m in there]
+    drawn = rng.choices(there, weights, k=max(2, round(usual * rng.uniform(0.8, 1.4))))
+    return sorted({member.id for member in drawn})
+
+
+def series(plan: Plan, members: list[Member]) -> Iterator[Fact]:
+    """Plan six Thursdays that people can also join online. The first has a waiting list."""
+    activity = Activity(plan.id("series"), plan.demo, _next(THURSDAY, plan.day(14)), CIRCLE)
+    signups = _signups(plan, activity, members, plan.started_on)
+    body = _body(plan, activity) | {"mode": "hybrid", "link": "https://mote.example.org/skolan"}
+    body |= {"entry_id": None, "limit": max(1, len(signups) - 1), "every": "week", "count": 6}
+    yield Fact(plan.started_on, [Request("campaign", "/activities/series", body), *signups])
+
+
+def next_open(plan: Plan, activities: list[Activity]) -> list[Activity]:
+    """Return the demo branch's meetings for guests that are planned at the first run."""
+    last_day = plan.started_on + PLANNED_AHEAD
+    coming = [m for m in activities if m.branch.is_demo and plan.started_on < m.day <= last_day]
+    return [activity for activity in coming if activity.subject.guests > DOORS.guests]
+
+
+def guests(plan: Plan, activities: list[Activity]) -> Iterator[Fact]:
+    """Yield those who sign up on the demo branch's public page."""
+    chosen = cycle(next_open(plan, activities)[:2])
+    for phone, wish, activity in zip(people.MOBILE_NUMBERS, WISHES, chosen, strict=False):
+        body = {
+            "id": plan.id("guest", phone),
+            "token": plan.id("guest's token", phone),
+            "unit": plan.demo.code,
+            "wish": wish,
+            "name": people.draw_name(plan.random(phone)),
+            "phone": phone,
+            "consent": True,
+            "activity_id": activity.id,
+        }
+        count = Count("prospects", plan.started_on, plan.demo.path)
+        yield Fact(plan.started_on, [Request("membership", "/interest", body)], [count])
+
+
+def reports(
+    plan: Plan, activities: list[Activity], members: dict[Branch, list[Member]]
+) -> Iterator[Fact]:
+    own = [activity for activity in activities if activity.branch.is_demo]
+    delayed = {first.id: later.day for first, later in zip(own, own[TO_REPORT:], strict=False)}
+    for activity in activities:
+        _, branch, day, subject = activity
+        if day >= plan.today:
+            break
+        rng, path = plan.random("report", activity.id), f"/activities/{activity.id}"
+        size = 1 if branch.is_demo else 0.6
+        present = _draw_members(rng, members[branch], day, subject.members * size)
+        guests = round(subject.guests * size * rng.uniform(0.5, 1.5))
+        steps = [Request("campaign", f"{path}/attendance", {"members": present, "guests": guests})]
+        if branch.is_demo and rng.random() < 0.15:
+            evaluation = {"grade": rng.randint(3, 5), **EVALUATION}
+            steps.append(Request("campaign", f"{path}/evaluation", evaluation))
+        changes = {"local_activities": 1, "participants": len(present), "guests": guests}
+        changes["planning.open_activity"] = 1
+        if subject.kind == "union_meeting":
+            changes["union.activity"] = 1
+        counts = [Count(name, day, branch.path, change) for name, change in changes.items()]
+        reported_on = delayed.get(activity.id, day) + timedelta(days=1)
+        yield Fact(reported_on, steps, [] if subject.kind == DECISION_MEETING else counts)
+
+
+def conferences(plan: Plan) -> Iterator[Fact]:
+    """Yield the yearly conference. The districts and the branches with a chair attend."""
+    paths = [branch.path for branch in plan.branches if branch.profile.has_chair]
+    paths += [(district, ROOT) for district in plan.districts]
+    for year in plan.years:
+        day, conference_id = _next(SATURDAY, date(year, 11, 10)), plan.id("conference", year)
+        body = {
+            "id": conference_id,
+            "unit": ROOT,
+            "kind": "conference",
+            "title": "Verksamhetskonferens",
+            "mode": "physical",
+            "starts_at": f"{day}T09:00:00Z",
+            "ends_at": f"{day}T16:00:00Z",
+        }
+        attendance = {"units": [path[0] for path in paths]}
+        steps = [
+            Request("campaign", "/activities", body),
+            Request("campaign", f"/conferences/{conference_id}/attendance", attendance),
+        ]
+        counts = [Count(name, day, (ROOT,)) for name in ("local_activities", "planning.conference")]
+        for name in ("conference_attendance", "planning.attend_conference"):
+            counts += [Count(name, day, path) for path in paths]
+        yield Fact(day + timedelta(days=1), steps, counts)

@@ -1,0 +1,39 @@
+"""Publishes the events that participants get mail about, so that a series gives one message."""
+
+from collections import defaultdict
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import replace
+
+from sqlalchemy.orm import Session
+
+from infra.events import outbox
+from services.campaign.activities.events import AnnouncedFact, SignupFact, SignupRecorded
+from services.campaign.activities.models import Activity
+
+PENDING = "pending_announcements"
+
+
+def announce(session: Session, activity: Activity, *facts: AnnouncedFact) -> None:
+    """Append the events to the outbox, or hold them until the end of `one_change`."""
+    if PENDING not in session.info:
+        outbox.append(session, *facts)
+        return
+    for fact in facts:
+        person_id = (fact.member_id or fact.prospect_id) if isinstance(fact, SignupFact) else None
+        session.info[PENDING][type(fact), activity.series_id or activity.id, person_id].append(fact)
+
+
+@contextmanager
+def one_change(session: Session) -> Iterator[None]:
+    """Give `activity_ids` to the events of one type that concern the same series and person."""
+    groups: dict[object, list[AnnouncedFact]] = defaultdict(list)
+    session.info[PENDING] = groups
+    try:
+        yield
+    finally:
+        del session.info[PENDING]
+    for facts in groups.values():
+        facts.sort(key=lambda fact: isinstance(fact, SignupRecorded) and fact.waiting)
+        ids = [fact.activity_id for fact in facts] if len(facts) > 1 else None
+        outbox.append(session, *(replace(fact, activity_ids=ids) for fact in facts))

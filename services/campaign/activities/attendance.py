@@ -1,0 +1,230 @@
+"""Records the attendance of activities: members by id, guests as a number."""
+
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass
+from datetime import timedelta
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, ForeignKey, delete, func, select, update
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base, insert_ignore
+from infra.errors import invalid
+from infra.events import outbox
+from infra.domain.organisation.departures import departed
+from infra.validation.schema import from_attributes
+from services.campaign.known_members import (
+    MemberDeparture,
+    resolve_known_members,
+    resolve_member_ids,
+)
+from services.campaign.activities.events import ActivityAttended, ActivityReopened, AttendanceVoided
+from services.campaign.activities.models import Activity
+from services.campaign.activities.queries import get_activity
+from services.campaign.activities.schemas import AttendanceRequest
+from services.campaign.activities.use_cases import publish_activity, reserve_conference_year
+
+MAX_REGULARS = 40
+REGULARS_PERIOD = timedelta(days=365)
+
+
+class Attendance(Base):
+    __tablename__ = "attendance"
+
+    activity_id: Mapped[UUID] = mapped_column(ForeignKey("activity.id"), primary_key=True)
+    member_id: Mapped[UUID] = mapped_column(primary_key=True)
+
+
+class ProspectAttendance(Base):
+    __tablename__ = "prospect_attendance"
+
+    activity_id: Mapped[UUID] = mapped_column(ForeignKey("activity.id"), primary_key=True)
+    prospect_id: Mapped[UUID] = mapped_column(primary_key=True)
+
+
+class JoinedProspect(Base):
+    """The member that a prospect became. An activity still counts that visit as a guest's."""
+
+    __tablename__ = "joined_prospect"
+
+    prospect_id: Mapped[UUID] = mapped_column(primary_key=True)
+    member_id: Mapped[UUID] = mapped_column(index=True)
+
+
+@dataclass(frozen=True)
+class Attendees:
+    """The ids of the people who attended. The counts of the activity also include erased people."""
+
+    members: list[UUID]
+    """The ids of the members."""
+    prospects: list[UUID]
+    """The ids of the prospects."""
+
+
+@dataclass(frozen=True)
+class Regulars:
+    members: list[UUID]
+    """The ids of the members, the most frequent first."""
+
+
+def record_attendance(session: Session, activity: Activity, request: AttendanceRequest) -> None:
+    """Record attendees and the guest count, and mark the activity as held.
+
+    The caller must have locked the activity. Repeated calls add or remove attendees, and replace
+    the guest count.
+    """
+    if request.signatures is not None:
+        if not activity.rules.signatures:
+            raise invalid("signatures", "Only a petition has signatures. Leave the field out.")
+        activity.signatures = request.signatures
+    if not {*request.members, *request.prospects}.isdisjoint(request.absent):
+        raise invalid("absent", "A person is both present and absent. Name them only once.")
+    is_first = activity.hold(request.held_on)
+    ids_by_field = {f"members.{index}": each for index, each in enumerate(request.members)}
+    members = set(resolve_known_members(session, ids_by_field).values()) - {None}
+    removed = _remove_attendees(session, activity, request.absent, members)
+    rows = [{"activity_id": activity.id, "member_id": member_id} for member_id in members]
+    new_members = insert_ignore(session, Attendance, rows, "member_id")
+    prospects = [
+        {"activity_id": activity.id, "prospect_id": prospect_id}
+        for prospect_id in request.prospects
+    ]
+    new_prospects = insert_ignore(session, ProspectAttendance, prospects, "prospect_id")
+    guests = activity.guests if request.guests is None else request.guests
+    if is_first or new_members or removed or guests != activity.guests:
+        activity.members += len(new_members) - len(removed)
+        activity.guests = guests
+        publish_activity(session, activity, corrected=not is_first)
+        _publish_attendees(session, AttendanceVoided, activity, removed)
+        _publish_attendees(session, ActivityAttended, activity, new_members)
+    _publish_attendees(session, ActivityAttended, activity, _joined(session, new_prospects))
+
+
+def link_prospect(session: Session, prospect_id: UUID, member_id: UUID) -> None:
+    """Publish a prospect's attendance as that of the member they became, once."""
+    link = {"prospect_id": prospect_id, "member_id": member_id}
+    if insert_ignore(session, JoinedProspect, [link], "prospect_id"):
+        query = select(Activity).join(ProspectAttendance).filter_by(prospect_id=prospect_id)
+        for activity in session.scalars(query).all():
+            _publish_attendees(session, ActivityAttended, activity, [member_id])
+
+
+def _joined(session: Session, prospect_ids: Collection[UUID]) -> Sequence[UUID]:
+    if not prospect_ids:
+        return []
+    query = select(JoinedProspect.member_id).where(JoinedProspect.prospect_id.in_(prospect_ids))
+    return session.scalars(query).all()
+
+
+def _remove_prospects(session: Session, activity: Activity, *only: ColumnElement[bool]) -> None:
+    rows = delete(ProspectAttendance).filter_by(activity_id=activity.id).where(*only)
+    removed = session.scalars(rows.returning(ProspectAttendance.prospect_id)).all()
+    _publish_attendees(session, AttendanceVoided, activity, _joined(session, removed))
+
+
+def _remove_attendees(
+    session: Session, activity: Activity, ids: list[UUID], present: set[UUID | None]
+) -> Sequence[UUID]:
+    """Delete the attendance of these people, and return the members among them who had one.
+
+    A member who is `present` stays, though a merged duplicate is named as absent.
+    """
+    if not ids:
+        return []
+    _remove_prospects(session, activity, ProspectAttendance.prospect_id.in_(ids))
+    member_ids = set(resolve_member_ids(session, set(ids)).values()) - {None} - present
+    members = delete(Attendance).filter_by(activity_id=activity.id)
+    members = members.where(Attendance.member_id.in_(member_ids))
+    return session.scalars(members.returning(Attendance.member_id)).all()
+
+
+def void_attendance(session: Session, activity: Activity) -> None:
+    """Delete the attendance and evaluation of a held activity, which is then planned again.
+
+    The caller must have locked the activity. An activity that is not held stays as it is.
+    """
+    if activity.status != "held":
+        return
+    attendees = delete(Attendance).where(Attendance.activity_id == activity.id)
+    member_ids = session.scalars(attendees.returning(Attendance.member_id)).all()
+    _remove_prospects(session, activity)
+    activity.reopen()
+    activity.version += 1
+    outbox.append(session, from_attributes(ActivityReopened, activity, activity_id=activity.id))
+    _publish_attendees(session, AttendanceVoided, activity, member_ids)
+    activity.held_on = clock.day_of(activity.starts_at)
+    if activity.rules.conference:
+        reserve_conference_year(session, activity.id, activity.held_on)
+
+
+def _publish_attendees(
+    session: Session, event: type[ActivityAttended], activity: Activity, member_ids: Iterable[UUID]
+) -> None:
+    events = (
+        from_attributes(event, activity, activity_id=activity.id, member_id=member_id)
+        for member_id in sorted(member_ids)
+    )
+    outbox.append(session, *events)
+
+
+def get_attendees(session: Session, activity: Activity) -> Attendees:
+    members = select(Attendance.member_id).filter_by(activity_id=activity.id)
+    prospects = select(ProspectAttendance.prospect_id).filter_by(activity_id=activity.id)
+    return Attendees(sorted(session.scalars(members)), sorted(session.scalars(prospects)))
+
+
+def list_regulars(session: Session, activity: Activity) -> Regulars:
+    """Return the current members who came most often to the unit's activities in the past year.
+
+    The activity's own series ranks first. Board meetings and other activities are kept apart,
+    because only the board may know who came to its meetings.
+    """
+    in_series = func.count(Activity.series_id).filter(Activity.series_id == activity.series_id)
+    query = (
+        select(Attendance.member_id)
+        .join(Activity)
+        .where(
+            Activity.unit == activity.unit,
+            Activity.board_only == activity.board_only,
+            Activity.held_on >= activity.held_on - REGULARS_PERIOD,
+            Activity.id != activity.id,
+        )
+        .group_by(Attendance.member_id)
+        .order_by(in_series.desc(), func.count().desc(), func.max(Activity.held_on).desc())
+    )
+    member_ids = session.scalars(query.order_by(Attendance.member_id).limit(MAX_REGULARS)).all()
+    former = departed(session, MemberDeparture, member_ids)
+    return Regulars([each for each in member_ids if each not in former])
+
+
+def erase_attendance(session: Session, member_ids: Collection[UUID]) -> None:
+    """Delete the attendance rows of these members or prospects.
+
+    The activities' attendance counts do not change.
+    """
+    session.execute(delete(Attendance).where(Attendance.member_id.in_(member_ids)))
+    of_prospects = ProspectAttendance.prospect_id.in_(member_ids)
+    session.execute(delete(ProspectAttendance).where(of_prospects))
+    is_linked = JoinedProspect.member_id.in_(member_ids) | JoinedProspect.prospect_id.in_(
+        member_ids
+    )
+    session.execute(delete(JoinedProspect).where(is_linked))
+
+
+def reassign_attendance(session: Session, member_id: UUID, into_id: UUID) -> None:
+    """Move a merged member's attendance to the surviving member, `into_id`.
+
+    If both members attended the same activity, one of the two attendances is voided.
+    """
+    is_theirs = Attendance.member_id == member_id
+    of_other = select(Attendance.activity_id).where(Attendance.member_id == into_id)
+    of_both = select(Attendance.activity_id).where(is_theirs, Attendance.activity_id.in_(of_other))
+    for activity_id in session.scalars(of_both.order_by(Attendance.activity_id)).all():
+        activity = get_activity(session, activity_id, lock=True)
+        session.execute(delete(Attendance).where(is_theirs, Attendance.activity_id == activity_id))
+        activity.members -= 1
+        publish_activity(session, activity, corrected=True)
+        _publish_attendees(session, AttendanceVoided, activity, [into_id])
+    session.execute(update(Attendance).where(is_theirs).values(member_id=into_id))
+    session.execute(update(JoinedProspect).filter_by(member_id=member_id).values(member_id=into_id))

@@ -1,0 +1,107 @@
+"""Who sits on a unit's board. Nobody else sees its board meetings, not even the units above."""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from typing import Annotated
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, String, delete, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import AdvisoryLock, Base, advisory_lock
+from infra.database.queries import rows_by_id
+from infra.events.event import Event
+from infra.domain.organisation import assignments
+from infra.domain.organisation.posts import BOARD_POSTS
+from infra.domain.programme.vocabulary import ELECTED_POST, TASK_ROLES
+from infra.validation.fields import Text
+from services.campaign.known_members import resolve_member_ids, with_merged_ids
+from services.campaign.activities.models import Activity
+
+
+@dataclass(frozen=True, kw_only=True)
+class SeatData(assignments.AssignmentData):
+    sphere: Annotated[str | None, Text(1, 20)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class StartedSeatData(SeatData, assignments.StartedData):
+    pass
+
+
+@dataclass(frozen=True, kw_only=True)
+class EndedSeatData(SeatData, assignments.EndedData):
+    pass
+
+
+class BoardSeat(assignments.AssignmentTerm, Base):
+    """A post or an elected title. Every post is stored, since the programme can change the board.
+
+    `member_id` is the id in the event. Merges are resolved when the rows are read.
+    """
+
+    __tablename__ = "board_seat"
+
+    assignment_id: Mapped[UUID] = mapped_column(primary_key=True)
+    member_id: Mapped[UUID]
+    unit: Mapped[str] = mapped_column(String(64))
+    role: Mapped[str] = mapped_column(String(40))
+    sphere: Mapped[str | None] = mapped_column(String(20))
+
+
+def store_seats(session: Session, events: Sequence[Event[SeatData]]) -> None:
+    """Apply the events about posts and elected titles, in any order."""
+    events = [each for each in events if each.data.role not in TASK_ROLES]
+    if not events:
+        return
+    # The lock keeps out an erasure, and another batch about the same assignments.
+    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
+    current_ids = resolve_member_ids(session, {event.data.member_id for event in events})
+    seats = rows_by_id(session, BoardSeat, {event.data.assignment_id for event in events})
+    for event in events:
+        data = event.data
+        if current_ids[data.member_id] is None:
+            continue
+        new_seat = BoardSeat(assignment_id=data.assignment_id, revision=0)
+        seat = seats.setdefault(data.assignment_id, new_seat)
+        if data.revision >= seat.revision:
+            seat.member_id, seat.unit = data.member_id, data.unit
+            seat.role, seat.sphere = data.role, data.sphere
+        seat.apply(event)
+        session.add(seat)
+
+
+def erase_seats(session: Session, member_ids: Collection[UUID]) -> None:
+    session.execute(delete(BoardSeat).where(BoardSeat.member_id.in_(member_ids)))
+
+
+def boards_of_member(session: Session, member_id: UUID) -> set[str]:
+    """Return the units on whose boards the member sits."""
+    is_title = (BoardSeat.role == ELECTED_POST) & (BoardSeat.sphere == "party")
+    query = select(BoardSeat.unit).where(
+        BoardSeat.member_id.in_(with_merged_ids(session, [member_id])),
+        BoardSeat.role.in_(BOARD_POSTS) | is_title,
+        BoardSeat.started_on <= clock.today(),
+        BoardSeat.ended_on.is_(None),
+    )
+    return set(session.scalars(query))
+
+
+def holds_public_office(session: Session, member_id: UUID) -> bool:
+    query = select(BoardSeat.unit).where(
+        BoardSeat.member_id.in_(with_merged_ids(session, [member_id])),
+        BoardSeat.sphere == "public",
+        BoardSeat.started_on <= clock.today(),
+        BoardSeat.ended_on.is_(None),
+    )
+    return session.scalar(query.limit(1)) is not None
+
+
+def is_seen_from(boards: Collection[str]) -> ColumnElement[bool]:
+    """SQL condition: the activity is not a meeting of another board."""
+    return ~Activity.board_only | Activity.unit.in_(boards)
+
+
+def is_hidden_from_member(session: Session, activity: Activity, member_id: UUID) -> bool:
+    return activity.board_only and activity.unit not in boards_of_member(session, member_id)

@@ -1,0 +1,535 @@
+from dataclasses import replace
+from functools import partial
+from typing import Annotated
+from uuid import UUID
+
+from sqlalchemy.orm import Session
+
+from infra.api.arguments import UNLOCKED
+from infra.domain.correspondence.occasions import (
+    DayRequest,
+    OccasionDetails,
+    OccasionIds,
+    OccasionRequest,
+    Participants,
+    WelcomeOccasion,
+    WelcomeRequest,
+)
+from infra.domain.correspondence.weeks import Calendars, WeekRequest
+from infra.database import Database
+from infra.database.paging import Page
+from infra.database.queries import get_row
+from infra.errors import Forbidden
+from infra.events.event import Event
+from infra.http import Created, Raw, exports, route
+from infra.domain.organisation.posts import boards_of_caller
+from infra.domain.tree import ROOT, Tree
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.faults import ProgrammeError
+from infra.rpc.internal import internal
+from infra.security.encryption import Cipher
+from infra.service import Service, subscribe
+from infra.validation.query_strings import Paging
+from infra.validation.schema import UNSET, from_attributes
+from services.campaign.known_members import (
+    lock_merges,
+    signed_in_member,
+    units_of_members,
+)
+from services.campaign.activities import (
+    guest_links,
+    mail_lookups,
+    own_activities,
+    queries,
+    schemas,
+    series,
+    use_cases,
+)
+from services.campaign.activities.announcements import one_change
+from services.campaign.activities.attendance import (
+    Attendees,
+    Regulars,
+    get_attendees,
+    list_regulars,
+    record_attendance,
+    void_attendance,
+)
+from services.campaign.activities.guest_links import (
+    GuestTokenRequest,
+    GuestSignup,
+    GuestWithdrawalRequest,
+)
+from services.campaign.activities.kinds import ActivityKindRequest, add_kind, find_faults, list_kinds
+from services.campaign.activities.models import Activity, ActivityKind, Signup
+from services.campaign.activities.own_activities import (
+    OwnCancelRequest,
+    OwnActivity,
+    OwnSignup,
+    OwnSignupRequest,
+)
+from services.campaign.activities.permissions import (
+    OrganisedActivity,
+    check_may_plan,
+    check_open_or_reachable,
+    check_visible,
+)
+from services.campaign.activities.queries import StageCounts, count_stages
+from services.campaign.activities.schemas import (
+    ActivityCancelRequest,
+    ActivityChange,
+    ActivityResponse,
+)
+from services.campaign.activities.series import SeriesRequest
+from services.campaign.activities.signups import (
+    SignedUpData,
+    SignupCancelRequest,
+    SignupCounts,
+    SignupRequest,
+    SignupResponse,
+    SignupsQuery,
+    WithdrawnSignupData,
+    cancel_signup,
+    count_signups,
+    count_waiting,
+    get_signup,
+    list_signups,
+    sign_up,
+    sign_up_prospect,
+    withdraw_public_signup,
+)
+from services.campaign.annual_plans.queries import check_entry
+from services.campaign.annual_plans.templates import check_template
+
+
+class ActivityEntrypoints(Service):
+    @classmethod
+    def prepare(cls, database: Database) -> None:
+        with database.read_only() as session:
+            if faults := find_faults(session, PROGRAMME):
+                raise ProgrammeError(PROGRAMME.folder, faults)
+
+    @route(
+        "POST", "/activities", "campaign:activities", response=schemas.ActivityResponse, public=True
+    )
+    def plan_activity(
+        self, session: Session, tree: Tree, body: schemas.ActivityRequest
+    ) -> Created[Activity]:
+        """Plan an activity."""
+        check_may_plan(self.caller, body)
+        activity, is_new = use_cases.plan_activity(session, tree, body)
+        if is_new:
+            check_entry(session, tree, body.entry_id, body.unit)
+            check_template(session, tree, body.template_id, body.unit)
+        return Created(activity, is_new)
+
+    @route("GET", "/activities", "campaign:calendar", public=True)
+    def list_activities(
+        self, session: Session, tree: Tree, query: schemas.ActivitiesQuery
+    ) -> Page[schemas.ListedActivity]:
+        """List the activities of a unit and all units below it, earliest first.
+
+        `own` leaves out the units below. A planned activity is in the `stage` `upcoming` until it
+        ends, and then `unreported`. The stages after `upcoming` are listed latest first.
+        """
+        page = queries.list_activities(session, tree, query, boards_of_caller(self.caller))
+        counts = count_signups(session, [activity.id for activity in page.items])
+        items = [_listed(tree, activity, counts[activity.id]) for activity in page.items]
+        return Page(items, page.next)
+
+    @route("GET", "/activities/counts", "campaign:calendar")
+    def list_activity_counts(
+        self, session: Session, tree: Tree, query: schemas.OrganiserQuery
+    ) -> Page[StageCounts]:
+        """Count the activities of a unit and all units below it, by year and stage."""
+        return Page(count_stages(session, tree, query, boards_of_caller(self.caller)), None)
+
+    @route("GET", "/activities/open", None)
+    def list_open_activities(
+        self, session: Session, tree: Tree, query: schemas.OpenActivitiesQuery
+    ) -> Page[schemas.OpenActivity]:
+        """List upcoming public activities in a unit, its sub-units, ancestors and siblings."""
+        tree.check_known(query.unit)
+        page = queries.list_open_activities(session, tree, query)
+        items = []
+        for activity in page.items:
+            organiser = None
+            if not tree.within(activity.unit, query.unit):
+                organiser = from_attributes(schemas.Organiser, tree.check_known(activity.unit))
+            items.append(from_attributes(schemas.OpenActivity, activity, organiser=organiser))
+        return Page(items, page.next)
+
+    @route("GET", "/activities.csv", "campaign:calendar", public=True)
+    def export_activities(self, query: schemas.ActivitiesExportQuery) -> Raw:
+        """Export the activities of a unit and all units below it as CSV."""
+        rows = partial(queries.export_rows, boards=boards_of_caller(self.caller))
+        read = self.whole_list(rows, schemas.ActivitiesQuery, query)
+        return exports.as_csv(queries.EXPORT_COLUMNS, read)
+
+    @route("GET", "/activities.xlsx", "campaign:calendar", public=True)
+    def export_activity_workbook(self, query: schemas.ActivitiesExportQuery) -> Raw:
+        """Export the activities of a unit and all units below it as an Excel file."""
+        rows = partial(queries.export_rows, boards=boards_of_caller(self.caller))
+        read = self.whole_list(rows, schemas.ActivitiesQuery, query)
+        return exports.as_workbook(queries.EXPORT_COLUMNS, read)
+
+    @route("GET", "/activities/<uuid:activity_id>", "campaign:calendar", public=True)
+    def get_activity(
+        self, tree: Tree, activity: Annotated[Activity, check_visible]
+    ) -> ActivityResponse:
+        """Show an activity.
+
+        An activity that is open to the public is visible to all units until it has been held.
+        """
+        response = from_attributes(ActivityResponse, activity, activity_id=activity.id)
+        if self.caller.reaches(tree, activity.unit):
+            return response
+        return replace(response, leader_id=None, leader_answer=None)
+
+    @route("GET", "/activities/<uuid:activity_id>/summary", "campaign:calendar")
+    def get_activity_summary(
+        self, session: Session, tree: Tree, activity: OrganisedActivity
+    ) -> schemas.ActivitySummary:
+        """Show an activity to its organisers, with the numbers of sign-ups."""
+        return from_attributes(
+            schemas.ActivitySummary,
+            _listed(tree, activity, count_signups(session, [activity.id])[activity.id]),
+            unit_kind=tree.check_known(activity.unit).kind,
+            waiting=count_waiting(session, activity),
+        )
+
+    @route(
+        "PATCH",
+        "/activities/<uuid:activity_id>",
+        "campaign:activities",
+        response=schemas.ActivityResponse,
+        public=True,
+    )
+    def change_activity(
+        self, session: Session, tree: Tree, activity: OrganisedActivity, body: schemas.ActivityChange
+    ) -> Activity:
+        """Change a planned activity."""
+        use_cases.change_activity(session, tree, activity, body)
+        if body.entry_id is not UNSET:
+            check_entry(session, tree, body.entry_id, activity.unit)
+        return activity
+
+    @route("GET", "/activities/<uuid:activity_id>/attendance", "campaign:calendar", public=True)
+    def get_attendance(self, session: Session, activity: OrganisedActivity) -> Attendees:
+        """Show which members and prospects attended an activity."""
+        return get_attendees(session, activity)
+
+    @route("GET", "/activities/<uuid:activity_id>/regulars", "campaign:activities")
+    def list_regulars(self, session: Session, activity: OrganisedActivity) -> Regulars:
+        """List the members who usually come to the organiser's activities."""
+        return list_regulars(session, activity)
+
+    @route(
+        "POST",
+        "/activities/<uuid:activity_id>/attendance",
+        "campaign:activities",
+        response=schemas.ActivityResponse,
+        public=True,
+    )
+    def record_attendance(
+        self, session: Session, activity: OrganisedActivity, body: schemas.AttendanceRequest
+    ) -> Activity:
+        """Record the attendance of an activity, which marks it as held."""
+        record_attendance(session, activity, body)
+        return activity
+
+    @route(
+        "POST",
+        "/activities/<uuid:activity_id>/cancel",
+        "campaign:activities",
+        response=schemas.ActivityResponse,
+        public=True,
+    )
+    def cancel_activity(
+        self, session: Session, activity: OrganisedActivity, body: schemas.ActivityCancelRequest
+    ) -> Activity:
+        """Cancel an activity."""
+        use_cases.cancel_activity(session, activity, body.reason)
+        return activity
+
+    @route(
+        "POST",
+        "/activities/<uuid:activity_id>/attendance/void",
+        "campaign:activities",
+        response=schemas.ActivityResponse,
+    )
+    def void_attendance(
+        self, session: Session, activity: OrganisedActivity, body: schemas.ActivityUndoRequest
+    ) -> Activity:
+        """Delete an activity's attendance and evaluation. It no longer counts as held."""
+        void_attendance(session, activity)
+        return activity
+
+    @route(
+        "POST",
+        "/activities/<uuid:activity_id>/restore",
+        "campaign:activities",
+        response=schemas.ActivityResponse,
+    )
+    def restore_activity(
+        self, session: Session, activity: OrganisedActivity, body: schemas.ActivityUndoRequest
+    ) -> Activity:
+        """Undo the cancellation of an activity. Its sign-ups are kept."""
+        use_cases.restore_activity(session, activity)
+        return activity
+
+    @route(
+        "POST",
+        "/activities/<uuid:activity_id>/evaluation",
+        "campaign:activities",
+        response=schemas.ActivityResponse,
+    )
+    def evaluate_activity(
+        self, session: Session, activity: OrganisedActivity, body: schemas.ActivityEvaluationRequest
+    ) -> Activity:
+        """Store or replace the unit's evaluation of an activity that was held."""
+        activity.evaluate(body.grade, body.worked, body.improve)
+        return activity
+
+    @route("GET", "/activity-kinds", "campaign:calendar", response=ActivityKindRequest, public=True)
+    def list_activity_kinds(self, session: Session, query: Paging) -> Page[ActivityKind]:
+        """List the kinds of activity."""
+        return list_kinds(session, query)
+
+    @route("POST", "/activity-kinds", "campaign:activities", response=ActivityKindRequest)
+    def add_activity_kind(
+        self, session: Session, body: ActivityKindRequest
+    ) -> Created[ActivityKind]:
+        """Add a kind of activity for the whole party."""
+        self.authorise_unit(session, ROOT)
+        return Created(*add_kind(session, body))
+
+    @route("POST", "/activities/series", "campaign:activities", response=ActivityResponse)
+    def plan_series(self, session: Session, tree: Tree, body: SeriesRequest) -> Created[Activity]:
+        """Plan a series of activities, and return its first date.
+
+        `GET /activities?series_id=` lists all dates.
+        """
+        check_may_plan(self.caller, body)
+        with one_change(session):
+            activity, is_new = series.plan_series(session, tree, body)
+        if is_new:
+            check_entry(session, tree, body.entry_id, body.unit)
+            check_template(session, tree, body.template_id, body.unit)
+        return Created(activity, is_new)
+
+    @route(
+        "PATCH",
+        "/activities/<uuid:activity_id>/series",
+        "campaign:activities",
+        response=ActivityResponse,
+    )
+    def change_series(
+        self,
+        session: Session,
+        tree: Tree,
+        activity: Annotated[OrganisedActivity, UNLOCKED],
+        body: ActivityChange,
+    ) -> Activity:
+        """Change a planned activity and the later dates of its series.
+
+        A later date keeps a value in which it differs from most dates. So a date that was moved
+        stays where it is, but gets a new title. A monthly series follows the new week of the month.
+        """
+        series.change_series(session, tree, activity, body)
+        if body.entry_id is not UNSET:
+            check_entry(session, tree, body.entry_id, activity.unit)
+        return activity
+
+    @route(
+        "POST",
+        "/activities/<uuid:activity_id>/series/cancel",
+        "campaign:activities",
+        response=ActivityResponse,
+    )
+    def cancel_series(
+        self,
+        session: Session,
+        activity: Annotated[OrganisedActivity, UNLOCKED],
+        body: ActivityCancelRequest,
+    ) -> Activity:
+        """Cancel an activity and the later dates of its series."""
+        series.cancel_series(session, activity, body.reason)
+        return activity
+
+    @route(
+        "POST",
+        "/activities/<uuid:activity_id>/signups",
+        "campaign:activities",
+        response=SignupResponse,
+    )
+    def sign_up(
+        self,
+        session: Session,
+        tree: Tree,
+        activity: Annotated[Activity, check_open_or_reachable],
+        body: SignupRequest,
+    ) -> Created[Signup]:
+        """Sign up a member or a prospect. If the activity is full, they join the waiting list.
+
+        If the activity is open to the public, callers from other units can also sign up their own
+        members.
+        """
+        self._authorise_signup(session, tree, activity, body.member_id)
+        return Created(*sign_up(session, activity, body))
+
+    @route(
+        "GET",
+        "/activities/<uuid:activity_id>/signups",
+        "campaign:calendar",
+        response=SignupResponse,
+    )
+    def list_signups(
+        self, session: Session, activity: OrganisedActivity, query: SignupsQuery
+    ) -> Page[Signup]:
+        """List an activity's sign-ups in sign-up order."""
+        return list_signups(session, activity, query)
+
+    @route(
+        "POST",
+        "/activities/<uuid:activity_id>/signups/<uuid:signup_id>/cancel",
+        "campaign:activities",
+        response=SignupResponse,
+        checks_itself=("signup_id",),
+    )
+    def cancel_signup(
+        self,
+        session: Session,
+        tree: Tree,
+        activity: Annotated[Activity, check_open_or_reachable],
+        signup_id: UUID,
+        body: SignupCancelRequest,
+    ) -> Signup:
+        """Cancel a sign-up. The seat goes to the first person on the waiting list."""
+        signup = get_signup(session, activity, signup_id)
+        self._authorise_signup(session, tree, activity, signup.member_id)
+        return cancel_signup(session, activity, signup_id)
+
+    @route("GET", "/me/activities", "me")
+    def list_own_activities(self, session: Session, tree: Tree, query: Paging) -> Page[OwnActivity]:
+        """List the upcoming activities near the caller, with their sign-ups, soonest first."""
+        member = signed_in_member(session, self.caller)
+        return own_activities.list_activities(session, tree, member, query)
+
+    @route("POST", "/me/signups", "me", response=OwnSignup)
+    def create_own_signup(self, session: Session, tree: Tree, body: OwnSignupRequest) -> Signup:
+        """Sign the caller up. If the activity is full, they join the waiting list."""
+        lock_merges(session)
+        member = signed_in_member(session, self.caller)
+        return own_activities.sign_up(session, tree, member, body)
+
+    @route(
+        "POST",
+        "/me/signups/<uuid:signup_id>/cancel",
+        "me",
+        response=OwnSignup,
+        checks_itself=("signup_id",),
+    )
+    def cancel_own_signup(
+        self, session: Session, signup_id: UUID, body: OwnCancelRequest
+    ) -> Signup:
+        """Cancel the caller's sign-up. The seat goes to the first person on the waiting list."""
+        member = signed_in_member(session, self.caller)
+        return own_activities.cancel_signup(session, member, signup_id, series=body.series)
+
+    @route("POST", "/guest-signups/lookup", None, writes=False)
+    def get_guest_signup(self, session: Session, body: GuestTokenRequest) -> GuestSignup:
+        """Show the sign-up of the guest who got a message with this key."""
+        return guest_links.get_guest_signup(session, self._guest_cipher(), body.token)
+
+    @route("POST", "/guest-signups/withdraw", None)
+    def withdraw_guest_signup(self, session: Session, body: GuestWithdrawalRequest) -> GuestSignup:
+        """Cancel a guest's sign-up. The seat goes to the first person on the waiting list."""
+        return guest_links.withdraw_guest_signup(
+            session, self._guest_cipher(), body.token, series=body.series
+        )
+
+    @internal("campaign:mail")
+    def internal_get_occasion(self, body: OccasionRequest) -> OccasionDetails:
+        """Get an activity as it is now."""
+        with self.database.read_only() as session:
+            self.authorise_unit(session, ROOT)
+            activity = get_row(session, Activity, body.id)
+            return mail_lookups.details_of(activity, mail_lookups.later_dates(session, activity))
+
+    @internal("campaign:mail")
+    def internal_list_participants(self, body: OccasionRequest) -> Participants:
+        """List who has a seat in an activity, and who waits for one."""
+        with self.database.read_only() as session:
+            self.authorise_unit(session, ROOT)
+            activity = get_row(session, Activity, body.id)
+            paths = guest_links.create_guest_paths(session, self._guest_cipher(), activity)
+            return replace(mail_lookups.participants_of(session, activity), guest_paths=paths)
+
+    @internal("campaign:mail")
+    def internal_list_occasions(self, body: DayRequest) -> OccasionIds:
+        """List the planned activities of a day in which somebody has a seat."""
+        with self.database.read_only() as session:
+            self.authorise_unit(session, ROOT)
+            return OccasionIds(ids=mail_lookups.ids_with_participants(session, body.day))
+
+    @internal("campaign:mail")
+    def internal_get_welcome_occasion(self, body: WelcomeRequest) -> WelcomeOccasion:
+        """Get the next open activity for a new member of a unit."""
+        with self.database.read_only() as session:
+            tree = self.authorise_unit(session, ROOT)
+            upcoming = mail_lookups.next_open_activity(session, tree, body.unit)
+            return WelcomeOccasion(occasion=mail_lookups.details_of(upcoming) if upcoming else None)
+
+    @internal("campaign:mail")
+    def internal_get_week(self, body: WeekRequest) -> Calendars:
+        """Get the days of the last and the next activity of a unit, and of each unit below."""
+        with self.database.read_only() as session:
+            tree = self.authorise_unit(session, body.unit)
+            return mail_lookups.calendars_of(session, tree, body.unit)
+
+    @subscribe("membership.prospect_signed_up.v1")
+    def sign_up_prospects(self, session: Session, events: list[Event[SignedUpData]]) -> None:
+        # Lock activities in a fixed order, so that two batches cannot deadlock.
+        for event in sorted(events, key=lambda event: event.data.activity_id):
+            data = event.data
+            sign_up_prospect(
+                session,
+                activity_id=data.activity_id,
+                signup_id=data.signup_id,
+                prospect_id=data.prospect_id,
+                series=data.series,
+            )
+
+    @subscribe("membership.prospect_signup_withdrawn.v1")
+    def withdraw_public_signups(
+        self, session: Session, events: list[Event[WithdrawnSignupData]]
+    ) -> None:
+        for event in sorted(events, key=lambda event: event.data.activity_id):
+            withdraw_public_signup(
+                session, activity_id=event.data.activity_id, signup_id=event.data.signup_id
+            )
+
+    def _guest_cipher(self) -> Cipher:
+        return Cipher(self.settings.secrets.data_keys)
+
+    def _authorise_signup(
+        self, session: Session, tree: Tree, activity: Activity, member_id: UUID | None
+    ) -> None:
+        """Limit a caller from another unit to the sign-ups of their own members."""
+        if member_id is None:
+            self.caller.must_reach(tree, activity.unit)
+        elif not self.caller.reaches(tree, activity.unit):
+            unit = units_of_members(session, [member_id]).get(member_id)
+            if unit is None or not self.caller.reaches(tree, unit):
+                raise Forbidden("The token does not reach the member's unit. Use one that does.")
+
+
+def _listed(tree: Tree, activity: Activity, counts: SignupCounts) -> schemas.ListedActivity:
+    return from_attributes(
+        schemas.ListedActivity,
+        activity,
+        activity_id=activity.id,
+        unit_name=tree.check_known(activity.unit).name,
+        signed_up_members=counts.members,
+        signed_up_prospects=counts.prospects,
+    )

@@ -1,0 +1,136 @@
+"""The link in a guest's mail, with which they withdraw a sign-up without an account.
+
+Its key is the sign-up's id, encrypted. So nothing is stored, and every message's link works.
+"""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Annotated, TypedDict
+from uuid import UUID
+
+from cryptography.fernet import InvalidToken
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.errors import Conflict, NotFound
+from infra.security.encryption import Cipher
+from infra.domain.texts import ADDRESSES
+from infra.validation.fields import Text
+from infra.validation.schema import from_attributes
+from services.campaign.activities.announcements import one_change
+from services.campaign.activities.models import Activity, Signup
+from services.campaign.activities.queries import get_activity, lock_later_dates
+from services.campaign.activities.signups import cancel_signup
+
+WRONG_TOKEN = "`token` is wrong or too old. Use the whole link of your latest message."
+
+
+@dataclass(frozen=True, kw_only=True)
+class GuestTokenRequest:
+    token: Annotated[str, Text(1, 300)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class GuestWithdrawalRequest(GuestTokenRequest):
+    """`series` includes the sign-ups for the later dates."""
+
+    series: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class GuestSignup:
+    """`is_over` is also true for a cancelled activity. `later_dates` counts the later sign-ups."""
+
+    title: str
+    starts_at: datetime
+    all_day: bool
+    is_over: bool
+    is_withdrawn: bool
+    later_dates: int
+
+
+class GuestToken(TypedDict):
+    """The encrypted content of a guest's link: the id of the sign-up."""
+
+    signup: str
+
+
+def create_guest_paths(session: Session, cipher: Cipher, activity: Activity) -> dict[str, str]:
+    """Return the path of each guest's link, by their prospect id."""
+    query = select(Signup.prospect_id, Signup.id).where(
+        Signup.activity_id == activity.id,
+        Signup.prospect_id.is_not(None),
+        Signup.status != "cancelled",
+    )
+    page = f"{ADDRESSES['meet']}/{activity.unit}"
+    return {
+        str(prospect_id): f"{page}#s={cipher.encrypt(GuestToken(signup=signup_id.hex)).decode()}"
+        for prospect_id, signup_id in session.execute(query)
+    }
+
+
+def get_guest_signup(session: Session, cipher: Cipher, token: str) -> GuestSignup:
+    signup = _find_signup(session, cipher, token)
+    return _describe(session, get_activity(session, signup.activity_id), signup)
+
+
+def withdraw_guest_signup(
+    session: Session, cipher: Cipher, token: str, *, series: bool = False
+) -> GuestSignup:
+    """Cancel the key's sign-up. A repeat changes nothing."""
+    signup = _find_signup(session, cipher, token)
+    activity = get_activity(session, signup.activity_id)
+    lock_later_dates(session, activity)
+    session.refresh(signup)
+    dates = _later_signups(session, activity, signup) if series else []
+    if signup.status != "cancelled":
+        if activity.ends_at <= clock.now():
+            raise Conflict(
+                "activity_over", "The activity is over. There is nothing to withdraw from."
+            )
+        dates.insert(0, (activity, signup))
+    with one_change(session):
+        for each, own in dates:
+            cancel_signup(session, each, own.id)
+            own.cancelled_by_guest = True
+    return _describe(session, activity, signup)
+
+
+def _later_signups(
+    session: Session, activity: Activity, signup: Signup
+) -> list[tuple[Activity, Signup]]:
+    """Return the guest's sign-ups for the later dates of the series that are still to come."""
+    if activity.series_id is None or signup.prospect_id is None:
+        return []
+    query = select(Activity, Signup).join(Signup).order_by(Activity.starts_at)
+    query = query.where(
+        Activity.series_id == activity.series_id,
+        Activity.starts_at > max(activity.starts_at, clock.now()),
+        Activity.status == "planned",
+        Signup.prospect_id == signup.prospect_id,
+        Signup.status != "cancelled",
+    )
+    return [(each, own) for each, own in session.execute(query)]
+
+
+def _find_signup(session: Session, cipher: Cipher, token: str) -> Signup:
+    try:
+        signup = session.get(Signup, UUID(cipher.decrypt_as(GuestToken, token.encode())["signup"]))
+    except (InvalidToken, KeyError):
+        signup = None
+    if signup is None or not (signup.prospect_id or signup.member_id):
+        raise NotFound(WRONG_TOKEN)
+    return signup
+
+
+def _describe(session: Session, activity: Activity, signup: Signup) -> GuestSignup:
+    is_over = activity.status != "planned" or activity.ends_at <= clock.now()
+    is_withdrawn = signup.status == "cancelled"
+    return from_attributes(
+        GuestSignup,
+        activity,
+        is_over=is_over,
+        is_withdrawn=is_withdrawn,
+        later_dates=len(_later_signups(session, activity, signup)),
+    )

@@ -1,0 +1,153 @@
+"""Who can be asked to lead an activity, and who may know the leader's name."""
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from typing import Annotated
+from uuid import UUID
+
+from marshmallow.validate import Length
+from sqlalchemy import JSON, ColumnElement, delete, select, update
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base, upsert_all
+from infra.errors import Forbidden, invalid
+from infra.domain.tree import Tree
+from infra.domain.privacy.leaders import Leader, LeadersRequest, Offer
+from infra.validation.fields import Text, check_distinct
+from infra.validation.schema import from_attributes
+from services.campaign.campaigns.topics import check_topics
+from services.campaign.fields import MAX_TOPIC_LENGTH
+from services.campaign.known_members import (
+    confirmation_time,
+    has_left,
+    resolve_member_ids,
+    units_of_members,
+)
+from services.campaign.activities.announcements import announce
+from services.campaign.activities.boards import holds_public_office
+from services.campaign.activities.events import LeaderAsked
+from services.campaign.activities.models import Activity
+
+MAX_TOPICS = 200
+
+
+class LeaderOffer(Base):
+    """An offer to lead any unit's activities. It counts while the member holds a public office."""
+
+    __tablename__ = "leader_offer"
+
+    member_id: Mapped[UUID] = mapped_column(primary_key=True)
+    topics: Mapped[list[str]] = mapped_column(JSON)
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnOfferRequest:
+    """An offer without `topics` is for any subject."""
+
+    is_offered: bool
+    topics: Annotated[
+        list[Annotated[str, Text(1, MAX_TOPIC_LENGTH)]], Length(max=MAX_TOPICS), check_distinct
+    ]
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnOffer(OwnOfferRequest):
+    can_offer: bool
+
+
+def get_offer(session: Session, member_id: UUID) -> OwnOffer:
+    offer = session.get(LeaderOffer, member_id, populate_existing=True)
+    return OwnOffer(
+        is_offered=offer is not None,
+        topics=offer.topics if offer else [],
+        can_offer=holds_public_office(session, member_id),
+    )
+
+
+def set_offer(session: Session, member_id: UUID, request: OwnOfferRequest) -> None:
+    if not request.is_offered:
+        session.execute(delete(LeaderOffer).filter_by(member_id=member_id))
+        return
+    stored = get_offer(session, member_id)
+    if not stored.can_offer:
+        raise Forbidden("You hold no public office here. Ask your chair to register it.")
+    check_topics(session, request.topics, stored.topics)
+    upsert_all(session, LeaderOffer, [{"member_id": member_id, "topics": request.topics}], "topics")
+
+
+def list_offers(session: Session, topic: str | None) -> list[Offer]:
+    """Return the offers for a topic. Membership leaves out those whose office has ended."""
+    return [
+        from_attributes(Offer, offer)
+        for offer in session.scalars(select(LeaderOffer))
+        if topic is None or topic in offer.topics or not offer.topics
+    ]
+
+
+def check_leader(session: Session, tree: Tree, activity: Activity) -> None:
+    """The error does not tell whether the member exists. The caller must have locked merges."""
+    member_id = activity.leader_id
+    if member_id is None:
+        return
+    if activity.board_only:
+        raise invalid("leader_id", "A board meeting has no leader. Leave the field out.")
+    unit = _confirmed_unit(session, member_id)
+    offer = get_offer(session, member_id)
+    if not unit or not (tree.within(unit, activity.unit) or (offer.is_offered and offer.can_offer)):
+        raise invalid(
+            "leader_id",
+            "Choose a confirmed member of the unit, or a representative who has offered to lead.",
+        )
+
+
+def _confirmed_unit(session: Session, member_id: UUID) -> str | None:
+    """Return the unit of a current, confirmed member who has not been merged into another."""
+    is_current = resolve_member_ids(session, [member_id])[member_id] == member_id
+    if not is_current or has_left(session, member_id) or not confirmation_time(session, member_id):
+        return None
+    return units_of_members(session, [member_id]).get(member_id)
+
+
+def announce_request(session: Session, activity: Activity) -> None:
+    if activity.leader_id:
+        fact = LeaderAsked(activity_id=activity.id, member_id=activity.leader_id)
+        announce(session, activity, fact)
+
+
+def list_leaders(session: Session, tree: Tree, request: LeadersRequest) -> list[Leader]:
+    """Organisers see whom they asked. Members see who accepted, and the public who also agreed."""
+    home = request.reader_id and _confirmed_unit(session, request.reader_id)
+    officer_unit, leaders = request.officer_unit, []
+    for activity in session.scalars(select(Activity).where(Activity.id.in_(request.activity_ids))):
+        is_coming = activity.status == "planned" and activity.ends_at > clock.now()
+        will_lead = activity.has_leader and is_coming
+        is_officer = bool(officer_unit and tree.within(activity.unit, officer_unit))
+        is_local = will_lead and (is_officer or bool(home and tree.within(home, activity.unit)))
+        is_open = will_lead and activity.open and bool(home or activity.leader_is_public)
+        if activity.leader_id and (is_officer or is_local or is_open):
+            ids = {"activity_id": activity.id, "member_id": activity.leader_id}
+            leaders.append(Leader(**ids, has_accepted=activity.has_leader, shows_details=is_local))
+    return leaders
+
+
+def release_leaders(
+    session: Session, member_ids: Collection[UUID], *only: ColumnElement[bool]
+) -> None:
+    """Delete the members' offers, and remove them as leaders of their activities."""
+    led = update(Activity).where(Activity.leader_id.in_(member_ids), *only)
+    session.execute(led.values(leader_id=None, leader_answer=None, leader_is_public=False))
+    session.execute(delete(LeaderOffer).where(LeaderOffer.member_id.in_(member_ids)))
+
+
+def reassign_leader(session: Session, member_id: UUID, into_id: UUID) -> None:
+    """The surviving member must accept again, since a mistaken merge would publish their name."""
+    led = update(Activity).filter_by(leader_id=member_id)
+    coming = led.filter_by(leader_answer="accepted").where(Activity.status != "held")
+    session.execute(coming.values(leader_answer="asked", leader_is_public=False))
+    session.execute(led.values(leader_id=into_id))
+    if session.get(LeaderOffer, into_id) is None:
+        session.execute(
+            update(LeaderOffer).filter_by(member_id=member_id).values(member_id=into_id)
+        )
+    session.execute(delete(LeaderOffer).filter_by(member_id=member_id))

@@ -1,0 +1,93 @@
+from uuid import UUID
+
+from sqlalchemy.orm import Session
+
+from infra.database.paging import Page
+from infra.http import route
+from infra.domain.tree import ROOT, Tree
+from infra.domain.privacy.leaders import (
+    Leaders,
+    LeadersRequest,
+    Offers,
+    OffersRequest,
+    Sheet,
+    SheetRequest,
+)
+from infra.rpc.internal import internal
+from infra.service import Service
+from infra.validation.query_strings import Paging
+from services.campaign.known_members import lock_merges, signed_in_member
+from services.campaign.activities import leaders
+from services.campaign.activities.led_activities import use_cases
+from services.campaign.activities.led_activities.use_cases import (
+    LeaderAnswerRequest,
+    LedActivity,
+    SheetReport,
+)
+
+
+class LeaderEntrypoints(Service):
+    @route("GET", "/me/leader-offer", "me")
+    def get_own_offer(self, session: Session) -> leaders.OwnOffer:
+        """Show the caller's offer to lead meetings, and whether they can make one."""
+        return leaders.get_offer(session, signed_in_member(session, self.caller).id)
+
+    @route("PUT", "/me/leader-offer", "me")
+    def set_own_offer(self, session: Session, body: leaders.OwnOfferRequest) -> leaders.OwnOffer:
+        """Offer to lead any unit's meetings, or take that back. An offer needs a public office."""
+        member_id = self._lock_member(session)
+        leaders.set_offer(session, member_id, body)
+        return leaders.get_offer(session, member_id)
+
+    @route("GET", "/me/led-activities", "me")
+    def list_led_activities(self, session: Session, tree: Tree, query: Paging) -> Page[LedActivity]:
+        """List the meetings that the caller was asked to lead, until a week after each."""
+        member = signed_in_member(session, self.caller)
+        return use_cases.list_led(session, tree, member.id, query)
+
+    @route(
+        "POST", "/me/led-activities/<uuid:activity_id>/answer", "me", checks_itself=("activity_id",)
+    )
+    def answer_leader_request(
+        self, session: Session, tree: Tree, activity_id: UUID, body: LeaderAnswerRequest
+    ) -> LedActivity:
+        """Accept or decline to lead a meeting, or change that answer."""
+        member_id = self._lock_member(session)
+        activity = use_cases.answer_request(session, member_id, activity_id, body)
+        return use_cases.describe_led(session, tree, activity)
+
+    @route(
+        "POST", "/me/led-activities/<uuid:activity_id>/sheet", "me", checks_itself=("activity_id",)
+    )
+    def report_sheet(
+        self, session: Session, tree: Tree, activity_id: UUID, body: SheetReport
+    ) -> LedActivity:
+        """Record who came to a meeting that the caller leads, which marks it as held."""
+        member_id = self._lock_member(session)
+        activity = use_cases.report_sheet(session, member_id, activity_id, body)
+        return use_cases.describe_led(session, tree, activity)
+
+    @internal("person:export")
+    def internal_list_leaders(self, body: LeadersRequest) -> Leaders:
+        """List the leaders of some activities whose names a reader may see."""
+        with self.database.read_only() as session:
+            tree = self.authorise_unit(session, ROOT)
+            return Leaders(items=leaders.list_leaders(session, tree, body))
+
+    @internal("person:export")
+    def internal_list_leader_offers(self, body: OffersRequest) -> Offers:
+        """List the offers to lead meetings about a topic."""
+        with self.database.read_only() as session:
+            self.authorise_unit(session, ROOT)
+            return Offers(items=leaders.list_offers(session, body.topic))
+
+    @internal("person:export")
+    def internal_get_leader_sheet(self, body: SheetRequest) -> Sheet:
+        """Get the people whose names a leader may read now."""
+        with self.database.read_only() as session:
+            self.authorise_unit(session, ROOT)
+            return use_cases.get_sheet(session, body)
+
+    def _lock_member(self, session: Session) -> UUID:
+        lock_merges(session)
+        return signed_in_member(session, self.caller).id

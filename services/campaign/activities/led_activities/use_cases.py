@@ -1,0 +1,181 @@
+"""The meetings that a member is asked to lead: their answer, and their attendance sheet."""
+
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Annotated
+from uuid import UUID
+
+from marshmallow.validate import Length
+from sqlalchemy import Select, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database.paging import Page, page
+from infra.errors import Conflict, NotFound, invalid
+from infra.domain.tree import Tree
+from infra.domain.privacy.leaders import Sheet, SheetEntry, SheetRequest
+from infra.validation.fields import Count, Text, Word
+from infra.validation.query_strings import Paging
+from infra.validation.schema import from_attributes
+from services.campaign.activities.attendance import get_attendees, record_attendance
+from services.campaign.activities.events import MAX_GUESTS, MODES
+from services.campaign.activities.models import LEADER_ANSWERS, STATUSES, Activity, Signup
+from services.campaign.activities.queries import lock_later_dates
+from services.campaign.activities.schemas import MAX_MEMBERS, AttendanceRequest
+from services.campaign.activities.signups import count_signups
+
+SHEET_PERIOD = timedelta(days=7)
+"""A leader sees the names from this long before the start until this long after the end."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class LeaderAnswerRequest:
+    """`series` includes the later dates for which the member has given the same answer so far."""
+
+    accepts: bool
+    is_public: bool = False
+    series: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class SheetReport:
+    """`present` are those on the sheet who came. `guests` is the number of others.
+
+    Changing a recorded attendance needs the meeting's current `version`.
+    """
+
+    present: Annotated[list[UUID], Length(max=MAX_MEMBERS)]
+    guests: Annotated[int, Count(0, MAX_GUESTS - MAX_MEMBERS)]
+    version: Annotated[int, Count(0)] = 0
+
+
+@dataclass(frozen=True, kw_only=True)
+class LedActivity:
+    """`link` is given once the member has accepted. `has_sheet` says that they see the names."""
+
+    id: UUID
+    unit: str
+    unit_name: str
+    kind: str
+    series_id: UUID | None
+    title: str
+    description: Annotated[str | None, Text(high=5000)]
+    mode: Annotated[str, Word(*MODES)]
+    place: str | None
+    link: Annotated[str | None, Text(high=500)]
+    starts_at: datetime
+    ends_at: datetime
+    all_day: bool
+    open: bool
+    status: Annotated[str, Word(*STATUSES)]
+    leader_answer: Annotated[str, Word(*LEADER_ANSWERS)]
+    leader_is_public: bool
+    signed_up: int
+    has_sheet: bool
+    version: int
+
+
+def _select_led(member_id: UUID) -> Select[Activity]:
+    is_recent = Activity.ends_at > clock.now() - SHEET_PERIOD
+    return select(Activity).where(Activity.leader_id == member_id, is_recent)
+
+
+def _get_led(session: Session, member_id: UUID, activity_id: UUID) -> Activity:
+    """Lock the activity and its series. The caller must have locked merges."""
+    query = _select_led(member_id).filter_by(id=activity_id)
+    if activity := session.scalar(query):
+        lock_later_dates(session, activity)
+        # An officer may have replaced the leader while this request waited for the lock.
+        if activity.leader_id == member_id:
+            return activity
+    raise NotFound("You lead no such activity. Choose one from your list.")
+
+
+def _has_sheet(activity: Activity) -> bool:
+    is_near = activity.starts_at - SHEET_PERIOD <= clock.now()
+    return is_near and activity.has_leader and activity.status != "cancelled"
+
+
+def list_led(session: Session, tree: Tree, member_id: UUID, query: Paging) -> Page[LedActivity]:
+    key = (Activity.starts_at, Activity.id)
+    activities = page(session, _select_led(member_id), key, query, ascending=True)
+    items = [describe_led(session, tree, each) for each in activities.items]
+    return Page(items, activities.next)
+
+
+def describe_led(session: Session, tree: Tree, activity: Activity) -> LedActivity:
+    return from_attributes(
+        LedActivity,
+        activity,
+        unit_name=tree.check_known(activity.unit).name,
+        link=activity.link if activity.has_leader else None,
+        signed_up=sum(count_signups(session, [activity.id])[activity.id]),
+        has_sheet=_has_sheet(activity),
+    )
+
+
+def answer_request(
+    session: Session, member_id: UUID, activity_id: UUID, request: LeaderAnswerRequest
+) -> Activity:
+    first = _get_led(session, member_id, activity_id)
+    first.check_planned()
+    later = lock_later_dates(session, first) if request.series else []
+    state = (member_id, first.leader_answer)
+    for activity in [first, *(one for one in later if (one.leader_id, one.leader_answer) == state)]:
+        activity.leader_answer = "accepted" if request.accepts else "declined"
+        activity.leader_is_public = request.accepts and request.is_public
+    return first
+
+
+def get_sheet(session: Session, request: SheetRequest) -> Sheet:
+    """Return the leader and those who signed up, in that order."""
+    activity = session.scalar(_select_led(request.leader_id).filter_by(id=request.activity_id))
+    if activity is None or not _has_sheet(activity):
+        return Sheet(unit=None, entries=[], guests=0)
+    attendees = get_attendees(session, activity)
+    came = {*attendees.members, *attendees.prospects}
+    people = {request.leader_id: (True, False)}
+    signups = select(Signup).filter_by(activity_id=activity.id).where(Signup.status != "cancelled")
+    for signup in session.scalars(signups.order_by(Signup.number)):
+        if person_id := signup.member_id or signup.prospect_id:
+            people.setdefault(person_id, (bool(signup.member_id), signup.status == "waiting"))
+    entries = [
+        SheetEntry(id=person_id, is_member=is_member, is_waiting=waits, came=person_id in came)
+        for person_id, (is_member, waits) in people.items()
+    ]
+    listed_guests = len(people.keys() & attendees.prospects)
+    return Sheet(
+        unit=activity.unit, entries=entries, guests=max(0, activity.guests - listed_guests)
+    )
+
+
+def report_sheet(
+    session: Session, member_id: UUID, activity_id: UUID, report: SheetReport
+) -> Activity:
+    """Record who on the sheet came. Members whom an officer has added stay."""
+    activity = _get_led(session, member_id, activity_id)
+    if not _has_sheet(activity) or activity.starts_at > clock.now():
+        raise Conflict(
+            "attendance_not_open",
+            "You can tick who came once you have accepted, and the activity has begun.",
+        )
+    sheet = get_sheet(session, SheetRequest(activity_id=activity_id, leader_id=member_id))
+    entries, present = sheet.entries, set(report.present)
+    is_same = (present, report.guests) == ({each.id for each in entries if each.came}, sheet.guests)
+    if activity.status == "held" and report.version != activity.version and not is_same:
+        raise Conflict(
+            "attendance_changed",
+            "Somebody has recorded the attendance meanwhile. Read the sheet again.",
+        )
+    if not present <= {each.id for each in entries}:
+        raise invalid("present", "Somebody is not on the sheet. Count them among the guests.")
+    prospects = [each.id for each in entries if each.id in present and not each.is_member]
+    request = AttendanceRequest(
+        members=[each.id for each in entries if each.id in present and each.is_member],
+        prospects=prospects,
+        absent=[each.id for each in entries if each.id not in present],
+        guests=report.guests + len(prospects),
+        held_on=activity.held_on,
+    )
+    record_attendance(session, activity, request)
+    return activity

@@ -1,0 +1,111 @@
+"""Answers the mail service's questions about activities."""
+
+from collections.abc import Sequence
+from datetime import date
+from uuid import UUID
+
+from sqlalchemy import exists, func, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.domain.correspondence.occasions import OccasionDetails, Participants, SeriesDate
+from infra.domain.correspondence.weeks import Calendar, Calendars
+from infra.database.queries import is_within
+from infra.domain.tree import Tree
+from infra.domain.programme.current import PROGRAMME
+from infra.validation.schema import from_attributes
+from services.campaign.activities.models import Activity, Signup
+from services.campaign.activities.signups import is_participant
+
+FORMAL_KINDS = {key for key, kind in PROGRAMME.activity_kinds.items() if kind.decides}
+
+
+def details_of(activity: Activity, later: Sequence[Activity] = ()) -> OccasionDetails:
+    dates = [each for each in (activity, *later) if each.status != "cancelled"]
+    leaders = {each.leader_id if _names_leader(each) else None for each in dates}
+    return from_attributes(
+        OccasionDetails,
+        activity,
+        uid=activity.calendar_uid,
+        version=activity.version + activity.seat_changes,
+        later_dates=[from_attributes(SeriesDate, each) for each in later],
+        starts_on=clock.day_of(activity.starts_at),
+        is_formal=activity.kind in FORMAL_KINDS,
+        leader_id=leaders.pop() if len(leaders) == 1 else None,
+        is_cancelled=activity.status == "cancelled",
+        is_over=activity.status == "held" or activity.ends_at <= clock.now(),
+    )
+
+
+def _names_leader(activity: Activity) -> bool:
+    """An invitation can be forwarded, so it names no more than the public page does."""
+    return activity.open and activity.has_leader and activity.leader_is_public
+
+
+def later_dates(session: Session, activity: Activity) -> Sequence[Activity]:
+    """Return the later dates of the series that an invitation to this one can name."""
+    if activity.series_id is None:
+        return []
+    query = select(Activity).where(
+        Activity.series_id == activity.series_id,
+        Activity.starts_at > activity.starts_at,
+        Activity.status == "planned",
+        Activity.unit == activity.unit,
+        Activity.open.in_({True, activity.open}),
+    )
+    return session.scalars(query.order_by(Activity.starts_at)).all()
+
+
+def participants_of(session: Session, activity: Activity) -> Participants:
+    ids: dict[str, list[UUID]] = {"signed_up": [], "waiting": []}
+    is_cancelled = activity.status == "cancelled"
+    status = Signup.status_at_cancellation if is_cancelled else Signup.status
+    query = select(Signup, status).where(Signup.activity_id == activity.id, status.in_(ids))
+    for signup, last_status in session.execute(query.order_by(Signup.number)).all():
+        person_id = signup.member_id or signup.prospect_id
+        if person_id and (is_cancelled or is_participant(session, activity, signup)):
+            ids[str(last_status)].append(person_id)
+    # A leader must learn of a move or a cancellation too.
+    if activity.leader_id and activity.has_leader and activity.leader_id not in ids["signed_up"]:
+        ids["signed_up"].append(activity.leader_id)
+    return Participants(seated=ids["signed_up"], waiting=ids["waiting"])
+
+
+def ids_with_participants(session: Session, day: date) -> list[UUID]:
+    """Return the planned activities that start on the day, and in which somebody has a seat."""
+    query = select(Activity.id).where(
+        Activity.held_on == day,
+        Activity.status == "planned",
+        exists().where(Signup.activity_id == Activity.id, Signup.status == "signed_up"),
+    )
+    return list(session.scalars(query.order_by(Activity.id)))
+
+
+def next_open_activity(session: Session, tree: Tree, unit: str) -> Activity | None:
+    """Return the next open activity of the unit or its branch, or else of its district."""
+    upcoming = (
+        select(Activity)
+        .where(Activity.open, Activity.status == "planned", Activity.starts_at > clock.now())
+        .order_by(Activity.starts_at, Activity.id)
+        .limit(1)
+    )
+    path = [node for code in tree.path(unit) if (node := tree.get(code))]
+    local = [node.code for node in path if node.kind not in ("district", "party")]
+    district = [node.code for node in path if node.kind == "district"]
+    nearest = session.scalar(upcoming.where(Activity.unit.in_(local)))
+    return nearest or session.scalar(upcoming.where(Activity.unit.in_(district)))
+
+
+def calendars_of(session: Session, tree: Tree, unit: str) -> Calendars:
+    is_coming = (Activity.status == "planned") & (Activity.ends_at > clock.now())
+    query = select(
+        Activity.unit,
+        func.max(Activity.held_on).filter(~is_coming),
+        func.min(Activity.held_on).filter(is_coming),
+    ).where(
+        is_within(Activity.unit, tree, unit), Activity.status != "cancelled", ~Activity.board_only
+    )
+    rows = session.execute(query.group_by(Activity.unit))
+    return Calendars(
+        items=[Calendar(unit=code, last_on=last, next_on=coming) for code, last, coming in rows]
+    )

@@ -1,0 +1,212 @@
+from datetime import date, datetime
+from uuid import UUID
+
+from sqlalchemy import JSON, ForeignKey, LargeBinary, String, Text, false
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base, Instant
+from infra.database.idempotent_create import Replayable
+from infra.errors import Conflict, invalid
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.model import ActivityKind as ProgrammeKind
+from infra.domain.date_checks import check_not_future
+from services.campaign.known_members import lock_merges
+from services.campaign.activities.events import (
+    MAX_KIND_LENGTH,
+    ActivityCancelled,
+    ActivityHeld,
+    ActivityPlanned,
+)
+
+PLAIN_KIND = ProgrammeKind(name={})
+CANCEL_REASONS = ("too_few", "no_leader", "no_venue", "weather", "other", "mistake")
+LEADER_ANSWERS = ("asked", "accepted", "declined")
+EVENT_OF_STATUS = {"planned": ActivityPlanned, "held": ActivityHeld, "cancelled": ActivityCancelled}
+STATUSES = tuple(EVENT_OF_STATUS)
+
+
+class Activity(Replayable):
+    """An activity organised by a unit.
+
+    `held_on` is the local start date, unless the attendance report gives another date.
+    `members` and `guests` are attendee counts. `signatures` is the number of petition signatures.
+
+    `entry_id` links the activity to an entry in the yearly plan, and `template_id` to its material.
+    The dates of a series have the id of the first one as their `series_id`. `series_every` is
+    the interval with which they were planned.
+
+    For door-knocking, `areas` lists the areas to assign to volunteers. `campaign_id` is the
+    campaign that the visits count towards.
+
+    `leader_id` is the member who was asked to lead. `leader_is_public` is their agreement to be
+    named on the public page.
+
+    `board_only` is copied from the kind, so that a changed programme reveals no board meeting.
+
+    The fields `grade`, `worked` and `improve` hold the unit's evaluation. `version` increases with
+    each change. `digest` is a hash of the create request, used to detect replays.
+
+    `seat_changes` counts the events about sign-ups. Mail adds it to `version`, so that a calendar
+    accepts the cancellation of a seat, and then a new sign-up.
+    """
+
+    __tablename__ = "activity"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    unit: Mapped[str] = mapped_column(String(64))
+    kind: Mapped[str] = mapped_column(String(MAX_KIND_LENGTH))
+    title: Mapped[str] = mapped_column(String(200))
+    description: Mapped[str | None] = mapped_column(Text)
+    mode: Mapped[str] = mapped_column(String(20))
+    place: Mapped[str | None] = mapped_column(String(200))
+    link: Mapped[str | None] = mapped_column(String(500))
+    open: Mapped[bool]
+    board_only: Mapped[bool] = mapped_column(server_default=false())
+    closed_reason: Mapped[str | None] = mapped_column(String(200))
+    starts_at: Mapped[datetime] = mapped_column(Instant)
+    ends_at: Mapped[datetime] = mapped_column(Instant)
+    held_on: Mapped[date]
+    limit: Mapped[int | None]
+    entry_id: Mapped[UUID | None]
+    template_id: Mapped[UUID | None]
+    series_id: Mapped[UUID | None]
+    series_every: Mapped[str | None] = mapped_column(String(20))
+    leader_id: Mapped[UUID | None]
+    leader_answer: Mapped[str | None] = mapped_column(String(10))
+    leader_is_public: Mapped[bool] = mapped_column(server_default=false())
+    partners: Mapped[list[str]] = mapped_column(JSON)
+    other_partners: Mapped[list[str]] = mapped_column(JSON)
+    areas: Mapped[list[str]] = mapped_column(JSON)
+    campaign_id: Mapped[UUID | None]
+    status: Mapped[str] = mapped_column(String(20))
+    cancel_reason: Mapped[str | None] = mapped_column(String(20))
+    members: Mapped[int]
+    guests: Mapped[int]
+    signatures: Mapped[int | None]
+    grade: Mapped[int | None]
+    worked: Mapped[str | None] = mapped_column(String(1000))
+    improve: Mapped[str | None] = mapped_column(String(1000))
+    version: Mapped[int]
+    seat_changes: Mapped[int] = mapped_column(server_default="0")
+    digest: Mapped[bytes] = mapped_column(LargeBinary)
+
+    @classmethod
+    def before_lock(cls, session: Session) -> None:
+        lock_merges(session)
+
+    @property
+    def rules(self) -> ProgrammeKind:
+        """What the programme says about the kind. Added and removed kinds have no special rules."""
+        return PROGRAMME.activity_kinds.get(self.kind, PLAIN_KIND)
+
+    @property
+    def has_leader(self) -> bool:
+        return self.leader_answer == "accepted"
+
+    @property
+    def all_day(self) -> bool:
+        return clock.are_whole_days(self.starts_at, self.ends_at)
+
+    @property
+    def calendar_uid(self) -> str:
+        return f"{self.id}@activity.samtal"
+
+    def reset_leader_answer(self) -> None:
+        self.leader_answer, self.leader_is_public = "asked" if self.leader_id else None, False
+
+    def check_planned(self) -> None:
+        if self.status != "planned":
+            raise Conflict(
+                "activity_not_planned",
+                "The activity was held or cancelled. Only planned activities can be changed.",
+            )
+
+    def hold(self, held_on: date | None) -> bool:
+        """Mark the activity as held. Return False if it was already marked.
+
+        `held_on` defaults to the planned day.
+        """
+        day = held_on or self.held_on
+        if self.status == "cancelled":
+            raise Conflict("activity_cancelled", "The activity was cancelled. Restore it first.")
+        check_not_future("held_on", day)
+        if self.status == "held":
+            if day != self.held_on:
+                raise Conflict("already_recorded", f"The activity was held on {self.held_on}.")
+            return False
+        if not clock.day_of(self.starts_at) <= day <= clock.day_of(self.ends_at):
+            raise invalid("held_on", "The activity was not planned for that day.")
+        self.status, self.held_on = "held", day
+        return True
+
+    def evaluate(self, grade: int | None, worked: str | None, improve: str | None) -> None:
+        if self.status != "held":
+            raise Conflict(
+                "activity_not_held", "The activity was not held. Record its attendance first."
+            )
+        self.grade, self.worked, self.improve = grade, worked, improve
+
+    def reopen(self) -> None:
+        """Make a held activity planned again, without its counts and evaluation."""
+        self.evaluate(None, None, None)
+        self.status, self.members, self.guests, self.signatures = "planned", 0, 0, None
+
+
+class ActivityKind(Base):
+    """A kind that head office has added to those of the programme."""
+
+    __tablename__ = "activity_kind"
+
+    word: Mapped[str] = mapped_column(String(MAX_KIND_LENGTH), primary_key=True)
+    label: Mapped[str] = mapped_column(String(100))
+
+
+class Signup(Replayable):
+    """A member's or prospect's sign-up for an activity.
+
+    `number` is the position in the sign-up order, starting at 1. Erasing a member clears
+    `member_id` but keeps the row.
+
+    `public` marks a sign-up made on the public page. These do not count towards the participant
+    limit, so anonymous visitors cannot fill an activity. Remote sign-ups for a hybrid activity do
+    not count either.
+
+    `cancelled_by_leave` marks a sign-up that was cancelled because the member left the party. The
+    sign-up is restored if that departure is voided. `cancelled_by_guest` marks one that a guest
+    withdrew from their mail. The public page can make it again, and then sends the same id.
+
+    `status_at_cancellation` says who must be told that the activity is cancelled. `merged_from` is
+    the member who had the seat before a merge, and must be told if the merge is voided.
+
+    A public sign-up for a series has one row per date. `first_signup_id` names the first row.
+    """
+
+    __tablename__ = "signup"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    activity_id: Mapped[UUID] = mapped_column(ForeignKey("activity.id"))
+    number: Mapped[int]
+    member_id: Mapped[UUID | None]
+    prospect_id: Mapped[UUID | None]
+    remote: Mapped[bool]
+    status: Mapped[str] = mapped_column(String(20))
+    public: Mapped[bool] = mapped_column(server_default=false())
+    cancelled_by_leave: Mapped[bool] = mapped_column(server_default=false())
+    cancelled_by_guest: Mapped[bool] = mapped_column(server_default=false())
+    status_at_cancellation: Mapped[str | None] = mapped_column(String(20))
+    merged_from: Mapped[UUID | None]
+    first_signup_id: Mapped[UUID | None]
+
+    def needs_place(self, mode: str) -> bool:
+        """Return whether the sign-up takes a seat. Remote sign-ups to hybrid activities do not."""
+        return mode != "hybrid" or not self.remote
+
+
+class ConferenceYear(Base):
+    """Maps a calendar year to its conference. There is at most one per year."""
+
+    __tablename__ = "conference_year"
+
+    year: Mapped[int] = mapped_column(primary_key=True, autoincrement=False)
+    activity_id: Mapped[UUID]

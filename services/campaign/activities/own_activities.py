@@ -1,0 +1,220 @@
+"""The meetings near a member who has signed in, and their sign-ups."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Annotated
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, func, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.domain.correspondence.occasions import public_path_of
+from infra.database.paging import Page, page
+from infra.errors import Conflict, NotFound
+from infra.domain.tree import Tree
+from infra.validation.fields import Count, Text, UnitCode, Word
+from infra.validation.query_strings import Paging
+from infra.validation.schema import from_attributes
+from services.campaign.known_members import SignedInMember
+from services.campaign.activities import signups
+from services.campaign.activities.announcements import one_change
+from services.campaign.activities.boards import boards_of_member, is_seen_from
+from services.campaign.activities.events import MODES
+from services.campaign.activities.models import Activity, Signup
+from services.campaign.activities.queries import get_activity, lock_later_dates
+from services.campaign.activities.schemas import Organiser
+from services.campaign.activities.signups import SIGNUP_STATUSES, SignupRequest, free_places
+
+NO_ACTIVITY = "There is no such activity for you. Choose one from your list."
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnSignupRequest:
+    """`remote` is for hybrid activities only. `series` includes the later dates."""
+
+    activity_id: UUID
+    remote: bool | None = None
+    series: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnCancelRequest:
+    """`series` includes the sign-ups for the later dates."""
+
+    series: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnSignup:
+    id: UUID
+    remote: bool
+    status: Annotated[str, Word(*SIGNUP_STATUSES)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnActivity:
+    """An upcoming activity, as a member sees it.
+
+    `organiser` is null for the member's own unit. `link` is for those with a seat, and the leader.
+    `free_seats` is null without a limit. `waiting_position` is the member's, counted from 1.
+    `public_path` is the page to share with a friend, if the activity is open. `is_leader` says that
+    the member has agreed to lead it.
+    """
+
+    id: UUID
+    unit: UnitCode
+    kind: str
+    series_id: UUID | None
+    title: str
+    description: Annotated[str | None, Text(high=5000)]
+    mode: Annotated[str, Word(*MODES)]
+    place: str | None
+    link: Annotated[str | None, Text(high=500)]
+    starts_at: datetime
+    ends_at: datetime
+    all_day: bool
+    is_cancelled: bool
+    organiser: Organiser | None
+    has_leader: bool
+    is_leader: bool
+    partners: list[str]
+    other_partners: list[str]
+    free_seats: Annotated[int | None, Count(0)]
+    signup: OwnSignup | None
+    waiting_position: Annotated[int | None, Count(1)]
+    public_path: str | None
+
+
+def sign_up(
+    session: Session, tree: Tree, member: SignedInMember, request: OwnSignupRequest
+) -> Signup:
+    """Sign a member up for an open activity, or one of their units. A repeat changes nothing."""
+    units = tree.path(member.require_unit())
+    if session.get(Activity, request.activity_id) is None:
+        raise NotFound(NO_ACTIVITY)
+    first, *later = _lock_dates(session, request.activity_id, series=request.series)
+    is_invited = member.confirmed_at is not None and first.unit in units
+    if first.board_only:
+        is_invited = first.unit in boards_of_member(session, member.id)
+    if not first.open and not is_invited:
+        raise NotFound(NO_ACTIVITY)
+    with one_change(session):
+        signup = _sign_up_once(session, first, member.id, request.remote)
+        for activity in later:
+            if activity.open or is_invited:
+                remote = signup.remote if first.mode == activity.mode == "hybrid" else None
+                _sign_up_once(session, activity, member.id, remote)
+    return signup
+
+
+def _lock_dates(session: Session, activity_id: UUID, *, series: bool) -> list[Activity]:
+    """Lock and return the activity, and with `series` its later dates that are not over."""
+    later = lock_later_dates(session, get_activity(session, activity_id)) if series else []
+    first = get_activity(session, activity_id, lock=True)
+    return [first, *(each for each in later if each.ends_at > clock.now())]
+
+
+def _sign_up_once(
+    session: Session, activity: Activity, member_id: UUID, remote: bool | None
+) -> Signup:
+    if signup := _find_signup(session, activity, member_id):
+        return signup
+    return signups.sign_up(session, activity, SignupRequest(member_id=member_id, remote=remote))[0]
+
+
+def _find_signup(session: Session, activity: Activity, member_id: UUID) -> Signup | None:
+    query = select(Signup).where(Signup.activity_id == activity.id, is_own(member_id))
+    return session.scalars(query).first()
+
+
+def cancel_signup(
+    session: Session, member: SignedInMember, signup_id: UUID, *, series: bool = False
+) -> Signup:
+    own = select(Signup.activity_id).filter_by(id=signup_id, member_id=member.id)
+    activity_id = session.scalar(own)
+    if activity_id is None:
+        raise NotFound("You have no such sign-up. Choose one from your list.")
+    first, *later = _lock_dates(session, activity_id, series=series)
+    if first.ends_at <= clock.now():
+        raise Conflict(
+            "activity_over", "The activity is over. Ask its organiser to correct the participants."
+        )
+    with one_change(session):
+        cancelled = signups.cancel_signup(session, first, signup_id)
+        for activity in later:
+            if signup := _find_signup(session, activity, member.id):
+                signups.cancel_signup(session, activity, signup.id)
+    return cancelled
+
+
+def is_own(member_id: UUID) -> ColumnElement[bool]:
+    return (Signup.member_id == member_id) & (Signup.status != "cancelled")
+
+
+def list_activities(
+    session: Session, tree: Tree, member: SignedInMember, query: Paging
+) -> Page[OwnActivity]:
+    """Return the upcoming activities of the member's units, and those they have signed up for.
+
+    The open activities of the branch's associations count too. A cancelled activity stays listed
+    for those who had signed up. An unconfirmed member is offered only open activities. A member of
+    a board also sees its meetings.
+    """
+    if member.unit is None:
+        return Page([], None)
+    is_in_branch = Activity.open & Activity.unit.in_(tree.branch_units(member.unit))
+    is_near = (Activity.unit.in_(tree.path(member.unit)) | is_in_branch) & (
+        Activity.status == "planned"
+    )
+    if member.confirmed_at is None:
+        is_near &= Activity.open
+    boards = boards_of_member(session, member.id)
+    is_near |= Activity.board_only & (Activity.status == "planned")
+    is_signed_up = Activity.id.in_(select(Signup.activity_id).where(is_own(member.id)))
+    statement = select(Activity).where(
+        is_near | is_signed_up,
+        is_seen_from(boards),
+        Activity.status != "held",
+        Activity.ends_at > clock.now(),
+    )
+    activities = page(session, statement, (Activity.starts_at, Activity.id), query, ascending=True)
+    own = select(Signup).where(
+        is_own(member.id), Signup.activity_id.in_([each.id for each in activities.items])
+    )
+    signups = {signup.activity_id: signup for signup in session.scalars(own)}
+    items = [
+        _describe(session, tree, member, activity, signups.get(activity.id))
+        for activity in activities.items
+    ]
+    return Page(items, activities.next)
+
+
+def _describe(
+    session: Session, tree: Tree, member: SignedInMember, activity: Activity, signup: Signup | None
+) -> OwnActivity:
+    organiser = tree.get(activity.unit) if activity.unit != member.unit else None
+    has_seat = signup is not None and signup.status == "signed_up"
+    is_leader = activity.has_leader and activity.leader_id == member.id
+    is_public = activity.open and activity.status == "planned"
+    return from_attributes(
+        OwnActivity,
+        activity,
+        is_leader=is_leader,
+        link=activity.link if has_seat or is_leader else None,
+        is_cancelled=activity.status == "cancelled",
+        organiser=organiser and from_attributes(Organiser, organiser),
+        free_seats=free_places(session, activity),
+        signup=signup and from_attributes(OwnSignup, signup),
+        waiting_position=_position(session, signup) if signup and not has_seat else None,
+        public_path=public_path_of(tree, activity.unit, activity.id) if is_public else None,
+    )
+
+
+def _position(session: Session, signup: Signup) -> int:
+    ahead = select(func.count()).where(
+        Signup.activity_id == signup.activity_id,
+        Signup.status == "waiting",
+        Signup.number < signup.number,
+    )
+    return (session.scalar(ahead) or 0) + 1

@@ -1,0 +1,160 @@
+"""Finds and lists activities, and counts them by the stages that an officer works through."""
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, extract, func, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database.paging import Page, page
+from infra.database.queries import get_row, is_within, matches
+from infra.domain.tree import Tree
+from services.campaign.known_members import lock_merges
+from services.campaign.activities.boards import is_seen_from
+from services.campaign.activities.models import Activity
+from services.campaign.activities.schemas import ActivitiesQuery, OpenActivitiesQuery, OrganiserQuery
+
+EXPORT_COLUMNS = (
+    "id",
+    "unit",
+    "kind",
+    "title",
+    "description",
+    "mode",
+    "link",
+    "starts_at",
+    "ends_at",
+    "held_on",
+    "open",
+    "closed_reason",
+    "limit",
+    "entry_id",
+    "partners",
+    "other_partners",
+    "areas",
+    "status",
+    "cancel_reason",
+    "members",
+    "guests",
+    "signatures",
+    "grade",
+    "worked",
+    "improve",
+)
+
+
+def get_activity(session: Session, activity_id: UUID, *, lock: bool = False) -> Activity:
+    """Return the activity.
+
+    If `lock` is true, the activity's row is locked until the transaction ends. Member merges are
+    blocked for the same time.
+    """
+    if lock:
+        Activity.before_lock(session)
+    return get_row(session, Activity, activity_id, lock=lock)
+
+
+def lock_later_dates(session: Session, activity: Activity) -> list[Activity]:
+    """Lock the activity and its whole series. Return the planned dates after it, earliest first."""
+    lock_merges(session)
+    query = select(Activity).where(
+        Activity.series_id == activity.series_id
+        if activity.series_id
+        else Activity.id == activity.id
+    )
+    query = query.order_by(Activity.id).with_for_update().execution_options(populate_existing=True)
+    dates = sorted(session.scalars(query), key=lambda each: each.starts_at)
+    later = [each for each in dates if each.starts_at >= activity.starts_at and each != activity]
+    # After a merge of units, the coming dates belong to the successor.
+    return [each for each in later if each.status == "planned" and each.unit == activity.unit]
+
+
+def list_activities(
+    session: Session, tree: Tree, query: ActivitiesQuery, boards: Collection[str] = ()
+) -> Page[Activity]:
+    """Return the activities that match, earliest first. Past stages start with the latest.
+
+    `boards` are the units whose board meetings the caller sees.
+    """
+    statement = select(Activity).where(
+        is_organised_by(tree, query),
+        is_seen_from(boards),
+        Activity.held_on.between(query.first_day or date.min, query.last_day or date.max),
+        *matches(Activity, query, "kind", "status", "series_id"),
+    )
+    if query.stage is None:
+        return page(session, statement, (Activity.held_on, Activity.id), query, ascending=True)
+    statement = statement.where(stage_conditions()[query.stage])
+    key = (Activity.starts_at, Activity.id)
+    return page(session, statement, key, query, ascending=query.stage == "upcoming")
+
+
+def list_open_activities(
+    session: Session, tree: Tree, query: OpenActivitiesQuery
+) -> Page[Activity]:
+    """Return upcoming activities that are open to the public, soonest first.
+
+    The result covers the unit, its descendants, its ancestors and its siblings.
+    """
+    path = tree.path(query.unit)
+    siblings = tree.children(path[1]) if len(path) > 1 else []
+    statement = select(Activity).where(
+        Activity.unit.in_({*tree.subtree(query.unit), *path, *siblings}),
+        Activity.open,
+        Activity.status == "planned",
+        Activity.ends_at > clock.now(),
+    )
+    return page(session, statement, (Activity.starts_at, Activity.id), query, ascending=True)
+
+
+def export_rows(
+    session: Session, tree: Tree, query: ActivitiesQuery, boards: Collection[str] = ()
+) -> Page[list[Any]]:
+    """Return the same activities as `list_activities`, as rows of `EXPORT_COLUMNS`."""
+    activities = list_activities(session, tree, query, boards)
+    rows = [[getattr(each, name) for name in EXPORT_COLUMNS] for each in activities.items]
+    return Page(rows, activities.next)
+
+
+@dataclass(frozen=True, kw_only=True)
+class StageCounts:
+    """The number of activities in each stage in one year."""
+
+    year: int
+    upcoming: int
+    unreported: int
+    held: int
+    cancelled: int
+
+
+def stage_conditions() -> dict[str, ColumnElement[bool]]:
+    is_planned, now = Activity.status == "planned", clock.now()
+    return {
+        "upcoming": is_planned & (Activity.ends_at > now),
+        "unreported": is_planned & (Activity.ends_at <= now),
+        "held": Activity.status == "held",
+        "cancelled": (Activity.status == "cancelled") & (Activity.cancel_reason != "mistake"),
+    }
+
+
+def is_organised_by(tree: Tree, query: OrganiserQuery) -> ColumnElement[bool]:
+    return Activity.unit == query.unit if query.own else is_within(Activity.unit, tree, query.unit)
+
+
+def count_stages(
+    session: Session, tree: Tree, query: OrganiserQuery, boards: Collection[str] = ()
+) -> list[StageCounts]:
+    """Return the counts of each year that has activities, latest first."""
+    year = extract("year", Activity.held_on)
+    counts = {name: func.count().filter(each) for name, each in stage_conditions().items()}
+    statement = select(year, *counts.values()).where(
+        is_organised_by(tree, query), is_seen_from(boards)
+    )
+    return [
+        StageCounts(year=int(row[0]), **dict(zip(counts, row[1:], strict=True)))
+        for row in session.execute(statement.group_by(year).order_by(year.desc()))
+    ]

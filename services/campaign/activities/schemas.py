@@ -1,0 +1,298 @@
+from dataclasses import dataclass, field
+from datetime import UTC, date, datetime
+from typing import Annotated
+from uuid import UUID
+
+from marshmallow import validate
+from marshmallow.validate import Length
+
+from infra.ids import new_id
+from infra.domain.tree import ROOT
+from infra.domain.programme.current import PROGRAMME
+from infra.validation.fields import (
+    Count,
+    Day,
+    Id,
+    NewId,
+    QueryFlag,
+    Text,
+    UnitCode,
+    Word,
+    check_distinct,
+)
+from infra.validation.query_strings import DaysQuery, Paging, UnitQuery
+from infra.validation.schema import UNSET
+from services.campaign.fields import FIRST_DAY, FIRST_INSTANT, ImpersonalText
+from services.campaign.activities.events import KIND_PATTERN, MAX_GUESTS, MAX_KIND_LENGTH, MODES
+from services.campaign.activities.models import CANCEL_REASONS, LEADER_ANSWERS, STATUSES
+
+MAX_MEMBERS = 1000
+MAX_PLACES = 100_000
+MAX_OTHER_PARTNERS = 20
+MAX_AREAS = 100
+MAX_SIGNATURES = 10_000_000
+STAGES = ("upcoming", "unreported", "held", "cancelled")
+LAST_INSTANT = datetime(2100, 1, 1, tzinfo=UTC)
+
+
+KindWord = Annotated[
+    str,
+    Text(high=MAX_KIND_LENGTH),
+    validate.Regexp(
+        KIND_PATTERN.replace("$", r"\Z"), error="Write words in small letters, a to z, joined by _."
+    ),
+]
+
+
+Time = Annotated[
+    datetime, validate.Range(FIRST_INSTANT, LAST_INSTANT, error="Not between 2015 and 2099.")
+]
+
+
+Link = Annotated[
+    str, ImpersonalText(high=500), validate.URL(schemes={"https"}, error="Not an https:// address.")
+]
+
+
+Description = Annotated[str, ImpersonalText(high=5000)]
+
+
+Partners = Annotated[
+    list[Annotated[str, Word(*PROGRAMME.partners)]],
+    Length(max=len(PROGRAMME.partners)),
+    check_distinct,
+]
+
+
+OtherPartners = Annotated[
+    list[Annotated[str, ImpersonalText(high=100)]], Length(max=MAX_OTHER_PARTNERS), check_distinct
+]
+
+
+Areas = Annotated[list[UUID], Length(max=MAX_AREAS), check_distinct]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActivityRequest:
+    """A request to plan an activity. It is open by default, unless its kind is for members."""
+
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+    kind: KindWord
+    """A word from `GET /activity-kinds`."""
+    title: Annotated[str, ImpersonalText()]
+    """The name that participants see."""
+    description: Description | None = None
+    """The programme, with its speakers and their subjects."""
+    mode: Annotated[str, Word(*MODES)]
+    """Whether people take part in person, online or in both ways."""
+    place: Annotated[str | None, ImpersonalText()] = None
+    """Where it is held. A remote activity has no place."""
+    link: Link | None = None
+    """The address of the online meeting. Remote and hybrid activities need one."""
+    starts_at: Time
+    """When it starts. Whole days start and end at local midnight."""
+    ends_at: Time
+    """When it ends, at most 14 days after the start."""
+    open: bool | None = None
+    """Whether the public may come. A kind that is for members is never open."""
+    closed_reason: Annotated[str | None, ImpersonalText()] = None
+    """Why it is not open. A kind that is for members needs no reason."""
+    limit: Annotated[int | None, Count(1, MAX_PLACES)] = None
+    """The number of seats before the waiting list. If hybrid, only those in person count."""
+    entry_id: UUID | None = None
+    """The entry of a yearly plan that the activity carries out."""
+    template_id: UUID | None = None
+    leader_id: UUID | None = None
+    """The member who is asked to lead: one of the unit, or a representative who has offered."""
+    partners: Partners = field(default_factory=list)
+    """The programme's partners that take part."""
+    other_partners: OtherPartners = field(default_factory=list)
+    """The names of other organisations that take part."""
+    areas: Areas = field(default_factory=list)
+    """The ids of the areas that a door-knocking activity hands out."""
+    campaign_id: UUID | None = None
+    """The campaign in which the visits of a door-knocking activity count."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActivityResponse(ActivityRequest):
+    id: UUID
+    activity_id: Annotated[UUID, Id(attribute="id", dump_only=True)]
+    """The same as `id`."""
+    series_id: UUID | None
+    """The id of the first date, if the activity repeats."""
+    all_day: bool
+    """Whether it starts and ends at local midnight."""
+    held_on: date
+    """The day it starts in local time, unless the attendance gave another day."""
+    open: bool
+    board_only: bool
+    """Whether only the unit's board sees it."""
+    status: Annotated[str, Word(*STATUSES)]
+    """An activity is `held` once its attendance is recorded."""
+    leader_answer: Annotated[str | None, Word(*LEADER_ANSWERS)]
+    """What the leader has answered. Other units see no leader."""
+    cancel_reason: str | None
+    """Why it was cancelled."""
+    members: int
+    """The number of members who attended."""
+    guests: int
+    """The number of guests who attended, including prospects."""
+    signatures: int | None
+    """The number of people who signed a petition."""
+    grade: Annotated[int | None, Count(1, 5)]
+    """The unit's own grade, from 1 to 5."""
+    worked: Annotated[str | None, Text(high=1000)]
+    """What worked well, from the evaluation."""
+    improve: Annotated[str | None, Text(high=1000)]
+    """What to do better, from the evaluation."""
+    version: Annotated[int, Count(1)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ListedActivity(ActivityResponse):
+    """An activity with its numbers of sign-ups."""
+
+    unit_name: str
+    """The name of the organising unit."""
+    signed_up_members: int
+    """The number of members who signed up, without the waiting list."""
+    signed_up_prospects: int
+    """The number of prospects who signed up, without the waiting list."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActivitySummary(ListedActivity):
+    unit_kind: str
+    waiting: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class Organiser:
+    name: str
+    kind: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class OpenActivity:
+    """The public details of an open activity. The meeting link is only given on sign-up.
+
+    `organiser` is the unit that organises the activity. The field is null for activities of the
+    queried unit and the units below it.
+    """
+
+    id: UUID
+    unit: UnitCode
+    kind: str
+    title: str
+    description: Annotated[str | None, Text(high=5000)]
+    mode: Annotated[str, Word(*MODES)]
+    place: str | None
+    series_id: UUID | None
+    starts_at: datetime
+    ends_at: datetime
+    all_day: bool
+    organiser: Organiser | None
+    leader_is_public: bool
+    partners: list[str]
+    other_partners: list[str]
+
+
+@dataclass(frozen=True, kw_only=True)
+class OpenActivitiesQuery(Paging):
+    unit: UnitCode = ROOT
+
+
+@dataclass(frozen=True, kw_only=True)
+class OrganiserQuery(UnitQuery):
+    own: QueryFlag = False
+    """Leave out the units below `unit`."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActivitiesExportQuery(DaysQuery, OrganiserQuery):
+    stage: Annotated[str | None, Word(*STAGES)] = None
+    """Only this stage. A planned activity is `upcoming` until it ends, then `unreported`."""
+    kind: KindWord | None = None
+    """Only activities of this kind."""
+    status: Annotated[str | None, Word(*STATUSES)] = None
+    """Only activities with this status."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActivitiesQuery(ActivitiesExportQuery, Paging):
+    series_id: UUID | None = None
+    """Only the dates of this series."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActivityChange:
+    title: Annotated[str, ImpersonalText()] = UNSET
+    """The name that participants see."""
+    description: Description | None = UNSET
+    """The programme, with its speakers and their subjects."""
+    mode: Annotated[str, Word(*MODES)] = UNSET
+    """Whether people take part in person, online or in both ways."""
+    place: Annotated[str | None, ImpersonalText()] = UNSET
+    """Where it is held. A remote activity has no place."""
+    link: Link | None = UNSET
+    """The address of the online meeting. Remote and hybrid activities need one."""
+    starts_at: Time = UNSET
+    """When it starts. Whole days start and end at local midnight."""
+    ends_at: Time = UNSET
+    """When it ends, at most 14 days after the start."""
+    open: bool = UNSET
+    """Whether the public may come. A kind that is for members is never open."""
+    closed_reason: Annotated[str | None, ImpersonalText()] = UNSET
+    """Why it is not open. A kind that is for members needs no reason."""
+    limit: Annotated[int | None, Count(1, MAX_PLACES)] = UNSET
+    """The number of seats before the waiting list. If hybrid, only those in person count."""
+    entry_id: UUID | None = UNSET
+    """The entry of a yearly plan that the activity carries out."""
+    leader_id: UUID | None = UNSET
+    """The member who is asked to lead: one of the unit, or a representative who has offered."""
+    partners: Partners = UNSET
+    """The programme's partners that take part."""
+    other_partners: OtherPartners = UNSET
+    """The names of other organisations that take part."""
+    areas: Areas = UNSET
+    """The ids of the areas that a door-knocking activity hands out."""
+    campaign_id: UUID | None = UNSET
+    """The campaign in which the visits of a door-knocking activity count."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActivityCancelRequest:
+    reason: Annotated[str, Word(*CANCEL_REASONS)]
+    """Why it is cancelled. `mistake` takes it back: it is then listed in no stage."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class AttendanceRequest:
+    """The attendance to record for an activity."""
+
+    members: Annotated[list[UUID], Length(max=MAX_MEMBERS)] = field(default_factory=list)
+    """The ids of members to add to the attendees."""
+    prospects: Annotated[list[UUID], Length(max=MAX_MEMBERS)] = field(default_factory=list)
+    """The ids of prospects to add to the attendees."""
+    absent: Annotated[list[UUID], Length(max=MAX_MEMBERS)] = field(default_factory=list)
+    """The ids of members and prospects to remove from the attendees."""
+    guests: Annotated[int | None, Count(0, MAX_GUESTS)] = None
+    """The total number of guests, including prospects. It replaces the previous number."""
+    signatures: Annotated[int | None, Count(0, MAX_SIGNATURES)] = None
+    """The number of people who signed. Only a petition has it."""
+    held_on: Annotated[date | None, Day(FIRST_DAY)] = None
+    """The day it was held, among its planned days. The default is the first."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActivityEvaluationRequest:
+    grade: Annotated[int | None, Count(1, 5)]
+    worked: Annotated[str | None, ImpersonalText(high=1000)] = None
+    improve: Annotated[str | None, ImpersonalText(high=1000)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActivityUndoRequest:
+    pass

@@ -1,0 +1,173 @@
+"""Activities that repeat. Each date is an activity of its own, timed by local clocks."""
+
+from collections import Counter
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
+from datetime import UTC, date, datetime, time, timedelta
+from functools import partial
+from typing import Annotated, Any, Literal, NamedTuple, Self
+from uuid import UUID, uuid5
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database.idempotent_create import ID_IN_USE
+from infra.errors import Conflict, invalid
+from infra.domain.tree import Tree
+from infra.validation.fields import Count
+from infra.validation.schema import from_attributes, provided_fields
+from services.campaign.activities.announcements import one_change
+from services.campaign.activities.models import Activity
+from services.campaign.activities.queries import lock_later_dates
+from services.campaign.activities.schemas import LAST_INSTANT, ActivityChange, ActivityRequest
+from services.campaign.activities.use_cases import cancel_activity, change_activity, plan_activity
+
+MAX_DATES = 53
+
+Interval = Literal["week", "two_weeks", "month"]
+WEEK = timedelta(weeks=1)
+TIMES = ("starts_at", "ends_at")
+GROUPS = (TIMES, ("mode", "place", "link"), ("open", "closed_reason"))
+"""Fields that depend on each other. A date keeps all of a group, or none."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class SeriesRequest(ActivityRequest):
+    """The first date of a series, and how it repeats. `count` includes the first date.
+
+    All dates have the same weekday and the same local times, also across summer time.
+    `month` keeps the week of the month, such as the second Tuesday. The fifth means the last.
+    """
+
+    every: Interval
+    count: Annotated[int, Count(2, MAX_DATES)]
+
+
+class Hours(NamedTuple):
+    """A time of day, and how far the clock moves until the end."""
+
+    start: time
+    length: timedelta
+
+    @classmethod
+    def between(cls, starts_at: datetime, ends_at: datetime) -> Self:
+        start, end = (each.astimezone(clock.TIME_ZONE) for each in (starts_at, ends_at))
+        # The clock goes back when summer time ends, so a short activity can end "before" it starts.
+        length = end - start if end > start else ends_at.astimezone(UTC) - starts_at.astimezone(UTC)
+        return cls(start.time(), length)
+
+    def on(self, day: date) -> dict[str, datetime]:
+        """Return `starts_at` and `ends_at`. A start in the hour that spring skips moves ahead."""
+        local = datetime.combine(day, self.start, clock.TIME_ZONE)
+        start, end = local.astimezone(UTC), (local + self.length).astimezone(UTC)
+        return {"starts_at": start, "ends_at": end if end > start else start + self.length}
+
+
+def nth_day(first: date, every: Interval, number: int) -> date:
+    """Return the day of a series that comes `number` dates after the first."""
+    if every != "month":
+        return first + number * WEEK * (1 if every == "week" else 2)
+    month = clock.add_months(first.replace(day=1), number)
+    day = month + timedelta(days=(first.weekday() - month.weekday()) % 7)
+    day += (first.day - 1) // 7 * WEEK
+    return day if day.month == month.month else day - WEEK
+
+
+def plan_series(session: Session, tree: Tree, request: SeriesRequest) -> tuple[Activity, bool]:
+    """Plan all dates of a series, and return the first. Its id is also the id of the series."""
+    first = from_attributes(ActivityRequest, request)
+    stored, is_new = plan_activity(session, tree, first, request.id, request.every)
+    dates = select(func.count()).where(Activity.series_id == request.id)
+    if not is_new and session.scalar(dates) != request.count:
+        raise Conflict("id_in_use", ID_IN_USE)
+    hours, first_day = Hours.between(first.starts_at, first.ends_at), clock.day_of(first.starts_at)
+    for number in range(1, request.count):
+        times: dict[str, Any] = hours.on(nth_day(first_day, request.every, number))
+        if times["ends_at"] > LAST_INSTANT:
+            raise invalid("count", "The series goes on after 2099. Use fewer dates.")
+        later = replace(first, id=uuid5(request.id, str(number)), **times)
+        plan_activity(session, tree, later, request.id, request.every)
+    return stored, is_new
+
+
+def change_series(session: Session, tree: Tree, first: Activity, request: ActivityChange) -> None:
+    """Change an activity and the later dates of its series.
+
+    A later date keeps a value in which it differs from most dates, such as a day that was moved.
+    """
+    later = lock_later_dates(session, first)
+    groups = {_group_of(name) for name in dict(provided_fields(request))}
+    followers = {group: _followers(first, later, partial(_values, group)) for group in groups}
+    before, old_day = {group: _values(group, first) for group in groups}, first.held_on
+    with one_change(session):
+        change_activity(session, tree, first, request)
+        changed = [each for each in groups if _values(each, first) != before[each]]
+        if first.held_on != old_day and TIMES not in changed:
+            changed.append(TIMES)
+        days = _new_days(first, old_day, followers.get(TIMES, []))
+        for activity in later:
+            values: dict[str, Any] = {}
+            for group in changed:
+                if activity in followers[group]:
+                    values |= _new_values(group, first, days.get(activity.id, activity.held_on))
+            change_activity(session, tree, activity, replace(ActivityChange(), **values))
+
+
+def _new_days(first: Activity, old_day: date, later: Sequence[Activity]) -> dict[UUID, date]:
+    """Return the days of the later dates, now that `first` has moved from `old_day`."""
+    if first.held_on == old_day or first.series_id is None or not later:
+        return {}
+    shift = _shift_of_later(old_day, first.held_on, later[0].held_on)
+    days = {each.id: each.held_on + shift for each in later}
+    if first.series_every == "month":
+        numbers = {uuid5(first.series_id, str(number)): number for number in range(1, MAX_DATES)}
+        for each in later:
+            months = numbers.get(each.id, 0) - numbers.get(first.id, 0)
+            if months > 0:
+                days[each.id] = nth_day(first.held_on, "month", months)
+    return days
+
+
+def _shift_of_later(old_day: date, new_day: date, later_day: date) -> timedelta:
+    """Return how far the later dates move, so that they get the weekday of `new_day`."""
+    if old_day.weekday() == later_day.weekday():
+        return new_day - old_day
+    # The date had been moved on its own, so its distance says nothing about the others.
+    return timedelta(days=(new_day.weekday() - later_day.weekday() + 3) % 7 - 3)
+
+
+def _group_of(name: str) -> tuple[str, ...]:
+    return next((group for group in GROUPS if name in group), (name,))
+
+
+def _values(group: tuple[str, ...], activity: Activity) -> str:
+    """Return a text that is equal for dates with the same values, or the same weekday and hours."""
+    if group == TIMES:
+        hours = Hours.between(activity.starts_at, activity.ends_at)
+        return repr((activity.held_on.weekday(), hours.start.isoformat(), hours.length))
+    return repr([getattr(activity, name) for name in group])
+
+
+def _followers(
+    first: Activity, later: Sequence[Activity], values_of: Callable[[Activity], str]
+) -> list[Activity]:
+    """Return the later dates that have the usual values. In a tie, the earliest date's count."""
+    [(usual, _)] = Counter(map(values_of, (first, *later))).most_common(1)
+    return [each for each in later if values_of(each) == usual]
+
+
+def _new_values(group: tuple[str, ...], first: Activity, day: date) -> dict[str, Any]:
+    if group != TIMES:
+        return {name: getattr(first, name) for name in group}
+    times = Hours.between(first.starts_at, first.ends_at).on(day)
+    if times["ends_at"] > LAST_INSTANT:
+        raise invalid("starts_at", "The series would go on after 2099. Use an earlier day.")
+    return times
+
+
+def cancel_series(session: Session, first: Activity, reason: str) -> None:
+    """Cancel an activity and the later dates of its series that are still planned."""
+    with one_change(session):
+        for activity in (first, *lock_later_dates(session, first)):
+            cancel_activity(session, activity, reason)

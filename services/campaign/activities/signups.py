@@ -1,0 +1,340 @@
+"""Sign-ups to activities, with a waiting list."""
+
+from collections.abc import Collection
+from dataclasses import dataclass, field
+from operator import attrgetter
+from typing import Annotated, Any, NamedTuple
+from uuid import UUID
+
+from marshmallow import ValidationError
+from sqlalchemy import Select, func, select, update
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database.idempotent_create import create_one
+from infra.database.paging import Page, page
+from infra.database.queries import matches
+from infra.errors import Conflict, Invalid, NotFound, invalid
+from infra.ids import new_id
+from infra.validation.fields import Count, NewId, Word
+from infra.validation.query_strings import Paging
+from services.campaign.known_members import has_left, is_erased, resolve_known_members
+from services.campaign.activities.announcements import announce, one_change
+from services.campaign.activities.boards import is_hidden_from_member
+from services.campaign.activities.events import SeatAssigned, SeatReleased, SignupRecorded
+from services.campaign.activities.models import Activity, Signup
+from services.campaign.activities.queries import get_activity, lock_later_dates
+
+SIGNUP_STATUSES = ("signed_up", "waiting", "cancelled")
+request_values = attrgetter("activity_id", "member_id", "prospect_id", "remote")
+public_id = func.coalesce(Signup.first_signup_id, Signup.id)
+"""The id under which membership knows a public sign-up."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class WithdrawnSignupData:
+    activity_id: UUID
+    signup_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class SignedUpData(WithdrawnSignupData):
+    prospect_id: UUID
+    series: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class SignupRequest:
+    id: NewId = field(default_factory=new_id)
+    member_id: UUID | None = None
+    prospect_id: UUID | None = None
+    remote: bool | None = None
+
+    def __post_init__(self) -> None:
+        if (self.member_id is None) == (self.prospect_id is None):
+            raise ValidationError("Name a member or a prospect.", "member_id")
+
+
+@dataclass(frozen=True, kw_only=True)
+class SignupResponse:
+    id: UUID
+    activity_id: UUID
+    number: Annotated[int, Count(1)]
+    member_id: UUID | None
+    prospect_id: UUID | None
+    remote: bool
+    status: Annotated[str, Word(*SIGNUP_STATUSES)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class SignupsQuery(Paging):
+    status: Annotated[str | None, Word(*SIGNUP_STATUSES)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class SignupCancelRequest:
+    pass
+
+
+class SignupCounts(NamedTuple):
+    members: int
+    prospects: int
+
+
+def sign_up(session: Session, activity: Activity, request: SignupRequest) -> tuple[Signup, bool]:
+    """Create a sign-up, on the waiting list if the activity is full.
+
+    The caller must have locked the activity.
+    """
+    if request.remote is not None and activity.mode != "hybrid":
+        raise invalid("remote", "Only hybrid activities have a choice.")
+    member_id = request.member_id
+    if member_id is not None:
+        member_id = resolve_known_members(session, {"member_id": member_id})[member_id]
+        if member_id is None:
+            raise invalid("member_id", "The member was erased.")
+    signup = Signup(
+        id=request.id,
+        activity_id=activity.id,
+        number=_next_number(session, activity),
+        member_id=member_id,
+        prospect_id=request.prospect_id,
+        remote=activity.mode == "remote" or bool(request.remote),
+    )
+    is_full = signup.needs_place(activity.mode) and free_places(session, activity) == 0
+    signup.status = "waiting" if is_full else "signed_up"
+    stored, is_new = create_one(
+        session,
+        signup,
+        check=lambda: _check_signup(session, activity, signup),
+        is_replay=lambda stored: request_values(stored) == request_values(signup),
+    )
+    if is_new:
+        announce_signup(session, activity, stored)
+    return stored, is_new
+
+
+def announce_signup(session: Session, activity: Activity, signup: Signup) -> None:
+    fact = SignupRecorded(**_count_change(activity, signup), waiting=signup.status == "waiting")
+    announce(session, activity, fact)
+
+
+def announce_release(
+    session: Session, activity: Activity, signup: Signup, member_id: UUID | None = None
+) -> None:
+    """Publish a lost seat, if the activity is still to come. `member_id` is a former holder."""
+    if activity.status == "planned" and activity.ends_at > clock.now():
+        ids = _count_change(activity, signup) | {"member_id": member_id or signup.member_id}
+        announce(session, activity, SeatReleased(**ids, seat_changes=activity.seat_changes))
+
+
+def _count_change(activity: Activity, signup: Signup) -> dict[str, Any]:
+    """Increment the locked activity's `seat_changes`, and return the ids for the event."""
+    activity.seat_changes += 1
+    person = {"member_id": signup.member_id, "prospect_id": signup.prospect_id}
+    return {"activity_id": activity.id, "signup_id": signup.id, **person}
+
+
+def release_seat(session: Session, activity: Activity, signup: Signup) -> None:
+    """Cancel a sign-up, and publish the loss if it had a seat."""
+    if signup.status == "signed_up" and is_participant(session, activity, signup):
+        announce_release(session, activity, signup)
+    signup.status = "cancelled"
+
+
+def is_participant(session: Session, activity: Activity, signup: Signup) -> bool:
+    """A member who has left a board keeps the sign-up, which counts again after a re-election."""
+    person_id = signup.member_id or signup.prospect_id
+    return person_id is not None and not is_hidden_from_member(session, activity, person_id)
+
+
+def store_participants(session: Session, activity: Activity) -> None:
+    """Store who must be told of a cancellation, even if they leave before the mail is sent."""
+    for signup in session.scalars(select(Signup).where(Signup.activity_id == activity.id)).all():
+        is_told = is_participant(session, activity, signup)
+        signup.status_at_cancellation = signup.status if is_told else None
+
+
+def sign_up_prospect(
+    session: Session, activity_id: UUID, prospect_id: UUID, signup_id: UUID, *, series: bool = False
+) -> None:
+    """Sign up a prospect from the public page, with `series` also for the later dates.
+
+    Invalid sign-ups are silently ignored. They are expected, because anyone can submit any ids on
+    that page.
+    """
+    if is_erased(session, prospect_id) or (first := session.get(Activity, activity_id)) is None:
+        return
+    later = lock_later_dates(session, first) if series else []
+    first = get_activity(session, activity_id, lock=True)
+    is_theirs = Signup.activity_id.in_([each.id for each in (first, *later)]) & (
+        public_id == signup_id
+    )
+    stored = {each.activity_id: each for each in session.scalars(select(Signup).where(is_theirs))}
+    if session.get(Signup, signup_id) and not any(s.cancelled_by_guest for s in stored.values()):
+        return
+    with one_change(session):
+        for activity in (first, *later):
+            row_id = signup_id if activity is first else new_id()
+            if earlier := stored.get(activity.id):
+                row_id = earlier.id
+            if earlier is None or earlier.cancelled_by_guest:
+                signup = Signup(id=row_id, prospect_id=prospect_id, first_signup_id=signup_id)
+                _add_public(session, activity, signup)
+
+
+def _add_public(session: Session, activity: Activity, signup: Signup) -> None:
+    # A new sign-up replaces an earlier one, whose withdrawal event may still be on its way.
+    is_earlier = Signup.public & (public_id < (signup.first_signup_id or signup.id))
+    theirs = _active_signups(activity).where(Signup.prospect_id == signup.prospect_id)
+    replaced = session.scalars(theirs.where(is_earlier)).all()
+    for earlier in replaced:
+        earlier.status = "cancelled"
+    signup.activity_id, signup.number = activity.id, _next_number(session, activity)
+    signup.remote, signup.status, signup.public = activity.mode == "remote", "signed_up", True
+    try:
+        _check_signup(session, activity, signup)
+    except (Conflict, Invalid):
+        for earlier in replaced:
+            announce_release(session, activity, earlier)
+        return
+    signup.cancelled_by_guest = False
+    session.merge(signup)
+    announce_signup(session, activity, signup)
+
+
+def withdraw_public_signup(session: Session, activity_id: UUID, signup_id: UUID) -> None:
+    """Cancel a sign-up made on the public page, on all its dates.
+
+    This also works if the withdrawal event arrives before the sign-up event.
+    """
+    if (first := session.get(Activity, activity_id)) is None:
+        return
+    lock_later_dates(session, first)
+    if session.get(Signup, signup_id) is None:
+        number = _next_number(session, first)
+        values = {"number": number, "remote": False, "public": True, "status": "cancelled"}
+        session.add(Signup(id=signup_id, activity_id=activity_id, **values))
+    is_of_series = Activity.id == first.id
+    if first.series_id:
+        is_of_series = Activity.series_id == first.series_id
+    query = select(Activity, Signup).join(Signup).where(is_of_series, public_id == signup_id)
+    with one_change(session):
+        for activity, signup in session.execute(query.where(Activity.status != "held")).all():
+            release_seat(session, activity, signup)
+            signup.cancelled_by_guest = False
+
+
+def _next_number(session: Session, activity: Activity) -> int:
+    last_number = select(func.max(Signup.number)).where(Signup.activity_id == activity.id)
+    return (session.scalar(last_number) or 0) + 1
+
+
+def _check_signup(session: Session, activity: Activity, signup: Signup) -> None:
+    activity.check_planned()
+    if activity.ends_at <= clock.now():
+        raise Conflict("activity_over", "The activity is over. Choose a later one.")
+    if signup.prospect_id is not None and not activity.open:
+        raise invalid("prospect_id", "The activity is for members only.")
+    if signup.member_id is not None and has_left(session, signup.member_id):
+        raise invalid("member_id", "The member has left. Only members can sign up.")
+    if signup.member_id is not None and is_hidden_from_member(session, activity, signup.member_id):
+        raise invalid("member_id", "The meeting is for the board. Choose one of its members.")
+    is_same_person = Signup.member_id == signup.member_id
+    if signup.member_id is None:
+        is_same_person = Signup.prospect_id == signup.prospect_id
+    if session.scalars(_active_signups(activity).where(is_same_person)).first() is not None:
+        raise Conflict("already_signed_up", "The person has signed up before.")
+
+
+def _active_signups(activity: Activity) -> Select[Signup]:
+    return select(Signup).where(Signup.activity_id == activity.id, Signup.status != "cancelled")
+
+
+def free_places(session: Session, activity: Activity) -> int | None:
+    """Return the number of free seats, or None if the activity has no limit."""
+    if activity.limit is None:
+        return None
+    signed_up = select(func.count()).where(
+        Signup.activity_id == activity.id, Signup.status == "signed_up", ~Signup.public
+    )
+    if activity.mode == "hybrid":
+        signed_up = signed_up.where(~Signup.remote)
+    return max(0, activity.limit - (session.scalar(signed_up) or 0))
+
+
+def get_signup(session: Session, activity: Activity, signup_id: UUID) -> Signup:
+    signup = session.get(Signup, signup_id)
+    if signup is None or signup.activity_id != activity.id:
+        raise NotFound("The activity has no such sign-up.")
+    return signup
+
+
+def cancel_signup(session: Session, activity: Activity, signup_id: UUID) -> Signup:
+    """Cancel a sign-up and give its seat to the first person on the waiting list.
+
+    The caller must have locked the activity.
+    """
+    signup = get_signup(session, activity, signup_id)
+    if signup.status != "cancelled":
+        activity.check_planned()
+        release_seat(session, activity, signup)
+        fill_free_places(session, activity)
+    return signup
+
+
+def fill_free_places(
+    session: Session, activity: Activity, restored: Collection[Signup] = ()
+) -> None:
+    """Fill free seats from the waiting list, in sign-up order.
+
+    The `restored` sign-ups are published as recorded, whether they get a seat or not. The caller
+    must have locked the activity.
+    """
+    session.flush()
+    waiting = _active_signups(activity).where(Signup.status == "waiting").order_by(Signup.number)
+    seated = session.scalars(waiting.limit(free_places(session, activity))).all()
+    for signup in seated:
+        signup.status = "signed_up"
+        if signup not in restored:
+            announce(session, activity, SeatAssigned(**_count_change(activity, signup)))
+    for signup in restored:
+        announce_signup(session, activity, signup)
+
+
+def update_signups(session: Session, activity: Activity) -> None:
+    """Update the sign-ups after the activity's mode or limit has changed.
+
+    The caller must have locked the activity.
+    """
+    if activity.mode != "hybrid":
+        is_remote = activity.mode == "remote"
+        of_activity = update(Signup).where(Signup.activity_id == activity.id)
+        session.execute(of_activity.where(Signup.remote != is_remote).values(remote=is_remote))
+    fill_free_places(session, activity)
+
+
+def count_signups(session: Session, activity_ids: Collection[UUID]) -> dict[UUID, SignupCounts]:
+    """Return the number of sign-ups for each activity, excluding the waiting list."""
+    counts = dict.fromkeys(activity_ids, SignupCounts(0, 0))
+    query = select(Signup.activity_id, func.count(Signup.member_id), func.count(Signup.prospect_id))
+    signed_up = Signup.activity_id.in_(activity_ids) & (Signup.status == "signed_up")
+    for activity_id, *numbers in session.execute(
+        query.where(signed_up).group_by(Signup.activity_id)
+    ):
+        counts[activity_id] = SignupCounts(*numbers)
+    return counts
+
+
+def list_signups(session: Session, activity: Activity, query: SignupsQuery) -> Page[Signup]:
+    statement = select(Signup).where(
+        Signup.activity_id == activity.id, *matches(Signup, query, "status")
+    )
+    return page(session, statement, (Signup.number, Signup.id), query, ascending=True)
+
+
+def count_waiting(session: Session, activity: Activity) -> int:
+    query = select(func.count()).where(
+        Signup.activity_id == activity.id, Signup.status == "waiting"
+    )
+    return session.scalar(query) or 0

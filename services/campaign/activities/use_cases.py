@@ -1,0 +1,294 @@
+"""Plans, changes, cancels and restores activities."""
+
+from collections.abc import Set
+from datetime import UTC, date, timedelta
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import String, cast, delete, exists, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database import insert_ignore
+from infra.database.idempotent_create import create_one, digest
+from infra.errors import Conflict, invalid
+from infra.events import outbox
+from infra.domain.tree import ROOT, Tree
+from infra.validation.schema import from_attributes, provided_fields
+from services.campaign.areas.models import Area
+from services.campaign.campaigns.campaigns import check_campaign
+from services.campaign.known_members import lock_merges
+from services.campaign.activities.announcements import announce
+from services.campaign.activities.events import ActivityCancelled, ActivityMoved
+from services.campaign.activities.kinds import check_kind
+from services.campaign.activities.leaders import announce_request, check_leader
+from services.campaign.activities.models import EVENT_OF_STATUS, Activity, ConferenceYear
+from services.campaign.activities.schemas import ActivityChange, ActivityRequest
+from services.campaign.activities.signups import store_participants, update_signups
+
+MAX_DAYS = timedelta(days=14)
+REQUEST_FIELDS = (
+    "unit",
+    "kind",
+    "title",
+    "mode",
+    "place",
+    "link",
+    "open",
+    "closed_reason",
+    "limit",
+    "entry_id",
+    "template_id",
+    "leader_id",
+    "partners",
+    "other_partners",
+    "areas",
+    "starts_at",
+    "ends_at",
+    "description",
+    "campaign_id",
+)
+PUBLISHED_FIELDS = {"mode", "open", "held_on"}
+MOVING_FIELDS = {"starts_at", "ends_at", "place", "link", "mode"}
+
+
+def plan_activity(
+    session: Session,
+    tree: Tree,
+    request: ActivityRequest,
+    series_id: UUID | None = None,
+    series_every: str | None = None,
+) -> tuple[Activity, bool]:
+    """Plan an activity. It is public by default, unless its kind is for members."""
+    activity = Activity(**_columns(request), status="planned", members=0, guests=0, version=1)
+    if request.open is None:
+        activity.open = not activity.rules.is_closed
+    if request.leader_id:
+        lock_merges(session)
+    activity.reset_leader_answer()
+    activity.board_only = activity.rules.board_only
+    activity.held_on = clock.day_of(request.starts_at)
+    activity.series_id, activity.series_every = series_id, series_every
+    activity.digest = digest(activity, (*REQUEST_FIELDS, "series_id"))
+    stored, is_new = create_one(
+        session,
+        activity,
+        check=lambda: _check_new_activity(session, tree, activity),
+        is_replay=lambda stored: stored.digest == activity.digest,
+    )
+    if is_new:
+        append_event(session, stored)
+        announce_request(session, stored)
+    return stored, is_new
+
+
+def change_activity(
+    session: Session, tree: Tree, activity: Activity, request: ActivityChange
+) -> None:
+    """Update a planned activity. The caller must hold the activity's row lock.
+
+    Participants who have already signed up keep their seats.
+    """
+    changed = Activity(**{name: getattr(activity, name) for name in REQUEST_FIELDS})
+    for name, value in _columns(request).items():
+        setattr(changed, name, value)
+    changed.held_on = clock.day_of(changed.starts_at)
+    changes = {}
+    for name in (*REQUEST_FIELDS, "held_on"):
+        if getattr(changed, name) != getattr(activity, name):
+            changes[name] = getattr(changed, name)
+    if not changes:
+        return
+    activity.check_planned()
+    changed.board_only = activity.board_only
+    _check_change(session, tree, changed, changes.keys())
+    for name, value in changes.items():
+        setattr(activity, name, value)
+    if "leader_id" in changes:
+        activity.reset_leader_answer()
+        announce_request(session, activity)
+    update_signups(session, activity)
+    if changes.keys() & PUBLISHED_FIELDS:
+        publish_activity(session, activity)
+    else:
+        activity.version += 1
+    if changes.keys() & MOVING_FIELDS:
+        announce(
+            session, activity, ActivityMoved(activity_id=activity.id, version=activity.version)
+        )
+
+
+def _columns(request: ActivityChange | ActivityRequest) -> dict[str, Any]:
+    """Convert the fields provided in the request to Activity column values."""
+    columns = dict(provided_fields(request))
+    for name in {"starts_at", "ends_at"} & columns.keys():
+        columns[name] = columns[name].astimezone(UTC)
+    if "areas" in columns:
+        columns["areas"] = [str(area_id) for area_id in columns["areas"]]
+    return columns
+
+
+def _check_new_activity(session: Session, tree: Tree, activity: Activity) -> None:
+    check_kind(session, activity.kind)
+    _check_activity(session, tree, activity)
+    _check_openness(activity)
+    _check_kind_has_areas(activity)
+    _check_campaign(session, tree, activity)
+    check_leader(session, tree, activity)
+
+
+def _check_change(session: Session, tree: Tree, changed: Activity, names: Set[str]) -> None:
+    """Unchanged values are not checked against the kind, whose rules the programme can change."""
+    _check_activity(session, tree, changed)
+    if names & {"open", "closed_reason"}:
+        _check_openness(changed)
+    if "areas" in names:
+        _check_kind_has_areas(changed)
+    if "campaign_id" in names:
+        _check_campaign(session, tree, changed)
+    if "leader_id" in names:
+        check_leader(session, tree, changed)
+
+
+def _check_campaign(session: Session, tree: Tree, activity: Activity) -> None:
+    if activity.campaign_id is None:
+        return
+    if not activity.rules.at_doors:
+        raise invalid("campaign_id", "Only door-knocking activities count in a campaign.")
+    check_campaign(session, tree, activity.campaign_id, activity.unit)
+
+
+def _check_activity(session: Session, tree: Tree, activity: Activity) -> None:
+    _check_times(activity)
+    _check_place_and_link(activity)
+    if activity.rules.conference and activity.unit != ROOT:
+        raise invalid("unit", "Only the whole party has a conference.")
+    tree.check_active_on(activity.unit, activity.held_on)
+    if activity.areas:
+        _check_areas(session, tree, activity)
+
+
+def _check_times(activity: Activity) -> None:
+    if activity.ends_at <= activity.starts_at:
+        raise invalid("ends_at", "The activity ends before it starts. Use a later end.")
+    # Compare calendar days, because a daylight saving change adds or removes an hour.
+    if clock.day_of(activity.ends_at) - clock.day_of(activity.starts_at) > MAX_DAYS:
+        raise invalid(
+            "ends_at", f"The activity lasts more than {MAX_DAYS.days} days. Divide it into several."
+        )
+
+
+def _check_openness(activity: Activity) -> None:
+    is_for_members = activity.rules.is_closed or activity.board_only
+    if activity.open and is_for_members:
+        raise invalid("open", "This kind of activity is for members only. Leave `open` out.")
+    if activity.open and activity.closed_reason is not None:
+        raise invalid("closed_reason", "The activity is open. Leave the reason out.")
+    if not (activity.open or is_for_members or activity.closed_reason):
+        raise invalid("closed_reason", "An activity that is not open needs a reason.")
+
+
+def _check_place_and_link(activity: Activity) -> None:
+    is_physical = activity.mode == "physical"
+    if is_physical and activity.link is not None:
+        raise invalid("link", "A physical activity has no link. Leave it out.")
+    if not is_physical and activity.link is None:
+        raise invalid("link", "A remote or hybrid activity needs a link.")
+    if activity.mode == "remote" and activity.place is not None:
+        raise invalid("place", "A remote activity has no place. Leave it out.")
+
+
+def _check_kind_has_areas(activity: Activity) -> None:
+    if activity.areas and not activity.rules.at_doors:
+        raise invalid("areas", "Only door-knocking activities have areas.")
+
+
+def _check_areas(session: Session, tree: Tree, activity: Activity) -> None:
+    query = select(Area.id).where(
+        Area.id.in_([UUID(area_id) for area_id in activity.areas]),
+        Area.unit.in_(tree.subtree(activity.unit)),
+    )
+    # The lock keeps the areas from being deleted before the activity is stored.
+    query = query.order_by(Area.id).with_for_update(read=True, key_share=True)
+    if len(session.scalars(query).all()) < len(activity.areas):
+        raise invalid(
+            "areas", "The unit, with those below it, has no such area. `GET /areas` lists them."
+        )
+
+
+def cancel_activity(session: Session, activity: Activity, reason: str) -> None:
+    if activity.cancel_reason == reason:
+        return
+    activity.check_planned()
+    activity.status, activity.cancel_reason = "cancelled", reason
+    store_participants(session, activity)
+    publish_activity(session, activity)
+
+
+def restore_activity(session: Session, activity: Activity) -> None:
+    """Make a cancelled activity planned again, with its sign-ups. Leave any other as it is."""
+    if activity.status == "cancelled":
+        activity.status, activity.cancel_reason = "planned", None
+        publish_activity(session, activity)
+        announce(
+            session, activity, ActivityMoved(activity_id=activity.id, version=activity.version)
+        )
+
+
+def publish_activity(session: Session, activity: Activity, *, corrected: bool = False) -> None:
+    """Increment the activity's version and publish an event with its current state.
+
+    The caller must hold the activity's row lock. `corrected` means that it was already held.
+    """
+    activity.version += 1
+    append_event(session, activity, corrected=corrected)
+
+
+def append_event(session: Session, activity: Activity, *, corrected: bool = False) -> None:
+    """Append an event with the activity's current state to the outbox."""
+    if activity.rules.conference:
+        held_on = None if activity.status == "cancelled" else activity.held_on
+        reserve_conference_year(session, activity.id, held_on)
+    if activity.status == "cancelled":
+        ids = {"activity_id": activity.id, "activity_ids": None}
+        announce(session, activity, from_attributes(ActivityCancelled, activity, **ids))
+        return
+    event_cls = EVENT_OF_STATUS[activity.status]
+    values = {"corrected": corrected or None} if activity.status == "held" else {}
+    outbox.append(session, from_attributes(event_cls, activity, activity_id=activity.id, **values))
+
+
+def unlist_area(session: Session, area_id: UUID) -> None:
+    """Remove a locked area from held and cancelled activities, which officers cannot change.
+
+    Raises Conflict if a planned activity lists the area.
+    """
+    lists_area = cast(Activity.areas, String).contains(str(area_id))
+    query = select(Activity).where(lists_area, Activity.status != "planned")
+    for activity in session.scalars(query.order_by(Activity.id).with_for_update()).all():
+        activity.areas = [each for each in activity.areas if each != str(area_id)]
+    if session.scalar(select(exists().where(lists_area, Activity.status == "planned"))):
+        raise Conflict(
+            "area_in_use", "An activity lists the area. Remove the area from the activity first."
+        )
+
+
+def reserve_conference_year(session: Session, activity_id: UUID, held_on: date | None) -> None:
+    """Reserve a calendar year for a conference, and release its previous year.
+
+    The year is taken from the date `held_on`. If `held_on` is None, no new year is reserved. Raises
+    Conflict if another conference has reserved that year.
+    """
+    query = select(ConferenceYear.year).where(ConferenceYear.activity_id == activity_id)
+    reserved_year = session.scalar(query)
+    year = None if held_on is None else held_on.year
+    if reserved_year == year:
+        return
+    if reserved_year is not None:
+        session.execute(delete(ConferenceYear).where(ConferenceYear.activity_id == activity_id))
+    row = {"year": year, "activity_id": activity_id}
+    if year is not None and not insert_ignore(session, ConferenceYear, [row], "year"):
+        raise Conflict(
+            "conference_exists",
+            f"There is another conference in {year}. Change or cancel that one.",
+        )

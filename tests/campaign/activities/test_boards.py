@@ -1,0 +1,185 @@
+"""Only a unit's board sees its board meetings."""
+
+from dataclasses import replace
+from datetime import date, timedelta
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.errors import Invalid, NotFound
+from infra.events.event import Event
+from infra.domain.organisation.units import load_tree
+from infra.domain.programme.current import PROGRAMME
+from services.campaign.activities import mail_lookups, signups
+from services.campaign.activities.boards import (
+    EndedSeatData,
+    SeatData,
+    StartedSeatData,
+    boards_of_member,
+)
+from services.campaign.activities.kinds import find_faults
+from services.campaign.activities.schemas import ActivityChange
+from services.campaign.activities.use_cases import change_activity
+from services.campaign.members.changes import erase_members, merge_members
+from services.campaign.members.privacy import history_of
+from services.campaign.members.signups import follow_boards, release_signups
+from services.campaign.annual_plans.own_calendars import list_own_activities
+from tests.access.client import ok, signed_in
+from tests.campaign.factories.activities import NOW, make_activity
+from tests.campaign.factories.organisation import ANNA, BO
+from tests.campaign.factories.outbox import published_names
+from tests.campaign.activities.test_own_activities import activities, sign_up
+from tests.conftest import System
+
+DAY = date(2020, 3, 1)
+frozen = pytest.mark.frozen(now=NOW)
+
+
+def deliver(session: Session, name: str, data: SeatData) -> None:
+    event_type = f"membership.assignment_{name}.v1"
+    follow_boards(session, [Event(uuid4(), "membership", event_type, "", data, 1, "one")])
+
+
+def appoint(session: Session, member_id: UUID, role: str, **more: Any) -> EndedSeatData:
+    """Return the data of the event that ends the assignment."""
+    seat = {"assignment_id": uuid4(), "member_id": member_id, "unit": "1280", "role": role, **more}
+    deliver(session, "started", StartedSeatData(**seat, started_on=DAY))
+    return EndedSeatData(**seat, ended_on=DAY)
+
+
+@frozen
+@pytest.mark.parametrize(
+    ("role", "more", "is_seen"),
+    [
+        ("treasurer", {}, True),
+        ("elected_post", {"sphere": "party"}, True),
+        ("elected_post", {"sphere": "public"}, False),
+        ("nominating_committee", {}, False),
+        ("mentor", {}, False),
+        ("chair", {"unit": "skane"}, False),
+    ],
+)
+def test_own_pages_show_board_meeting_to_its_board(
+    session: Session, role: str, more: dict[str, str], is_seen: bool
+) -> None:
+    make_activity(session, kind="board_meeting")
+    appoint(session, ANNA, role, **more)
+
+    assert bool(activities(session, ANNA)) == is_seen
+
+
+@frozen
+def test_outsider_cannot_be_signed_up(session: Session) -> None:
+    meeting = make_activity(session, kind="board_meeting")
+
+    with pytest.raises(NotFound):
+        sign_up(session, BO, meeting)
+    with pytest.raises(Invalid, match="for the board"):
+        signups.sign_up(session, meeting, signups.SignupRequest(member_id=BO))
+
+
+@frozen
+def test_ended_post_hides_meeting_despite_signup(session: Session) -> None:
+    end, meeting = appoint(session, ANNA, "secretary"), make_activity(session, kind="board_meeting")
+    sign_up(session, ANNA, meeting)
+
+    def traces() -> list[int]:
+        entries = list_own_activities(session, ANNA)
+        seated = mail_lookups.participants_of(session, meeting).seated
+        return [len(activities(session, ANNA)), len(entries), len(seated)]
+
+    assert traces() == [1, 1, 1]
+    assert history_of(session, [ANNA]) == []
+    assert mail_lookups.calendars_of(session, load_tree(session), "SE").items == []
+    deliver(session, "ended", end)
+    assert traces() == [0, 0, 0]
+
+
+@frozen
+def test_seat_follows_merge_void_and_erasure(session: Session) -> None:
+    end = appoint(session, BO, "secretary")
+    merge_members(session, BO, ANNA)
+    assert boards_of_member(session, ANNA) == {"1280"}
+    deliver(session, "voided", replace(end, revision=1))
+    assert boards_of_member(session, ANNA) == set()
+
+    appoint(session, BO, "chair")
+    erase_members(session, {ANNA})
+    appoint(session, ANNA, "treasurer")
+    assert boards_of_member(session, ANNA) == set()
+
+
+@frozen
+def test_removed_kind_stays_changeable_and_hidden(
+    session: Session, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    meeting, tree = make_activity(session, kind="board_meeting"), load_tree(session)
+    monkeypatch.delitem(PROGRAMME.activity_kinds, "board_meeting")
+
+    change_activity(session, tree, meeting, ActivityChange(title="Budget"))
+
+    assert (meeting.title, activities(session, ANNA)) == ("Budget", [])
+    with pytest.raises(Invalid, match="members only"):
+        change_activity(session, tree, meeting, ActivityChange(open=True))
+
+
+@frozen
+@pytest.mark.parametrize("kind", ["members_meeting", "annual_meeting"])
+def test_members_meeting_is_closed_without_reason(session: Session, kind: str) -> None:
+    assert not make_activity(session, kind=kind).open
+    assert len(activities(session, ANNA)) == 1
+
+
+def test_board_meeting_is_hidden_from_officers_above(embedded: System) -> None:
+    own, above = (signed_in(embedded, "chair", unit) for unit in ("1262", "skane"))
+    day = clock.today() + timedelta(days=3)
+    times = {"starts_at": f"{day}T16:00:00Z", "ends_at": f"{day}T18:00:00Z"}
+    body = {"unit": "1262", "kind": "board_meeting", "title": "Hemligt", "mode": "physical"} | times
+    meeting_id = ok(own.call("POST", "campaign", "/activities", body))["id"]
+    embedded.settle()
+    path = f"/activities/{meeting_id}"
+
+    for each in ("/activities?unit=1262", "/activities.csv?unit=1262", path, f"{path}/summary"):
+        assert "Hemligt" in own.call("GET", "campaign", each).text
+        assert "Hemligt" not in above.call("GET", "campaign", each).text
+        assert "Hemligt" not in embedded.call("GET", "campaign", each).text
+    assert "Hemligt" in own.call("GET", "campaign", "/me/activities").text
+    assert "Hemligt" not in own.call("GET", "campaign", "/units/1262/calendar.ics").text
+    invitation = {"unit": "1262", "kind": "activity", "about_id": meeting_id}
+    refusals = [
+        above.call("GET", "campaign", f"{path}/signups"),
+        above.call("GET", "campaign", f"{path}/attendance"),
+        above.call("PATCH", "campaign", f"{path}/series", {"title": "Öppet"}),
+        above.call("POST", "campaign", f"{path}/cancel", {"reason": "other"}),
+        above.call("POST", "campaign", "/activities", body),
+        own.call("POST", "mail", "/invitations", invitation),
+    ]
+    assert [each.status_code for each in refusals] == [404, 404, 404, 404, 422, 422]
+    assert "Only the board" in refusals[-1].text
+
+
+@frozen
+def test_kind_with_only_closed_activities_cannot_be_removed(session: Session) -> None:
+    for kind in ("board_meeting", "decision_meeting", "theme_meeting"):
+        make_activity(session, kind=kind)
+    kept = {"social": PROGRAMME.activity_kinds["social"]}
+
+    faults = find_faults(session, replace(PROGRAMME, activity_kinds=kept))
+
+    keys = {fault.key for fault in faults}
+    assert keys == {"activity_kinds.board_meeting", "activity_kinds.decision_meeting"}
+    assert find_faults(session, PROGRAMME) == []
+
+
+@frozen
+def test_board_seat_is_released_once_and_confirmed_after_reelection(session: Session) -> None:
+    ending = appoint(session, ANNA, "treasurer")
+    sign_up(session, ANNA, make_activity(session, kind="board_meeting"))
+    for _ in range(2):
+        deliver(session, "ended", ending)
+    deliver(session, "ended", appoint(session, ANNA, "treasurer"))
+    release_signups(session, [ANNA])
+    assert published_names(session)[1:] == ["signup_recorded", "seat_released"] * 2

@@ -1,0 +1,151 @@
+"""Tests the events that tell participants of their seats, and of a changed activity."""
+
+from collections.abc import Callable
+from datetime import timedelta
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy.orm import Session
+
+from infra.domain.correspondence.occasions import Participants
+from services.campaign.activities import signups, use_cases
+from services.campaign.activities.mail_lookups import participants_of
+from services.campaign.activities.models import Activity, Signup
+from services.campaign.members.changes import erase_members, merge_members
+from services.campaign.members.signups import (
+    announce_unmerged,
+    release_signups,
+    restore_signups,
+    transfer_prospect_signups,
+)
+from tests.campaign.factories.activities import NOW, apply_change, make_activity, sign_up
+from tests.campaign.factories.organisation import ANNA, BO, CILLA
+from tests.campaign.factories.outbox import published_data
+
+pytestmark = pytest.mark.frozen(now=NOW)
+
+LINK = "https://example.se/mote"
+
+
+def recorded(session: Session) -> list[tuple[str, bool]]:
+    events = published_data(session, "signup_recorded")
+    return [(each.get("member_id") or each["prospect_id"], each["waiting"]) for each in events]
+
+
+def test_new_signups_are_published_but_replays_are_not(session: Session) -> None:
+    activity, prospect_id, public_id = make_activity(session, limit=1), uuid4(), uuid4()
+    first = sign_up(session, activity, member_id=ANNA)
+    sign_up(session, activity, member_id=ANNA, id=first.id)
+    sign_up(session, activity, member_id=BO)
+    for _ in range(2):
+        signups.sign_up_prospect(session, activity.id, prospect_id, public_id)
+    assert recorded(session) == [(str(ANNA), False), (str(BO), True), (str(prospect_id), False)]
+
+
+WAYS_TO_FREE_A_SEAT: dict[str, Callable[[Session, Activity, Signup], object]] = {
+    "cancel": lambda session, activity, seat: signups.cancel_signup(session, activity, seat.id),
+    "limit": lambda session, activity, _: apply_change(session, activity, limit=3),
+    "mode": lambda session, activity, _: apply_change(
+        session, activity, mode="hybrid", limit=None, link=LINK
+    ),
+    "leave": lambda session, *_: release_signups(session, [ANNA]),
+    "erasure": lambda session, *_: erase_members(session, [ANNA]),
+    "merge": lambda session, *_: merge_members(session, CILLA, ANNA),
+}
+
+
+@pytest.mark.parametrize("way", WAYS_TO_FREE_A_SEAT)
+def test_every_seat_from_the_waiting_list_is_published(session: Session, way: str) -> None:
+    activity = make_activity(session, limit=2)
+    seat, _, waiting = (sign_up(session, activity, member_id=each) for each in (ANNA, CILLA, BO))
+    WAYS_TO_FREE_A_SEAT[way](session, activity, seat)
+    assert published_data(session, "seat_assigned") == [
+        {"activity_id": str(activity.id), "signup_id": str(waiting.id), "member_id": str(BO)}
+    ]
+
+
+def released(session: Session) -> list[UUID]:
+    return [UUID(each["member_id"]) for each in published_data(session, "seat_released")]
+
+
+@pytest.mark.parametrize("way", WAYS_TO_FREE_A_SEAT)
+def test_only_a_lost_seat_is_published_as_released(session: Session, way: str) -> None:
+    activity = make_activity(session, limit=2)
+    seat, _, waiting = (sign_up(session, activity, member_id=each) for each in (ANNA, CILLA, BO))
+    signups.cancel_signup(session, activity, waiting.id)
+    for _ in range(2):
+        WAYS_TO_FREE_A_SEAT[way](session, activity, seat)
+    assert released(session) == [ANNA] * (way in ("cancel", "leave"))
+
+
+def test_merge_keeps_a_seat_before_an_earlier_wait(session: Session) -> None:
+    activity = make_activity(session, limit=1, mode="hybrid", link=LINK)
+    sign_up(session, activity, member_id=BO)
+    sign_up(session, activity, member_id=ANNA)
+    sign_up(session, activity, member_id=CILLA, remote=True)
+    merge_members(session, CILLA, ANNA)
+    assert participants_of(session, activity) == Participants(seated=[BO, ANNA], waiting=[])
+
+
+def test_voided_merge_releases_the_merged_members_seat_once(session: Session) -> None:
+    sign_up(session, make_activity(session), member_id=CILLA)
+    merge_members(session, CILLA, ANNA)
+    for _ in range(2):
+        announce_unmerged(session, CILLA)
+    assert released(session) == [CILLA]
+
+
+def test_public_seat_that_yields_to_a_wait_is_released(session: Session) -> None:
+    activity, prospect_id = make_activity(session, limit=1), uuid4()
+    for each in (BO, ANNA):
+        sign_up(session, activity, member_id=each)
+    signups.sign_up_prospect(session, activity.id, prospect_id, uuid4())
+    transfer_prospect_signups(session, prospect_id, ANNA)
+    assert released(session) == [ANNA]
+
+
+def test_leaver_stays_a_participant_of_a_cancelled_activity(session: Session) -> None:
+    activity = make_activity(session)
+    for each in (ANNA, BO):
+        sign_up(session, activity, member_id=each)
+    release_signups(session, [BO])
+    use_cases.cancel_activity(session, activity, "weather")
+    release_signups(session, [ANNA])
+    assert (released(session), participants_of(session, activity).seated) == ([BO], [ANNA])
+
+
+def test_restored_signup_is_recorded_again(session: Session) -> None:
+    sign_up(session, make_activity(session, limit=1), member_id=ANNA)
+    release_signups(session, [ANNA])
+    restore_signups(session, [ANNA])
+    assert recorded(session) == [(str(ANNA), False)] * 2
+    assert published_data(session, "seat_assigned") == []
+
+
+@pytest.mark.parametrize(
+    ("changes", "is_moved"),
+    [
+        ({"starts_at": NOW + timedelta(days=1)}, True),
+        ({"ends_at": NOW + timedelta(days=2)}, True),
+        ({"place": "Biblioteket"}, True),
+        ({"link": f"{LINK}2"}, True),
+        ({"mode": "remote"}, True),
+        ({"title": "Vården", "limit": 5, "description": "Fika"}, False),
+    ],
+)
+def test_only_time_place_link_and_mode_move_an_activity(
+    session: Session, changes: dict[str, Any], is_moved: bool
+) -> None:
+    activity = make_activity(session, mode="hybrid", link=LINK)
+    apply_change(session, activity, **changes)
+    moved = [{"activity_id": str(activity.id), "version": 2}]
+    assert published_data(session, "activity_moved") == (moved if is_moved else [])
+
+
+def test_restored_activity_is_published_as_moved(session: Session) -> None:
+    activity = make_activity(session)
+    use_cases.cancel_activity(session, activity, "weather")
+    for _ in range(2):
+        use_cases.restore_activity(session, activity)
+    assert [each["version"] for each in published_data(session, "activity_moved")] == [3]

@@ -1,0 +1,64 @@
+from datetime import date, timedelta
+from typing import Any
+from uuid import uuid4
+
+import pytest
+from sqlalchemy.orm import Session
+
+from infra.domain.correspondence.occasions import Participants
+from infra.domain.tree import Tree
+from services.campaign.activities import mail_lookups
+from services.campaign.activities.models import Activity
+from services.campaign.activities.signups import cancel_signup
+from services.campaign.activities.use_cases import cancel_activity
+from services.campaign.annual_plans.calendars import calendar_entries
+from tests.campaign.factories.activities import NOW, make_activity, past_times, sign_up
+from tests.campaign.factories.organisation import ANNA, BO, CILLA
+
+pytestmark = pytest.mark.frozen(now=NOW)
+
+
+def test_details_agree_with_the_subscribed_calendar(session: Session, tree: Tree) -> None:
+    details = mail_lookups.details_of(make_activity(session))
+    (entry,) = calendar_entries(session, tree, "1280")
+    assert (details.uid, details.version) == (entry.uid, entry.sequence)
+    assert (details.starts_on, details.is_over) == (date(2026, 6, 2), False)
+    assert mail_lookups.details_of(make_activity(session, **past_times())).is_over
+
+
+def test_cancelled_activity_keeps_its_participants(session: Session) -> None:
+    activity, prospect_id = make_activity(session, limit=2), uuid4()
+    cancel_signup(session, activity, sign_up(session, activity, member_id=CILLA).id)
+    for person in ({"member_id": ANNA}, {"prospect_id": prospect_id}, {"member_id": BO}):
+        sign_up(session, activity, **person)
+    cancel_activity(session, activity, "weather")
+    participants = Participants(seated=[ANNA, prospect_id], waiting=[BO])
+    assert mail_lookups.participants_of(session, activity) == participants
+    assert mail_lookups.details_of(activity).is_cancelled
+
+
+def test_day_lists_planned_activities_with_participants(session: Session) -> None:
+    planned, cancelled, _empty = (make_activity(session) for _ in range(3))
+    sign_up(session, planned)
+    sign_up(session, cancelled)
+    cancel_activity(session, cancelled, "weather")
+    assert mail_lookups.ids_with_participants(session, planned.held_on) == [planned.id]
+    assert mail_lookups.ids_with_participants(session, NOW.date()) == []
+
+
+def test_welcome_prefers_unit_and_branch_to_district(session: Session, tree: Tree) -> None:
+    def plan(unit: str, days: int, **changes: Any) -> Activity:
+        starts_at = NOW + timedelta(days=days)
+        ends_at = starts_at + timedelta(hours=2)
+        return make_activity(session, unit=unit, starts_at=starts_at, ends_at=ends_at, **changes)
+
+    def welcome() -> Activity | None:
+        return mail_lookups.next_open_activity(session, tree, "1280-rosengard")
+
+    for unit, days in (("SE", 1), ("1281", 1), ("1280", -1)):
+        plan(unit, days)
+    plan("1280", 1, kind="decision_meeting")
+    cancel_activity(session, plan("1280", 1), "weather")
+    assert welcome() is None
+    for unit, days in (("skane", 2), ("1280-rosengard", 9), ("1280", 8)):
+        assert plan(unit, days) is welcome()

@@ -1,0 +1,169 @@
+"""Tests the activities that a member sees, and their own sign-ups."""
+
+from concurrent.futures import ThreadPoolExecutor
+from threading import Barrier
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy.orm import Session
+
+from infra.database import Database
+from infra.errors import Conflict, Forbidden, NotFound
+from infra.domain.organisation import units
+from infra.security.caller import NO_UNIT, Caller, Person
+from infra.validation.query_strings import Paging
+from services.campaign.known_members import SignedInMember, signed_in_member
+from services.campaign.activities import own_activities
+from services.campaign.activities.models import Activity, Signup
+from services.campaign.activities.own_activities import OwnActivity, OwnSignupRequest
+from services.campaign.members.changes import erase_members, merge_members
+from services.campaign.annual_plans.own_calendars import MemberCalendar, list_own_activities
+from tests.campaign.factories.activities import NOW, make_activity, past_times
+from tests.campaign.factories.organisation import ANNA, BO, CILLA
+
+pytestmark = pytest.mark.frozen(now=NOW)
+
+CLOSED: dict[str, Any] = {"open": False, "closed_reason": "Bara medlemmar"}
+LINK = "https://mote.example.se/skolan"
+
+
+def member(session: Session, member_id: UUID) -> SignedInMember:
+    person = Person(member_id, uuid4())
+    return signed_in_member(
+        session, Caller(str(member_id), frozenset({"me"}), NO_UNIT, 0, person=person)
+    )
+
+
+def activities(session: Session, member_id: UUID) -> list[OwnActivity]:
+    tree = units.load_tree(session)
+    return list(
+        own_activities.list_activities(session, tree, member(session, member_id), Paging()).items
+    )
+
+
+def sign_up(session: Session, member_id: UUID, activity: Activity) -> Signup:
+    request = OwnSignupRequest(activity_id=activity.id)
+    return own_activities.sign_up(
+        session, units.load_tree(session), member(session, member_id), request
+    )
+
+
+def test_member_sees_activities_of_own_units_and_own_signups(session: Session) -> None:
+    make_activity(session, title="own", **CLOSED)
+    make_activity(session, title="district", unit="skane")
+    make_activity(session, title="association", unit="1280-rosengard")
+    make_activity(session, title="association, closed", unit="1280-rosengard", **CLOSED)
+    make_activity(session, title="neighbour", unit="1281")
+    make_activity(session, title="over", **past_times())
+    sign_up(session, ANNA, make_activity(session, title="far away", unit="0180"))
+
+    titles = {each.title for each in activities(session, ANNA)}
+    assert titles == {"own", "district", "association", "far away"}
+
+
+def test_member_is_leader_only_after_accepting(session: Session) -> None:
+    for title, leader_id, answer in (
+        ("own", ANNA, "accepted"),
+        ("asked", ANNA, "asked"),
+        ("another's", BO, "accepted"),
+    ):
+        activity = make_activity(session, title=title)
+        activity.leader_id, activity.leader_answer = leader_id, answer
+    assert [each.title for each in activities(session, ANNA) if each.is_leader] == ["own"]
+
+
+def test_only_open_activities_have_a_page_to_share(session: Session) -> None:
+    closed = make_activity(session, **CLOSED)
+    local, district = (make_activity(session, unit=each) for each in ("1280-rosengard", "skane"))
+    assert {each.id: each.public_path for each in activities(session, ANNA)} == {
+        closed.id: None,
+        local.id: f"/mot-oss/1280#a={local.id}",
+        district.id: f"/mot-oss#a={district.id}",
+    }
+
+
+def test_closed_activity_of_another_unit_is_not_found(session: Session) -> None:
+    with pytest.raises(NotFound):
+        sign_up(session, ANNA, make_activity(session, unit="1281", **CLOSED))
+
+
+def test_link_and_calendar_entry_need_a_seat(session: Session) -> None:
+    activity = make_activity(session, mode="remote", link=LINK, limit=1)
+    assert activities(session, ANNA)[0].link is None
+    first, *_ = (sign_up(session, each, activity) for each in (ANNA, BO, CILLA))
+    seen = [activities(session, each)[0] for each in (ANNA, BO, CILLA)]
+    assert [(each.link, each.waiting_position) for each in seen] == [
+        (LINK, None),
+        (None, 1),
+        (None, 2),
+    ]
+    assert list_own_activities(session, BO) == []
+
+    own_activities.cancel_signup(session, member(session, ANNA), first.id)
+    assert [activities(session, each)[0].link for each in (ANNA, BO)] == [None, LINK]
+    assert [each.link for each in list_own_activities(session, BO)] == [LINK]
+
+
+def test_cancelled_activity_stays_only_for_those_signed_up(session: Session) -> None:
+    activity = make_activity(session)
+    sign_up(session, ANNA, activity)
+    activity.status = "cancelled"
+
+    assert [each.is_cancelled for each in activities(session, ANNA)] == [True]
+    assert [each.is_cancelled for each in list_own_activities(session, ANNA)] == [True]
+    assert activities(session, BO) == []
+
+
+def test_member_cannot_cancel_signup_of_another(session: Session) -> None:
+    signup = sign_up(session, ANNA, make_activity(session))
+    with pytest.raises(NotFound):
+        own_activities.cancel_signup(session, member(session, BO), signup.id)
+
+
+def test_seat_is_not_passed_on_after_the_activity(session: Session) -> None:
+    activity = make_activity(session)
+    signup = sign_up(session, ANNA, activity)
+    session.get_one(Activity, activity.id).ends_at = NOW
+    session.flush()
+    with pytest.raises(Conflict, match="over"):
+        own_activities.cancel_signup(session, member(session, ANNA), signup.id)
+
+
+def test_unknown_member_sees_nothing_and_is_asked_to_wait(session: Session) -> None:
+    activity = make_activity(session)
+    assert activities(session, uuid4()) == []
+    with pytest.raises(Conflict, match="few seconds"):
+        sign_up(session, uuid4(), activity)
+
+
+def test_erased_member_is_refused(session: Session) -> None:
+    erase_members(session, {ANNA})
+    with pytest.raises(Forbidden):
+        member(session, ANNA)
+
+
+def test_merge_ends_calendar_address_of_duplicate(session: Session) -> None:
+    for each in (ANNA, BO):
+        MemberCalendar.replace(session, each)
+    merge_members(session, BO, ANNA)
+
+    assert MemberCalendar.describe(session, BO).made_at is None
+    assert MemberCalendar.describe(session, ANNA).made_at == NOW
+
+
+def test_last_seat_goes_to_one_of_simultaneous_members(postgresql: Database) -> None:
+    with postgresql.transaction() as session:
+        activity = make_activity(session, limit=1)
+    requests = (ANNA, ANNA, BO, CILLA)
+    together = Barrier(len(requests))
+
+    def take_seat(member_id: UUID) -> tuple[UUID, str]:
+        with postgresql.transaction() as session:
+            together.wait(60)
+            signup = sign_up(session, member_id, activity)
+            return signup.id, signup.status
+
+    with ThreadPoolExecutor(len(requests)) as pool:
+        signups = set(pool.map(take_seat, requests))
+    assert sorted(status for _, status in signups) == ["signed_up", "waiting", "waiting"]

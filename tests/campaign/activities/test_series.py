@@ -1,0 +1,235 @@
+"""Tests for planning, changing and cancelling a series."""
+
+from dataclasses import replace
+from datetime import date, datetime
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.clock import TIME_ZONE
+from infra.errors import Conflict, Invalid
+from infra.ids import new_id
+from infra.domain.organisation.units import UnitMergeData, load_tree
+from services.campaign.activities import own_activities, signups
+from services.campaign.activities.guest_links import withdraw_guest_signup
+from services.campaign.activities.mail_lookups import later_dates, participants_of
+from services.campaign.activities.models import Activity, Signup
+from services.campaign.activities.own_activities import OwnSignupRequest
+from services.campaign.activities.schemas import ActivityChange
+from services.campaign.activities.series import (
+    SeriesRequest,
+    cancel_series,
+    change_series,
+    nth_day,
+    plan_series,
+)
+from services.campaign.activities.use_cases import cancel_activity, change_activity
+from services.campaign.members.signups import release_signups
+from services.campaign.members.unit_merges import hand_over
+from tests.campaign.factories.activities import NOW, activity_request
+from tests.campaign.factories.organisation import ANNA, BO
+from tests.campaign.factories.outbox import published_data
+from tests.campaign.activities.test_guest_links import CIPHER, GUEST, guest_token
+from tests.campaign.activities.test_own_activities import CLOSED, member
+
+pytestmark = pytest.mark.frozen(now=NOW)
+
+
+def times(start: str, end: str) -> dict[str, Any]:
+    pairs = (("starts_at", start), ("ends_at", end))
+    return {name: datetime.fromisoformat(at).replace(tzinfo=TIME_ZONE) for name, at in pairs}
+
+
+def tuesdays(**changes: Any) -> SeriesRequest:
+    """Four Tuesdays. Summer time ends after the second."""
+    first = activity_request(place="Aulan", **times("2026-10-13 18:00", "2026-10-13 20:00"))
+    return replace(SeriesRequest(**vars(first), every="week", count=4), **changes)
+
+
+def plan(session: Session, request: SeriesRequest) -> list[Activity]:
+    plan_series(session, load_tree(session), request)
+    return list(session.scalars(select(Activity).order_by(Activity.starts_at)))
+
+
+def shown(dates: list[Activity]) -> list[str]:
+    pairs = [[at.astimezone(TIME_ZONE) for at in (each.starts_at, each.ends_at)] for each in dates]
+    return [f"{start:%d %H:%M}-{end:%H:%M}" for start, end in pairs]
+
+
+@pytest.mark.parametrize(
+    ("start", "end", "expected"),
+    [
+        ("2026-10-20 18:00", "2026-10-20 20:00", ["20 18:00-20:00", "27 18:00-20:00"]),
+        ("2026-10-17 20:00", "2026-10-18 04:00", ["17 20:00-04:00", "24 20:00-04:00"]),
+        ("2026-10-18 00:00", "2026-10-19 00:00", ["18 00:00-00:00", "25 00:00-00:00"]),
+        ("2027-03-21 02:30", "2027-03-21 03:00", ["21 02:30-03:00", "28 03:30-04:00"]),
+    ],
+)
+def test_series_keeps_local_times_across_summer_time(
+    session: Session, start: str, end: str, expected: list[str]
+) -> None:
+    dates = plan(session, tuesdays(count=2, **times(start, end)))
+    assert shown(dates) == expected
+    assert [each.all_day for each in dates] == [start.endswith("00:00")] * 2
+
+
+def test_intervals_keep_weekday_and_week_of_month() -> None:
+    assert nth_day(date(2026, 10, 13), "two_weeks", 2) == date(2026, 11, 10)
+    assert nth_day(date(2026, 10, 13), "month", 3) == date(2027, 1, 12)
+    last_tuesdays = [nth_day(date(2026, 9, 29), "month", number).day for number in (1, 2, 3)]
+    assert last_tuesdays == [27, 24, 29]
+
+
+@pytest.mark.parametrize("other", [{"count": 3}, {"count": 5}, {"every": "month"}])
+def test_only_identical_series_is_a_replay(session: Session, other: dict[str, Any]) -> None:
+    request = tuesdays()
+    assert plan(session, request) == plan(session, request)
+    with pytest.raises(Conflict):
+        plan(session, replace(request, **other))
+
+
+def test_series_ends_before_2100(session: Session) -> None:
+    with pytest.raises(Invalid) as error:
+        plan(session, tuesdays(**times("2099-12-22 18:00", "2099-12-22 20:00")))
+    assert list(error.value.errors) == ["count"]
+
+
+def test_moved_date_keeps_its_time_when_series_changes(session: Session) -> None:
+    dates, tree = plan(session, tuesdays()), load_tree(session)
+    moved = ActivityChange(**times("2026-10-21 18:00", "2026-10-21 20:00"))
+    change_activity(session, tree, dates[1], moved)
+    change_activity(session, tree, dates[2], ActivityChange(place="Parken"))
+
+    later = times("2026-10-15 19:00", "2026-10-15 21:00")
+    change = ActivityChange(title="Ny", place="Biblioteket", leader_id=ANNA, **later)
+    change_series(session, tree, dates[0], change)
+
+    assert shown(dates) == ["15 19:00-21:00", "21 18:00-20:00", "29 19:00-21:00", "05 19:00-21:00"]
+    assert [each.place for each in dates] == ["Biblioteket", "Biblioteket", "Parken", "Biblioteket"]
+    assert {(each.title, each.leader_id) for each in dates} == {("Ny", ANNA)}
+
+
+def test_change_from_moved_date_reaches_only_later_dates(session: Session) -> None:
+    dates, tree = plan(session, tuesdays()), load_tree(session)
+    moved = ActivityChange(**times("2026-10-21 18:00", "2026-10-21 20:00"))
+    change_activity(session, tree, dates[1], moved)
+
+    longer = ActivityChange(**times("2026-10-21 18:00", "2026-10-21 21:00"))
+    change_series(session, tree, dates[1], longer)
+
+    assert shown(dates) == ["13 18:00-20:00", "21 18:00-21:00", "27 18:00-21:00", "03 18:00-21:00"]
+
+
+@pytest.mark.parametrize(("day", "later"), [("20", ["27", "03"]), ("22", ["29", "05"])])
+def test_later_dates_get_the_new_weekday_of_a_moved_date(
+    session: Session, day: str, later: list[str]
+) -> None:
+    dates, tree = plan(session, tuesdays()), load_tree(session)
+    moved = ActivityChange(**times("2026-10-21 18:00", "2026-10-21 20:00"))
+    change_activity(session, tree, dates[1], moved)
+
+    again = ActivityChange(**times(f"2026-10-{day} 19:00", f"2026-10-{day} 21:00"))
+    change_series(session, tree, dates[1], again)
+
+    assert shown(dates[1:]) == [f"{each} 19:00-21:00" for each in (day, *later)]
+
+
+@pytest.mark.parametrize(
+    ("day", "later"),
+    [("05", ["11-02", "01-04"]), ("15", ["11-19", "01-21"]), ("06", ["11-03", "01-05"])],
+)
+def test_moved_monthly_series_follows_the_new_week_of_the_month(
+    session: Session, day: str, later: list[str]
+) -> None:
+    dates = plan(session, tuesdays(every="month", **times("2026-10-06 18:00", "2026-10-06 20:00")))
+    cancel_activity(session, dates[2], "weather")
+
+    moved = ActivityChange(**times(f"2026-10-{day} 19:00", f"2026-10-{day} 21:00"))
+    change_series(session, load_tree(session), dates[0], moved)
+
+    assert [f"{each.held_on:%m-%d}" for each in dates[1:]] == [later[0], "12-01", later[1]]
+
+
+def test_cancelling_series_spares_earlier_and_cancelled_dates(session: Session) -> None:
+    dates = plan(session, tuesdays())
+    cancel_activity(session, dates[2], "weather")
+    cancel_series(session, dates[1], "too_few")
+    assert [each.cancel_reason for each in dates] == [None, "too_few", "weather", "too_few"]
+
+
+def test_merged_units_date_cannot_cancel_its_successors(session: Session) -> None:
+    first, *later = plan(session, tuesdays())
+    hand_over(session, UnitMergeData(code="1280", into="1281", merged_on=later[0].held_on))
+
+    cancel_series(session, first, "other")
+
+    assert {each.status for each in later} == {"planned"}
+
+
+def sign_up(session: Session, member_id: UUID, first: Activity, *, series: bool = True) -> Signup:
+    request = OwnSignupRequest(activity_id=first.id, series=series)
+    return own_activities.sign_up(session, load_tree(session), member(session, member_id), request)
+
+
+def announced(session: Session, name: str, dates: list[Activity]) -> list[list[int]]:
+    """Return the numbers of the dates in each message that the events of this name give."""
+    ids, events = [str(each.id) for each in dates], published_data(session, name)
+    groups = [
+        (each["activity_id"], each.get("activity_ids", [each["activity_id"]])) for each in events
+    ]
+    return [[ids.index(each) for each in group] for own, group in groups if own == group[0]]
+
+
+def test_series_signup_is_one_announcement_with_seats_first(session: Session) -> None:
+    dates = plan(session, tuesdays(limit=1))
+    sign_up(session, BO, dates[0], series=False)
+    cancel_activity(session, dates[2], "weather")
+    assert sign_up(session, ANNA, dates[0]).id == sign_up(session, ANNA, dates[0]).id
+    assert announced(session, "signup_recorded", dates) == [[0], [1, 3, 0]]
+
+
+def test_series_withdrawal_and_leave_are_one_announcement_each(session: Session) -> None:
+    dates = plan(session, tuesdays(limit=1))
+    sign_up(session, ANNA, dates[0])
+    sign_up(session, BO, dates[0])
+    third = sign_up(session, ANNA, dates[2])
+    own_activities.cancel_signup(session, member(session, ANNA), third.id, series=True)
+    release_signups(session, [ANNA])
+    for name in ("seat_released", "seat_assigned"):
+        assert [sorted(each) for each in announced(session, name, dates)] == [[2, 3], [0, 1]]
+
+
+def test_outsiders_get_only_the_open_dates_of_a_series(session: Session) -> None:
+    dates = plan(session, tuesdays(unit="1281"))
+    change_activity(session, load_tree(session), dates[2], ActivityChange(**CLOSED))
+    sign_up(session, ANNA, dates[0])
+    signups.sign_up_prospect(session, dates[0].id, uuid4(), new_id(), series=True)
+    assert announced(session, "signup_recorded", dates) == [[0, 1, 3]] * 2
+    assert later_dates(session, dates[0]) == [dates[1], dates[3]]
+
+
+@pytest.mark.parametrize("is_late", [False, True])
+def test_public_withdrawal_covers_the_series_in_any_order(session: Session, is_late: bool) -> None:
+    dates, signup_id = plan(session, tuesdays()), new_id()
+    steps = [
+        lambda: signups.sign_up_prospect(session, dates[0].id, uuid4(), signup_id, series=True),
+        lambda: signups.withdraw_public_signup(session, dates[0].id, signup_id),
+    ]
+    for step in reversed(steps) if is_late else steps:
+        step()
+    assert [participants_of(session, each).seated for each in dates] == [[]] * 4
+    assert [len(each) for each in announced(session, "seat_released", dates)] == [4] * (not is_late)
+
+
+def test_guest_withdraws_from_later_dates_and_signs_up_again(session: Session) -> None:
+    dates, signup_id = plan(session, tuesdays()), new_id()
+    signups.sign_up_prospect(session, dates[0].id, GUEST, signup_id, series=True)
+    token = guest_token(session, dates[1])
+    assert withdraw_guest_signup(session, CIPHER, token, series=True).later_dates == 0
+    for _ in range(2):
+        signups.sign_up_prospect(session, dates[0].id, GUEST, signup_id, series=True)
+    assert announced(session, "seat_released", dates) == [[1, 2, 3]]
+    assert announced(session, "signup_recorded", dates) == [[0, 1, 2, 3], [1, 2, 3]]

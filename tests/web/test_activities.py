@@ -1,0 +1,405 @@
+"""An activity in the browser, from planning to the report, and every way back."""
+
+from datetime import date, timedelta
+from typing import Any
+from uuid import uuid4
+
+import pytest
+from playwright.sync_api import Browser, Locator, Page, expect
+
+from infra.clock import now, rfc3339, today
+from tests.access.client import ok
+from tests.conftest import System
+from tests.web.conftest import check, expect_on_board, new_page, sign_in, site_of, wait_until_loaded
+from tests.web.menus import choose_list, choose_more
+
+WEEK = timedelta(weeks=1)
+
+
+def just_ended() -> dict[str, str]:
+    """The times of an activity that ended a minute ago."""
+    starts_at, ends_at = (now() - timedelta(minutes=minutes) for minutes in (2, 1))
+    return {"starts_at": rfc3339(starts_at), "ends_at": rfc3339(ends_at)}
+
+
+def call(system: System, path: str, body: object = None, method: str = "POST") -> Any:
+    response = system.call("GET" if body is None else method, "campaign", path, body)
+    assert response.ok, response.text
+    return response.json()
+
+
+def create_activity(system: System, unit: str, title: str, day: str) -> str:
+    """Plan an activity, and return its path in the API."""
+    times = {"starts_at": f"{day}T17:00:00Z", "ends_at": f"{day}T19:00:00Z"}
+    activity = {"unit": unit, "kind": "social", "title": title, "mode": "physical", **times}
+    return f"/activities/{call(system, '/activities', activity)['id']}"
+
+
+def click(page: Page, name: str) -> None:
+    page.get_by_role("button", name=name, exact=True).click()
+
+
+def field(page: Page, label: str) -> Locator:
+    return page.get_by_role("dialog").get_by_label(label, exact=True)
+
+
+def save(page: Page, notice: str, button: str = "Spara") -> None:
+    page.get_by_role("dialog").get_by_role("button", name=button).click()
+    expect(page.locator(".notice")).to_contain_text(notice)
+
+
+def undo(page: Page) -> None:
+    click(page, "Ångra")
+    expect(page.locator(".notice")).to_contain_text("Ångrat")
+
+
+def test_activity_is_planned_moved_and_cancelled_in_stockholm_time(
+    page: Page, embedded: System
+) -> None:
+    unit, title = "2101", "<b>Torgmöte</b>"
+    sign_in(page, embedded, unit=unit)
+    page.goto("/activities")
+    click(page, "Planera ett möte")
+    field(page, "Vad händer?").fill(title)
+    field(page, "Plats").fill("Torget")
+    field(page, "Dag").fill("2040-03-25")  # Summer time begins at 02:00.
+    field(page, "Från").fill("01:30")
+    field(page, "Till").fill("01:00")
+    expect(page.get_by_text("Mötet slutar dagen efter.")).to_be_visible()
+    check(page)
+    field(page, "Till").fill("03:30")
+    save(page, "25 mars 2040")
+    [activity] = call(embedded, f"/activities?unit={unit}")["items"]
+    path = f"/activities/{activity['id']}"
+    spring = ("2040-03-25T00:30:00Z", "2040-03-25T01:30:00Z")
+    assert (activity["starts_at"], activity["ends_at"]) == spring
+    undo(page)
+    expect(page.get_by_text("Inget är planerat")).to_be_visible()
+
+    page.goto(f"/activities/{activity['id']}")
+    click(page, "Återställ mötet")
+    expect(page.locator("h1")).to_have_text(title)
+    link = page.get_by_role("textbox", name="Länk")
+    expect(link).to_have_value(f"{site_of(embedded)}/mot-oss/{unit}#a={activity['id']}")
+    click(page, "Ändra")
+    field(page, "Dag").fill("2040-10-28")  # Summer time ends at 03:00.
+    field(page, "Hur ses ni?").select_option("remote")
+    field(page, "Länk till mötet").fill("https://example.org/torg")
+    field(page, "Öppet för alla").uncheck()
+    field(page, "Varför är mötet stängt?").fill("Styrelsen")
+    call(embedded, path, {"description": "From another officer"}, "PATCH")
+    save(page, "ändrat")
+    expect(page.get_by_text("01:30–03:30")).to_be_visible()
+    expect(link).to_have_count(0)
+    names = ("starts_at", "ends_at", "place", "closed_reason")
+    autumn = ("2040-10-27T23:30:00Z", "2040-10-28T02:30:00Z")
+    assert [call(embedded, path)[name] for name in names] == [*autumn, None, "Styrelsen"]
+    undo(page)
+    assert [call(embedded, path)[name] for name in names] == [*spring, "Torget", None]
+    assert call(embedded, path)["description"] == "From another officer"
+
+    choose_more(page, "Ställ in")
+    field(page, "Vädret").check()
+    save(page, "inställt", "Ställ in mötet")
+    assert call(embedded, path)["cancel_reason"] == "weather"
+    undo(page)
+    assert call(embedded, path)["status"] == "planned"
+
+
+def add_member(system: System, unit: str, name: str, **details: Any) -> str:
+    member = {"unit": unit, "joined_on": "2020-01-01", "source": "digital", "name": name}
+    return str(ok(system.call("POST", "membership", "/members", member | details))["id"])
+
+
+def tick(page: Page, name: str) -> Locator:
+    return page.get_by_role("dialog").get_by_role("checkbox", name=name)
+
+
+def plan_ten_tuesdays(page: Page, first: date) -> None:
+    page.goto("/activities/templates")
+    click(page, "Ny mall")
+    field(page, "Namn").fill("Skolkväll")
+    page.get_by_label("Material").fill("Bjud in en rektor.")
+    save(page, "Mallen är sparad")
+    page.goto("/activities")
+    click(page, "Planera ett möte")
+    page.get_by_role("dialog").get_by_label("Mall").select_option(label="Skolkväll")
+    expect(field(page, "Vad händer?")).to_have_value("Skolkväll")
+    field(page, "Dag").fill(str(first))
+    page.get_by_label("Upprepa").select_option("week")
+    field(page, "Plats").fill("Aulan")
+    save(page, "10 möten är planerade")
+
+
+def move_one_date_and_change_the_series(page: Page, dates: list[Any], wednesday: date) -> None:
+    page.goto(f"/activities/{dates[3]['id']}")
+    click(page, "Ändra")
+    field(page, "Dag").fill(str(wednesday))
+    save(page, "Mötet är ändrat")
+    page.goto(f"/activities/{dates[2]['id']}")
+    click(page, "Ändra")
+    page.get_by_label("Det här och de följande").check()
+    field(page, "Från").fill("18:30")
+    save(page, "7 möten är ändrade")
+    series = page.locator(".card", has_text="Seriens datum (10)").locator(".what")
+    starts = ["Tisdag 18:00"] * 2 + ["Tisdag 18:30", "Onsdag 18:00"] + ["Tisdag 18:30"] * 6
+    expect(series).to_contain_text(starts)
+    undo(page)
+    expect(series.filter(has_text="Tisdag 18:00")).to_have_count(9)
+
+
+def test_board_meeting_is_offered_only_in_own_unit(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, unit="gavleborg")
+    page.goto("/activities?unit=2104")
+    click(page, "Planera ett möte")
+    kinds = field(page, "Typ av möte")
+    expect(kinds).to_contain_text("Årsmöte")
+    expect(kinds).not_to_contain_text("Styrelsemöte")
+
+    page.goto("/activities?unit=gavleborg")
+    click(page, "Planera ett möte")
+    kinds.select_option(label="Styrelsemöte")
+    expect(page.get_by_text("Bara styrelsen ser mötet.")).to_be_visible()
+    field(page, "Vad händer?").fill("Budget")
+    field(page, "Plats").fill("Expeditionen")
+    page.get_by_role("dialog").get_by_role("button", name="Spara").click()
+
+    expect(page.get_by_text("Bara styrelsen", exact=True)).to_be_visible()
+    page.get_by_role("link", name="Budget").click()
+    expect(page.get_by_text("Styrelsen följer upp verksamheten")).to_be_visible()
+    check(page)
+    expect(page.get_by_role("button", name="Kalla styrelsen")).to_be_visible()
+
+
+@pytest.mark.story(6)
+def test_programme_officer_plans_a_series_and_ticks_who_came(page: Page, embedded: System) -> None:
+    unit = "2183"
+    for name, interest in (("Amina", "skola"), ("Omar", "skola"), ("Maja", "trafik")):
+        details = {"email": f"{uuid4()}@example.org", "interests": [interest]}
+        add_member(embedded, unit, f"{name} Provgren", **details)
+    sign_in(page, embedded, "programme_officer", unit)
+    first = today() - timedelta(days=(today().weekday() - 2) % 7 + 1)
+    plan_ten_tuesdays(page, first)
+    dates = call(embedded, f"/activities?unit={unit}")["items"]
+    assert [each["held_on"] for each in dates] == [str(first + n * WEEK) for n in range(10)]
+
+    move_one_date_and_change_the_series(page, dates, first + 3 * WEEK + timedelta(days=1))
+    expect(page.get_by_text("Bjud in en rektor.")).to_be_visible()
+    click(page, "Bjud in")
+    page.get_by_label("Intresse").select_option("skola")
+    expect(page.get_by_text("2 medlemmar får mejlet")).to_be_visible()
+    save(page, "på väg", "Skicka inbjudan")
+    [sent] = ok(embedded.call("GET", "mail", f"/messages?unit={unit}"))["items"]
+    assert (sent["about_id"], sent["interest"]) == (dates[2]["id"], "skola")
+    for date_of_series, links in ((dates[2], 1), (dates[3], 0)):
+        with page.expect_response("**/mail/messages?*"):
+            page.goto(f"/activities/{date_of_series['id']}")
+        wait_until_loaded(page)
+        expect(page.locator(f"dd a[href^='/mailings/{sent['id']}']")).to_have_count(links)
+
+    embedded.settle()
+    page.goto("/activities?list=unreported")
+    click(page, "Vilka kom?: Skolkväll")
+    for name in ("Amina", "Omar", "Maja"):
+        field(page, "Lägg till en medlem").fill(name)
+        page.get_by_role("button", name=f"{name} Provgren").click()
+    field(page, "Gäster").fill("50")
+    check(page)
+    save(page, "53 kom", "Spara: 53 kom")
+    page.goto(f"/activities/{dates[0]['id']}")
+    click(page, "Rätta närvaron")
+    tick(page, "Maja").uncheck()
+    field(page, "Gäster").fill("4")
+    click(page, "En gäst till")
+    save(page, "7 kom")
+
+    expect_on_board(
+        page, embedded, f"year={first.year}", local_activities=1, participants=2, guests=5
+    )
+
+
+def test_signed_up_and_regulars_are_ticked_without_searching(page: Page, embedded: System) -> None:
+    unit = "2161"
+    li, bo, ada = (add_member(embedded, unit, f"{name} Sund") for name in ("Li", "Bo", "Ada"))
+    embedded.settle()
+    earlier = create_activity(embedded, unit, "Vårfika", str(today() - WEEK))
+    call(embedded, f"{earlier}/attendance", {"members": [li, bo, ada]})
+    path = create_activity(embedded, unit, "Höstfika", "2040-01-10")
+    call(embedded, f"{path}/signups", {"member_id": li})
+    call(embedded, path, just_ended(), "PATCH")
+    for number in range(1, 4):
+        create_activity(embedded, unit, f"Torgmöte {number}", str(today() + number * WEEK))
+    sign_in(page, embedded, "secretary", unit)
+    page.goto("/activities")
+
+    expect(page.locator("[data-total]").first).to_have_text("Att rapportera hos er (1)")
+    check(page)
+    click(page, "Vilka kom?: Höstfika")
+    expect(page.locator(".ticks b")).to_have_text(["Li Sund", "Ada Sund", "Bo Sund"])
+    tick(page, "Bo Sund").check()
+    check(page)
+    save(page, "2 kom")
+
+    assert call(embedded, f"{path}/attendance")["members"] == sorted([li, bo])
+    expect(page.get_by_text("Att rapportera hos er")).to_have_count(0)
+
+
+def test_waiting_list_moves_up_and_copy_takes_whole_days(page: Page, embedded: System) -> None:
+    unit = "2182"
+    path = create_activity(embedded, unit, "Läger", "2040-03-17")
+    call(embedded, path, {"limit": 1, "place": "Gården"}, "PATCH")
+    for name in ("Li", "Bo"):
+        add_member(embedded, unit, f"{name} Sund")
+    embedded.settle()
+    sign_in(page, embedded, "programme_officer", unit)
+    page.goto(path.replace("activities", "activities"))
+    for name, notice in (("Li Sund", "är anmäld"), ("Bo Sund", "står i kö")):
+        click(page, "Anmäl en medlem")
+        field(page, "Sök på namn").fill(name)
+        save(page, f"{name} {notice}", name)
+    expect(page.get_by_role("heading", name="I kö (1)")).to_be_visible()
+    click(page, "Avanmäl: Li Sund")
+    save(page, "borttagen", "Avanmäl")
+    expect(page.locator(".card", has_text="Anmälda (1)").locator("li b")).to_have_text(["Bo Sund"])
+    expect(page.get_by_role("heading", name="I kö")).to_have_count(0)
+
+    choose_more(page, "Kopiera")
+    field(page, "Heldag").check()
+    field(page, "Antal dagar").fill("2")
+    save(page, "24 mars 2040")
+    copy = call(embedded, f"/activities?unit={unit}")["items"][1]
+    names = ("starts_at", "ends_at", "all_day", "limit")
+    expected = ["2040-03-23T23:00:00Z", "2040-03-25T22:00:00Z", True, 1]
+    assert [copy[name] for name in names] == expected
+
+
+def test_report_is_undone_corrected_evaluated_and_removed(page: Page, embedded: System) -> None:
+    unit = "2104"
+    path = create_activity(embedded, unit, "Kaffe i hamnen", "2040-01-10")
+    member_id = add_member(embedded, unit, "Li Sund")
+    prospect_body = {"unit": unit, "name": "Bo Ny", "source": "digital", "consent_at": rfc3339(now())}
+    prospect_id = ok(embedded.call("POST", "membership", "/prospects", prospect_body))["id"]
+    embedded.settle()
+    for each in (prospect_id, str(uuid4())):
+        call(embedded, f"{path}/signups", {"prospect_id": each})
+    call(embedded, f"{path}/signups", {"member_id": member_id})
+    call(embedded, path, just_ended(), "PATCH")
+
+    def stored() -> list[Any]:
+        return [call(embedded, path)[name] for name in ("status", "members", "guests", "grade")]
+
+    sign_in(page, embedded, unit=unit)
+    page.goto("/activities?list=unreported")
+    click(page, "Vilka kom?: Kaffe i hamnen")
+    tick(page, "Bo Ny").check()
+    expect(tick(page, "Namnet visas inte")).not_to_be_checked()
+    field(page, "Gäster").fill("3")
+    save(page, "5 kom")
+    assert stored() == ["held", 1, 4, None]
+    came = {"members": [member_id], "prospects": [prospect_id]}
+    assert call(embedded, f"{path}/attendance") == came
+    undo(page)
+    assert stored() == ["planned", 0, 0, None]
+
+    page.get_by_role("link", name="Kaffe i hamnen").click()
+    click(page, "Vilka kom?")
+    field(page, "Gäster").fill("11")
+    save(page, "12 kom")
+    click(page, "Rätta närvaron")
+    tick(page, "Li Sund").uncheck()
+    tick(page, "Bo Ny").check()
+    save(page, "12 kom")
+    assert stored() == ["held", 0, 12, None]
+    undo(page)
+    assert call(embedded, f"{path}/attendance") == came | {"prospects": []}
+    click(page, "Utvärdera")
+    field(page, "5 – Mycket bra").check()
+    page.get_by_label("Det fungerade").fill("Fikat.")
+    save(page, "Utvärderingen är sparad")
+    expect(page.get_by_text("Fikat.")).to_be_visible()
+    assert stored() == ["held", 1, 11, 5]
+    choose_more(page, "Ta bort rapporten")
+    save(page, "borttagen", "Ta bort rapporten")
+    assert stored() == ["planned", 0, 0, None]
+
+
+def test_template_is_changed_shared_and_reviewed(page: Page, embedded: System) -> None:
+    template = call(embedded, "/templates", {"unit": "2184", "title": "Bokbord"})
+    path = f"/templates/{template['id']}"
+    sign_in(page, embedded, "programme_officer", "2184")
+    page.goto("/activities/templates")
+    link = page.get_by_role("link", name="Bokbord")
+    expect(link).to_be_visible()
+    check(page)
+    link.click()
+
+    choose_more(page, "Ändra")
+    page.get_by_label("Länkar").fill("Vår affisch https://example.org/affisch")
+    save(page, "sparad")
+    poster = page.get_by_role("link", name="Vår affisch")
+    expect(poster).to_have_attribute("href", "https://example.org/affisch")
+    click(page, "Lämna omdöme")
+    field(page, "4 – Bra").check()
+    save(page, "Omdömet är sparat")
+    expect(page.get_by_role("listitem").get_by_text("4 av 5")).to_be_visible()
+    choose_more(page, "Dela med hela partiet")
+    expect(page.locator(".notice")).to_contain_text("delad")
+    assert call(embedded, path)["shared_at"]
+    undo(page)
+    assert call(embedded, path)["shared_at"] is None
+
+
+def test_unchanged_built_in_title_follows_the_readers_language(
+    browser: Browser, embedded: System
+) -> None:
+    template = call(embedded, "/templates", {"unit": "2184", "title": "Öva samtalet"})
+    with new_page(browser, embedded, locale="en-GB") as page:
+        sign_in(page, embedded, "programme_officer", "2184")
+        page.goto("/activities/templates")
+        page.locator(f"a[href*='{template['id']}']", has_text="Practise the conversation").click()
+        page.get_by_role("button", name="More options").click()
+        click(page, "Change")
+        page.get_by_label("Links").fill("Poster https://example.org/poster")
+        save(page, "saved", "Save")
+    assert call(embedded, f"/templates/{template['id']}")["title"] == "Öva samtalet"
+
+
+def test_past_activities_are_found_by_year_and_organiser(page: Page, embedded: System) -> None:
+    activities = (
+        ("gavleborg", "Vårfest", 2024),
+        ("gavleborg", "Höstfest", 2025),
+        ("2132", "Fika", 2024),
+    )
+    for unit, title, year in activities:
+        call(embedded, f"{create_activity(embedded, unit, title, f'{year}-05-05')}/attendance", {})
+    sign_in(page, embedded, unit="gavleborg")
+    page.goto("/activities")
+    titles = page.get_by_role("rowheader")
+
+    choose_list(page, "Genomförda")
+    expect(titles.filter(has_text="Höstfest")).to_be_visible()
+    page.get_by_label("År", exact=True).select_option("2024")
+    expect(page.get_by_text("2 i listan")).to_be_visible()
+    expect(titles.filter(has_text="Fika")).to_be_visible()
+    check(page)
+    page.get_by_role("link", name="Bara våra egna").click()
+    expect(titles).to_have_text(["Vårfest"])
+
+
+def test_calendar_address_works_until_it_is_turned_off(page: Page, embedded: System) -> None:
+    create_activity(embedded, "2121", "Höstfest", f"{today().year + 1}-01-10")
+    sign_in(page, embedded, unit="2121")
+    page.goto("/activities")
+
+    choose_more(page, "Visa i ditt kalenderprogram")
+    click(page, "Skapa en adress")
+    undo(page)
+    expect(page.get_by_role("textbox", name="Länk")).to_have_count(0)
+    click(page, "Skapa en adress")
+    address = page.get_by_role("textbox", name="Länk").input_value()
+    assert "SUMMARY:Höstfest" in page.request.get(address).text()
+    check(page)
+    page.get_by_role("button", name="Stäng av adressen").click()
+    click(page, "Stäng av adressen")
+    expect(page.get_by_role("textbox", name="Länk")).to_have_count(0)
+    assert page.request.get(address).status == 401

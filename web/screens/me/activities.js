@@ -1,0 +1,218 @@
+/** The activities near a member, and their own sign-ups. */
+
+/** @import { Explain } from "../../parts/errors.js" */
+/** @import { Card } from "./cards.js" */
+import { get, getAll, post } from "../../api/client.js";
+import { openDialog } from "../../parts/dialog.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, dateBadge, empty, facts, rows, tag } from "../../parts/layout.js";
+import { load, loadOnce, part } from "../../parts/loading.js";
+import { act, askAndAct } from "../../parts/notice.js";
+import { organisation } from "../../parts/organisation.js";
+import { readContactAddress } from "../../subjects/mail/contact_address.js";
+import { descriptionOf } from "../../subjects/activities/description.js";
+import { hostLines, withLeaders } from "../../subjects/activities/hosts.js";
+import { askLine } from "../../subjects/members/contacts.js";
+import { personalLink } from "../../subjects/members/personal_link.js";
+import { t } from "../../texts/app/index.js";
+import { capitalise, dayOf, formatDate, formatLongDay, formatTime } from "../../texts/formats.js";
+import { shortList } from "./short_list.js";
+
+/**
+ * `dates` are this date and the later ones of its series. `isNext` marks the first of them without a sign-up.
+ * @typedef {Campaign["OwnActivity"] & {dates: Campaign["OwnActivity"][], isNext: boolean, leader?: Membership["NamedLeader"] | undefined}} Activity
+ */
+
+const NEAREST = 3;
+
+/** @param {Activity} activity */
+function timeOf({ starts_at, ends_at, all_day }) {
+  const last = Date.parse(ends_at) - 1;
+  const isOneDay = dayOf(starts_at) === dayOf(last);
+  const first = capitalise(formatLongDay(starts_at));
+  if (all_day) return isOneDay ? first : `${first} – ${formatLongDay(last)}`;
+  return `${first} ${formatTime(starts_at)}${isOneDay ? "–" : ` – ${formatLongDay(ends_at)} `}${formatTime(ends_at)}`;
+}
+
+/** @param {Activity} activity */
+const placeOf = ({ mode, place }) =>
+  mode === "remote" ? t("activities.mode.remote") : mode === "hybrid" ? hybridPlace(place) : place;
+
+/** @param {string | null} place */
+const hybridPlace = (place) => (place ? t("own_activities.or_remote", { place }) : t("activities.mode.hybrid"));
+
+/** @param {Activity} activity */
+const organiserOf = ({ organiser }) => (organiser?.kind === "party" && organisation.name) || organiser?.name;
+
+/** Tells the dates of a series apart for a screen reader. @param {Activity} activity */
+const nameOf = (activity) => `${activity.title}, ${formatLongDay(activity.starts_at)}`;
+
+/** @type {(id: string, series: boolean) => Promise<unknown>} */
+const postCancel = (id, series) =>
+  post("/campaign/me/signups/{signup_id}/cancel", { path: { signup_id: id }, body: { series } });
+
+/** @type {Explain} */
+const explain = ({ code }) => (code === "not_found" ? t("own_activities.closed") : undefined);
+
+/** Returns undefined if the member closes the dialog. @param {Activity} activity @returns {Promise<boolean | undefined>} */
+const askIfRemote = (activity) =>
+  openDialog(
+    t("own_activities.how"),
+    (close) => html`<p>${nameOf(activity)}</p>
+      <div class="buttons">
+        ${button(t(activity.free_seats === 0 ? "own_activities.wait_on_site" : "activities.mode.physical"), () => close(false))}
+        ${button(t("activities.mode.remote"), () => close(true))}
+      </div>`,
+  );
+
+/** @type {(activity: Activity, series?: boolean) => Promise<void>} */
+async function signUp(activity, series = false) {
+  const remote = activity.mode === "hybrid" ? await askIfRemote(activity) : null;
+  if (remote === undefined) return;
+  await act(async () => {
+    const { id, status } = await post("/campaign/me/signups", { body: { activity_id: activity.id, remote, series } });
+    const undo = () => postCancel(id, series);
+    if (!series)
+      return { done: t(status === "waiting" ? "own_activities.now_waiting" : "own_activities.now_signed_up"), undo };
+    const isFull = !remote && activity.dates.some((each) => !each.signup && each.free_seats === 0);
+    const done = t(isFull ? "own_activities.now_in_full_series" : "own_activities.now_in_series");
+    // Undoing would also withdraw the sign-ups that the member had before.
+    return activity.dates.some((each) => each.signup) ? { done } : { done, undo };
+  }, explain);
+}
+
+/** Somebody else may get the seat, so there is no undo. @type {(activity: Activity, signupId: string) => Promise<void>} */
+async function cancel(activity, signupId) {
+  const loss = activity.free_seats === null ? "" : t("own_activities.cancel_about");
+  const question = {
+    title: t("own_activities.cancel_title"),
+    consequence: `${nameOf(activity)}. ${loss}`,
+    action: t("own_activities.cancel"),
+  };
+  const change = async (series = false) => {
+    await postCancel(signupId, series);
+    return { done: t("own_activities.now_cancelled") };
+  };
+  if (activity.dates.filter((each) => each.signup).length < 2) return askAndAct(question, () => change(), explain);
+  /** @type {boolean | undefined} */
+  const series = await openDialog(
+    question.title,
+    (close) => html`<p>${question.consequence}</p>
+      <div class="buttons">
+        ${button(t("activities.only_this"), () => close(false))}${button(t("activities.this_and_later"), () => close(true))}
+      </div>`,
+  );
+  if (series !== undefined) await act(() => change(series), explain);
+}
+
+/** @param {Activity} activity */
+function statusOf({ is_cancelled, is_leader, signup, waiting_position }) {
+  if (is_cancelled) return tag(t("own_activities.called_off"), "danger");
+  if (is_leader) return tag(t("own_activities.leading"), "success");
+  if (waiting_position) return tag(t("own_activities.waiting", { position: waiting_position }), "warning");
+  return signup ? tag(t("own_activities.signed_up"), "success") : null;
+}
+
+/** @type {(activity: Activity, first?: () => Promise<unknown>) => unknown} */
+function actionOf(activity, first = async () => {}) {
+  const { signup, free_seats, mode, is_cancelled } = activity;
+  const look = { about: nameOf(activity) };
+  if (is_cancelled || (activity.is_leader && !signup)) return nothing;
+  if (signup) return button(t("own_activities.cancel"), () => first().then(() => cancel(activity, signup.id)), look);
+  const label = t(free_seats === 0 && mode !== "hybrid" ? "own_activities.wait" : "own_activities.come");
+  const one = button(label, () => first().then(() => signUp(activity)), look);
+  if (!activity.isNext || activity.dates.filter((each) => !each.signup).length < 2) return one;
+  const all = t("own_activities.come_to_series", { count: activity.dates.length });
+  return [one, button(all, () => first().then(() => signUp(activity, true)), look)];
+}
+
+/** @param {Activity} activity */
+function linkOf({ link, mode, is_cancelled }) {
+  if (mode === "physical" || is_cancelled) return null;
+  return link ? html`<a href=${link} rel="noreferrer">${t("own_activities.open_link")}</a>` : t("own_activities.no_link");
+}
+
+/** Names the leader, or else the organiser's officer or address. Failing those, the member's own officers can pass a question on. @param {Activity} activity */
+async function readAskLine({ unit, organiser, leader }) {
+  const [{ items }, { email }] = await Promise.all([get("/membership/me/contacts", {}), readContactAddress(unit)]);
+  const officers = items.filter((each) => each.relation === "officer");
+  const hosts = officers.filter((each) => !organiser || each.unit_name === organiser.name);
+  if (leader && (leader.phone || leader.email || email)) return askLine([leader], email);
+  return askLine(hosts.length || email ? hosts : officers, email);
+}
+
+/** @param {Activity} activity */
+function showDetails(activity) {
+  const ask = loadOnce(() => readAskLine(activity));
+  const { public_path: path, title } = activity;
+  const share = path ? personalLink() : null;
+  return openDialog(
+    activity.title,
+    (close) => html`
+      ${facts([
+        [t("own_activities.when"), timeOf(activity)],
+        [t("own_activities.where"), placeOf(activity)],
+        [t("own_activities.link"), linkOf(activity)],
+        [t("own_activities.organiser"), organiserOf(activity)],
+        [t("own_activities.free_seats"), activity.is_cancelled ? null : activity.free_seats],
+        [t("own_activities.status"), statusOf(activity)],
+      ])}
+      ${hostLines(activity).map((line) => html`<p>${line}</p>`)}
+      ${descriptionOf(activity)
+        .split(/\n+/)
+        .map((text) => (text ? html`<p>${text}</p>` : nothing))}
+      ${part(ask, (line) => line)}
+      <div class="buttons">${actionOf(activity, close)}${path && share?.(t("friends.title"), { path, title })}</div>`,
+  );
+}
+
+/** @type {(activity: Activity, canCancel?: boolean) => Parameters<typeof rows>[0][number]} */
+function row(activity, canCancel) {
+  const start = activity.all_day ? t("own_activities.all_day") : formatTime(activity.starts_at);
+  const when = `${capitalise(formatDate(activity.starts_at, { weekday: "long" }))} ${start.toLowerCase()}`;
+  const host = activity.organiser?.kind === "branch" ? null : organiserOf(activity);
+  const status = statusOf(activity);
+  return {
+    lead: dateBadge(activity.starts_at),
+    title: html`<button class="as-link" type="button" aria-haspopup="dialog" @click=${() => showDetails(activity)}>${activity.title}</button>`,
+    about: html`${when}<br>${[placeOf(activity), host].filter(Boolean).join(" · ")}
+      ${hostLines(activity).map((line) => html`<br>${line}`)}
+      ${activity.link && !activity.is_cancelled ? html`<br>${linkOf(activity)}` : nothing}
+      ${canCancel && status ? html`<br>${status}` : nothing}`,
+    end: canCancel ? actionOf(activity) : (status ?? actionOf(activity)),
+  };
+}
+
+/** @param {Campaign["OwnActivity"][]} activities @returns {Activity[]} */
+const withSeries = (activities) =>
+  activities.map((activity) => {
+    const series = activities.filter(
+      (each) => each.series_id && each.series_id === activity.series_id && !each.is_cancelled,
+    );
+    const dates = series.slice(series.indexOf(activity));
+    return { ...activity, dates, isNext: series.find((each) => !each.signup && !each.is_leader) === activity };
+  });
+
+const loadActivities = () =>
+  load(async () => withSeries(await withLeaders(await getAll("/campaign/me/activities", {}), (each) => each.has_leader)));
+
+/** The next few activities, for the first page. @returns {Card} */
+export function nearCard() {
+  const activities = loadActivities();
+  /** @param {Activity[]} all */
+  function view(all) {
+    if (!all.length) return empty(t("own_activities.none"));
+    const more = button(t("own_activities.all", { count: all.length }), "/me/calendar", { variant: "tertiary" });
+    return html`${rows(all.slice(0, NEAREST).map((activity) => row(activity)))}${all.length > NEAREST ? more : nothing}`;
+  }
+  return () => card({ title: t("own_activities.near") }, part(activities, view));
+}
+
+/** @returns {Card} */
+export function activitiesCard() {
+  const activities = loadActivities();
+  const list = shortList(10);
+  /** @param {Activity[]} all */
+  const view = (all) => (all.length ? list(all.map((activity) => row(activity, true))) : empty(t("own_activities.none")));
+  return () => card({ title: t("own_activities.title") }, part(activities, view));
+}

@@ -1,0 +1,131 @@
+/** `/me/activities/{id}`: an activity as its leader sees it, with those who signed up. */
+
+/** @import { Screen } from "../../types.js" */
+/** @import { Fields } from "../../parts/fields.js" */
+import { get, post } from "../../api/client.js";
+import { Form } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, deadEnd, empty, page, rows, tag } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { act, askAndAct } from "../../parts/notice.js";
+import { switches } from "../../parts/switches.js";
+import { readContactAddress } from "../../subjects/mail/contact_address.js";
+import { askLine } from "../../subjects/members/contacts.js";
+import { t } from "../../texts/app/index.js";
+import { answer, canTick, explain, guideLink, activityFacts, postAnswer, readLedActivities } from "./leading.js";
+
+/** @typedef {Campaign["LedActivity"]} Activity */
+/** @typedef {Membership["NamedSheet"]} Sheet */
+
+/** The leader comes first. People of other units are numbered. @param {Sheet} sheet */
+function people({ entries }) {
+  let number = 0;
+  return entries.map((each, index) => ({
+    ...each,
+    name: index ? (each.name ?? t("activities.no_name", { number: ++number })) : t("leading.self"),
+    about: [each.is_waiting && t("activities.in_queue"), !each.is_member && t("activities.prospect")]
+      .filter(Boolean)
+      .join(" · "),
+  }));
+}
+
+/** @type {(fields: Fields, activity: Activity, sheet: Sheet) => unknown} */
+function sheetFields(fields, { status }, sheet) {
+  const ticked = sheet.entries.filter((each) => (status === "held" ? each.came : each.is_member && !each.is_waiting));
+  const choices = people(sheet).map(({ id, name, about }) => ({ value: id, label: name, hint: about }));
+  const guests = { type: "number", min: 0, max: 99_000, value: sheet.guests, hint: t("leading.guests_hint") };
+  return html`
+    ${fields.choices("present", t("leading.present"), choices, { values: ticked.map(({ id }) => id), hint: status === "held" ? null : t("leading.present_hint"), invalid: t("leading.list_changed") })}
+    ${fields.input("guests", t("leading.guests"), guests)}`;
+}
+
+/** @param {Sheet} sheet */
+function signupList(sheet) {
+  const entries = people(sheet).slice(1);
+  return entries.length
+    ? rows(entries.map(({ name, about }) => ({ title: name, about })))
+    : empty(t("leading.no_signups"));
+}
+
+/** @param {Activity} activity */
+function publicSwitch(activity) {
+  const onChange = () =>
+    act(async () => {
+      await postAnswer(activity, { accepts: true, is_public: !activity.leader_is_public, series: true });
+      return { done: t("me.choice_saved") };
+    }, explain);
+  const [label, about] = [t("leading.public"), t("leading.public_about")];
+  return switches([{ id: "is-public", label, about, isOn: activity.leader_is_public, onChange }]);
+}
+
+/** @param {Activity} activity */
+function stepDown(activity) {
+  const question = {
+    title: t("leading.step_down"),
+    consequence: t("leading.step_down_about"),
+    action: t("leading.decline"),
+  };
+  const change = async () => {
+    await postAnswer(activity, { accepts: false });
+    return { done: t("leading.declined") };
+  };
+  return askAndAct(question, change, explain);
+}
+
+/** @param {Activity} activity */
+function statusOf({ status, leader_answer }) {
+  if (status === "cancelled") return tag(t("own_activities.called_off"), "danger");
+  return status === "held" ? tag(t("activities.status.held"), "success") : t(`leading.status.${leader_answer}`);
+}
+
+/** @type {Screen} */
+export default function ledActivityPage({ path }) {
+  const activity_id = path.id?.toLowerCase() ?? "";
+  const led = load(async () => {
+    const activity = (await readLedActivities()).find(({ id }) => id === activity_id);
+    if (!activity) return null;
+    const [sheet, { email }] = await Promise.all([
+      activity.has_sheet ? get("/membership/me/led-activities/{activity_id}/sheet", { path: { activity_id } }) : null,
+      readContactAddress(activity.unit),
+    ]);
+    return { activity, sheet, email };
+  });
+  const form = new Form({
+    submit: t("leading.save"),
+    explain,
+    fields: (fields) => (led.value?.sheet ? sheetFields(fields, led.value.activity, led.value.sheet) : nothing),
+    async save(values) {
+      const version = led.value?.activity.version ?? 0;
+      const body = { present: values.all("present"), guests: values.number("guests"), version };
+      await post("/campaign/me/led-activities/{activity_id}/sheet", { path: { activity_id }, body });
+      return { done: t("leading.saved") };
+    },
+  });
+
+  /** @param {NonNullable<typeof led.value>} value */
+  function cards({ activity, sheet, email }) {
+    const isLeading = activity.leader_answer === "accepted" && activity.status === "planned";
+    const signups = { title: t("activities.signups", { count: activity.signed_up }) };
+    const tickLater = html`<p class="soft">${t("leading.tick_later")}</p>`;
+    const list = sheet ? html`${signupList(sheet)}${tickLater}` : html`<p class="soft">${t("leading.names_later")}</p>`;
+    const about = html`${activityFacts(activity)}${askLine([], email)}
+      ${isLeading && activity.open ? publicSwitch(activity) : nothing}${guideLink()}`;
+    return html`<div class="split">
+      ${canTick(activity) ? card({ title: t("activities.who_came") }, form.view()) : isLeading ? card(signups, list) : nothing}
+      ${card({ title: t("activities.details") }, about)}</div>`;
+  }
+
+  return () => {
+    const back = { label: t("me.title"), address: "/me" };
+    const heading = { title: t("activities.activity"), tabTitle: t("activities.activity"), back };
+    if (led.value === null) return deadEnd(t("leading.not_yours"), t("leading.not_yours_about"));
+    const content = part(led, (value) => value && cards(value));
+    const activity = led.value?.activity;
+    if (!activity) return page(heading, content);
+    const [isPlanned, hasAccepted] = [activity.status === "planned", activity.leader_answer === "accepted"];
+    const actions =
+      isPlanned && !hasAccepted && button(t("leading.answer"), () => answer(activity), { variant: "primary" });
+    const more = isPlanned && hasAccepted ? [button(t("leading.step_down"), () => stepDown(activity))] : [];
+    return page({ ...heading, title: activity.title, subtitle: statusOf(activity), actions, more }, content);
+  };
+}

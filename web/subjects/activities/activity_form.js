@@ -1,0 +1,186 @@
+/** The dialog that plans, copies or changes an activity. */
+
+/** @import { Unit } from "../../types.js" */
+/** @import { Values } from "../../parts/fields.js" */
+/** @import { Partners } from "./host_fields.js" */
+import { getAll, patch, post } from "../../api/client.js";
+import { newId } from "../../api/requests.js";
+import { addressOf } from "../../parts/address.js";
+import { difference, openForm } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { loadOnce } from "../../parts/loading.js";
+import { t } from "../../texts/app/index.js";
+import { addDays, dayOf, formatLongDay, instantOf, today } from "../../texts/formats.js";
+import { programme } from "../../texts/programme.js";
+import { FIRST_KIND, kinds } from "./details.js";
+import { hostFields, hostsOf } from "./host_fields.js";
+import { kindField, activityFields, repeatFields, templateField } from "./activity_fields.js";
+import { reachField, readDates, readLaterDates } from "./series.js";
+import { Times } from "./times.js";
+
+/** @typedef {Campaign["ListedActivity"]} Activity */
+/** @typedef {Partial<Campaign["ActivityRequest"]>} Preset */
+/**
+ * What the form starts with. Values that decide which fields it has follow the input.
+ * @typedef {Preset & Pick<Activity, "kind" | "mode"> & {open: boolean, board_only?: boolean, every?: Campaign["SeriesRequest"]["every"] | undefined}} Draft
+ */
+
+const DAYS_TO_INVITE = 7;
+/** As in services/campaign/activities/use_cases.py. */
+const MOVING_FIELDS = ["starts_at", "ends_at", "place", "link", "mode"];
+const EVENING = { starts_at: instantOf(today(), "18:00"), ends_at: instantOf(today(), "20:00"), all_day: false };
+
+/**
+ * Opens the dialog for a new activity. `from` is the first day that suits. Preset values without a field are sent as they are.
+ * @param {Pick<Unit, "code">} unit
+ * @param {Preset & {from?: string}} preset
+ */
+export function planActivity(unit, { from = "", ...preset } = {}, times = new Times(EVENING)) {
+  const id = newId();
+  const soonest = addDays(today(), DAYS_TO_INVITE);
+  times.day = from > soonest ? from : soonest;
+  /** @type {Draft} */
+  const draft = { kind: FIRST_KIND, mode: "physical", ...preset, open: preset.open ?? true };
+  const templates = loadOnce(() => getAll("/campaign/templates", { query: { unit: unit.code } }));
+  const hosts = hostFields(draft, unit.code);
+  return openForm({
+    title: t("activities.plan"),
+    fields: (fields) => {
+      const more = { kind: kindField(fields, draft, unit.code), repeat: repeatFields(fields, draft) };
+      return html`${templateField(fields, draft, templates.value ?? [])}${activityFields(fields, draft, times, more)}
+        ${hosts(fields)}`;
+    },
+    async save(values) {
+      const { every, ...chosen } = draft;
+      const body = { ...chosen, id, unit: unit.code, ...requestOf(draft, times, values) };
+      const [day, count] = [formatLongDay(body.starts_at), values.number("count")];
+      if (every) await post("/campaign/activities/series", { body: { ...body, every, count } });
+      else await post("/campaign/activities", { body });
+      const mistake = { path: { activity_id: id }, body: { reason: /** @type {const} */ ("mistake") } };
+      return {
+        done: every ? t("activities.planned_series", { day, count }) : t("activities.planned", { day }),
+        address: addressOf(`/activities/${id}`),
+        undo: () => post("/campaign/activities/{activity_id}/series/cancel", mistake),
+      };
+    },
+  });
+}
+
+/**
+ * @param {Unit} unit
+ * @param {{id?: string, title: string, kind?: string | null}} template
+ */
+export const planFromTemplate = (unit, { id, title, kind }) =>
+  planActivity(unit, { template_id: id ?? null, title, ...(kind && { kind }) });
+
+/** Suggests the same weekday, in the next week that leaves time to invite. @param {Activity} activity */
+export function copyActivity(activity) {
+  const { template_id = null } = activity;
+  // The programme may have dropped what the activity has.
+  const kind = kinds.value?.every(({ word }) => word !== activity.kind) ? FIRST_KIND : activity.kind;
+  let from = addDays(dayOf(activity.starts_at), 7);
+  while (from < addDays(today(), DAYS_TO_INVITE)) from = addDays(from, 7);
+  const preset = { ...editableOf(activity), kind, template_id, leader_id: null, from };
+  return planActivity({ code: activity.unit }, preset, new Times(activity));
+}
+
+/** @param {Activity} activity */
+function editableOf(activity) {
+  const {
+    title,
+    description = null,
+    mode,
+    place = null,
+    link = null,
+    open,
+    closed_reason = null,
+    limit = null,
+    leader_id = null,
+    other_partners = [],
+  } = activity;
+  const times = {
+    starts_at: new Date(activity.starts_at).toISOString(),
+    ends_at: new Date(activity.ends_at).toISOString(),
+  };
+  const known = /** @type {Partners} */ (Object.keys(programme.partners));
+  const partners = known.filter((partner) => activity.partners?.includes(partner));
+  const hosts = { leader_id, partners, other_partners };
+  return { title, description, mode, place, link, ...times, open, closed_reason, limit, ...hosts };
+}
+
+/** @type {(activity_id: string, body: Campaign["ActivityChange"]) => Promise<unknown>} */
+const patchOne = (activity_id, body) => patch("/campaign/activities/{activity_id}", { path: { activity_id }, body });
+
+/**
+ * @param {Activity} activity
+ * @param {boolean} hasInvited
+ */
+export function changeActivity(activity, hasInvited) {
+  const [draft, times] = [{ ...activity }, new Times(activity)];
+  const hosts = hostFields(draft, activity.unit);
+  return openForm({
+    title: t("activities.change_title"),
+    fields: (fields) => html`${signupNotice(activity, hasInvited)}${reachField(fields, activity, t("activities.keeps_own"))}
+      ${activityFields(fields, draft, times)}${hosts(fields)}`,
+    async save(values) {
+      const { changes, earlier } = difference(editableOf(activity), requestOf(draft, times, values));
+      if (values.text("reach") === "series") return changeSeries(activity, changes);
+      await patchOne(activity.id, changes);
+      return {
+        done: withWhoIsTold(t("activities.changed"), activity, changes),
+        undo: () => patchOne(activity.id, earlier),
+      };
+    },
+  });
+}
+
+/**
+ * @param {Activity} activity
+ * @param {Campaign["ActivityChange"]} body
+ */
+async function changeSeries(activity, body) {
+  const before = await readLaterDates(activity);
+  await patch("/campaign/activities/{activity_id}/series", { path: { activity_id: activity.id }, body });
+  const after = await readDates(activity);
+  const changed = before.flatMap((date) => {
+    const now = after.find(({ id, version }) => id === date.id && version !== date.version);
+    return now ? { id: date.id, earlier: difference(editableOf(date), editableOf(now)).earlier } : [];
+  });
+  return {
+    done: withWhoIsTold(t("activities.changed_series", { count: changed.length }), activity, body),
+    async undo() {
+      for (const { id, earlier } of changed) await patchOne(id, earlier);
+    },
+  };
+}
+
+/** @type {(done: string, activity: Activity, changes: Campaign["ActivityChange"]) => string} */
+function withWhoIsTold(done, activity, changes) {
+  const isMoved = MOVING_FIELDS.some((name) => name in changes);
+  return isMoved && activity.signed_up_members + activity.signed_up_prospects ? `${done} ${t("activities.told")}` : done;
+}
+
+/** @type {(activity: Activity, hasInvited: boolean) => unknown} */
+export function signupNotice(activity, hasInvited) {
+  const hasSignups = activity.signed_up_members + activity.signed_up_prospects > 0;
+  const sentences = [hasSignups && t("activities.notified"), hasInvited && t("activities.not_notified")].filter(Boolean);
+  return sentences.length ? html`<p class="ds-alert" data-color="info">${sentences.join(" ")}</p>` : nothing;
+}
+
+/**
+ * @param {Draft} draft
+ * @param {Times} times
+ * @param {Values} values
+ */
+const requestOf = (draft, times, values) => ({
+  title: values.text("title"),
+  description: values.optional("description"),
+  mode: draft.mode,
+  place: values.optional("place"),
+  link: values.optional("link"),
+  ...times.request(),
+  open: values.isTicked("open"),
+  closed_reason: values.optional("closed_reason"),
+  limit: values.number("limit") || null,
+  ...hostsOf(draft, values),
+});

@@ -1,0 +1,57 @@
+/** The dates of a series. */
+
+/** @import { Fields } from "../../parts/fields.js" */
+/** @import { Activity } from "./activity_form.js" */
+import { getAll } from "../../api/client.js";
+import { addressOf } from "../../parts/address.js";
+import { html, nothing } from "../../parts/html.js";
+import { card, dateBadge, rows, tag } from "../../parts/layout.js";
+import { t } from "../../texts/app/index.js";
+import { capitalise, formatDate } from "../../texts/formats.js";
+import { startTimeOf } from "./times.js";
+
+/** Returns all dates of an activity's series, earliest first. @param {Pick<Activity, "unit" | "series_id">} activity */
+export const readDates = async ({ unit, series_id }) =>
+  series_id ? getAll("/campaign/activities", { query: { unit, series_id } }) : [];
+
+/** Returns the dates that a change of the series reaches from this one. @param {Activity} activity */
+export const readLaterDates = async (activity) =>
+  (await readDates(activity)).filter(
+    (each) => each.status === "planned" && Date.parse(each.starts_at) >= Date.parse(activity.starts_at),
+  );
+
+/**
+ * Asks whether a change is for one date, or also for the later ones. The field `reach` is then `series`.
+ * @param {Fields} fields
+ * @param {Activity} activity
+ * @param {string} [hint]
+ */
+export function reachField(fields, activity, hint) {
+  if (!activity.series_id) return nothing;
+  const choices = [
+    { value: "one", label: t("activities.only_this") },
+    { value: "series", label: t("activities.this_and_later"), hint },
+  ];
+  return fields.choices("reach", t("activities.which_dates"), choices, { value: "one" });
+}
+
+/**
+ * @param {Activity} activity
+ * @param {Activity[]} dates
+ */
+export function seriesCard(activity, dates) {
+  const listed = dates.filter((each) => each.cancel_reason !== "mistake" || each.id === activity.id);
+  const entries = listed.map((each) => {
+    const when = `${capitalise(formatDate(each.starts_at, { weekday: "long" }))} ${startTimeOf(each)}`;
+    const day = formatDate(each.starts_at, { day: "numeric", month: "long" });
+    const link = html`<a href=${addressOf(`/activities/${each.id}`)}>${when}<span class="ds-sr-only">, ${day}</span></a>`;
+    const status = each.status === "planned" ? null : tag(t(`activities.status.${each.status}`));
+    const isThis = each.id === activity.id;
+    return {
+      lead: dateBadge(each.starts_at),
+      title: isThis ? when : link,
+      end: isThis ? tag(t("activities.this_date"), "info") : status,
+    };
+  });
+  return card({ title: t("activities.series_of", { count: listed.length }) }, rows(entries));
+}

@@ -1,0 +1,36 @@
+/** How a template's activities have gone. */
+
+import { t } from "../../texts/app/index.js";
+import { formatNumber } from "../../texts/formats.js";
+import { gradeOf } from "./details.js";
+
+/** @typedef {{activities: number, participants: number, guests: number, grade?: number | null}} Usage */
+
+/** @type {(people: number, activities: number) => number | null} */
+const average = (people, activities) => (activities ? Math.round((people / activities) * 10) / 10 : null);
+
+/**
+ * @param {string} label
+ * @param {(usage: Usage) => number | null} sortBy
+ */
+function column(label, sortBy, format = formatNumber) {
+  const cell = (/** @type {Usage} */ usage) => {
+    const value = sortBy(usage);
+    return value === null ? "" : format(value);
+  };
+  return { label, cell, sortBy, isNumber: true };
+}
+
+/** @param {Usage} usage */
+export const averageAttendance = ({ participants, activities }) => average(participants, activities);
+
+export const USAGE_COLUMNS = [
+  column(t("usage.activities"), ({ activities }) => activities),
+  column(t("usage.participants"), averageAttendance),
+  column(t("usage.guests"), ({ guests, activities }) => average(guests, activities)),
+  column(
+    t("activities.grade"),
+    ({ grade }) => grade ?? null,
+    (grade) => gradeOf({ grade }) ?? "",
+  ),
+];

@@ -165,7 +165,7 @@ def fill_metrics(server: PostgresServer, name: str, years: Years, epoch: str) ->
     server.execute(
         markers(years.count, epoch),
         counters(years),
-        "VACUUM ANALYZE handled",
+        "VACUUM ANALYZE processed_events",
         "VACUUM ANALYZE day_counter",
         "VACUUM ANALYZE year_counter",
         database=name,

@@ -25,7 +25,7 @@ class KnownMember(Base):
     `revision` is the highest revision among the member's events.
     """
 
-    __tablename__ = "trainee"
+    __tablename__ = "known_member"
 
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
     revision: Mapped[int] = mapped_column(server_default="0")
@@ -33,7 +33,7 @@ class KnownMember(Base):
 
 
 class MemberDeparture(Departure, Base):
-    __tablename__ = "trainee_departure"
+    __tablename__ = "training_member_departure"
 
 
 class Join(Base):
@@ -60,7 +60,7 @@ class Leave(Base):
 class MergedMember(Merge, Base):
     """A member who was merged into another."""
 
-    __tablename__ = "double_seen"
+    __tablename__ = "training_merged_member"
 
 
 class Transfer(Base):
@@ -69,7 +69,7 @@ class Transfer(Base):
     Transfers on the same day are ordered by `event_id`, because event ids increase over time.
     """
 
-    __tablename__ = "move_seen"
+    __tablename__ = "training_transfer"
 
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
     moved_on: Mapped[date] = mapped_column(primary_key=True)

@@ -33,7 +33,7 @@ PLUMBING = {
     "webhook_position",
     # A daily job counts the segments, and it may run during a test.
     "segment_published",
-    "counting",
+    "segment_run",
     # A job updates the yearly volunteer counts.
     "year_count",
     # A background job uses these tables to mark commitments as fulfilled, after a short delay.

@@ -80,8 +80,8 @@ def small_postgresql(module_postgresql: Database) -> Database:
     """Like `small_database`, but on PostgreSQL, for tests of race conditions."""
     with module_postgresql.transaction() as session:
         session.execute(text(f"TRUNCATE {RESET_TABLES} CASCADE"))
-        session.execute(text("UPDATE counting SET run = 0"))
-        session.execute(text("UPDATE counting SET counted_on = NULL, begun_at = NULL"))
+        session.execute(text("UPDATE segment_run SET run = 0"))
+        session.execute(text("UPDATE segment_run SET counted_on = NULL, begun_at = NULL"))
         apply_units(session, small_edition())
         clear_published(session)
     return module_postgresql

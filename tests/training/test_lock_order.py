@@ -59,4 +59,4 @@ def test_route_locks_member_before_session(
 
     getattr(service, operation)(course_session.id, *arguments)
 
-    assert locked_tables[:2] == ["trainee", "course_session"]
+    assert locked_tables[:2] == ["known_member", "course_session"]

@@ -101,7 +101,7 @@ class TopicCount(Base):
     household raised which topic. A report without an area forms its own group.
     """
 
-    __tablename__ = "group_topic"
+    __tablename__ = "topic_count"
 
     topic_group: Mapped[UUID] = mapped_column(primary_key=True)
     topic: Mapped[str] = mapped_column(String(50), primary_key=True)

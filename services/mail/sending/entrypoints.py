@@ -23,14 +23,14 @@ from services.mail.sending.bounces import record_notifications
 from services.mail.sending.imap import Mailbox
 from services.mail.sending.local_mailbox import MailboxPage, MailboxQuery
 from services.mail.sending.preparation import prepare_messages
-from services.mail.sending.probe import PROBE_TIMEOUT_SECONDS, RelayProbe
+from services.mail.sending.probe import PROBE_TIMEOUT_SECONDS, SmtpRelayProbe
 from services.mail.sending.relay import find_pause, next_priority
 from services.mail.sending.schemas import StatusResponse, TransportResponse
 from services.mail.sending.sender import RateLimiter, Sender
 from services.mail.sending.smtp import ServerDown, mailbox_path, open_transport
 from services.mail.texts.contents import ContentReader
 
-_probe = RelayProbe()
+_probe = SmtpRelayProbe()
 _backoff_until: dict[str, float] = {}
 
 

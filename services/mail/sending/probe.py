@@ -17,7 +17,7 @@ CACHE_SECONDS = 10
 WAIT_SECONDS = 2
 
 
-class RelayProbe:
+class SmtpRelayProbe:
     """Shared by the workers of a process, so that requests cannot flood the relay."""
 
     def __init__(self) -> None:

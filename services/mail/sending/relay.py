@@ -37,13 +37,13 @@ MAX_PAUSE_SECONDS = 120
 PROBE_INTERVAL = timedelta(seconds=1)
 
 
-class Relay(Base):
+class SmtpRelay(Base):
     """The one row exists during a run. `refusals` counts its attempts, repeated ones too.
 
     `paused_until` is set while the fault is the relay's. One delivery at a time is then tried.
     """
 
-    __tablename__ = "relay"
+    __tablename__ = "smtp_relay"
 
     id: Mapped[int] = mapped_column(primary_key=True)
     run: Mapped[list[str]] = mapped_column(JSON)
@@ -91,17 +91,17 @@ def find_pause(session: Session, quota: Quota | None, priority: int) -> Pause | 
     return None
 
 
-def read_relay(session: Session) -> Relay | None:
-    return session.scalar(select(Relay).execution_options(populate_existing=True))
+def read_relay(session: Session) -> SmtpRelay | None:
+    return session.scalar(select(SmtpRelay).execution_options(populate_existing=True))
 
 
-def lock_relay(session: Session) -> Relay | None:
+def lock_relay(session: Session) -> SmtpRelay | None:
     """Lock the run and the quota. Take this lock before any delivery's."""
     advisory_lock(session, AdvisoryLock.MAIL_RELAY)
     return read_relay(session)
 
 
-def _may_be_tried(relay: Relay | None) -> ColumnElement[bool]:
+def _may_be_tried(relay: SmtpRelay | None) -> ColumnElement[bool]:
     """A pause holds back no secret, and each new message gets one attempt."""
     # The lower bound ends a pause when the clock is set back.
     if relay and relay.paused_until and relay.tried_at <= clock.now() < relay.paused_until:
@@ -120,7 +120,7 @@ def next_priority(session: Session, quota: Quota | None, priorities: Collection[
 
 
 def claim_probe(
-    session: Session, relay: Relay, priorities: Collection[int]
+    session: Session, relay: SmtpRelay, priorities: Collection[int]
 ) -> dict[UUID, list[Delivery]]:
     """Claim the one delivery that shows whether a refusing relay works again."""
     # An untried address gets past dead ones, and a tried one gets past greylisting.
@@ -135,7 +135,7 @@ def claim_probe(
 
 
 def record_refusal(
-    session: Session, relay: Relay | None, delivery: Delivery, refusal: Refusal
+    session: Session, relay: SmtpRelay | None, delivery: Delivery, refusal: Refusal
 ) -> bool:
     """Defer or end a locked delivery. Returns whether the relay is at fault."""
     if delivery.priority == CODE:
@@ -169,11 +169,11 @@ def end_run(session: Session, message_id: UUID) -> None:
 
 
 def _extend_run(
-    session: Session, relay: Relay | None, delivery: Delivery, refusal: Refusal
-) -> Relay:
+    session: Session, relay: SmtpRelay | None, delivery: Delivery, refusal: Refusal
+) -> SmtpRelay:
     now = clock.now()
     run = {*session.scalars(select(Delivery.id).where(relay.is_in_run()))} if relay else set()
-    relay = relay or Relay(id=1)
+    relay = relay or SmtpRelay(id=1)
     if not run:
         relay.refusals, relay.started_at = 0, now
     relay.run = [str(each) for each in run | {delivery.id}]
@@ -191,7 +191,7 @@ def _extend_run(
     return relay
 
 
-def _count_recipients(session: Session, relay: Relay) -> int:
+def _count_recipients(session: Session, relay: SmtpRelay) -> int:
     query = select(func.count(Delivery.person_id.distinct())).where(relay.is_in_run())
     return session.scalar(query) or 0
 

@@ -49,7 +49,7 @@ A more common value is probably something like an office phone number.
 class DifferentMembers(Base):
     """Two members who are known to be different people; `first` is the smaller id."""
 
-    __tablename__ = "different"
+    __tablename__ = "different_members"
 
     first: Mapped[UUID] = mapped_column(primary_key=True)
     second: Mapped[UUID] = mapped_column(primary_key=True)

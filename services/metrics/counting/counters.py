@@ -72,7 +72,7 @@ class Increment(NamedTuple):
 class UnitVersion(Base):
     """Records a unit's parent from the date `valid_from` onwards."""
 
-    __tablename__ = "placement"
+    __tablename__ = "metrics_unit_version"
 
     unit: Mapped[str] = mapped_column(String(64), primary_key=True)
     version: Mapped[int] = mapped_column(primary_key=True)

@@ -23,7 +23,7 @@ from services.metrics.counting.schemas import ObligationData
 
 
 class MergedMember(Merge, Base):
-    __tablename__ = "counted_double"
+    __tablename__ = "metrics_merged_member"
 
 
 def resolve_merged_ids(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:

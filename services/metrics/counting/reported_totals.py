@@ -24,7 +24,7 @@ YEARLY_TOTALS = ("volunteers", "workplaces_reached")
 
 
 class ReportedSegment(Base):
-    __tablename__ = "told_segment"
+    __tablename__ = "reported_segment"
 
     day: Mapped[date] = mapped_column(primary_key=True)
     unit: Mapped[str] = mapped_column(String(64), primary_key=True)
@@ -35,7 +35,7 @@ class ReportedSegment(Base):
 class ReportedYear(Base):
     """A unit's yearly totals of volunteers and workplaces reached, as reported on `day`."""
 
-    __tablename__ = "told_year"
+    __tablename__ = "reported_year"
 
     unit: Mapped[str] = mapped_column(String(64), primary_key=True)
     year: Mapped[int] = mapped_column(primary_key=True)

@@ -108,7 +108,7 @@ def test_stored_topics_cannot_be_traced_to_a_door(any_database: Database) -> Non
         [group] = set(session.scalars(of_doors))
         topics = session.scalars(select(TopicCount.topic).where(TopicCount.topic_group == group))
         assert set(topics) == {"skola", "klimat"}
-    assert {table for table, dump in dumps.items() if "skola" in dump} == {"group_topic"}
+    assert {table for table, dump in dumps.items() if "skola" in dump} == {"topic_count"}
 
 
 def test_replayed_visit_does_not_count_topics_again(any_database: Database, at: SetClock) -> None:

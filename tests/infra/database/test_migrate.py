@@ -100,7 +100,7 @@ def test_migration_does_not_deadlock_with_concurrent_request(
     migrate.upgrade(database.engine, "training")
 
     def next_migration(config: Any, _revision: str) -> None:
-        for table in ("trainee", "obligation"):
+        for table in ("known_member", "obligation"):
             config.attributes["connection"].execute(text(f"ALTER TABLE {table} ADD note text"))
 
     monkeypatch.setattr(
@@ -113,7 +113,7 @@ def test_migration_does_not_deadlock_with_concurrent_request(
         session.execute(text("SELECT * FROM obligation FOR UPDATE"))
         migration.start()
         eventually(lambda: waits_for_lock(database), "the migration waits for obligation")
-        session.execute(text("SELECT * FROM trainee FOR UPDATE"))
+        session.execute(text("SELECT * FROM known_member FOR UPDATE"))
     migration.join()
     with database.read_only() as session:
         assert session.execute(text("SELECT note FROM obligation")).all() == []

@@ -8,7 +8,7 @@ import pytest
 from eventlet.green import socket as green_socket
 
 from services.mail.sending import smtp
-from services.mail.sending.probe import RelayProbe
+from services.mail.sending.probe import SmtpRelayProbe
 from tests.mail.office import Office
 from tests.mail.sending.odd_server import Conversation
 
@@ -81,7 +81,7 @@ def test_endless_reply_times_out(office: Office, serve, monkeypatch: pytest.Monk
 def test_probe_finds_a_refusing_relay_and_sends_nothing(
     office: Office, serve, refused: bytes, reply: bytes | None, is_refused: bool
 ) -> None:
-    commands, probe = [], RelayProbe()
+    commands, probe = [], SmtpRelayProbe()
 
     def interfere(_: Conversation, command: bytes) -> bytes | None:
         commands.append(command)

@@ -170,7 +170,7 @@ def damage(metrics: Metrics) -> None:
             "DELETE FROM year_counter WHERE unit = 'north'",
             "INSERT INTO year_counter VALUES ('nowhere', 'members', 2025, 7)",
             "UPDATE counted_obligation SET version = 9, kind = 'other'",
-            "DELETE FROM placement WHERE unit = '1001-a'",
+            "DELETE FROM metrics_unit_version WHERE unit = '1001-a'",
             "UPDATE unit SET name = 'wrong' WHERE code = 'south'",
         ):
             session.execute(text(statement))

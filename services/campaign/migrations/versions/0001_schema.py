@@ -320,7 +320,7 @@ def upgrade() -> None:
     op.create_index("former_member_by_survivor", "former_member", ["into_id"])
     op.create_index("former_member_by_other", "former_member", ["into_id"])
     op.create_table(
-        "group_topic",
+        "topic_count",
         sa.Column("topic_group", sa.Uuid, primary_key=True),
         sa.Column("topic", sa.String(50), primary_key=True),
         sa.Column("unit", sa.String(64), nullable=False),
@@ -328,7 +328,7 @@ def upgrade() -> None:
         sa.Column("logged_on", sa.Date, nullable=False),
         sa.Column("conversations", sa.Integer, nullable=False),
     )
-    op.create_index("group_topic_by_unit", "group_topic", ["unit", "month"])
+    op.create_index("topic_count_by_unit", "topic_count", ["unit", "month"])
     op.create_table(
         "guide",
         sa.Column("word", sa.String(40), primary_key=True),

@@ -26,7 +26,7 @@ def upgrade() -> None:
     )
     op.create_index("merged_person_by_target", "merged_person", ["into_id"])
     op.create_table(
-        "relay",
+        "smtp_relay",
         sa.Column("id", sa.Integer, primary_key=True, autoincrement=False),
         sa.Column("run", sa.JSON, nullable=False),
         sa.Column("refusals", sa.Integer, nullable=False),

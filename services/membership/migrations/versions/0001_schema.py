@@ -252,7 +252,7 @@ def upgrade() -> None:
         sa.Column("fulfilled_on", sa.Date, nullable=False),
     )
     counting = op.create_table(
-        "counting",
+        "segment_run",
         sa.Column("id", sa.Integer, primary_key=True),
         sa.Column("run", sa.Integer, nullable=False),
         sa.Column("begun_at", INSTANT),
@@ -260,7 +260,7 @@ def upgrade() -> None:
     )
     op.bulk_insert(counting, [{"id": 1, "run": 0}])
     op.create_table(
-        "different",
+        "different_members",
         sa.Column("first", sa.Uuid, primary_key=True),
         sa.Column("second", sa.Uuid, primary_key=True),
     )

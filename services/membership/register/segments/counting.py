@@ -58,7 +58,7 @@ class SegmentRun(Base):
     Job runs have sequence numbers. `run` identifies the most recently started run.
     """
 
-    __tablename__ = "counting"
+    __tablename__ = "segment_run"
 
     id: Mapped[int] = mapped_column(primary_key=True)
     run: Mapped[int]

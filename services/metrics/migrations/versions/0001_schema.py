@@ -61,7 +61,7 @@ def upgrade() -> None:
         sa.Column("count", sa.Integer, nullable=False, server_default="1"),
     )
     op.create_table(
-        "counted_double",
+        "metrics_merged_member",
         sa.Column("member_id", sa.Uuid, primary_key=True),
         sa.Column("into_id", sa.Uuid),
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
@@ -113,7 +113,7 @@ def upgrade() -> None:
         sa.Column("shown", sa.Boolean, nullable=False),
     )
     op.create_table(
-        "placement",
+        "metrics_unit_version",
         sa.Column("unit", sa.String(64), primary_key=True),
         sa.Column("version", sa.Integer, primary_key=True),
         sa.Column("parent", sa.String(64)),
@@ -169,14 +169,14 @@ def upgrade() -> None:
     )
     op.create_index("target_change_of_unit", "target_change", ["unit", "goal", "number"])
     op.create_table(
-        "told_segment",
+        "reported_segment",
         sa.Column("day", sa.Date, primary_key=True),
         sa.Column("unit", sa.String(64), primary_key=True),
         sa.Column("segment", sa.String(40), primary_key=True),
         sa.Column("count", sa.Integer, nullable=False),
     )
     op.create_table(
-        "told_year",
+        "reported_year",
         sa.Column("unit", sa.String(64), primary_key=True),
         sa.Column("year", sa.Integer, primary_key=True),
         sa.Column("version", sa.Integer, primary_key=True),

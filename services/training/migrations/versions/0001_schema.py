@@ -79,7 +79,7 @@ def upgrade() -> None:
     op.create_index("course_session_by_unit", "course_session", ["unit", "starts_on", "id"])
     op.create_index("course_session_by_course", "course_session", ["course_id", "starts_on", "id"])
     op.create_table(
-        "double_seen",
+        "training_merged_member",
         sa.Column("member_id", sa.Uuid, primary_key=True),
         sa.Column("into_id", sa.Uuid),
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
@@ -117,7 +117,7 @@ def upgrade() -> None:
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
     )
     op.create_table(
-        "move_seen",
+        "training_transfer",
         sa.Column("member_id", sa.Uuid, primary_key=True),
         sa.Column("moved_on", sa.Date, primary_key=True),
         sa.Column("event_id", sa.Uuid, primary_key=True),
@@ -209,13 +209,13 @@ def upgrade() -> None:
     )
     op.create_index("ix_released_place_member_id", "released_place", ["member_id"])
     op.create_table(
-        "trainee",
+        "known_member",
         sa.Column("member_id", sa.Uuid, primary_key=True),
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
         sa.Column("is_erased", sa.Boolean, nullable=False, server_default=sa.false()),
     )
     op.create_table(
-        "trainee_departure",
+        "training_member_departure",
         sa.Column("member_id", sa.Uuid, primary_key=True),
         sa.Column("revision", sa.Integer, nullable=False),
         sa.Column("left_on", sa.Date, nullable=False),

@@ -37,7 +37,7 @@ from services.membership.member_details.vault import Vault, Vaults
 from services.membership.privacy.erasure import erase_member, erase_prospect
 from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.duplicates import merged_ids_of
-from services.membership.register.memberships import LeaveRequest, end_membership
+from services.membership.register.memberships import DepartureRequest, end_membership
 
 FILE = "removals"
 
@@ -87,7 +87,7 @@ def _read(settings: Config) -> Removals:
             each.name: (each.scopes, each.unit, each.secret_digest.hex())
             for each in session.scalars(select(Connection))
         }
-    erased = select(Member.id, Member.left_on, Member.leave_reason).filter_by(status="erased")
+    erased = select(Member.id, Member.left_on, Member.departure_reason).filter_by(status="erased")
     became_erased = (Prospect.status == "joined") & Prospect.member_id.is_(None)
     prospects = select(Prospect.id).where(Prospect.status.in_((DELETED, WITHDRAWN)) | became_erased)
     with open_database(settings, "membership") as database, database.read_only() as session:
@@ -97,7 +97,7 @@ def _read(settings: Config) -> Removals:
             backed_up_at=head.backed_up_at.isoformat() if head.backed_up_at else None,
             restored_at=head.restored_at.isoformat() if head.restored_at else None,
             members={
-                str(each): (str(member.left_on), member.leave_reason)
+                str(each): (str(member.left_on), member.departure_reason)
                 for member in session.execute(erased).all()
                 for each in merged_ids_of(session, member.id)
             },
@@ -172,7 +172,7 @@ def _erase_members(session: Session, vault: Vault, removals: Removals) -> int:
             # The backup may lack a correction that the day depends on.
             if left_on <= max(member.joined_on, member.moved_on or date.min):
                 left_on = clock.today()
-            end_membership(session, member, LeaveRequest(left_on=left_on, reason=reason))
+            end_membership(session, member, DepartureRequest(left_on=left_on, reason=reason))
         _, is_changed = erase_member(session, member, reaches_all)
         count += is_changed
     return count

@@ -12,7 +12,7 @@ from samtal.demo.people import Person
 from samtal.demo.plan import Branch, Path, Plan, election_day, is_election_year
 from services.access.sign_in.demo_roles import DEMO_BRANCH
 
-JOINS = 9_237
+YEARLY_NEW_MEMBERS = 9_237
 ASSOCIATIONS = {
     f"{DEMO_BRANCH}-tyringe": ("Tyringe förening", 0.18),
     f"{DEMO_BRANCH}-sosdala": ("Sösdala förening", 0.1),
@@ -29,7 +29,7 @@ LEAVING_HORIZON_YEARS = 6
 UNWELCOMED_LEAVING = 0.7
 """New members whom nobody calls leave at this yearly rate."""
 
-LATEST_JOINS = (-1, -3, -6)
+LATEST_JOINING_DAYS = (-1, -3, -6)
 """These days before the first run, somebody joins the demo branch and waits for a call."""
 
 WELCOME_DAYS = 7
@@ -77,9 +77,9 @@ def generate(plan: Plan) -> list[Member]:
                 member.is_active, member.left_on = True, None
                 member.paid_until = add_months(member.paid_until, 12)
             members.append(member)
-    joins = [(plan.day(offset), plan.demo) for offset in LATEST_JOINS]
+    joins = [(plan.day(offset), plan.demo) for offset in LATEST_JOINING_DAYS]
     for year in plan.years:
-        days_and_branches = plan.schedule(yearly_joins(plan), year, _joining_weight)
+        days_and_branches = plan.schedule(yearly_new_members(plan), year, _joining_weight)
         joins += [(day, branch) for day, branch, _ in days_and_branches]
     for day, branch in joins:
         members.append(_draw(plan, rng, len(members), branch, day))
@@ -87,8 +87,8 @@ def generate(plan: Plan) -> list[Member]:
     return members
 
 
-def yearly_joins(plan: Plan) -> dict[Branch, int]:
-    return plan.divide(plan.scaled(JOINS), lambda profile: profile.recruiting)
+def yearly_new_members(plan: Plan) -> dict[Branch, int]:
+    return plan.divide(plan.scaled(YEARLY_NEW_MEMBERS), lambda profile: profile.recruiting)
 
 
 def _joining_weight(day: date) -> float:
@@ -164,7 +164,7 @@ def join(member: Member) -> Fact:
     return Fact(day, [BatchItem("membership", "/members/batch", body)], counts)
 
 
-def leaves(plan: Plan, members: list[Member]) -> Iterator[Fact]:
+def departures(plan: Plan, members: list[Member]) -> Iterator[Fact]:
     rng = plan.random("leaves")
     for member in members:
         if (day := member.left_on) is not None:

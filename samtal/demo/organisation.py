@@ -12,7 +12,7 @@ from infra.domain.tree import ROOT
 from samtal.client import Client
 from samtal.demo import activities
 from samtal.demo.facts import Count, Fact, Request, Step
-from samtal.demo.members import ASSOCIATIONS, JOINS
+from samtal.demo.members import ASSOCIATIONS, YEARLY_NEW_MEMBERS
 from samtal.demo.plan import MEMBERS, Path, Plan, is_election_year
 from samtal.demo.state import PARTY_NAME
 
@@ -20,7 +20,7 @@ TARGETS = {"members_recruited": 10_000, "members_total": 100_000, "conversations
 ELECTION_YEAR_TARGETS = TARGETS | {"conversations": 1_500_000}
 """The programme has no conversation target for election years, so this one is invented."""
 
-BASELINES = {"members_recruited": JOINS, "members_total": MEMBERS, "members_left": 3_900}
+BASELINES = {"members_recruited": YEARLY_NEW_MEMBERS, "members_total": MEMBERS, "members_left": 3_900}
 """The figure for `members_left` is invented."""
 
 WELCOMED_TARGET = 0.75

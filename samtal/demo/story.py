@@ -96,7 +96,7 @@ def stages(plan: Plan) -> list[Stage]:
             voice.harassment(plan, held),
             voice.visibility(plan, held),
         ),
-        stage("Leavers", members.leaves(plan, everybody)),
+        stage("Departures", members.departures(plan, everybody)),
         stage("Mailings", voice.mailings(plan, activities.next_open(plan, calendar))),
         stage("Counting", organisation.reports(plan), after=("training", "membership", "metrics")),
     ]

@@ -178,7 +178,7 @@ def _withhold(
     withheld = {}
     # A file that ends many is refused as a whole.
     if (count := preview["counts"]["ended"]) not in (0, ended) and not preview["ends_many"]:
-        withheld["leaves"] = (
+        withheld["departures"] = (
             f"No membership is ended. To end {count}, confirm with --ended {count}."
         )
     adds_posts = any((each["key"], each["answer"]) == ("posts", "add") for each in findings)

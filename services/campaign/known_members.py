@@ -76,7 +76,7 @@ class MemberDeparture(Departure, Base):
     __tablename__ = "member_departure"
 
 
-def store_joins_and_leaves(
+def store_membership_changes(
     session: Session, events: Sequence[Event[JoinedData | LeftData]]
 ) -> Changes:
     if any(map(affects_departures, events)):

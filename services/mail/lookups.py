@@ -89,7 +89,7 @@ class Lookups:
         purpose: str,
         *,
         despite_bounce: bool = False,
-        despite_leave: bool = False,
+        despite_departure: bool = False,
         despite_death: bool = False,
         sending_unit: str | None = None,
     ) -> RecipientsResponse:
@@ -97,7 +97,7 @@ class Lookups:
             person_ids=[*person_ids],
             purpose=purpose,
             despite_bounce=despite_bounce,
-            despite_leave=despite_leave,
+            despite_departure=despite_departure,
             despite_death=despite_death,
             sending_unit=sending_unit,
         )

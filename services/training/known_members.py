@@ -36,10 +36,10 @@ class MemberDeparture(Departure, Base):
     __tablename__ = "training_member_departure"
 
 
-class Join(Base):
+class MembershipStart(Base):
     """The start of a membership. A programme need not owe anything, so obligations cannot tell."""
 
-    __tablename__ = "join_seen"
+    __tablename__ = "membership_start"
 
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
     event_id: Mapped[UUID] = mapped_column(primary_key=True)
@@ -49,8 +49,8 @@ class Join(Base):
     revision: Mapped[int] = mapped_column(server_default="0")
 
 
-class Leave(Base):
-    __tablename__ = "leave_seen"
+class MembershipEnd(Base):
+    __tablename__ = "membership_end"
 
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
     left_on: Mapped[date] = mapped_column(primary_key=True)
@@ -107,11 +107,11 @@ def former_members(session: Session, members: Collection[UUID]) -> set[UUID]:
     return departed(session, MemberDeparture, members) | erased_members(session, members)
 
 
-def leave_days(session: Session, members: Collection[UUID]) -> defaultdict[UUID, list[date]]:
+def departure_days(session: Session, members: Collection[UUID]) -> defaultdict[UUID, list[date]]:
     days: defaultdict[UUID, list[date]] = defaultdict(list)
-    query = select(Leave).where(Leave.member_id.in_(members), ~is_void(Leave))
-    for leave in session.scalars(query):
-        days[leave.member_id].append(leave.left_on)
+    query = select(MembershipEnd).where(MembershipEnd.member_id.in_(members), ~is_void(MembershipEnd))
+    for end in session.scalars(query):
+        days[end.member_id].append(end.left_on)
     return days
 
 

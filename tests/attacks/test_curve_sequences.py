@@ -1,4 +1,4 @@
-"""A branch changes its members in any order, and no retention curve shows a few leavers."""
+"""A branch changes its members in any order, and no retention curve shows a few departures."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -18,7 +18,7 @@ from tests.support import fork_server
 from tests.support.people import somebody
 
 YEAR = clock.today().year - 2
-LEAVE = {"left_on": f"{YEAR}-03-01", "reason": "unpaid"}
+DEPARTURE = {"left_on": f"{YEAR}-03-01", "reason": "unpaid"}
 SIZE = 30
 
 
@@ -44,17 +44,17 @@ def percents(party: System, unit: str) -> dict[str, int]:
     }
 
 
-def test_curves_hide_few_leavers_over_a_sequence_of_requests(party: System) -> None:
+def test_curves_hide_few_departures_over_a_sequence_of_requests(party: System) -> None:
     for number in range(SIZE):
-        join(party, OTHER_BRANCH, **(LEAVE if number < 6 else {}))
+        join(party, OTHER_BRANCH, **(DEPARTURE if number < 6 else {}))
     ids = [join(party, BRANCH) for _ in range(SIZE)][:9]
     token = party.token("membership:read membership:write membership:erase", BRANCH)
     random, seen = Random(1), Counter[str]()
     for _ in range(60):
         steps: list[tuple[str, dict[str, Any]]] = [
-            *[("leave", LEAVE)] * 8,
-            *[("leave/void", {"left_on": LEAVE["left_on"]})] * 3,
-            ("leave", LEAVE | {"reason": "death"}),
+            *[("leave", DEPARTURE)] * 8,
+            *[("leave/void", {"left_on": DEPARTURE["left_on"]})] * 3,
+            ("leave", DEPARTURE | {"reason": "death"}),
             ("transfer", {"unit": OTHER_BRANCH, "on": f"{YEAR}-02-01"}),
             ("merge", {"into": random.choice(ids)}),
             ("merge/void", {}),
@@ -67,15 +67,15 @@ def test_curves_hide_few_leavers_over_a_sequence_of_requests(party: System) -> N
             ok(send(party, party.token(), f"membership GET /members/{each}")) for each in ids
         ]
         remaining = [each for each in members if each["status"] != "merged"]
-        leavers = sum(each["reason"] == "unpaid" for each in remaining)
+        departures = sum(each["reason"] == "unpaid" for each in remaining)
         branch, district = percents(party, BRANCH), percents(party, DISTRICT)
-        if 0 < leavers < 5:
+        if 0 < departures < 5:
             seen["hidden"] += 1
             assert (branch, set(district)) == ({}, {"all"})
         else:
-            seen["shown"] += bool(leavers)
+            seen["shown"] += bool(departures)
             followed = SIZE - len(ids) + len(remaining)
-            assert branch == {"all": round(100 * (1 - leavers / followed))}
+            assert branch == {"all": round(100 * (1 - departures / followed))}
             assert len(district) == 3
     assert min(seen["hidden"], seen["shown"]) >= 5
     for query, status in ((f"{BRANCH}&by=source", 422), (OTHER_BRANCH, 403), (DISTRICT, 403)):

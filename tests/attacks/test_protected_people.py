@@ -15,7 +15,7 @@ from tests.conftest import System
 pytestmark = EMBEDDED
 
 TODAY = str(clock.today())
-LEAVE = {"left_on": TODAY, "reason": "own_request"}
+DEPARTURE = {"left_on": TODAY, "reason": "own_request"}
 
 
 @pytest.fixture
@@ -71,7 +71,7 @@ def test_old_id_leads_nowhere_and_no_goal_moves(system: System, officer: Officer
         response = system.call(method, "membership", f"/members/{new['id']}/{part}", body)
         assert response.status_code == 409
 
-    ok(system.call("POST", "membership", f"/members/{new['id']}/leave", LEAVE))
+    ok(system.call("POST", "membership", f"/members/{new['id']}/leave", DEPARTURE))
     assert goals(system) != before
     ok(system.call("POST", "membership", f"/members/{new['id']}/leave/void", {"left_on": TODAY}))
     assert (goals(system), listing(new["id"])) == (before, [True, False, False])
@@ -88,7 +88,7 @@ def test_officer_cannot_hide_who_acted(system: System, officer: Officers, way: s
     elif way == "pseudonymise":
         assert send(system, token, f"membership POST {own}/pseudonymise", {}).status_code == 403
     elif way == "erase":
-        ok(send(system, token, f"membership POST {own}/leave", LEAVE))
+        ok(send(system, token, f"membership POST {own}/leave", DEPARTURE))
         ok(system.call("POST", "membership", f"{own}/erase", {}))
         chair.posts.clear()
     else:

@@ -54,8 +54,8 @@ def populate(system: System, reason: str) -> None:
     for member_id, unit in [(leaver, BRANCH), *((uuid4(), unit) for unit in staying)]:
         body = {**member, "id": str(member_id), "unit": unit}
         assert system.call("POST", "membership", "/members", body).ok
-    leave = {"left_on": DAY, "reason": reason}
-    assert system.call("POST", "membership", f"/members/{leaver}/leave", leave).ok
+    departure = {"left_on": DAY, "reason": reason}
+    assert system.call("POST", "membership", f"/members/{leaver}/leave", departure).ok
 
 
 def wait_for_segments(system: System) -> None:
@@ -137,7 +137,7 @@ def test_party_wide_token_sees_reason_for_leaving(worlds: list[System]) -> None:
     }
 
 
-def test_district_token_cannot_compare_branches_by_number_of_leavers(worlds: list[System]) -> None:
+def test_district_token_cannot_compare_branches_by_number_of_departures(worlds: list[System]) -> None:
     path = f"/weak-units?goal=members_left&unit={DISTRICT}&year={YEAR}"
     (behind,) = comparable_response(worlds[0], path, CHAIR, "SE")["units"]
     assert (behind["unit"], behind["compared_with"]) == (BRANCH, "like")

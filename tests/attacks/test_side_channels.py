@@ -153,8 +153,8 @@ def test_ended_membership_stops_no_notice_of_a_reset(
     system: System, recipients: list[Member]
 ) -> None:
     seized, other = recipients
-    leave = {"left_on": str(clock.today()), "reason": "unpaid"}
-    ok(system.call("POST", "membership", f"/members/{other.member_id}/leave", leave))
+    departure = {"left_on": str(clock.today()), "reason": "unpaid"}
+    ok(system.call("POST", "membership", f"/members/{other.member_id}/leave", departure))
 
     ok(system.call("POST", "access", "/invitations", {"member_id": seized.member_id}))
 

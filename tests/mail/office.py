@@ -99,7 +99,7 @@ class FakeLookups:
         ids: Iterable[UUID],
         purpose: str,
         despite_bounce: bool,
-        despite_leave: bool,
+        despite_departure: bool,
         despite_death: bool,
         sending_unit: str | None,
     ) -> RecipientsResponse:

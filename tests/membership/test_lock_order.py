@@ -18,11 +18,11 @@ from services.membership.joining.applications.schemas import DecisionRequest
 from services.membership.member_details import identities
 from services.membership.member_details.permissions import OptionalPurpose
 from services.membership.member_details.schemas import RevisedMemberPatch
-from services.membership.register.memberships import LeaveRequest, TransferRequest
+from services.membership.register.memberships import DepartureRequest, TransferRequest
 from services.membership.service import MembershipService
 from tests.membership.factories.members import JOINED
 
-LEAVE = LeaveRequest(left_on=JOINED, reason="unpaid")
+DEPARTURE = DepartureRequest(left_on=JOINED, reason="unpaid")
 TRANSFER = TransferRequest(unit="1281", on=JOINED)
 PATCH = RevisedMemberPatch(paid_until=JOINED)
 
@@ -33,7 +33,7 @@ PATCH = RevisedMemberPatch(paid_until=JOINED)
         ("approve_application", [DecisionRequest()], ["tree", "identities", "Application"]),
         ("change_member", [PATCH, OptionalPurpose()], ["identities", "Member"]),
         ("transfer_member", [TRANSFER], ["tree", "Member"]),
-        ("leave", [LEAVE], ["Member"]),
+        ("leave", [DEPARTURE], ["Member"]),
     ],
 )
 def test_route_locks_tree_then_identities_then_row(

@@ -37,7 +37,7 @@ from infra.events.outbox import OutboxRow
 from infra.domain.organisation.units import load_tree
 from infra.domain.programme.vocabulary import SOURCES
 from infra.security.encryption import Cipher
-from services.membership.member_details.events import LEAVE_REASONS
+from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.member import HOME_KINDS, Member
 from services.membership.member_details.permissions import reaches_all
 from services.membership.member_details.vault import BlindIndex, Vault
@@ -49,14 +49,14 @@ from services.membership.posts.assignments import (
 )
 from services.membership.posts.models import Assignment
 from services.membership.privacy.erasure import erase_member
-from services.membership.register import joins as members_joins
+from services.membership.register import new_memberships
 from services.membership.register.corrections import (
     CorrectionRequest,
     correct_membership,
-    void_leave,
+    void_departure,
 )
 from services.membership.register.memberships import (
-    LeaveRequest,
+    DepartureRequest,
     RejoinRequest,
     TransferRequest,
     end_membership,
@@ -245,7 +245,7 @@ class Register(RuleBasedStateMachine):
             birth_date=None,
         )
         with self.transaction() as session:
-            assert members_joins.join(session, load_tree(session), request, VAULT)[1]
+            assert new_memberships.join(session, load_tree(session), request, VAULT)[1]
         self.count.people.append(person)
 
     @precondition(lambda self: self.count.of_status("member"))
@@ -259,9 +259,9 @@ class Register(RuleBasedStateMachine):
         if since > self.today:
             return
         day = self.some_day(data, since)
-        reason = data.draw(st.sampled_from(LEAVE_REASONS))
+        reason = data.draw(st.sampled_from(DEPARTURE_REASONS))
         with self.transaction() as session:
-            request = LeaveRequest(left_on=day, reason=reason)
+            request = DepartureRequest(left_on=day, reason=reason)
             assert end_membership(session, locked(session, Member, person.id), request)[1]
         person.last.left_on, person.last.reason, person.status = day, reason, "left"
 
@@ -398,14 +398,14 @@ class Register(RuleBasedStateMachine):
 
     @precondition(lambda self: self.count.of_status("left"))
     @rule(data=st.data())
-    def void_leave(self, data: st.DataObject) -> None:
+    def void_departure(self, data: st.DataObject) -> None:
         person = self.someone(data, "left")
         self.let_stay(person, person.last.left_on)
         person.last.left_on, person.last.reason, person.status = None, "", "member"
 
     @precondition(lambda self: self.rejoined())
     @rule(data=st.data())
-    def void_leave_before_a_rejoin(self, data: st.DataObject) -> None:
+    def void_departure_before_a_rejoin(self, data: st.DataObject) -> None:
         person = data.draw(st.sampled_from(self.rejoined()))
         last = person.memberships.pop()
         self.let_stay(person, last.previous_left_on)
@@ -421,7 +421,7 @@ class Register(RuleBasedStateMachine):
         assert left_on is not None
         with self.transaction() as session:
             member = session.get_one(Member, person.id)
-            void_leave(session, load_tree(session), member, left_on, lambda _: None)
+            void_departure(session, load_tree(session), member, left_on, lambda _: None)
 
     def count_days(self, person: Person) -> None:
         """Recompute `Task.days` for each task after the member's join date changes."""
@@ -443,7 +443,7 @@ class Register(RuleBasedStateMachine):
         right = {"joined_on": day, "unit": self.some_home(data)}
         right["source"] = data.draw(st.sampled_from(SOURCES))
         if last.left_on is not None:
-            right["reason"] = data.draw(st.sampled_from(LEAVE_REASONS))
+            right["reason"] = data.draw(st.sampled_from(DEPARTURE_REASONS))
             right["left_on"] = self.some_day(data, person.since)
         try:
             with self.transaction() as session:

@@ -35,14 +35,14 @@ def page(browser: Browser, system: System) -> Iterator[Page]:
         yield opened
 
 
-def add_members(system: System, source: str, leavers: int) -> None:
+def add_members(system: System, source: str, departures: int) -> None:
     """Add 30 members who joined three years ago."""
     for number in range(30):
         body = {**somebody(), "unit": BRANCH, "joined_on": f"{YEAR - 3}-01-10", "source": source}
         member = ok(system.call("POST", "membership", "/members", body))
-        if number < leavers:
-            leave = {"left_on": f"{YEAR - 3}-12-01", "reason": "unpaid"}
-            ok(system.call("POST", "membership", f"/members/{member['id']}/leave", leave))
+        if number < departures:
+            departure = {"left_on": f"{YEAR - 3}-12-01", "reason": "unpaid"}
+            ok(system.call("POST", "membership", f"/members/{member['id']}/leave", departure))
 
 
 def hold_activity(system: System, template_id: str, guests: int) -> None:

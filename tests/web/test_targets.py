@@ -100,8 +100,8 @@ def test_targets_and_baseline_are_set_from_above_and_undone(page: Page, embedded
     expect(page.get_by_role("alert")).to_contain_text("Skriv var siffran kommer från")
     page.get_by_role("textbox", name="Utgångslägets källa").fill("Årsmötet")
     click(page, "Spara")
-    leavers = row_of(page, "Årets mål", "Utträden")
-    expect(leavers).to_contain_text(re.compile(r"50\s*Årsmötet\s*40\s*Från utgångsläget"))
+    departures = row_of(page, "Årets mål", "Utträden")
+    expect(departures).to_contain_text(re.compile(r"50\s*Årsmötet\s*40\s*Från utgångsläget"))
     page.get_by_text("Programmets övriga mål").click()
     check(page)
 
@@ -112,7 +112,7 @@ def test_targets_and_baseline_are_set_from_above_and_undone(page: Page, embedded
     expect(part_of(other, "Norr")).to_have_value("")
     other.close()
     click(page, "Ångra")
-    expect(leavers).to_contain_text("Inget mål")
+    expect(departures).to_contain_text("Inget mål")
 
 
 @pytest.mark.usefixtures("district_target")

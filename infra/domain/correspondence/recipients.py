@@ -97,7 +97,7 @@ class Senders:
 class RecipientsRequest:
     """`person_ids` are members or prospects. Members see `purpose` in their access log.
 
-    With `despite_bounce`, an address that has bounced is returned too. With `despite_leave`, so
+    With `despite_bounce`, an address that has bounced is returned too. With `despite_departure`, so
     is that of a member who has left, but that of one who has died only with `despite_death`.
     Replies go to `sending_unit`, or else to each person's unit.
     """
@@ -105,7 +105,7 @@ class RecipientsRequest:
     person_ids: Ids
     purpose: str
     despite_bounce: bool = False
-    despite_leave: bool = False
+    despite_departure: bool = False
     despite_death: bool = False
     sending_unit: UnitCode | None = None
 

@@ -63,7 +63,7 @@ class MemberEntrypoints(Service):
         end_single_sign_on_sessions(session, tree, numbers)
 
     @subscribe("membership.member_left.v1")
-    def sign_out_leavers(self, session: Session, events: list[Event[LeftData]]) -> None:
+    def sign_out_former_members(self, session: Session, events: list[Event[LeftData]]) -> None:
         end_sign_ins(session, [event for event in events if not event.data.rejoined])
 
     @subscribe("membership.member_merged.v1")

@@ -172,7 +172,7 @@ class Signup(Replayable):
     limit, so anonymous visitors cannot fill an activity. Remote sign-ups for a hybrid activity do
     not count either.
 
-    `cancelled_by_leave` marks a sign-up that was cancelled because the member left the party. The
+    `cancelled_by_departure` marks a sign-up that was cancelled because the member left the party. The
     sign-up is restored if that departure is voided. `cancelled_by_guest` marks one that a guest
     withdrew from their mail. The public page can make it again, and then sends the same id.
 
@@ -192,7 +192,7 @@ class Signup(Replayable):
     remote: Mapped[bool]
     status: Mapped[str] = mapped_column(String(20))
     public: Mapped[bool] = mapped_column(server_default=false())
-    cancelled_by_leave: Mapped[bool] = mapped_column(server_default=false())
+    cancelled_by_departure: Mapped[bool] = mapped_column(server_default=false())
     cancelled_by_guest: Mapped[bool] = mapped_column(server_default=false())
     status_at_cancellation: Mapped[str | None] = mapped_column(String(20))
     merged_from: Mapped[UUID | None]

@@ -23,7 +23,7 @@ from services.campaign.known_members import (
     is_merge_void,
     resolve_member_ids,
     store_erased,
-    store_joins_and_leaves,
+    store_membership_changes,
     store_merge,
     with_merged_ids,
 )
@@ -90,7 +90,7 @@ def follow_memberships(session: Session, events: Sequence[Event[JoinedData | Lef
     departure is later voided, the sign-ups are restored but the areas are not. A member who leaves
     and then joins again gets neither back.
     """
-    changes = store_joins_and_leaves(session, events)
+    changes = store_membership_changes(session, events)
     if changes.left:
         _release(session, changes.left)
     if changes.reinstated:

@@ -53,7 +53,7 @@ class MemberEntrypoints(TokenRevocations):
             return History(entries=history_of(session, body.ids))
 
     @subscribe("membership.member_joined.v1")
-    def store_joins(self, session: Session, events: list[Event[JoinedProspectData]]) -> None:
+    def store_new_memberships(self, session: Session, events: list[Event[JoinedProspectData]]) -> None:
         follow_memberships(session, events)
         store_units(session, events, lambda data: (data.joined_on, data.unit))
         store_confirmations(
@@ -72,7 +72,7 @@ class MemberEntrypoints(TokenRevocations):
         )
 
     @subscribe("membership.member_left.v1")
-    def store_leaves(self, session: Session, events: list[Event[LeftData]]) -> None:
+    def store_departures(self, session: Session, events: list[Event[LeftData]]) -> None:
         follow_memberships(session, events)
 
     @subscribe("membership.member_transferred.v1")

@@ -104,7 +104,7 @@ SECTIONS = {
         BoardSeat.member_id,
     ),
     "confirmations": Section(select(MemberConfirmation.confirmed_at), MemberConfirmation.member_id),
-    "departures": Section(select(MemberDeparture.left_on), MemberDeparture.member_id),
+    "latest_departure": Section(select(MemberDeparture.left_on), MemberDeparture.member_id),
 }
 
 

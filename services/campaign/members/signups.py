@@ -36,7 +36,7 @@ def release_signups(
             for signup in signups:
                 if not is_erased:
                     release_seat(session, activity, signup)
-                signup.status, signup.cancelled_by_leave = "cancelled", True
+                signup.status, signup.cancelled_by_departure = "cancelled", True
             fill_free_places(session, activity)
 
 
@@ -46,7 +46,7 @@ def restore_signups(session: Session, member_ids: Collection[UUID]) -> None:
     This runs when a departure is voided. If an activity has filled up in the meantime, the member
     goes on the waiting list.
     """
-    is_released = Signup.member_id.in_(member_ids) & Signup.cancelled_by_leave
+    is_released = Signup.member_id.in_(member_ids) & Signup.cancelled_by_departure
     with one_change(session):
         for activity, signups in _lock_upcoming(session, is_released):
             for signup in signups:
@@ -56,8 +56,8 @@ def restore_signups(session: Session, member_ids: Collection[UUID]) -> None:
 
 
 def make_cancellations_final(session: Session, member_ids: Collection[UUID]) -> None:
-    is_released = Signup.member_id.in_(member_ids) & Signup.cancelled_by_leave
-    session.execute(update(Signup).where(is_released).values(cancelled_by_leave=False))
+    is_released = Signup.member_id.in_(member_ids) & Signup.cancelled_by_departure
+    session.execute(update(Signup).where(is_released).values(cancelled_by_departure=False))
 
 
 def erase_signups(session: Session, member_ids: Collection[UUID]) -> None:
@@ -95,7 +95,7 @@ def reassign_signups(session: Session, member_id: UUID, into_id: UUID) -> None:
             if activity.status != "held":
                 fill_free_places(session, activity)
     of_member = update(Signup).where(Signup.member_id == member_id)
-    session.execute(of_member.values(member_id=into_id, cancelled_by_leave=False))
+    session.execute(of_member.values(member_id=into_id, cancelled_by_departure=False))
 
 
 def announce_unmerged(session: Session, member_id: UUID) -> None:

@@ -182,7 +182,7 @@ def _find_recipients(lookups: Lookups, message: Message, ids: list[UUID]) -> Rec
             ids,
             purpose,
             despite_bounce=KINDS[message.kind].is_security,
-            despite_leave=message.kind in (*CANCELLATIONS, "recipient_reset"),
+            despite_departure=message.kind in (*CANCELLATIONS, "recipient_reset"),
             # Otherwise a chair could end the membership for the time of the reset.
             despite_death=message.kind == "recipient_reset",
             sending_unit=find_sending_unit(lookups, message),

@@ -97,7 +97,7 @@ class Comparison:
             marks.append((is_reached & was_missing & ~_is_absent(upload), {"missing_since": None}))
         if upload.is_complete:
             marks.append((~was_missing & _is_missing(self.tree, upload), {"missing_since": today}))
-            self._assume_leaves()
+            self._assume_departures()
         for condition, values in marks:
             query = select(Member.id).where(condition).order_by(Member.id).limit(MARK_BATCH_SIZE)
             ids = self.session.scalars(query.with_for_update()).all()
@@ -106,7 +106,7 @@ class Comparison:
                 return True
         return False
 
-    def _assume_leaves(self) -> None:
+    def _assume_departures(self) -> None:
         """The fee system has learnt of a leave if it no longer lists the member."""
         is_reached = is_within(Member.unit, self.tree, self.upload.unit)
         gone = select(Member.id).where(is_reached, Member.status == "left", _is_absent(self.upload))

@@ -8,9 +8,9 @@ from infra.validation.fields import Count, UnitCode, Word
 from infra.validation.partial_dates import PartialDate
 from services.membership.events import MembershipFact
 
-LEAVE_REASONS = ("own_request", "unpaid", "death", "exclusion")
+DEPARTURE_REASONS = ("own_request", "unpaid", "death", "exclusion")
 Source = Annotated[str, Word(*SOURCES)]
-LeaveReason = Annotated[str, Word(*LEAVE_REASONS)]
+DepartureReason = Annotated[str, Word(*DEPARTURE_REASONS)]
 Revision = Annotated[int, Count(1)]
 """A counter that increases with each correction.
 
@@ -67,7 +67,7 @@ class MemberLeft(MembershipFact, subject="member/{member_id}"):
     member_id: UUID
     unit: UnitCode
     left_on: date
-    reason: LeaveReason
+    reason: DepartureReason
     revision: Revision | None = None
     rejoined: bool | None = None
 
@@ -109,7 +109,7 @@ class MemberMerged(MembershipFact, subject="member/{member_id}"):
     imported_on: date | None = None
     left_unit: UnitCode | None = None
     left_on: date | None = None
-    reason: LeaveReason | None = None
+    reason: DepartureReason | None = None
     revision: Revision | None = None
 
 
@@ -135,7 +135,7 @@ class MembershipVoided(MembershipFact, subject="member/{member_id}"):
     was_prospect: bool | None = None
     left_unit: UnitCode | None = None
     left_on: date | None = None
-    reason: LeaveReason | None = None
+    reason: DepartureReason | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

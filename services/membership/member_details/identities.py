@@ -322,8 +322,8 @@ def keep_erased_indexes(session: Session, member: Member, records: Sequence[Memb
     """
     for record in records:
         blind_indexes = set(identifying_indexes(record).values()) - {None}
-        last_join = max(member.joined_on, record.joined_on)
-        new_from = max(member.left_on or clock.today(), last_join + timedelta(days=1))
+        last_joined_on = max(member.joined_on, record.joined_on)
+        new_from = max(member.left_on or clock.today(), last_joined_on + timedelta(days=1))
         session.add_all(
             ErasedIndex(
                 blind_index=blind_index,

@@ -111,7 +111,7 @@ class Member(Joining, Base):
     prospect_id: Mapped[UUID | None]
     moved_on: Mapped[date | None]
     left_on: Mapped[date | None]
-    leave_reason: Mapped[str | None] = mapped_column(String(20))
+    departure_reason: Mapped[str | None] = mapped_column(String(20))
     previous_left_on: Mapped[date | None]
     paid_until: Mapped[date | None]
     merged_into: Mapped[UUID | None]
@@ -167,20 +167,20 @@ class Member(Joining, Base):
 
     @property
     def reason(self) -> str | None:
-        """The reason for leaving. Responses use this name for `leave_reason`."""
-        return self.leave_reason
+        """The reason for leaving. Responses use this name for `departure_reason`."""
+        return self.departure_reason
 
     def leave(self, left_on: date, reason: str) -> bool:
         """End the membership. Return False if it already ended with this date and reason."""
         if self.status != "member":
-            if (self.left_on, self.leave_reason) != (left_on, reason):
+            if (self.left_on, self.departure_reason) != (left_on, reason):
                 raise Conflict(
                     "departure_recorded",
                     "The member left on another day or for another reason. Send a correction.",
                 )
             return False
-        self.check_leave_day(left_on)
-        self.status, self.left_on, self.leave_reason = "left", left_on, reason
+        self.check_departure_day(left_on)
+        self.status, self.left_on, self.departure_reason = "left", left_on, reason
         return True
 
     def move(self, tree: Tree, unit: str, on: date) -> None:
@@ -206,7 +206,7 @@ class Member(Joining, Base):
         self.unit = self.joined_unit = unit
         self.joined, self.source = joined, source
         self.confirmed_at = clock.now()
-        self.moved_on = self.left_on = self.leave_reason = self.paid_until = None
+        self.moved_on = self.left_on = self.departure_reason = self.paid_until = None
         self.missing_since = None
 
     def check_home(self, tree: Tree) -> None:
@@ -217,7 +217,7 @@ class Member(Joining, Base):
                 "The member's unit has closed. Let the person rejoin in an open unit.",
             )
 
-    def check_leave_day(self, left_on: date) -> None:
+    def check_departure_day(self, left_on: date) -> None:
         self._check_day("left_on", left_on)
         if left_on == self.previous_left_on:
             raise invalid("left_on", "The previous membership ended on this day. Use a later one.")
@@ -338,7 +338,7 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "registered_by": Column(),
     "moved_on": Column(),
     "left_on": Column(),
-    "leave_reason": Column(),
+    "departure_reason": Column(),
     "previous_left_on": Column(),
     "merged_into": Column(),
     "revision": Column(),

@@ -21,7 +21,7 @@ from infra.validation.partial_dates import (
     first_day,
 )
 from infra.validation.schema import UNSET, from_attributes, provided_fields
-from services.membership.member_details.events import LEAVE_REASONS
+from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.formats import (
     CONSENT_PERIOD,
     Email,
@@ -121,7 +121,7 @@ class MemberRequest:
     """The member's number in another register."""
     left_on: date | None = None
     """Only for a former member from another register. Statistics leave such members out."""
-    reason: Annotated[str | None, Word(*LEAVE_REASONS)] = None
+    reason: Annotated[str | None, Word(*DEPARTURE_REASONS)] = None
     """Why the member left."""
 
     def __post_init__(self) -> None:
@@ -147,7 +147,7 @@ class MemberResponse:
     """An opaque reference to the recruiter, such as a member id."""
     left_on: date | None
     """The day on which the member left."""
-    reason: Annotated[str | None, Word(*LEAVE_REASONS)]
+    reason: Annotated[str | None, Word(*DEPARTURE_REASONS)]
     """Why the member left. Null without the scope `membership:contacts` or `membership:welcome`."""
     previous_left_on: date | None
     """The day on which the previous membership ended, if the member has rejoined."""

@@ -375,8 +375,8 @@ def _member_counts(units: Collection[str], since: date) -> CompoundSelect[Any]:
     def changes(
         sign: int, unit: InstrumentedAttribute[str], day: InstrumentedAttribute[Any]
     ) -> Select[Any]:
-        last_join = func.max(day) if day.key == "joined_on" else NO_DAY
-        query = select(unit, literal(0), sign * func.count(), last_join)
+        last_joined_on = func.max(day) if day.key == "joined_on" else NO_DAY
+        query = select(unit, literal(0), sign * func.count(), last_joined_on)
         if unit.class_ is not Member:
             query = query.join_from(unit.class_, Member, Member.id == unit.class_.member_id)
         # Skip merged members, because they are duplicates and would be counted twice.

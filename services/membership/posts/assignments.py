@@ -399,7 +399,7 @@ def resume_assignments(
     refusals = {}
     query = select(Assignment).where(
         Assignment.member_id == member_id,
-        Assignment.ended_by_leave == left_on,
+        Assignment.ended_by_departure == left_on,
         ~Assignment.voided,
     )
     for assignment in session.scalars(query.order_by(Assignment.id).with_for_update()).all():
@@ -414,7 +414,7 @@ def resume_assignments(
             refusals[assignment.id] = problem.detail
         else:
             with corrected_assignment(session, assignment):
-                assignment.ended_on = assignment.ended_by_leave = None
+                assignment.ended_on = assignment.ended_by_departure = None
             record_posts(session, "post_resumed", assignment)
     return refusals
 

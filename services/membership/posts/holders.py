@@ -103,7 +103,7 @@ def _post_units(session: Session, member: Member, left_on: date | None) -> set[s
         Assignment.member_id == member.id,
         Assignment.role.in_(POSTS),
         ~Assignment.voided,
-        or_(Assignment.ended_on.is_(None), Assignment.ended_by_leave.in_(days)),
+        or_(Assignment.ended_on.is_(None), Assignment.ended_by_departure.in_(days)),
     )
     # The party names the recipients of harassment reports, also those of a district.
     named = select(literal(ROOT)).where(receives_reports(member.id))

@@ -22,12 +22,12 @@ OFFICER_ROLES = tuple(UNIT_KINDS_OF_ROLE)
 class Term:
     """Mixin for rows with a start date and an optional end date.
 
-    If the row ended because the member left the party, `ended_by_leave` is the date they left.
+    If the row ended because the member left the party, `ended_by_departure` is the date they left.
     """
 
     started_on: Mapped[date]
     ended_on: Mapped[date | None]
-    ended_by_leave: Mapped[date | None]
+    ended_by_departure: Mapped[date | None]
 
     def end(self, on: date) -> bool:
         """End the term on the given day. Returns False if it already ended on that day."""

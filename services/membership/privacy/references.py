@@ -20,12 +20,12 @@ from services.membership.welcome.calls import MemberCall
 ERASED_CALLER = "forgotten"
 
 _COUNT = func.count().label("count")
-_JOINS = select(Member.joined_text(), _COUNT).group_by(Member.joined_on, Member.joined_precision)
+_NEW_MEMBERS = select(Member.joined_text(), _COUNT).group_by(Member.joined_on, Member.joined_precision)
 
 SECTIONS = {
     # Not `invited_by`: a member could enter a stranger by their own link, and watch them join.
-    "recruited": Section(_JOINS, Member.recruited_by),
-    "registered": Section(_JOINS, Member.registered_by),
+    "recruited": Section(_NEW_MEMBERS, Member.recruited_by),
+    "registered": Section(_NEW_MEMBERS, Member.registered_by),
     "asked": Section(
         select(RecruitmentContact.asked_on, RecruitmentContact.unit),
         RecruitmentContact.by,

@@ -17,7 +17,7 @@ from infra.domain.tree import Tree
 from infra.domain.mailed_codes import wrong_code
 from infra.security.link_tokens import digest
 from infra.validation.partial_dates import includes
-from services.membership.joining.applications.forms import has_too_many_joins, use_up_codes
+from services.membership.joining.applications.forms import has_too_many_new_memberships, use_up_codes
 from services.membership.joining.applications.matching import (
     find_likely_members,
     find_member,
@@ -35,7 +35,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch, MemberRequest, UnionRequest
 from services.membership.member_details.vault import Vault
 from services.membership.register.addresses import record_change_without_notice
-from services.membership.register.joins import JoinRules, prepare_joins, store_joins
+from services.membership.register.new_memberships import NewMembershipRules, prepare_new_memberships, store_new_memberships
 from services.membership.register.memberships import RejoinRequest, rejoin_member
 from services.membership.register.merges import POSTAL_ADDRESS
 from services.membership.register.updates import update_member
@@ -60,7 +60,7 @@ def confirm_form(
     application.set_status("waiting")
     remove_bounces(session, email_index=application.email_index)
     known = find_member(session, tree, vault, application)
-    must_wait = get_rule(session).needs_approval or has_too_many_joins(
+    must_wait = get_rule(session).needs_approval or has_too_many_new_memberships(
         session, application.client_index
     )
     if known.relation == "member" if known else not must_wait:
@@ -105,17 +105,17 @@ def _admit(
         **_personal_fields(vault, application),
     )
     likely = find_likely_members(session, tree, vault, application)
-    [new] = prepare_joins(session, vault, [request])
+    [new] = prepare_new_memberships(session, vault, [request])
     member = new.member
     member.invited_by = recruiter
     # Anybody can put a stranger's name and phone into an application, so those identify nobody.
     member.name_phone_index = None
     if likely or not by_officer:
         member.confirmed_at = None
-    _, created = JoinRules(session, tree, [new]).accept(new)
+    _, created = NewMembershipRules(session, tree, [new]).accept(new)
     if not created:
         return
-    store_joins(session, vault, [new])
+    store_new_memberships(session, vault, [new])
     record_change_without_notice(session, [member.id], "joining")
     link_prospects(session, prospects[1:], member)
     session.add_all(

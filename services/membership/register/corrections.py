@@ -22,7 +22,7 @@ from infra.validation.partial_dates import PartialDate, first_day, updated
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.events import (
-    LEAVE_REASONS,
+    DEPARTURE_REASONS,
     MemberJoined,
     MemberLeft,
     MemberMerged,
@@ -48,7 +48,7 @@ from services.membership.posts.holders import check_may_change
 from services.membership.posts.models import Assignment
 from services.membership.register.fee_system.changes import note_membership
 from services.membership.register.memberships import (
-    LeaveRequest,
+    DepartureRequest,
     end_assignments_and_mentorships,
     end_membership,
 )
@@ -61,7 +61,7 @@ COLUMNS = {
     "joined_on": "joined",
     "source": "source",
     "left_on": "left_on",
-    "reason": "leave_reason",
+    "reason": "departure_reason",
 }
 """Maps each field of a correction request to its `Member` attribute."""
 
@@ -70,7 +70,7 @@ Undoing = TypeVar("Undoing", MemberMerged, MembershipVoided)
 
 
 @dataclass(frozen=True, kw_only=True)
-class VoidLeaveRequest(Revised):
+class VoidDepartureRequest(Revised):
     """A request to undo a member's departure from the party.
 
     `left_on` must match the stored date on which the member left.
@@ -104,13 +104,13 @@ class CorrectionRequest(Revised):
     joined_on: PartialDate | None = UNSET
     source: Annotated[str, Word(*SOURCES)] = UNSET
     left_on: date = UNSET
-    reason: Annotated[str, Word(*LEAVE_REASONS)] = UNSET
+    reason: Annotated[str, Word(*DEPARTURE_REASONS)] = UNSET
 
     def __post_init__(self) -> None:
         check_any_field(self)
 
 
-def void_leave(
+def void_departure(
     session: Session, tree: Tree, member: Member, left_on: date, must_reach: CheckReach
 ) -> Refusals:
     """Undo the member's departure from the party on `left_on`.
@@ -136,7 +136,7 @@ def void_leave(
     with corrected(session, member):
         if member.status == "left":
             member.status = "member"
-            member.left_on = member.leave_reason = None
+            member.left_on = member.departure_reason = None
         else:
             _join_memberships(session, member, must_reach)
         if member.unpublished_until == left_on:
@@ -153,16 +153,16 @@ def void_rejoin(session: Session, member: Member) -> None:
     today = clock.today()
     if not member.is_published(earlier.left_on) and earlier.left_on < today:
         # The earlier leave gets no event, and subscribers need one. Its counts are voided below.
-        end_membership(session, member, LeaveRequest(left_on=today, reason=earlier.reason))
+        end_membership(session, member, DepartureRequest(left_on=today, reason=earlier.reason))
     end_assignments_and_mentorships(session, member.id, today)
     with corrected(session, member):
         later = delete(Transfer).where(Transfer.on > earlier.left_on)
         session.execute(later.filter_by(member_id=member.id))
         member.joined_unit, member.joined = earlier.unit, earlier.joined
         member.source, member.unit = earlier.source, earlier.left_unit
-        member.status, member.left_on, member.leave_reason = "left", earlier.left_on, earlier.reason
+        member.status, member.left_on, member.departure_reason = "left", earlier.left_on, earlier.reason
         member.previous_left_on = before[0].left_on if before else None
-        moves = _transfers_since_join(session, member)
+        moves = _transfers_since_joining(session, member)
         member.moved_on = moves[-1].on if moves else None
         session.delete(earlier)
 
@@ -183,9 +183,9 @@ def correct_membership(
         check_may_change(session, member)
     if wrong & {"unit", "joined_on", "source"}:
         member.check_no_code_name()
-        _correct_join(session, tree, member, changes)
+        _correct_membership_start(session, tree, member, changes)
     if wrong & {"left_on", "reason"}:
-        _correct_leave(session, tree, member, changes)
+        _correct_departure(session, tree, member, changes)
 
 
 def _check_status(member: Member) -> None:
@@ -219,7 +219,7 @@ def _join_memberships(session: Session, member: Member, must_reach: CheckReach) 
     session.delete(earlier)
 
 
-def _correct_leave(
+def _correct_departure(
     session: Session, tree: Tree, member: Member, changes: CorrectionRequest
 ) -> None:
     if member.left_on is None:
@@ -228,7 +228,7 @@ def _correct_leave(
             "The member has not left. Leave this field out.",
         )
     before, left_on = member.left_on, changes.left_on or member.left_on
-    member.check_leave_day(left_on)
+    member.check_departure_day(left_on)
     with corrected(session, member):
         if left_on != before:
             member.status = "member"
@@ -236,14 +236,14 @@ def _correct_leave(
             _resume(session, tree, member, before)
             end_assignments_and_mentorships(session, member.id, left_on)
         member.status, member.left_on = "left", left_on
-        member.leave_reason = changes.reason or member.leave_reason
+        member.departure_reason = changes.reason or member.departure_reason
         if member.unpublished_until == before:
             member.unpublished_until = left_on
 
 
-def _correct_join(session: Session, tree: Tree, member: Member, changes: CorrectionRequest) -> None:
+def _correct_membership_start(session: Session, tree: Tree, member: Member, changes: CorrectionRequest) -> None:
     before, joined_on = member.joined_on, first_day(changes.joined_on)
-    transfers = _transfers_since_join(session, member)
+    transfers = _transfers_since_joining(session, member)
     if joined_on != before:
         _check_joined_on(session, member, joined_on, transfers)
     with corrected(session, member):
@@ -259,7 +259,7 @@ def _correct_join(session: Session, tree: Tree, member: Member, changes: Correct
     update_days_since_joined(session, member)
 
 
-def _transfers_since_join(session: Session, member: Member) -> Sequence[Transfer]:
+def _transfers_since_joining(session: Session, member: Member) -> Sequence[Transfer]:
     query = select(Transfer).where(Transfer.member_id == member.id, Transfer.on >= member.joined_on)
     if member.previous_left_on is not None:
         query = query.where(Transfer.on > member.previous_left_on)
@@ -273,13 +273,13 @@ def _check_joined_on(
     if member.previous_left_on is not None:
         check_not_before("joined_on", joined_on, member.previous_left_on, "the member left")
     days = [member.left_on or clock.today(), *(each.on for each in transfers)]
-    days += [each.started_on for each in _assignments_since_join(session, member)]
+    days += [each.started_on for each in _assignments_since_joining(session, member)]
     if min(days) < joined_on:
-        message = "The day is after the member's first assignment, transfer or leave."
+        message = "The day is after the member's first assignment, transfer or departure."
         raise invalid("joined_on", message)
 
 
-def _assignments_since_join(session: Session, member: Member) -> Sequence[Assignment]:
+def _assignments_since_joining(session: Session, member: Member) -> Sequence[Assignment]:
     query = select(Assignment).where(
         Assignment.member_id == member.id,
         Assignment.started_on >= member.joined_on,
@@ -290,7 +290,7 @@ def _assignments_since_join(session: Session, member: Member) -> Sequence[Assign
 
 def update_days_since_joined(session: Session, member: Member) -> None:
     """Recompute `days_since_joined` on assignments after the member's join date changed."""
-    for assignment in _assignments_since_join(session, member):
+    for assignment in _assignments_since_joining(session, member):
         days = member.days_since_joined(assignment.started_on)
         if days != assignment.days_since_joined:
             with corrected_assignment(session, assignment):
@@ -405,7 +405,7 @@ def _memberships(session: Session, member: Member) -> list[PastMembership]:
         source=member.source,
         left_unit=None if member.left_on is None else member.unit,
         left_on=member.left_on,
-        reason=member.leave_reason,
+        reason=member.departure_reason,
     )
     return [*session.scalars(query.order_by(PastMembership.number)), latest]
 

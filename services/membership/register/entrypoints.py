@@ -62,7 +62,7 @@ from services.membership.register.corrections import (
     CorrectionRequest,
     EndedResponse,
     RestoredMemberResponse,
-    VoidLeaveRequest,
+    VoidDepartureRequest,
 )
 from services.membership.register.duplicates import (
     REASONS,
@@ -70,9 +70,9 @@ from services.membership.register.duplicates import (
     PairResponse,
     PairsResponse,
 )
-from services.membership.register.joins import check_recent_join, join, join_all
+from services.membership.register.new_memberships import check_joined_recently, join, join_all
 from services.membership.register.memberships import (
-    LeaveRequest,
+    DepartureRequest,
     RejoinRequest,
     TransferRequest,
     end_membership,
@@ -108,7 +108,7 @@ class RegisterEntrypoints(EntrypointsBase):
             if body.personal_number is not None:
                 # Otherwise a caller could probe personal numbers to find out who is a member.
                 self.caller.require(PERSONAL_SCOPE)
-            check_recent_join(body)
+            check_joined_recently(body)
         try:
             member, new = join(session, tree, body, vault, partial(self.caller.reaches, tree))
         except Duplicate as duplicate:
@@ -157,20 +157,20 @@ class RegisterEntrypoints(EntrypointsBase):
         return describe_member(MemberResponse, member)
 
     @route("POST", "/members/<uuid:member_id>/leave", "membership:write", public=True)
-    def leave(self, session: Session, member: Member, body: LeaveRequest) -> MemberResponse:
+    def leave(self, session: Session, member: Member, body: DepartureRequest) -> MemberResponse:
         """End a membership."""
         check_revision(member, body.revision)
         end_membership(session, member, body)
         return describe_member(MemberResponse, member)
 
     @route("POST", "/members/<uuid:member_id>/leave/void", "membership:write")
-    def void_leave(
-        self, session: Session, tree: Tree, member: Member, body: VoidLeaveRequest
+    def void_departure(
+        self, session: Session, tree: Tree, member: Member, body: VoidDepartureRequest
     ) -> RestoredMemberResponse:
         """Undo a member's mistaken departure, and reopen their assignments and mentorships."""
         check_revision(member, body.revision)
         must_reach = partial(self.caller.must_reach, tree)
-        refusals = corrections.void_leave(session, tree, member, body.left_on, must_reach)
+        refusals = corrections.void_departure(session, tree, member, body.left_on, must_reach)
         ended = [EndedResponse(id=each, reason=why) for each, why in refusals.items()]
         return describe_member(RestoredMemberResponse, member, not_restored=ended)
 

@@ -26,7 +26,7 @@ from services.membership.member_details.confirmation import (
     Reason,
     release_confirmation,
 )
-from services.membership.member_details.events import LEAVE_REASONS
+from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.formats import birth_date_of
 from services.membership.member_details.member import Member, personal_values
 from services.membership.member_details.permissions import CheckReach
@@ -50,7 +50,7 @@ class MatchedRecord:
     unit: UnitCode
     unit_name: str
     left_on: date | None
-    reason: Annotated[str | None, Word(*LEAVE_REASONS)]
+    reason: Annotated[str | None, Word(*DEPARTURE_REASONS)]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -16,7 +16,7 @@ from infra.validation.partial_dates import PartialDate, first_day
 from infra.validation.schema import from_attributes
 from services.membership.member_details.confirmation import confirm_member, undecided_matches
 from services.membership.member_details.events import (
-    LEAVE_REASONS,
+    DEPARTURE_REASONS,
     MemberJoined,
     MemberLeft,
     MemberTransferred,
@@ -36,10 +36,10 @@ from services.membership.welcome.mentorships import end_mentorships, lock_open_m
 
 
 @dataclass(frozen=True, kw_only=True)
-class LeaveRequest(Revised):
+class DepartureRequest(Revised):
     left_on: date
     """The day on which the member left."""
-    reason: Annotated[str, Word(*LEAVE_REASONS)]
+    reason: Annotated[str, Word(*DEPARTURE_REASONS)]
     """Why the member left."""
 
 
@@ -60,7 +60,7 @@ class RejoinRequest(Revised):
     """How the person came to the party."""
 
 
-def end_membership(session: Session, member: Member, request: LeaveRequest) -> tuple[Member, bool]:
+def end_membership(session: Session, member: Member, request: DepartureRequest) -> tuple[Member, bool]:
     """End a membership, along with the member's assignments and mentorships.
 
     Returns (member, changed), where `changed` is False for a replayed request.
@@ -100,7 +100,7 @@ def end_membership(session: Session, member: Member, request: LeaveRequest) -> t
 def end_assignments_and_mentorships(session: Session, member_id: UUID, left_on: date) -> None:
     """End the open assignments and mentorships of a member who leaves the party.
 
-    The date is also stored in `ended_by_leave`, so that they can be reopened if the departure is
+    The date is also stored in `ended_by_departure`, so that they can be reopened if the departure is
     undone.
     """
     assignments = lock_open_assignments(session, member_id)
@@ -109,7 +109,7 @@ def end_assignments_and_mentorships(session: Session, member_id: UUID, left_on: 
     end_mentorships(session, mentorships, left_on)
     terms: list[Term] = [*assignments, *mentorships]
     for each in terms:
-        each.ended_by_leave = left_on
+        each.ended_by_departure = left_on
 
 
 def transfer_member(
@@ -204,7 +204,7 @@ def _past_membership(session: Session, member: Member) -> PastMembership:
         joined=member.joined,
         left_unit=member.unit,
         left_on=member.left_on,
-        reason=member.leave_reason,
+        reason=member.departure_reason,
     )
 
 

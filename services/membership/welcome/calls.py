@@ -221,13 +221,13 @@ def _welcomes(session: Session, member: Member) -> list[MemberWelcomed]:
     if not deadlines:
         return []
     query = select(PastMembership).where(PastMembership.member_id == member.id)
-    joins = [
+    memberships = [
         (member.joined_unit, member.joined, member.source, member.left_on),
         *((each.unit, each.joined, each.source, each.left_on) for each in session.scalars(query)),
     ]
     return [
         MemberWelcomed(member_id=member.id, unit=unit, joined_on=joined_on)
-        for unit, joined_on, source, left_on in joins
+        for unit, joined_on, source, left_on in memberships
         if source != "import"
         and isinstance(joined_on, date)
         and not member.imported_since(joined_on)

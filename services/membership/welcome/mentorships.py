@@ -195,7 +195,7 @@ def resume_mentorships(session: Session, member_id: UUID, left_on: date) -> dict
     Returns the reason for each mentorship that cannot be reopened.
     """
     refusals = {}
-    query = select(Mentorship).where(involves(member_id), Mentorship.ended_by_leave == left_on)
+    query = select(Mentorship).where(involves(member_id), Mentorship.ended_by_departure == left_on)
     for mentorship in session.scalars(query.order_by(Mentorship.id).with_for_update()).all():
         both = Member.id.in_((mentorship.mentor_id, mentorship.mentee_id))
         is_member = select(func.count()).where(both, Member.status == "member")
@@ -205,7 +205,7 @@ def resume_mentorships(session: Session, member_id: UUID, left_on: date) -> dict
             refusals[mentorship.id] = "The mentee has another mentor."
         else:
             voided = from_attributes(MentorshipVoided, mentorship, mentorship_id=mentorship.id)
-            mentorship.ended_on = mentorship.ended_by_leave = None
+            mentorship.ended_on = mentorship.ended_by_departure = None
             outbox.append(session, voided, _started(mentorship))
     return refusals
 

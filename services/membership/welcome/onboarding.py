@@ -392,8 +392,8 @@ def erase_journey(session: Session, member_id: UUID) -> None:
 
 def erase_owed_training(session: Session, member_id: UUID, opened_on: date) -> None:
     """Delete the training obligations created when the member joined on `opened_on`."""
-    of_join = (OwedTraining.member_id == member_id) & (OwedTraining.opened_on == opened_on)
-    session.execute(delete(OwedTraining).where(of_join))
+    of_membership = (OwedTraining.member_id == member_id) & (OwedTraining.opened_on == opened_on)
+    session.execute(delete(OwedTraining).where(of_membership))
 
 
 def merge_journeys(session: Session, from_id: UUID, into_id: UUID) -> None:

@@ -52,20 +52,20 @@ class PathResponse:
 
 
 def describe_path(session: Session, tree: Tree, unit: str, year: int) -> PathResponse:
-    joins = _joins(tree, unit, year)
-    counts = [func.count().filter(is_taken).label(name) for name, is_taken in _steps(joins).items()]
-    query = select(func.count().label("joined"), *counts).where(~joins.c.imported)
+    memberships = _new_memberships(tree, unit, year)
+    counts = [func.count().filter(is_taken).label(name) for name, is_taken in _steps(memberships).items()]
+    query = select(func.count().label("joined"), *counts).where(~memberships.c.imported)
     steps = session.execute(query).one()._asdict()
     prospects = steps["joined"] + _count_other_prospects(session, tree, unit, year)
     return PathResponse(
         unit=unit,
         year=year,
         steps=PathSteps(prospects=prospects, **steps),
-        imported=session.execute(select(func.count()).where(joins.c.imported)).scalar_one(),
+        imported=session.execute(select(func.count()).where(memberships.c.imported)).scalar_one(),
     )
 
 
-def _joins(tree: Tree, unit: str, year: int) -> Subquery:
+def _new_memberships(tree: Tree, unit: str, year: int) -> Subquery:
     """Select the memberships that began in the unit that year, at most one for each person.
 
     As on the goal board, somebody who left earlier in the same year is not a new member.
@@ -98,10 +98,10 @@ def _is_imported(membership: type[Member | PastMembership]) -> ColumnElement[boo
     return or_(membership.source == "import", is_from_file, is_inexact).label("imported")
 
 
-def _steps(joins: Subquery) -> dict[str, ColumnElement[bool]]:
+def _steps(memberships: Subquery) -> dict[str, ColumnElement[bool]]:
     def in_first_year(member_id: Any, day: Any, *rules: ColumnElement[bool]) -> ColumnElement[bool]:
-        is_in_time = _digits(day) < _digits(joins.c.joined_on) + YEAR_IN_DIGITS
-        return exists().where(member_id == joins.c.id, day >= joins.c.joined_on, is_in_time, *rules)
+        is_in_time = _digits(day) < _digits(memberships.c.joined_on) + YEAR_IN_DIGITS
+        return exists().where(member_id == memberships.c.id, day >= memberships.c.joined_on, is_in_time, *rules)
 
     call, done, task = MemberCall, CompletedTraining, Assignment
     completion = (done.member_id, done.completed_on, done.count > 0)

@@ -66,19 +66,19 @@ class LifeTable:
 
     entries: Counter[int] = field(default_factory=Counter)
     exits: Counter[int] = field(default_factory=Counter)
-    leavers: Counter[int] = field(default_factory=Counter)
+    departures: Counter[int] = field(default_factory=Counter)
 
     def add(self, entry: int, end: int, *, has_left: bool, count: int = 1) -> None:
         """Add memberships that were followed after month `entry`, up to and including `end`."""
         self.entries[entry] += count
         self.exits[end] += count
-        self.leavers[end] += count * has_left
+        self.departures[end] += count * has_left
 
     def step(self, after: int, until: int) -> Numbers:
         """Return how many were followed at any time between two points, and how many left."""
         entered = sum(count for month, count in self.entries.items() if month < until)
         gone = sum(count for month, count in self.exits.items() if month <= after)
-        return entered - gone, sum(self.leavers[month] for month in range(after + 1, until + 1))
+        return entered - gone, sum(self.departures[month] for month in range(after + 1, until + 1))
 
     def estimate(self, min_at_risk: int = MIN_AT_RISK) -> dict[int, float]:
         """Return the share who stay beyond each month, until too few are followed."""
@@ -87,7 +87,7 @@ class LifeTable:
             at_risk += self.entries[month - 1] - self.exits[month - 1]
             if at_risk < min_at_risk:
                 break
-            share *= 1 - self.leavers[month] / at_risk
+            share *= 1 - self.departures[month] / at_risk
             shares[month] = share
         return shares
 
@@ -152,8 +152,8 @@ def _publish(groups: Mapping[str, LifeTable], months: Iterable[int]) -> dict[str
 
 
 def _is_publishable(step: Numbers) -> bool:
-    followed, leavers = step
-    return followed >= MIN_AT_RISK and not 0 < leavers < MIN_PEOPLE
+    followed, departures = step
+    return followed >= MIN_AT_RISK and not 0 < departures < MIN_PEOPLE
 
 
 def _count(session: Session, tree: Tree, unit: str, by: Grouping, as_of: date) -> Sequence[Any]:
@@ -189,7 +189,7 @@ def _tables(
     for table in groups.values():
         whole.entries.update(table.entries)
         whole.exits.update(table.exits)
-        whole.leavers.update(table.leavers)
+        whole.departures.update(table.departures)
     return whole, groups
 
 
@@ -221,7 +221,7 @@ def _spells(by: Grouping, as_of: date) -> CTE:
     # A member who was taken out is erased without a leave, and cannot be followed.
     is_followed = (Member.status != "erased") | Member.left_on.is_not(None)
     is_rejoin = Member.previous_left_on.is_not(None)
-    latest = select_spells(Member, Member.joined_unit, Member.leave_reason, is_rejoin)
+    latest = select_spells(Member, Member.joined_unit, Member.departure_reason, is_rejoin)
     was_rejoin = PastMembership.number > 1
     past = select_spells(PastMembership, PastMembership.unit, PastMembership.reason, was_rejoin)
     past = past.join_from(PastMembership, Member, Member.id == PastMembership.member_id)

@@ -17,10 +17,10 @@ from infra.service.job import job
 from infra.validation.schema import UNSET, from_attributes
 from services.metrics.counting.commitments import open_commitments
 from services.metrics.dependencies import WithLag
-from services.metrics.goals import leavers, statuses
+from services.metrics.goals import departures, statuses
 from services.metrics.goals.board import GoalReader, SlowInputs
 from services.metrics.goals.board_cache import FAST_CHANGING, SLOW_CHANGING, BoardCache
-from services.metrics.goals.leavers import ANY_UNIT
+from services.metrics.goals.departures import ANY_UNIT
 from services.metrics.goals.pace import Period, requested_period
 from services.metrics.goals.programme import get_goal, goals_of
 from services.metrics.goals.schemas import (
@@ -92,7 +92,7 @@ class GoalEntrypoints(WithLag):
         The forecast uses the seasonal pattern of earlier years, if available.
         """
         goal, period = get_goal(key), requested_period(query.year, query.as_of)
-        leavers.check_read(self.caller, goal.counts, tree.path(query.unit))
+        departures.check_read(self.caller, goal.counts, tree.path(query.unit))
         goal.check_followed(tree.check_known(query.unit).kind, period.year)
         board = self._board(query.unit, period)
         board_goal = next(each for each in board.goals if each.key == key)
@@ -120,7 +120,7 @@ class GoalEntrypoints(WithLag):
     ) -> BreakdownResponse:
         """A goal's results per child unit, or per descendant unit at the given level."""
         goal, period = get_goal(key), requested_period(query.year, query.as_of)
-        leavers.check_read(self.caller, goal.counts, tree.path(query.unit))
+        departures.check_read(self.caller, goal.counts, tree.path(query.unit))
         return GoalReader(session, tree, period).breakdown(goal, query.unit, query.level)
 
     @route("GET", "/member-counts", "metrics:read", checks_itself=ANY_UNIT)
@@ -296,7 +296,7 @@ class GoalEntrypoints(WithLag):
         TARGET_GAUGE.clear()
         for unit in units:
             for goal in goals[unit]:
-                if goal.counts != leavers.COUNTER or unit == ROOT:
+                if goal.counts != departures.COUNTER or unit == ROOT:
                     _set_gauge(VALUE_GAUGE, goal.key, unit, goal.value)
                     _set_gauge(TARGET_GAUGE, goal.key, unit, goal.target)
 
@@ -315,7 +315,7 @@ class GoalEntrypoints(WithLag):
         return from_attributes(
             BoardResponse,
             board,
-            goals=[g for g in board.goals if leavers.may_read(self.caller, g.counts, path)],
+            goals=[g for g in board.goals if departures.may_read(self.caller, g.counts, path)],
             current=lag.current,
             behind_seconds=lag.behind_seconds,
         )
@@ -338,7 +338,7 @@ class GoalEntrypoints(WithLag):
                 + [getattr(goal, name) for name in EXPORTED_GOAL]
                 for unit, goals_of_unit in goals.items()
                 for goal in goals_of_unit
-                if leavers.may_read(caller, goal.counts, tree.path(unit))
+                if departures.may_read(caller, goal.counts, tree.path(unit))
             ]
             return Page(rows, str(last) if last < len(units) else None)
 

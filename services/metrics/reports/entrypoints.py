@@ -10,8 +10,8 @@ from infra.http import Created, route
 from infra.domain.tree import Tree
 from infra.domain.date_checks import check_not_future
 from services.metrics.dependencies import WithLag
-from services.metrics.goals import leavers
-from services.metrics.goals.leavers import ANY_UNIT
+from services.metrics.goals import departures
+from services.metrics.goals.departures import ANY_UNIT
 from services.metrics.goals.pace import requested_period
 from services.metrics.reports import schemas, frozen_reports
 from services.metrics.reports.annual_report import first_year, write_annual_report
@@ -32,7 +32,7 @@ class ReportEntrypoints(WithLag):
             )
         path = tree.path(query.unit)
         goals, earlier_goals = (
-            [goal for goal in each if leavers.may_read(self.caller, goal.counts, path)]
+            [goal for goal in each if departures.may_read(self.caller, goal.counts, path)]
             for each in (report.goals, report.earlier_goals)
         )
         return replace(report, goals=goals, earlier_goals=earlier_goals)

@@ -16,7 +16,7 @@ from infra.errors import Conflict, NotFound
 from infra.domain.tree import Tree
 from infra.security.caller import Caller
 from infra.validation.schema import from_attributes
-from services.metrics.goals import leavers
+from services.metrics.goals import departures
 from services.metrics.reports import schemas
 
 
@@ -67,11 +67,11 @@ def redact_frozen_report(frozen_report: FrozenReport, caller: Caller, tree: Tree
     With the checksum of the full snapshot, the caller could find the removed values by brute force.
     """
     path = tree.path(frozen_report.unit)
-    if leavers.may_read(caller, leavers.COUNTER, path):
+    if departures.may_read(caller, departures.COUNTER, path):
         return from_attributes(schemas.FrozenReportResponse, frozen_report)
     content = orjson.loads(frozen_report.content)
     for name in ("goals", "earlier_goals"):
-        content[name] = [g for g in content[name] if leavers.may_read(caller, g["counts"], path)]
+        content[name] = [g for g in content[name] if departures.may_read(caller, g["counts"], path)]
     # The lessons tell of leavers too, and name templates that the unit has not shared.
     content["lessons"] = None
     body = orjson.dumps(content, option=orjson.OPT_SORT_KEYS)

@@ -8,9 +8,9 @@ from infra.http import Raw, route
 from infra.domain.tree import Tree
 from infra.domain.programme.vocabulary import PANEL_MEASURES
 from infra.service import Service
-from services.metrics.goals import leavers
+from services.metrics.goals import departures
 from services.metrics.goals.board import GoalReader
-from services.metrics.goals.leavers import ANY_UNIT
+from services.metrics.goals.departures import ANY_UNIT
 from services.metrics.goals.pace import requested_period
 from services.metrics.goals.programme import Goal, get_goal
 from services.metrics.trends import schemas
@@ -62,9 +62,9 @@ class TrendEntrypoints(Service):
     ) -> schemas.WeakUnitsResponse:
         """The units that are furthest behind on a goal. Units without members are left out."""
         goal, period = get_goal(query.goal), requested_period(query.year)
-        with_peers = leavers.may_compare(self.caller, goal.counts)
+        with_peers = departures.may_compare(self.caller, goal.counts)
         reader = GoalReader(session, tree, period)
-        leavers.check_read(self.caller, goal.counts, tree.path(query.unit))
+        departures.check_read(self.caller, goal.counts, tree.path(query.unit))
         return units_behind_target(reader, goal, query, with_peers=with_peers)
 
     def _series(
@@ -73,5 +73,5 @@ class TrendEntrypoints(Service):
         goal, today = get_goal(key), clock.today()
         last = query.last or max(today, query.first or today)
         span = (query.first or date(last.year, 1, 1), last, query.step)
-        leavers.check_read(self.caller, goal.counts, tree.path(query.unit))
+        departures.check_read(self.caller, goal.counts, tree.path(query.unit))
         return goal_series(session, tree, goal, query.unit, span, today)

@@ -14,7 +14,7 @@ from infra.domain.organisation.departures import JoinedData, LeftData, MemberDat
 from infra.domain.organisation.merges import MergeData, store_merges
 from infra.validation.fields import UnitCode
 from services.training.known_members import (
-    Leave,
+    MembershipEnd,
     MemberDeparture,
     MergedMember,
     Transfer,
@@ -63,27 +63,27 @@ def follow_memberships(session: Session, events: Sequence[Event[JoinedData | Lef
         delete_released_places(session, changes.rejoined)
 
 
-def apply_leaves(session: Session, leaves: Sequence[Event[LeftData]]) -> None:
+def apply_departures(session: Session, departures: Sequence[Event[LeftData]]) -> None:
     """Cancel open obligations and free the course seats of members who left the party."""
-    causes = {leave.data.member_id: leave for leave in leaves}
+    causes = {departure.data.member_id: departure for departure in departures}
     lock_members(session, causes)
-    store_revisions(session, leaves)
+    store_revisions(session, departures)
     rows = [
-        Leave(
-            member_id=leave.data.member_id,
-            left_on=leave.data.left_on,
-            revision=leave.data.revision,
+        MembershipEnd(
+            member_id=departure.data.member_id,
+            left_on=departure.data.left_on,
+            revision=departure.data.revision,
         )
-        for leave in leaves
+        for departure in departures
     ]
-    insert_ignore(session, Leave, rows, "member_id")
-    for leave in leaves:
-        member_id, left_on, revision = leave.data.member_id, leave.data.left_on, leave.data.revision
-        same = (Leave.member_id == member_id) & (Leave.left_on == left_on)
+    insert_ignore(session, MembershipEnd, rows, "member_id")
+    for departure in departures:
+        member_id, left_on, revision = departure.data.member_id, departure.data.left_on, departure.data.revision
+        same = (MembershipEnd.member_id == member_id) & (MembershipEnd.left_on == left_on)
         if revision:
-            renewed = update(Leave).where(same, Leave.revision < revision)
+            renewed = update(MembershipEnd).where(same, MembershipEnd.revision < revision)
             session.execute(renewed.values(revision=revision))
-    follow_memberships(session, leaves)
+    follow_memberships(session, departures)
     recompute_members(session, causes)
 
 

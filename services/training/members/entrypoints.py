@@ -12,7 +12,7 @@ from infra.service.token_revocations import TokenRevocations
 from services.training.known_members import mark_erased
 from services.training.members import changes
 from services.training.members.changes import (
-    apply_leaves,
+    apply_departures,
     apply_merges,
     apply_transfers,
     follow_memberships,
@@ -53,7 +53,7 @@ class MemberEntrypoints(TokenRevocations):
 
     @subscribe("membership.member_left.v1")
     def cancel_obligations(self, session: Session, events: list[Event[LeftData]]) -> None:
-        apply_leaves(session, events)
+        apply_departures(session, events)
 
     @subscribe("membership.member_transferred.v1")
     def move_obligations(

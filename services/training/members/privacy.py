@@ -12,7 +12,7 @@ from infra.domain.privacy.schemas import HistoryEntry, Seats, SeatsRequest
 from infra.domain.privacy.sections import Section
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.models import Enrolment
-from services.training.known_members import Join, Leave, MemberDeparture, Transfer
+from services.training.known_members import MembershipStart, MembershipEnd, MemberDeparture, Transfer
 from services.training.obligations.elected_posts import ElectedPost
 from services.training.obligations.models import Obligation
 from services.training.obligations.records import Completion, Offer
@@ -59,10 +59,10 @@ SECTIONS = {
         ElectedPost.member_id,
         ElectedPost.holder_id,
     ),
-    "units": Section(select(Join.unit), Join.member_id),
+    "units": Section(select(MembershipStart.unit), MembershipStart.member_id),
     "transfers": Section(select(Transfer.moved_on, Transfer.to_unit), Transfer.member_id),
-    "leaves": Section(select(Leave.left_on), Leave.member_id),
-    "departures": Section(select(MemberDeparture.left_on), MemberDeparture.member_id),
+    "departures": Section(select(MembershipEnd.left_on), MembershipEnd.member_id),
+    "latest_departure": Section(select(MemberDeparture.left_on), MemberDeparture.member_id),
 }
 
 

@@ -13,7 +13,7 @@ from infra.validation.schema import from_attributes
 from services.training.known_members import (
     Transfer,
     erased_members,
-    leave_days,
+    departure_days,
     merged_ids,
     revisions_of,
     transfers_of,
@@ -42,7 +42,7 @@ class MemberState:
     merged: bool
     erased: bool
     revision: int
-    leave_days: Sequence[date]
+    departure_days: Sequence[date]
     transfers: Sequence[Transfer]
     office: ElectedOffice | None
     offer_days: Mapping[str, Sequence[date]]
@@ -51,7 +51,7 @@ class MemberState:
 
 
 def member_states(session: Session, members: Collection[UUID]) -> dict[UUID, MemberState]:
-    merged, left = merged_ids(session, members), leave_days(session, members)
+    merged, left = merged_ids(session, members), departure_days(session, members)
     revisions, erased = revisions_of(session, members), erased_members(session, members)
     transfers, offices = transfers_of(session, members), elected_offices(session, members)
     offered, completed = offer_days(session, members), completion_days(session, members)
@@ -61,7 +61,7 @@ def member_states(session: Session, members: Collection[UUID]) -> dict[UUID, Mem
             merged=member_id in merged,
             erased=member_id in erased,
             revision=revisions.get(member_id, 0),
-            leave_days=left[member_id],
+            departure_days=left[member_id],
             transfers=transfers[member_id],
             office=offices.get(member_id),
             offer_days=offered[member_id],
@@ -199,7 +199,7 @@ class Obligation(Base):
     def _membership_end(self, member: MemberState) -> date:
         if self.kind == LEADERS:
             return date.max
-        return membership_end(self.opened_on, self.previous_left_on, member.leave_days)
+        return membership_end(self.opened_on, self.previous_left_on, member.departure_days)
 
     def _update_place(self, member: MemberState) -> None:
         if self.kind == LEADERS:
@@ -216,7 +216,7 @@ class Obligation(Base):
 
 
 def membership_end(
-    joined_on: date, previous_left_on: date | None, leave_days: Iterable[date]
+    joined_on: date, previous_left_on: date | None, departure_days: Iterable[date]
 ) -> date:
     """Return the day a membership ended, or `date.max` if it has not ended.
 
@@ -225,7 +225,7 @@ def membership_end(
     """
     ends = [
         day
-        for day in leave_days
+        for day in departure_days
         if day >= joined_on and (previous_left_on is None or day > previous_left_on)
     ]
     return min(ends, default=date.max)

@@ -13,12 +13,12 @@ from infra.domain.tree import Tree
 from infra.validation.schema import from_attributes
 from services.training.courses.models import OBLIGATION_KINDS, Course, CourseSession
 from services.training.known_members import (
-    Join,
+    MembershipStart,
     KnownMember,
     MemberDeparture,
     erased_members,
     is_void,
-    leave_days,
+    departure_days,
     merged_ids,
     transfers_of,
 )
@@ -129,21 +129,21 @@ def units_of_members(session: Session, members: Collection[UUID]) -> dict[UUID, 
 
     Erased members are left out, as are members whose `member_joined` event has not arrived.
     """
-    left, transfers = leave_days(session, members), transfers_of(session, members)
+    left, transfers = departure_days(session, members), transfers_of(session, members)
 
-    def end(join: Join) -> date:
-        return membership_end(join.joined_on, join.previous_left_on, left[join.member_id])
+    def end(start: MembershipStart) -> date:
+        return membership_end(start.joined_on, start.previous_left_on, left[start.member_id])
 
     known = set(members) - erased_members(session, members)
-    joins = session.scalars(select(Join).where(Join.member_id.in_(known)).order_by(Join.event_id))
+    starts = session.scalars(select(MembershipStart).where(MembershipStart.member_id.in_(known)).order_by(MembershipStart.event_id))
     units: dict[UUID, str] = {}
-    for join in sorted(joins, key=lambda join: (join.revision, end(join), join.joined_on)):
+    for start in sorted(starts, key=lambda start: (start.revision, end(start), start.joined_on)):
         moves = [
             each
-            for each in transfers[join.member_id]
-            if join.joined_on <= each.moved_on <= end(join)
+            for each in transfers[start.member_id]
+            if start.joined_on <= each.moved_on <= end(start)
         ]
-        units[join.member_id] = moves[-1].to_unit if moves else join.unit
+        units[start.member_id] = moves[-1].to_unit if moves else start.unit
     return units
 
 
@@ -152,12 +152,12 @@ def last_membership_ends(session: Session, members: Collection[UUID]) -> dict[UU
 
     Merged duplicates are left out, as are members whose `member_joined` event has not arrived.
     """
-    left, merged = leave_days(session, members), merged_ids(session, members)
-    joins = select(Join.member_id, Join.joined_on, Join.previous_left_on).where(
-        Join.member_id.in_(set(members) - set(merged)), ~is_void(Join)
+    left, merged = departure_days(session, members), merged_ids(session, members)
+    starts = select(MembershipStart.member_id, MembershipStart.joined_on, MembershipStart.previous_left_on).where(
+        MembershipStart.member_id.in_(set(members) - set(merged)), ~is_void(MembershipStart)
     )
     ends: dict[UUID, date] = {}
-    for member_id, joined_on, previous_left_on in session.execute(joins):
+    for member_id, joined_on, previous_left_on in session.execute(starts):
         end = membership_end(joined_on, previous_left_on, left[member_id])
         ends[member_id] = max(end, ends.get(member_id, end))
     return ends

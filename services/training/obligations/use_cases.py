@@ -21,9 +21,9 @@ from infra.domain.programme.current import PROGRAMME
 from infra.domain.date_checks import check_not_future
 from infra.validation.partial_dates import LONG_AGO
 from services.training.known_members import (
-    Join,
+    MembershipStart,
     KnownMember,
-    Leave,
+    MembershipEnd,
     MergedMember,
     Transfer,
     is_void,
@@ -34,7 +34,7 @@ from services.training.obligations.deadlines import (
     INTRODUCTION,
     LEADERS,
     MONTHS,
-    deadlines_of_join,
+    deadlines_of_new_membership,
 )
 from services.training.obligations.elected_posts import elected_offices
 from services.training.obligations.events import ObligationOpened
@@ -95,47 +95,47 @@ ID_NAMESPACE = UUID("6f1c1f6e-3d0b-5c0e-9d55-2f5a3c1c7b10")
 """Obligation ids are derived from this namespace. Changing it would duplicate every obligation."""
 
 
-def open_obligations(session: Session, joins: Sequence[Event[JoinedSourceData]]) -> None:
+def open_obligations(session: Session, starts: Sequence[Event[JoinedSourceData]]) -> None:
     """Store each `member_joined` event and create its training obligations, idempotently.
 
     The result does not depend on the order in which a member's events arrive.
     """
-    lock_members(session, {join.data.member_id for join in joins})
-    store_revisions(session, joins)
+    lock_members(session, {start.data.member_id for start in starts})
+    store_revisions(session, starts)
     rows = [
-        Join(
-            member_id=join.data.member_id,
-            event_id=join.id,
-            joined_on=join.data.joined_on,
-            previous_left_on=join.data.previous_left_on,
-            unit=join.data.unit,
-            revision=join.data.revision,
+        MembershipStart(
+            member_id=start.data.member_id,
+            event_id=start.id,
+            joined_on=start.data.joined_on,
+            previous_left_on=start.data.previous_left_on,
+            unit=start.data.unit,
+            revision=start.data.revision,
         )
-        for join in joins
-        if not join.data.has_code_name
+        for start in starts
+        if not start.data.has_code_name
     ]
-    insert_ignore(session, Join, rows, "event_id")
-    _insert(session, [(each, join) for join in joins for each in _obligations_of_join(join)])
-    if corrected := [join for join in joins if join.data.revision]:
+    insert_ignore(session, MembershipStart, rows, "event_id")
+    _insert(session, [(each, start) for start in starts for each in _obligations_of_new_membership(start)])
+    if corrected := [start for start in starts if start.data.revision]:
         _renew_obligations(session, corrected)
 
 
-def _renew_obligations(session: Session, joins: Sequence[Event[JoinedSourceData]]) -> None:
+def _renew_obligations(session: Session, starts: Sequence[Event[JoinedSourceData]]) -> None:
     """Apply corrected `member_joined` events to existing training obligations.
 
     If an obligation has the same membership dates as the corrected event, it is updated to the
     event's revision. Obligations that still have an older revision afterwards are cancelled.
     """
-    causes = {join.data.member_id: join for join in joins}
+    causes = {start.data.member_id: start for start in starts}
     obligations = lock_obligations(session, causes)
-    for join in joins:
-        data = join.data
+    for start in starts:
+        data = start.data
         for each in obligations[data.member_id]:
-            same_join = (each.opened_on, each.previous_left_on) == (
+            same_membership = (each.opened_on, each.previous_left_on) == (
                 data.joined_on,
                 data.previous_left_on,
             )
-            if same_join and each.kind != LEADERS and each.revision < data.revision:
+            if same_membership and each.kind != LEADERS and each.revision < data.revision:
                 each.revision, each.opened_in = data.revision, data.unit
     session.flush()
     recompute_members(session, causes)
@@ -174,9 +174,9 @@ def open_introductions(
     today = clock.today()
     tree.check_active_on(request.unit, today)
     check_not_future("joined_before", request.joined_before)
-    query = _joins_without_introduction(tree, request)
-    joins = session.scalars(query.order_by(Join.member_id).limit(limit)).all()
-    lock_members(session, {each.member_id for each in joins})
+    query = _memberships_without_introduction(tree, request)
+    starts = session.scalars(query.order_by(MembershipStart.member_id).limit(limit)).all()
+    lock_members(session, {each.member_id for each in starts})
     introductions = [
         _new_obligation(
             each.member_id,
@@ -187,42 +187,42 @@ def open_introductions(
             clock.add_months(today, MONTHS[INTRODUCTION]),
             each.revision,
         )
-        for each in joins
+        for each in starts
     ]
     new = _insert(session, [(each, None) for each in introductions])
     opened = [each for each in introductions if each.id in new and each.status == "open"]
-    return BatchResult(len(joins), len(opened))
+    return BatchResult(len(starts), len(opened))
 
 
-def _joins_without_introduction(tree: Tree, request: OpeningRequest) -> Select[Join]:
+def _memberships_without_introduction(tree: Tree, request: OpeningRequest) -> Select[MembershipStart]:
     """Select the current memberships in the unit that are known to have begun before the day."""
     moves = select(Transfer.to_unit).where(
-        Transfer.member_id == Join.member_id,
-        Transfer.moved_on >= Join.joined_on,
+        Transfer.member_id == MembershipStart.member_id,
+        Transfer.moved_on >= MembershipStart.joined_on,
         ~is_void(Transfer),
     )
     last_move = moves.order_by(Transfer.moved_on.desc(), Transfer.event_id.desc()).limit(1)
-    return select(Join).where(
-        is_within(func.coalesce(last_move.scalar_subquery(), Join.unit), tree, request.unit),
-        Join.joined_on > LONG_AGO,
-        Join.joined_on < request.joined_before,
-        ~is_void(Join),
+    return select(MembershipStart).where(
+        is_within(func.coalesce(last_move.scalar_subquery(), MembershipStart.unit), tree, request.unit),
+        MembershipStart.joined_on > LONG_AGO,
+        MembershipStart.joined_on < request.joined_before,
+        ~is_void(MembershipStart),
         ~exists().where(
-            Leave.member_id == Join.member_id,
-            Leave.left_on >= Join.joined_on,
-            Leave.left_on.is_distinct_from(Join.previous_left_on),
-            ~is_void(Leave),
+            MembershipEnd.member_id == MembershipStart.member_id,
+            MembershipEnd.left_on >= MembershipStart.joined_on,
+            MembershipEnd.left_on.is_distinct_from(MembershipStart.previous_left_on),
+            ~is_void(MembershipEnd),
         ),
-        ~exists().where(KnownMember.member_id == Join.member_id, KnownMember.is_erased),
+        ~exists().where(KnownMember.member_id == MembershipStart.member_id, KnownMember.is_erased),
         ~exists().where(
-            MergedMember.member_id == Join.member_id,
-            MergedMember.into_id.is_distinct_from(Join.member_id),
+            MergedMember.member_id == MembershipStart.member_id,
+            MergedMember.into_id.is_distinct_from(MembershipStart.member_id),
         ),
         ~exists().where(
-            Obligation.member_id == Join.member_id,
+            Obligation.member_id == MembershipStart.member_id,
             Obligation.kind == INTRODUCTION,
-            Obligation.opened_on == Join.joined_on,
-            Obligation.previous_left_on.is_not_distinct_from(Join.previous_left_on),
+            Obligation.opened_on == MembershipStart.joined_on,
+            Obligation.previous_left_on.is_not_distinct_from(MembershipStart.previous_left_on),
         ),
     )
 
@@ -251,16 +251,16 @@ def _insert(
     return new
 
 
-def _obligations_of_join(join: Event[JoinedSourceData]) -> Iterator[Obligation]:
-    if join.data.has_code_name or join.data.joined_on == LONG_AGO:
+def _obligations_of_new_membership(start: Event[JoinedSourceData]) -> Iterator[Obligation]:
+    if start.data.has_code_name or start.data.joined_on == LONG_AGO:
         return
-    member_id, unit, joined_on = join.data.member_id, join.data.unit, join.data.joined_on
-    deadlines = deadlines_of_join(
+    member_id, unit, joined_on = start.data.member_id, start.data.unit, start.data.joined_on
+    deadlines = deadlines_of_new_membership(
         joined_on,
-        imported=bool(join.data.source == "import" or join.data.imported or join.data.imported_on),
-        known_on=join.data.imported_on or clock.day_of(datetime.fromisoformat(join.time)),
+        imported=bool(start.data.source == "import" or start.data.imported or start.data.imported_on),
+        known_on=start.data.imported_on or clock.day_of(datetime.fromisoformat(start.time)),
     )
-    previous_left_on, revision = join.data.previous_left_on, join.data.revision
+    previous_left_on, revision = start.data.previous_left_on, start.data.revision
     for kind, due_on in deadlines.items():
         yield _new_obligation(member_id, unit, kind, joined_on, previous_left_on, due_on, revision)
 

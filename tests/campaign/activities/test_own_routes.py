@@ -50,8 +50,8 @@ def test_leaving_closes_own_routes_and_calendar_address(embedded: System) -> Non
     person = Person(UUID(member.member_id), uuid4())
     token = embedded.token("me", NO_UNIT, subject=member.member_id, person=person)
 
-    leave = {"left_on": str(today()), "reason": "own_request"}
-    ok(embedded.call("POST", "membership", f"/members/{member.member_id}/leave", leave))
+    departure = {"left_on": str(today()), "reason": "own_request"}
+    ok(embedded.call("POST", "membership", f"/members/{member.member_id}/leave", departure))
     embedded.settle()
 
     assert status_of(address) == 404

@@ -191,7 +191,7 @@ def test_series_signup_is_one_announcement_with_seats_first(session: Session) ->
     assert announced(session, "signup_recorded", dates) == [[0], [1, 3, 0]]
 
 
-def test_series_withdrawal_and_leave_are_one_announcement_each(session: Session) -> None:
+def test_series_withdrawal_and_departure_are_one_announcement_each(session: Session) -> None:
     dates = plan(session, tuesdays(limit=1))
     sign_up(session, ANNA, dates[0])
     sign_up(session, BO, dates[0])

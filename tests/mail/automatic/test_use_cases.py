@@ -23,7 +23,7 @@ def welcomed(session: Session) -> list:
     return list(session.scalars(select(Delivery.person_id)))
 
 
-def test_only_recent_first_joins_are_welcomed(session: Session) -> None:
+def test_only_recent_first_memberships_are_welcomed(session: Session) -> None:
     recent = joined(30)
     use_cases.queue_welcomes(session, [joined(31), joined(4000), joined(revision=1), recent])
     use_cases.queue_welcomes(session, [joined(imported=True)])

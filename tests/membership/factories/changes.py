@@ -21,7 +21,7 @@ from services.membership.privacy.erasure import erase_member
 from services.membership.register.corrections import (
     CorrectionRequest,
     correct_membership,
-    void_leave,
+    void_departure,
 )
 from services.membership.register.memberships import RejoinRequest, rejoin_member
 from services.membership.register.merges import merge_members, void_merge
@@ -65,8 +65,8 @@ class Changes:
     def transfer(self, member_id: UUID) -> None:
         transfer(self.database, member_id, "1281", LATER)
 
-    def void_leave(self, member_id: UUID) -> None:
-        self._run_on(void_leave, member_id, LEFT, reaches_all)
+    def void_departure(self, member_id: UUID) -> None:
+        self._run_on(void_departure, member_id, LEFT, reaches_all)
 
     def correct(self, member_id: UUID, **fields: Any) -> None:
         self._run_on(correct_membership, member_id, CorrectionRequest(**fields))

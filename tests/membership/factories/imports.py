@@ -19,7 +19,7 @@ from services.membership.register.merges import merge_members
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import Row, clear_published, published_events
 
-LEAVE = {"left_on": "2024-12-01", "reason": "unpaid"}
+DEPARTURE = {"left_on": "2024-12-01", "reason": "unpaid"}
 
 
 @dataclass

@@ -24,9 +24,9 @@ from services.membership.member_details.schemas import MemberRequest
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.programme_changes import apply_programme
 from services.membership.organisation.units import UnitRequest, lock_tree
-from services.membership.register.joins import join, join_all
+from services.membership.register.new_memberships import join, join_all
 from services.membership.register.memberships import (
-    LeaveRequest,
+    DepartureRequest,
     TransferRequest,
     end_membership,
     transfer_member,
@@ -124,7 +124,7 @@ def leave(
         return end_membership(
             session,
             locked(session, Member, member_id),
-            LeaveRequest(left_on=left_on, reason=reason),
+            DepartureRequest(left_on=left_on, reason=reason),
         )
 
 

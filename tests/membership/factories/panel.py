@@ -25,7 +25,7 @@ from services.membership.panel.use_cases import (
     record_answer,
 )
 from services.membership.register.correspondence.audience import list_audience
-from services.membership.register.joins import join_all
+from services.membership.register.new_memberships import join_all
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import Row, clear_published, join_request
 

@@ -223,7 +223,7 @@ def test_row_that_matches_a_member_is_logged(
     assert upload.statuses == [status]
 
 
-def test_imported_joins_and_posts_are_marked_for_mail(database: Database, vault: Vault) -> None:
+def test_imported_memberships_and_posts_are_marked_for_mail(database: Database, vault: Vault) -> None:
     Upload(database, vault, line("1", post="medlemsansvarig")).preview().apply()
     (_, join), (_, post) = published_events(database)
     assert (join["imported"], post["uninvited"]) == (True, True)

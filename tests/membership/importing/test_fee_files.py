@@ -70,7 +70,7 @@ def test_file_restores_no_removed_detail_and_mixes_no_addresses(do: Changes) -> 
     assert read(do, ada, "email", "street", "city") == [None, "Torget 3", "Malmö"]
 
 
-def test_file_undoes_neither_leave_nor_return(do: Changes) -> None:
+def test_file_undoes_neither_departure_nor_return(do: Changes) -> None:
     ada, bo = add(do, 0), add(do, 1, paid_until=None, left_on=LEFT, reason="unpaid")
     do.leave(ada)
     do.rejoin(bo)
@@ -81,7 +81,7 @@ def test_file_undoes_neither_leave_nor_return(do: Changes) -> None:
     assert {each.name: each.left_on for each in lacking(do)} == {"Ada Ek": LEFT, "Bo Ek": None}
 
 
-def test_payment_after_leave_for_unpaid_fee_is_pointed_out(do: Changes) -> None:
+def test_payment_after_departure_for_unpaid_fee_is_pointed_out(do: Changes) -> None:
     leave(do.database, add(do, 0, paid_until=LAST_YEAR), clock.today(), "unpaid")
 
     assert set(preview_rows(do, [row(0)]).findings) == {"has_left"}
@@ -238,7 +238,7 @@ def test_treasurer_cannot_fill_in_own_number(do: Changes) -> None:
     assert read(do, ada, "member_number", "paid_until") == [None, THIS_YEAR]
 
 
-def test_treasurers_download_has_no_details_and_no_leavers(do: Changes) -> None:
+def test_treasurers_download_has_no_details_and_no_departures(do: Changes) -> None:
     add(do, 0, member_number=None)
     do.leave(add(do, 1))
     do.edit(add(do, 2), email="new@example.se")

@@ -225,7 +225,7 @@ def test_columns_and_answers_are_remembered_by_unit(upload) -> None:
     assert upload(*lines, caller=replace(OPERATOR, unit="1280")).table.columns[0].field is None
 
 
-@pytest.mark.parametrize("key", ["leave", "leaves:1", "unreadable:email", ""])
+@pytest.mark.parametrize("key", ["leave", "departures:1", "unreadable:email", ""])
 def test_answer_to_unknown_question_is_refused(upload, key: str) -> None:
     with pytest.raises(Invalid) as error:
         upload("Medlemsnr;Status", "1;Avliden").preview({key: "skip"})
@@ -235,7 +235,7 @@ def test_answer_to_unknown_question_is_refused(upload, key: str) -> None:
 def test_status_ends_membership_only_if_answered(database: Database, vault: Vault, upload) -> None:
     member_id = seed_member(database, vault, member_number="1")
     first = upload("Medlemsnr;Status", "1;Avliden")
-    assert first.preview({"leaves": "skip"}).statuses == ["unchanged"]
+    assert first.preview({"departures": "skip"}).statuses == ["unchanged"]
     assert first.preview().apply(ended=1).statuses == ["ended"]
     with database.read_only() as session:
         member = session.get_one(Member, member_id)

@@ -20,8 +20,8 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register import admissions
-from services.membership.register.joins import join
-from services.membership.register.memberships import LeaveRequest, end_membership
+from services.membership.register.new_memberships import join
+from services.membership.register.memberships import DepartureRequest, end_membership
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import join_request
 
@@ -79,7 +79,7 @@ def leave(session: Session, member_id: UUID) -> None:
     end_membership(
         session,
         locked(session, Member, member_id),
-        LeaveRequest(left_on=clock.today(), reason="own_request"),
+        DepartureRequest(left_on=clock.today(), reason="own_request"),
     )
 
 

@@ -169,10 +169,10 @@ def test_only_unconfirmed_forms_fill_a_limit(
     Form(session, vault, email="cia@example.se", **other)
 
 
-def test_many_joins_from_one_client_wait_for_a_registrar(
+def test_many_new_memberships_from_one_client_wait_for_a_registrar(
     session: Session, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(forms, "MAX_DAILY_JOINS_PER_CLIENT", 1)
+    monkeypatch.setattr(forms, "MAX_DAILY_NEW_MEMBERSHIPS_PER_CLIENT", 1)
     sent = [Form(session, vault, client, email=f"{uuid4()}@example.se") for client in "aab"]
     assert [form.confirm() for form in sent] == ["joined", "waiting", "joined"]
 

@@ -36,7 +36,7 @@ from services.membership.register.duplicates import count_duplicates
 from services.membership.register.fee_system.changes import blind_index_of, read_replaced
 from services.membership.register.likely_matches import dismiss_match, list_matches, merge_match
 from services.membership.register.memberships import (
-    LeaveRequest,
+    DepartureRequest,
     RejoinRequest,
     end_membership,
     rejoin_member,
@@ -331,7 +331,7 @@ def test_undoing_a_match_with_a_former_member_restores_the_counters(
     left: dict[str, Any] = {"left_on": clock.today() - timedelta(days=400), "reason": "exclusion"}
     values = {"unit": "1281", "joined_on": joined_on, **(left if was_imported_as_former else {})}
     earlier, tree = register(session, vault, birth_date=BORN, **values), lock_tree(session)
-    end_membership(session, earlier, LeaveRequest(**left))
+    end_membership(session, earlier, DepartureRequest(**left))
     member = join_anew(session, vault)
     before = counted(session)
     merge_match(session, tree, vault, only_match(session), anywhere)

@@ -15,12 +15,12 @@ from services.membership.member_details.schemas import MemberPatch, MemberReques
 from services.membership.member_details.vault import PersonalData
 from services.membership.member_details.views import ContactResponse, PersonalResponse
 
-SET_BY_JOIN_ONLY = {"id", "unit", "joined_on", "source", "prospect_id", "left_on", "leave_reason"}
+SET_BY_JOIN_ONLY = {"id", "unit", "joined_on", "source", "prospect_id", "left_on", "departure_reason"}
 
 
 def field_names(schema: Any) -> set[str]:
-    """Return the schema's field names, with `reason` renamed to `leave_reason`."""
-    return {"leave_reason" if each.name == "reason" else each.name for each in fields(schema)}
+    """Return the schema's field names, with `reason` renamed to `departure_reason`."""
+    return {"departure_reason" if each.name == "reason" else each.name for each in fields(schema)}
 
 
 def test_every_member_column_has_a_field_rule() -> None:

@@ -32,8 +32,8 @@ from services.membership.member_details.schemas import MemberRequest, personal_p
 from services.membership.member_details.vault import BlindIndex, PersonalData, Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
-from services.membership.register import joins as members_joins
-from services.membership.register.memberships import LeaveRequest, end_membership
+from services.membership.register import new_memberships
+from services.membership.register.memberships import DepartureRequest, end_membership
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import (
     Row,
@@ -277,8 +277,8 @@ def test_batch_and_individual_registration_reject_the_same_duplicates(
     with shared.transaction() as session:
         session.execute(delete(Member))
         tree = lock_tree(session)
-        outcomes = members_joins.join_all(session, tree, requests[:stored], VAULT)
-        outcomes += members_joins.join_all(session, tree, requests[stored:], VAULT)
+        outcomes = new_memberships.join_all(session, tree, requests[:stored], VAULT)
+        outcomes += new_memberships.join_all(session, tree, requests[stored:], VAULT)
 
     assert [outcome.created for outcome in outcomes] == joined_by(told)
     for outcome in outcomes:
@@ -368,28 +368,28 @@ def test_duplicate_personal_number_is_rejected_when_request_has_no_id(
     other = replace(join_request(personal_number=number, name="En annan"), id=None)
     for batch in ([first, other], [other]):
         with database.transaction() as session:
-            outcomes = members_joins.join_all(session, load_tree(session), batch, vault)
+            outcomes = new_memberships.join_all(session, load_tree(session), batch, vault)
         problem = outcomes[-1].problem
         assert problem is not None
         assert list(problem.errors) == ["personal_number"]
     with database.transaction() as session:
-        assert not members_joins.join_all(session, load_tree(session), [first], vault)[0].created
+        assert not new_memberships.join_all(session, load_tree(session), [first], vault)[0].created
 
 
 def test_erased_person_gets_new_id_when_joining_again(database: Database, vault: Vault) -> None:
     request = join_request(personal_number="198001021230", id=None)
     with database.transaction() as session:
-        member, _ = members_joins.join(session, load_tree(session), request, vault)
+        member, _ = new_memberships.join(session, load_tree(session), request, vault)
         end_membership(
             session,
             locked(session, Member, member.id),
-            LeaveRequest(left_on=clock.today(), reason="own_request"),
+            DepartureRequest(left_on=clock.today(), reason="own_request"),
         )
         erase_member(session, locked(session, Member, member.id), reaches_all)
     with database.transaction() as session:
         with pytest.raises(Erased):
-            members_joins.join(session, load_tree(session), request, vault)
+            new_memberships.join(session, load_tree(session), request, vault)
         request = replace(request, joined_on=clock.today())
-        again, new = members_joins.join(session, load_tree(session), request, vault)
+        again, new = new_memberships.join(session, load_tree(session), request, vault)
     assert new
     assert again.id != member.id

@@ -25,7 +25,7 @@ from services.membership.member_details.vocabulary import (
     list_words,
 )
 from services.membership.organisation.units import lock_tree
-from services.membership.register.joins import join_all
+from services.membership.register.new_memberships import join_all
 from tests.membership.factories.members import join_request
 from tests.support.databases import new_database
 

@@ -23,7 +23,7 @@ from services.membership.organisation.units import (
     register_unit,
 )
 from services.membership.posts.models import Assignment
-from services.membership.register.memberships import LeaveRequest, end_membership
+from services.membership.register.memberships import DepartureRequest, end_membership
 from tests.membership.concurrency import locked
 from tests.membership.factories.assignments import assignment_request, create_assignment
 from tests.membership.factories.members import (
@@ -302,7 +302,7 @@ def test_empty_unit_can_be_closed(small_database: Database, vault: Vault) -> Non
     member = create_member(small_database, vault, unit="0003")
     with small_database.transaction() as session:
         end_membership(
-            session, locked(session, Member, member.id), LeaveRequest(left_on=DAY, reason="unpaid")
+            session, locked(session, Member, member.id), DepartureRequest(left_on=DAY, reason="unpaid")
         )
     change(small_database, "0001-by", open=False)
 

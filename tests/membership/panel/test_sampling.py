@@ -17,7 +17,7 @@ from services.membership.member_details.vault import Vault
 from services.membership.panel.models import Tally, Wave
 from services.membership.panel.sampling import draw_members, invite_sample
 from services.membership.panel.schemas import InvitationsRequest
-from services.membership.register.memberships import LeaveRequest, end_membership
+from services.membership.register.memberships import DepartureRequest, end_membership
 from tests.membership.concurrency import locked
 from tests.membership.factories.mail import bounce
 from tests.membership.factories.members import published_events, seed_member
@@ -95,7 +95,7 @@ def test_sampling_skips_former_and_already_invited_members(
     (gone,) = seed_members(database, vault, 1, "1280")
     with database.transaction() as session:
         end_membership(
-            session, locked(session, Member, gone), LeaveRequest(left_on=TODAY, reason="unpaid")
+            session, locked(session, Member, gone), DepartureRequest(left_on=TODAY, reason="unpaid")
         )
     panel_wave = create_wave(database)
 

@@ -47,14 +47,14 @@ OF_CURRENT: dict[str, Change] = {
 }
 OF_FORMER: dict[str, Change] = {
     "former address": OF_CURRENT["address"],
-    "void leave": Changes.void_leave,
+    "void leave": Changes.void_departure,
     "day of leave": lambda do, holder: do.correct(holder, left_on=LATER),
     "rejoin": Changes.rejoin,
     "erase": Changes.erase,
 }
 OF_MERGED: dict[str, Change] = {"void merge": Changes.void_merge}
 CHANGES = OF_CURRENT | OF_FORMER | OF_MERGED
-LEAVE_CELLS = {"left_on": str(LEFT), "reason": "unpaid"}
+DEPARTURE_CELLS = {"left_on": str(LEFT), "reason": "unpaid"}
 
 
 @pytest.fixture
@@ -105,7 +105,7 @@ def test_only_who_could_appoint_changes_a_holder(do: Changes, name: str) -> None
         CHANGES[name](do, holder)
 
 
-@pytest.mark.parametrize("cells", [{"email": "ny@example.se"}, {"unit": "1281"}, LEAVE_CELLS])
+@pytest.mark.parametrize("cells", [{"email": "ny@example.se"}, {"unit": "1281"}, DEPARTURE_CELLS])
 def test_only_who_could_appoint_imports_a_holders_cells(do: Changes, cells: dict[str, str]) -> None:
     holder = officer(do.database, do.vault, "registrar", "skane")
     below, above = (officer(do.database, do.vault, "chair", unit) for unit in ("1280", "skane"))
@@ -154,13 +154,13 @@ def test_registrar_changes_what_gives_no_rights(do: Changes) -> None:
             do.erase(member_id)
 
 
-def test_leave_before_a_return_reopens_posts_only_for_chairs(do: Changes) -> None:
+def test_departure_before_a_return_reopens_posts_only_for_chairs(do: Changes) -> None:
     holder = officer(do.database, do.vault, "chair", "skane")
     do.leave(holder)
     do.rejoin(holder)
 
     with acting(uuid4(), "1280", "registrar"), pytest.raises(Forbidden):
-        do.void_leave(holder)
+        do.void_departure(holder)
 
 
 @pytest.mark.parametrize("has_report", [True, False])
@@ -201,13 +201,13 @@ def test_only_the_operator_removes_the_last_chair(do: Changes, name: str) -> Non
         REMOVALS[name](do, first)
 
 
-def test_import_leaves_out_the_last_chairs_leave(do: Changes) -> None:
+def test_import_leaves_out_the_last_chairs_departure(do: Changes) -> None:
     chair = officer(do.database, do.vault, "chair", "SE")
 
     with acting(chair, "SE", "chair", reach="SE"):
-        assert do.apply_row(chair, **LEAVE_CELLS) == "exists"
+        assert do.apply_row(chair, **DEPARTURE_CELLS) == "exists"
     with as_system("membership:appoint"):
-        assert do.apply_row(chair, **LEAVE_CELLS) == "changed"
+        assert do.apply_row(chair, **DEPARTURE_CELLS) == "changed"
 
 
 def test_vice_chair_counts_as_the_last_chair(do: Changes) -> None:

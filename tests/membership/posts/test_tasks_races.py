@@ -13,7 +13,7 @@ from infra.errors import Conflict, Invalid
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.posts.assignments import AssignmentRequest, start_assignment
-from services.membership.register.memberships import LeaveRequest, end_membership
+from services.membership.register.memberships import DepartureRequest, end_membership
 from services.membership.welcome.mentorships import MentorshipRequest, start_mentorship
 from tests.membership.concurrency import locked, locked_tree
 from tests.membership.factories.assignments import (
@@ -29,7 +29,7 @@ from tests.membership.factories.journeys import (
 from tests.membership.factories.members import published_events, seed_member
 from tests.support.concurrency import during
 
-LEAVING = LeaveRequest(left_on=date(2024, 9, 1), reason="own_request")
+LEAVING = DepartureRequest(left_on=date(2024, 9, 1), reason="own_request")
 
 
 def seed_branch_member(database: Database, vault: Vault) -> UUID:

@@ -20,7 +20,7 @@ from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
 from services.membership.register.memberships import (
-    LeaveRequest,
+    DepartureRequest,
     TransferRequest,
     end_membership,
     transfer_member,
@@ -37,7 +37,7 @@ from tests.membership.factories.members import (
 from tests.membership.factories.personal_data import get_with_purpose, post_with_personal_data
 from tests.support.concurrency import during
 
-LEFT = LeaveRequest(left_on=date(2024, 9, 1), reason="own_request")
+LEFT = DepartureRequest(left_on=date(2024, 9, 1), reason="own_request")
 
 
 @pytest.fixture
@@ -98,7 +98,7 @@ def test_erasure_removes_personal_data_and_keeps_statistics(
     assert (row.recruited_by, row.prospect_id, row.paid_until) == (None, None, None)
     assert decrypt_member(vault, row) == dict.fromkeys(PERSONAL_FIELDS)
     assert (row.unit, row.source, row.joined_on) == ("1280", "digital", date(2024, 5, 6))
-    assert (row.left_on, row.leave_reason) == (date(2024, 9, 1), "own_request")
+    assert (row.left_on, row.departure_reason) == (date(2024, 9, 1), "own_request")
     assert erasures(any_database, member_id) == [str(member_id)]
 
 
@@ -258,7 +258,7 @@ def test_member_who_rejoins_concurrently_is_not_erased(postgresql: Database, vau
 
     def come_back(session: Session) -> None:
         member = get_row(session, Member, member_id, lock=True)
-        member.status, member.left_on, member.leave_reason = "member", None, None
+        member.status, member.left_on, member.departure_reason = "member", None, None
 
     def work(session: Session) -> tuple[Member, bool]:
         return erase_member(session, locked(session, Member, member_id), reaches_all)

@@ -38,7 +38,7 @@ from services.membership.privacy.key_rotation import (
     count_encrypted_rows,
     rotate_rows,
 )
-from services.membership.register.joins import join
+from services.membership.register.new_memberships import join
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import join_request
 

@@ -17,7 +17,7 @@ from services.membership.posts.assignments import lock_open_assignments
 from services.membership.register.corrections import (
     CorrectionRequest,
     correct_membership,
-    void_leave,
+    void_departure,
 )
 from services.membership.register.memberships import RejoinRequest, rejoin_member
 from services.membership.welcome.mentorships import lock_open_mentorships
@@ -53,7 +53,7 @@ def stay(
     """
     with database.transaction() as session:
         row = get_row(session, Member, member_id, lock=True)
-        return void_leave(session, lock_tree(session), row, left_on, reach)
+        return void_departure(session, lock_tree(session), row, left_on, reach)
 
 
 def correct(database: Database, member_id: UUID, **changes: Any) -> Member:

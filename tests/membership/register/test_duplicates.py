@@ -22,8 +22,8 @@ from services.membership.register.duplicates import (
     dismiss_duplicate,
     list_duplicates,
 )
-from services.membership.register.joins import join_all
-from services.membership.register.memberships import LeaveRequest, end_membership
+from services.membership.register.new_memberships import join_all
+from services.membership.register.memberships import DepartureRequest, end_membership
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import join_request, personal_number_of
 
@@ -135,7 +135,7 @@ def test_former_member_can_be_listed_as_duplicate(session: Session, vault: Vault
     end_membership(
         session,
         locked(session, Member, pair[0]),
-        LeaveRequest(left_on=date(2024, 9, 1), reason="unpaid"),
+        DepartureRequest(left_on=date(2024, 9, 1), reason="unpaid"),
     )
 
     assert duplicate_pairs(session) == [(*pair, ["email"])]

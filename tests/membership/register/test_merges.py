@@ -17,9 +17,9 @@ from services.membership.member_details.member import Member, PastMembership
 from services.membership.member_details.schemas import UnionRequest, revision_of
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.register import joins as members_joins
+from services.membership.register import new_memberships
 from services.membership.register.memberships import (
-    LeaveRequest,
+    DepartureRequest,
     TransferRequest,
     end_membership,
     transfer_member,
@@ -36,14 +36,14 @@ UNION = UnionRequest(
 
 def join_in(session: Session, vault: Vault, **changes: Any) -> Member:
     """Register a member and return the stored row."""
-    joined, new = members_joins.join(session, lock_tree(session), join_request(**changes), vault)
+    joined, new = new_memberships.join(session, lock_tree(session), join_request(**changes), vault)
     assert new
     return get_row(session, Member, joined.id)
 
 
 def leave_in(session: Session, member: Member, left_on: date, reason: str = "unpaid") -> None:
     end_membership(
-        session, locked(session, Member, member.id), LeaveRequest(left_on=left_on, reason=reason)
+        session, locked(session, Member, member.id), DepartureRequest(left_on=left_on, reason=reason)
     )
 
 
@@ -141,13 +141,13 @@ def rejoined(session: Session, vault: Vault) -> Member:
             joined_on=member.joined_on,
             left_unit=member.unit,
             left_on=member.left_on,
-            reason=member.leave_reason,
+            reason=member.departure_reason,
         )
         session.add(past)
         member.previous_left_on, member.status = member.left_on, "member"
         member.unit = member.joined_unit = "1281"
         member.joined_on, member.source = day, "union"
-        member.left_on = member.leave_reason = member.moved_on = None
+        member.left_on = member.departure_reason = member.moved_on = None
         session.flush()
         if number == 1:
             transfer_in(session, member, "1280", date(2024, 8, 1))
@@ -294,12 +294,12 @@ def test_registration_stays_idempotent_after_merge(database: Database, vault: Va
     request = join_request()
     with database.transaction() as session:
         tree = lock_tree(session)
-        joined, _ = members_joins.join(session, tree, request, vault)
+        joined, _ = new_memberships.join(session, tree, request, vault)
         into = join_in(session, vault)
         merge_in(session, vault, joined.id, into.id)
 
     with database.transaction() as session:
-        again, new = members_joins.join(session, lock_tree(session), request, vault)
+        again, new = new_memberships.join(session, lock_tree(session), request, vault)
 
     assert (again.status, new) == ("merged", False)
 

@@ -21,15 +21,15 @@ from services.membership.organisation.units import (
     change_unit,
     lock_tree,
 )
-from services.membership.register import joins as members_joins
+from services.membership.register import new_memberships
 from services.membership.register.duplicates import (
     DifferentRequest,
     dismiss_duplicate,
     list_duplicates,
 )
-from services.membership.register.joins import join_all
+from services.membership.register.new_memberships import join_all
 from services.membership.register.memberships import (
-    LeaveRequest,
+    DepartureRequest,
     RejoinRequest,
     TransferRequest,
     end_membership,
@@ -57,7 +57,7 @@ def join_work(vault: Vault, **changes: Any) -> Callable[[Session], Any]:
 
     def work(session: Session) -> Any:
         tree = locked_tree(session)
-        return members_joins.join(session, tree, request, vault)
+        return new_memberships.join(session, tree, request, vault)
 
     return work
 
@@ -200,7 +200,7 @@ def test_concurrent_identical_rejoins_publish_one_event(
     with small_postgresql.transaction() as session:
         member, _ = join_work(vault)(session)
         end_membership(
-            session, locked(session, Member, member.id), LeaveRequest(left_on=DAY, reason="unpaid")
+            session, locked(session, Member, member.id), DepartureRequest(left_on=DAY, reason="unpaid")
         )
 
     def rejoin(session: Session) -> tuple[Member, bool]:

@@ -14,11 +14,11 @@ from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
-from services.membership.member_details.events import LEAVE_REASONS
+from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.member import Member, PastMembership
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.register.joins import join
+from services.membership.register.new_memberships import join
 from services.membership.register.memberships import RejoinRequest, rejoin_member
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import (
@@ -70,7 +70,7 @@ def test_rejoin_event_includes_previous_leaving_date(
     assert new
     assert (back.status, back.unit, back.joined_unit) == ("member", "0114", "0114")
     assert (back.joined_on, back.source, back.previous_left_on) == (BACK, "recruiter", LEFT)
-    assert (back.left_on, back.leave_reason, back.moved_on, back.paid_until) == (None,) * 4
+    assert (back.left_on, back.departure_reason, back.moved_on, back.paid_until) == (None,) * 4
     assert published_events(database) == [
         (
             "member_joined",
@@ -151,7 +151,7 @@ def test_unknown_member_cannot_rejoin(database: Database) -> None:
         rejoin(database, Member(id=uuid4()))
 
 
-@pytest.mark.parametrize("reason", LEAVE_REASONS)
+@pytest.mark.parametrize("reason", DEPARTURE_REASONS)
 def test_member_can_rejoin_regardless_of_reason_for_leaving(
     database: Database, vault: Vault, reason: str
 ) -> None:
@@ -197,7 +197,7 @@ def test_member_cannot_leave_twice_on_same_day(database: Database, former_member
     assert leave(database, former_member.id, LEFT + timedelta(days=1), "death")[1]
 
 
-def test_replaying_old_leave_request_does_not_end_current_membership(
+def test_replaying_old_departure_request_does_not_end_current_membership(
     database: Database, former_member: Member
 ) -> None:
     rejoin(database, former_member, joined_on=LEFT)

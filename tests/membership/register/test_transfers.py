@@ -12,7 +12,7 @@ from infra.errors import Conflict, Invalid, NotFound
 from services.membership.member_details.member import Member, Transfer
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree
-from services.membership.register.joins import join
+from services.membership.register.new_memberships import join
 from tests.membership.factories.members import (
     clear_published,
     join_request,

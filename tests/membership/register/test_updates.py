@@ -17,9 +17,9 @@ from services.membership.member_details.member import PERSONAL_FIELDS, UPDATABLE
 from services.membership.member_details.schemas import MemberPatch, UnionRequest
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.register.joins import join
+from services.membership.register.new_memberships import join
 from services.membership.register.memberships import (
-    LeaveRequest,
+    DepartureRequest,
     RejoinRequest,
     end_membership,
     rejoin_member,
@@ -169,7 +169,7 @@ def test_birth_date_cannot_be_after_first_join_date(
     database: Database, vault: Vault, member: Member
 ) -> None:
     with database.transaction() as session:
-        request = LeaveRequest(left_on=date(2024, 9, 1), reason="unpaid")
+        request = DepartureRequest(left_on=date(2024, 9, 1), reason="unpaid")
         end_membership(session, locked(session, Member, member.id), request)
         again = RejoinRequest(unit="1280", joined_on=date(2025, 1, 1), source="digital")
         rejoin_member(session, lock_tree(session), locked(session, Member, member.id), again)
@@ -184,7 +184,7 @@ def test_former_member_can_be_updated(database: Database, vault: Vault, member: 
         end_membership(
             session,
             locked(session, Member, member.id),
-            LeaveRequest(left_on=date(2024, 9, 1), reason="unpaid"),
+            DepartureRequest(left_on=date(2024, 9, 1), reason="unpaid"),
         )
 
     assert decrypted(vault, patch(database, vault, member, name="Åsa Lind"))["name"] == "Åsa Lind"

@@ -9,7 +9,7 @@ from infra.errors import Conflict, Invalid
 from infra.domain.organisation.units import load_tree
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.register.memberships import LeaveRequest, end_membership
+from services.membership.register.memberships import DepartureRequest, end_membership
 from services.membership.register.merges import merge_members, void_merge
 from services.membership.welcome.calls import (
     erase_calls,
@@ -36,7 +36,7 @@ def test_invalid_call_is_rejected(database: Database, vault: Vault) -> None:
     gone, member_id = create_members(database, vault, paid_request(3), paid_request(3))
     with database.transaction() as session:
         end_membership(
-            session, locked(session, Member, gone), LeaveRequest(left_on=TODAY, reason="unpaid")
+            session, locked(session, Member, gone), DepartureRequest(left_on=TODAY, reason="unpaid")
         )
 
     with pytest.raises(Conflict):

@@ -17,7 +17,7 @@ from services.membership.member_details.views import MemberView
 from services.membership.privacy.erasure import erase_member
 from services.membership.register.corrections import CorrectionRequest, correct_membership
 from services.membership.register.memberships import (
-    LeaveRequest,
+    DepartureRequest,
     RejoinRequest,
     end_membership,
     rejoin_member,
@@ -78,7 +78,7 @@ def test_welcome_is_voided_after_the_deadline_is_shortened(
     assert welcomes(database) == []
 
 
-def test_welcome_follows_a_corrected_join(database: Database, vault: Vault) -> None:
+def test_welcome_follows_a_corrected_joining_day(database: Database, vault: Vault) -> None:
     member = seed_member(database, vault, joined_on=ago(9))
     call_member(database, member, "reached")
 
@@ -111,14 +111,14 @@ def test_backdated_rejoin_is_welcomed_and_survives_erasure(
 
     with database.transaction() as session:
         end_membership(
-            session, locked(session, Member, member), LeaveRequest(left_on=ago(50), reason="unpaid")
+            session, locked(session, Member, member), DepartureRequest(left_on=ago(50), reason="unpaid")
         )
         request = RejoinRequest(unit="1281", joined_on=ago(2), source="digital")
         rejoin_member(session, load_tree(session), locked(session, Member, member), request)
         end_membership(
             session,
             locked(session, Member, member),
-            LeaveRequest(left_on=ago(0), reason="own_request"),
+            DepartureRequest(left_on=ago(0), reason="own_request"),
         )
         erase_member(session, locked(session, Member, member), reaches_all)
 

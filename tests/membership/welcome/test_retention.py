@@ -30,7 +30,7 @@ def add(
     values: dict[str, Any] = {"unit": unit, "joined_unit": unit, "joined_on": JOINED}
     values |= {"source": "digital", "interests": [], "competences": [], "personal": b""}
     values |= {"status": "left" if left_on else "member", "left_on": left_on}
-    values |= {"leave_reason": left_on and "unpaid", **changes}
+    values |= {"departure_reason": left_on and "unpaid", **changes}
     ids = [uuid4() for _ in range(count)]
     with database.transaction() as session:
         session.add_all(Member(id=each, **values) for each in ids)
@@ -99,9 +99,9 @@ def test_joiners_in_monthly_files_start_a_curve(database: Database) -> None:
         ({"left_on": JOINED}, 60),
         ({"left_on": date(2026, 1, 15)}, 60),
         ({"left_on": date(2026, 1, 16)}, 80),
-        ({"left_on": EARLY, "leave_reason": "exclusion"}, 60),
+        ({"left_on": EARLY, "departure_reason": "exclusion"}, 60),
         ({"left_on": EARLY, "status": "erased"}, 60),
-        ({"left_on": EARLY, "leave_reason": "death"}, 80),
+        ({"left_on": EARLY, "departure_reason": "death"}, 80),
         ({"left_on": EARLY, "status": "merged"}, 75),
         ({"left_on": EARLY, "joined_precision": "month"}, 75),
         ({"left_on": EARLY, "source": "import"}, 75),
@@ -123,13 +123,13 @@ def test_membership_leaves_stays_or_is_left_out(
 
 def test_the_dead_are_no_longer_followed(database: Database) -> None:
     add(database, 20)
-    add(database, 20, EARLY, leave_reason="death")
+    add(database, 20, EARLY, departure_reason="death")
     add(database, 5, LATE)
 
     assert curves(database)["all"] == {3: 100, 6: 100, 12: 80}
 
 
-def test_rejoin_counts_a_leave_and_a_new_membership(database: Database) -> None:
+def test_rejoin_counts_a_departure_and_a_new_membership(database: Database) -> None:
     add(database, 20)
     past = {"number": 1, "unit": "1280", "left_unit": "1280", "source": "digital"}
     rejoined = add(database, 10, joined_on=LATE, previous_left_on=EARLY)
@@ -150,7 +150,7 @@ def test_each_year_of_joining_has_its_own_curve(database: Database) -> None:
     assert (by_year["2025"][3], by_year["2026"]) == (100, {3: 80})
 
 
-def test_this_months_leaver_moves_no_curve(database: Database) -> None:
+def test_this_months_departure_moves_no_curve(database: Database) -> None:
     add(database, 20)
     add(database, 5, LATE)
     add(database, 5, date(2026, 11, 2))
@@ -166,7 +166,7 @@ def test_thin_groups_and_tails_are_left_out(database: Database) -> None:
     assert curves(database)["all"] == {3: 100}
 
 
-def test_point_waits_for_five_leavers(database: Database) -> None:
+def test_point_waits_for_five_departures(database: Database) -> None:
     add(database, 45)
     add(database, 4, EARLY)
     add(database, 1, LATE)
@@ -174,7 +174,7 @@ def test_point_waits_for_five_leavers(database: Database) -> None:
     assert curves(database)["all"] == {12: 90}
 
 
-def test_comparing_requests_reveals_no_single_leaver(database: Database) -> None:
+def test_comparing_requests_reveals_no_single_departure(database: Database) -> None:
     add(database, 40, unit="0184")
     add(database, 30)
     add(database, 10, EARLY, unit="0184")
@@ -200,7 +200,7 @@ def test_same_group_hides_a_small_one_throughout(database: Database) -> None:
     assert set(curves(database, by="source")) == {"all", "activity"}
 
 
-def test_two_points_reveal_no_leaver_of_hidden_groups(database: Database) -> None:
+def test_two_points_reveal_no_departure_of_hidden_groups(database: Database) -> None:
     for source, early in (("activity", 10), ("recruiter", 3), ("union", 3)):
         add(database, 30, source=source)
         add(database, early, EARLY, source=source)

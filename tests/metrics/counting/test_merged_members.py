@@ -31,7 +31,7 @@ COUNTERS = (DayCounter, YearCounter)
 
 @st.composite
 def member_histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[SampleEvent]]:
-    """Generate one member's random history of joins, transfers and departures.
+    """Generate one member's random history of new memberships, transfers and departures.
 
     Returns those events, and the `member_merged` events that reverse their effect on the counters.
     """

@@ -66,7 +66,7 @@ def test_member_rejoining_in_later_year_counts_as_recruit(database: Database) ->
     assert after["1001"] == {}
 
 
-def test_member_is_counted_as_leaver_again_after_second_departure(database: Database) -> None:
+def test_member_is_counted_as_departed_again_after_second_departure(database: Database) -> None:
     (year,) = yearly_counters(database, [JOINED, LEFT, SOON_BACK, LEFT_AGAIN], 2025)
 
     assert year["SE"] == year["1002"] == {"left.own_request": 1}

@@ -114,7 +114,7 @@ def test_unit_can_have_both_assigned_and_local_target(system: System) -> None:
     assert (item["target"], item["local_target"]) == (120, 150)
 
 
-def test_target_for_leavers_is_derived_from_baseline(system: System) -> None:
+def test_target_for_departures_is_derived_from_baseline(system: System) -> None:
     member = {"unit": "0114", "joined_on": "2020-02-03", "source": "import", "name": "Ali Öz"}
     assert system.call("POST", "membership", "/members", member).ok
     system.settle()

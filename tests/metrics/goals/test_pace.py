@@ -130,7 +130,7 @@ def test_district_has_no_default_recruitment_target() -> None:
     assert targets.target(LEFT, "SE") is None
 
 
-def test_limit_on_leavers_is_20_percent_below_baseline() -> None:
+def test_limit_on_departures_is_20_percent_below_baseline() -> None:
     assert leaving_ceiling(1_000) == 800
     assert leaving_ceiling(1_001) == 800
 

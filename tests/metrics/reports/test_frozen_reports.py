@@ -67,7 +67,7 @@ def test_frozen_report_is_unaffected_by_later_events(system: System) -> None:
     post_frozen_report(system, 409, id=first["id"], unit="skane")
 
 
-def test_frozen_report_includes_leavers_even_if_creator_cannot_see_them(system: System) -> None:
+def test_frozen_report_includes_departures_even_if_creator_cannot_see_them(system: System) -> None:
     body = {"id": str(uuid4()), "year": 2023, "unit": "1280"}
     token = system.token("metrics:targets", "1280")
     first, replay = (system.call("POST", "metrics", "/frozen-reports", body, token) for _ in range(2))
@@ -100,7 +100,7 @@ def test_curves_cannot_give_the_table_endless_columns(system: System) -> None:
     assert set(refusal["errors"]) == {"lessons.curves"}
 
 
-def test_earlier_years_keep_leavers_from_other_units(system: System) -> None:
+def test_earlier_years_keep_departures_from_other_units(system: System) -> None:
     log_conversations(system)
     frozen = post_frozen_report(system, first_year=2023, year=2024)
     outsider = system.token("metrics:read membership:read", "1281")

@@ -31,8 +31,8 @@ from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.admissions import approve
-from services.membership.register.joins import join
-from services.membership.register.memberships import LeaveRequest, end_membership
+from services.membership.register.new_memberships import join
+from services.membership.register.memberships import DepartureRequest, end_membership
 from services.membership.register.merges import merge_members
 from tests.membership.factories.members import apply_units, join_request
 from tests.samtal.backup.installation import BRANCH, CIPHER, Installation
@@ -76,7 +76,7 @@ def samtal(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Installation:
     with transaction(samtal, "membership") as session:
         merge_members(session, VAULT, DUPLICATE, ERASED, lambda _: None)
         member = session.get_one(Member, ERASED)
-        end_membership(session, member, LeaveRequest(left_on=clock.today(), reason="own_request"))
+        end_membership(session, member, DepartureRequest(left_on=clock.today(), reason="own_request"))
         erase_member(session, member, reaches_all)
     with transaction(samtal, "access") as session:
         remove_passkeys(session, Passkey.member_id == RESET)

@@ -147,7 +147,7 @@ def test_later_run_adds_facts_and_changes_none() -> None:
 def test_full_scale_has_the_programmes_figures() -> None:
     plan = plan_of(CHRISTMAS, 1)
     assert (len(plan.branches), sum(each.size for each in plan.branches)) == (290, 95_000)
-    assert sum(members.yearly_joins(plan).values()) == 9_237
+    assert sum(members.yearly_new_members(plan).values()) == 9_237
     totals = [sum(conversations.yearly_totals(plan, year).values()) for year in plan.years]
     assert totals == [212_000, 1_600_000]
     assert organisation.party_targets(plan, 2025)["members_recruited"] == 10_000

@@ -112,8 +112,8 @@ def test_address_that_may_be_somebody_elses_is_refused(embedded: System, reason:
     if reason == "2 members":
         Member(embedded, name="Per Öst", email=member.email)
     if reason == "has left":
-        leave = {"left_on": str(clock.today()), "reason": "exclusion"}
-        ok(embedded.call("POST", "membership", f"/members/{member.member_id}/leave", leave))
+        departure = {"left_on": str(clock.today()), "reason": "exclusion"}
+        ok(embedded.call("POST", "membership", f"/members/{member.member_id}/leave", departure))
     result = answer(embedded, "Kim Öst", member.email, "y")
     assert (result.exit_code, token_in(result.stdout)) == (1, "")
     assert reason in result.stderr

@@ -15,7 +15,7 @@ from infra.events.outbox import OutboxRow
 from infra.domain.tree import Tree
 from services.training.known_members import (
     KnownMember,
-    Leave,
+    MembershipEnd,
     MergedMember,
     resolve_merged_ids,
 )
@@ -176,7 +176,7 @@ def test_reordering_or_repeating_events_does_not_affect_obligations(
     order = data.draw(st.permutations(events + repeated))
     size = data.draw(st.integers(1, 4))
     with module_database.transaction() as session:
-        for table in (Obligation, Leave, MergedMember, KnownMember, OutboxRow):
+        for table in (Obligation, MembershipEnd, MergedMember, KnownMember, OutboxRow):
             session.execute(delete(table))
         for start in range(0, len(order), size):
             deliver(session, order[start : start + size])

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.events.event import Event
 from infra.events.outbox import OutboxRow
-from services.training.known_members import KnownMember, Leave, MergedMember, Transfer
+from services.training.known_members import KnownMember, MembershipEnd, MergedMember, Transfer
 from services.training.obligations.elected_posts import ElectedPost
 from services.training.obligations.models import Obligation
 from services.training.obligations.records import Offer
@@ -85,7 +85,7 @@ def test_reordering_or_repeating_events_does_not_affect_obligations(
     order = data.draw(st.permutations(events + repeated))
     size = data.draw(st.integers(1, 4))
     with module_database.transaction() as session:
-        for table in (Obligation, Leave, KnownMember, OutboxRow):
+        for table in (Obligation, MembershipEnd, KnownMember, OutboxRow):
             session.execute(delete(table))
         for start in range(0, len(order), size):
             deliver(session, order[start : start + size])
@@ -168,7 +168,7 @@ def final_state(
     with database.transaction() as session:
         for table in (
             Obligation,
-            Leave,
+            MembershipEnd,
             KnownMember,
             MergedMember,
             Transfer,

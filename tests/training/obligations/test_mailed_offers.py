@@ -73,7 +73,7 @@ def test_bounce_withdraws_the_offer_in_any_order(session: Session, introduction:
     assert days_in_any_order(session, [joined(JOINED_ON), offer, bounced(offer)]) == {None}
 
 
-def test_offer_after_the_leave_has_no_effect(session: Session, introduction: UUID) -> None:
+def test_offer_after_the_departure_has_no_effect(session: Session, introduction: UUID) -> None:
     events = [joined(JOINED_ON), make.left(date(2026, 3, 4)), offered(introduction)]
     assert days_in_any_order(session, events) == {None}
 

@@ -825,9 +825,9 @@ export default {
   "fees.system.downloaded": "The file is downloaded. Give it to the fee system, and then delete it.",
   "fees.system.file": "for-the-fee-system",
   "fees.system.has_details":
-    "The file has new members, changes and leavers, with contact details. The {post.leadership} and the members see that you exported it.",
+    "The file has new members, changes and departures, with contact details. The {post.leadership} and the members see that you exported it.",
   "fees.system.has_names":
-    "The file has the new members and changes that the fee system lacks, with names, numbers and fees. The {post.register} can also download contact details and leavers. The {post.leadership} and the members see that you exported it.",
+    "The file has the new members and changes that the fee system lacks, with names, numbers and fees. The {post.register} can also download contact details and departures. The {post.leadership} and the members see that you exported it.",
   "fees.system.import": "Import this month’s member file",
   "fees.system.lacks": {
     one: "Do you use a fee system? It lacks one new or changed member. Download the file under “More options”. This stays until an imported file has the change.",
@@ -2929,7 +2929,7 @@ export default {
   "annual_report.fulfilled": "Fulfilled",
   "annual_report.heading": "Annual report {year}",
   "annual_report.imported":
-    "Of those recruited, {count} came from an imported register. It lacks those who had left before the import, so recruits and leavers may be too few.",
+    "Of those recruited, {count} came from an imported register. It lacks those who had left before the import, so recruits and departures may be too few.",
   "annual_report.lagging": "Some events were not counted yet, so the figures may be too low.",
   "annual_report.level.branch": "{Branch.other}",
   "annual_report.level.district": "{District.other}",

@@ -439,7 +439,7 @@ def upgrade() -> None:
         sa.Column("status_at_cancellation", sa.String(20)),
         sa.Column("merged_from", sa.Uuid),
         sa.Column("first_signup_id", sa.Uuid),
-        sa.Column("cancelled_by_leave", sa.Boolean, nullable=False, server_default=sa.false()),
+        sa.Column("cancelled_by_departure", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("cancelled_by_guest", sa.Boolean, nullable=False, server_default=sa.false()),
     )
     op.create_index("signup_by_number", "signup", ["activity_id", "number", "id"])

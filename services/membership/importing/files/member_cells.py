@@ -76,9 +76,9 @@ class Cells:
             self.read("name", " ".join(parts), "")
         if len(parts) == 1 and "name" in values:
             values["is_name_partial"] = True
-        is_plain_leave = "left_on" in values and not values.keys() & {"reason", "has_left"}
+        is_plain_departure = "left_on" in values and not values.keys() & {"reason", "has_left"}
         # The person has joined again since.
-        if is_plain_leave and values["left_on"] < first_day(values.get("joined_on")):
+        if is_plain_departure and values["left_on"] < first_day(values.get("joined_on")):
             self.findings.append(Finding("impossible", "left_on", str(values.pop("left_on"))))
         if care_of := values.pop("care_of", None):
             street = values.pop("street", "")

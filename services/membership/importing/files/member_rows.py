@@ -22,7 +22,7 @@ from services.membership.importing.files.protected_rows import DROPPED
 from services.membership.importing.files.spellings import WORDS
 from services.membership.importing.rows.schemas import (
     FIELD_TYPES,
-    LEAVE_FIELDS,
+    DEPARTURE_FIELDS,
     MEMBER_KEYS,
     RegisterRow,
     RowPost,
@@ -120,7 +120,7 @@ class MemberRows:
     def _count_claims(self, holders: list[Row]) -> None:
         for row in holders:
             values = self._read_cells(row).values
-            if not values.keys().isdisjoint(LEAVE_FIELDS):
+            if not values.keys().isdisjoint(DEPARTURE_FIELDS):
                 continue
             try:
                 place = self._places.of(*self._unit_cells(row))

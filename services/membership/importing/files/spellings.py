@@ -45,8 +45,8 @@ def _by_spelling(spellings: Mapping[str, Iterable[str]]) -> dict[str, str]:
 
 REASONS = _by_spelling(
     {
-        reason: [texts["leave_reasons"][reason] for texts in CATALOGUES.values()]
-        for reason in TEXTS["leave_reasons"]
+        reason: [texts["departure_reasons"][reason] for texts in CATALOGUES.values()]
+        for reason in TEXTS["departure_reasons"]
     }
 )
 POSTS = _by_spelling(

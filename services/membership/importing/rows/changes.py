@@ -20,7 +20,7 @@ from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.register.corrections import CorrectionRequest, correct_membership
 from services.membership.register.memberships import (
-    LeaveRequest,
+    DepartureRequest,
     RejoinRequest,
     TransferRequest,
     end_membership,
@@ -100,33 +100,33 @@ def _seems_another_person(member: Member, personal: PersonalData, row: RegisterR
     name, stored_name = fold_name(row.name or ""), fold_name(personal["name"])
     if row.is_name_partial and set(name.split()) <= set(stored_name.split()):
         name = stored_name
-    is_other_join = not agree(row.joined_on, member.joined)
+    is_other_start = not agree(row.joined_on, member.joined)
     if row.personal_number and personal.get("personal_number"):
         is_other_number = row.personal_number != personal["personal_number"]
-        return is_other_number and (name != stored_name or is_other_join)
+        return is_other_number and (name != stored_name or is_other_start)
     if row.id or name in ("", stored_name):
         return False
-    return is_other_join or set(name.split()).isdisjoint(stored_name.split())
+    return is_other_start or set(name.split()).isdisjoint(stored_name.split())
 
 
 def _check_not_outdated(member: Member, row: RegisterRow) -> None:
     if is_rejoin(member, row):
-        if member.leave_reason == "death":
-            text = "The member has died. If that is wrong, void the leave."
+        if member.departure_reason == "death":
+            text = "The member has died. If that is wrong, void the departure."
             raise Rejected("has_left", "joined_on", text)
     elif member.left_on and not (row.left_on or row.reason):
         raise Rejected(
             "has_left",
             "left_on",
-            f"The member left on {member.left_on}, but the row has no leave. Add it, or use the "
-            "day of their return as `joined_on`. If the leave was a mistake, void it.",
+            f"The member left on {member.left_on}, but the row has no departure. Add it, or use the "
+            "day of their return as `joined_on`. If the departure was a mistake, void it.",
         )
     elif ended_on := member.previous_left_on:
-        is_earlier_join = last_day(row.joined_on) < ended_on
-        if is_earlier_join or (row.left_on and row.left_on <= ended_on):
+        is_earlier_start = last_day(row.joined_on) < ended_on
+        if is_earlier_start or (row.left_on and row.left_on <= ended_on):
             raise Rejected(
                 "earlier_membership",
-                "joined_on" if is_earlier_join else "left_on",
+                "joined_on" if is_earlier_start else "left_on",
                 f"The row is about an earlier membership. The member joined again on "
                 f"{member.joined}. Use the days of the latest membership.",
             )
@@ -197,11 +197,11 @@ def _move_and_leave(session: Session, tree: Tree, member: Member, row: RegisterR
     is none.
     """
     if row.left_on:
-        member.check_leave_day(row.left_on)
+        member.check_departure_day(row.left_on)
     if row.unit and row.unit != member.unit:
         transfer = TransferRequest(unit=row.unit, on=row.left_on or clock.today())
         _, is_new = transfer_member(session, tree, member, transfer)
         if not is_new:
             raise invalid("unit", "The member moved there and back today. Try again tomorrow.")
     if row.left_on and row.reason:
-        end_membership(session, member, LeaveRequest(left_on=row.left_on, reason=row.reason))
+        end_membership(session, member, DepartureRequest(left_on=row.left_on, reason=row.reason))

@@ -120,9 +120,9 @@ def _choose(tree: Tree, row: RegisterRow, matches: list[Match]) -> Member | Ambi
     unmerged = [(name, member) for name, member in matches if member.status != "merged"]
     # An untrusted record matches only if the join date is the same. A different date means a new
     # membership.
-    same_join = [each for each in matches if agree(row.joined_on, each[1].joined)]
+    same_start = [each for each in matches if agree(row.joined_on, each[1].joined)]
     trusted = [each for each in matches if _is_trusted(tree, each[1], row.unit)]
-    for name, member in trusted + same_join:
+    for name, member in trusted + same_start:
         is_only_holder = all(name != other for other, _ in unmerged)
         if (
             member.status == "merged"
@@ -131,7 +131,7 @@ def _choose(tree: Tree, row: RegisterRow, matches: list[Match]) -> Member | Ambi
         ):
             return member
     candidates = [each for each in unmerged if each in trusted]
-    candidates = candidates or [each for each in unmerged if each in same_join]
+    candidates = candidates or [each for each in unmerged if each in same_start]
     candidates = [each for each in candidates if each[0] in NUMBER_INDEXES] or candidates
     if len({member.id for _, member in candidates}) > 1:
         fields = [ERROR_TEXTS[name][0] for name, _ in candidates]

@@ -19,12 +19,12 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import Reaches
 from services.membership.member_details.schemas import MemberRequest
 from services.membership.member_details.vault import Vault
-from services.membership.register.joins import (
-    JoinRules,
+from services.membership.register.new_memberships import (
+    NewMembershipRules,
     check_days_and_unit,
-    id_of_join,
-    prepare_joins,
-    store_joins,
+    id_of_new_member,
+    prepare_new_memberships,
+    store_new_memberships,
 )
 
 Requests = Mapping[int, MemberRequest]
@@ -43,7 +43,7 @@ class NewMembers:
 
     def store(self, requests: Requests) -> Outcomes:
         rules, outcomes = self._judge(requests)
-        store_joins(self.session, self.vault, rules.accepted)
+        store_new_memberships(self.session, self.vault, rules.accepted)
         return outcomes
 
     def preview(self, requests: Requests, holders: Collection[int]) -> Outcomes:
@@ -64,7 +64,7 @@ class NewMembers:
             if not (refers or self.lookup.matches.of(people[n]) or erased.may_include(people[n])):
                 with suppress(Invalid):
                     check_days_and_unit(self.tree, request)
-                    ids[n] = id_of_join(self.vault, request)
+                    ids[n] = id_of_new_member(self.vault, request)
         stored = set(
             self.session.scalars(
                 select(Member.id).where(is_among(self.session, Member.id, ids.values()))
@@ -72,12 +72,12 @@ class NewMembers:
         )
         return {n: Outcome(ids[n], created=True) for n in ids if ids[n] not in stored}
 
-    def _judge(self, requests: Requests) -> tuple[JoinRules, Outcomes]:
+    def _judge(self, requests: Requests) -> tuple[NewMembershipRules, Outcomes]:
         lookup, today = self.lookup, clock.today()
         people = [lookup.people[n] for n in requests] if lookup else []
-        joins = prepare_joins(self.session, self.vault, list(requests.values()), people)
-        for _, member in joins:
+        memberships = prepare_new_memberships(self.session, self.vault, list(requests.values()), people)
+        for _, member in memberships:
             member.imported_on = today
         matches = lookup.matches if lookup else None
-        rules = JoinRules(self.session, self.tree, joins, self.reaches, matches)
+        rules = NewMembershipRules(self.session, self.tree, memberships, self.reaches, matches)
         return rules, dict(zip(requests, rules.accept_all(), strict=True))

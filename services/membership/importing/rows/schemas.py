@@ -11,14 +11,14 @@ from infra.validation.fields import UnitCode, Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import provided_fields, schema_of
 from services.membership.importing.files.findings import Rejected
-from services.membership.member_details.events import LEAVE_REASONS
+from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.member import SIDE_ORGANISATIONS
 from services.membership.member_details.schemas import MemberPatch, MemberRequest
 
 OWN_FIELDS = ("posts", "post_started_on", "is_name_partial", "has_left")
 """A row's fields that are no fields of a member."""
 
-LEAVE_FIELDS = ("left_on", "reason", "has_left")
+DEPARTURE_FIELDS = ("left_on", "reason", "has_left")
 
 MEMBER_KEYS: tuple[str, ...] = ("id", "member_number", "email", "phone")
 if PROGRAMME.country.personal_number:
@@ -59,7 +59,7 @@ class RegisterRow(MemberPatch):
     source: Annotated[str | None, Word(*SOURCES)] = None
     prospect_id: UUID | None = None
     left_on: date | None = None
-    reason: Annotated[str | None, Word(*LEAVE_REASONS)] = None
+    reason: Annotated[str | None, Word(*DEPARTURE_REASONS)] = None
     posts: list[RowPost] | None = None
     post_started_on: date | None = None
     is_name_partial: bool = False
@@ -80,7 +80,7 @@ class RegisterRow(MemberPatch):
             name: value for name, value in fields if value is not None and name not in OWN_FIELDS
         }
 
-    def as_join(self) -> MemberRequest:
+    def as_member_request(self) -> MemberRequest:
         """Convert the row to a MemberRequest. Raises Rejected without a name or a unit."""
         text = "No member matches this row, and a new one needs this field."
         if not self.name:

@@ -89,14 +89,14 @@ class StaleCells:
             cells["unit"] = member.unit
         if row.joined_on and str(first_day(row.joined_on)) in replaced.get("joined_on", ()):
             cells |= {"joined_on": None, "source": None}
-        if _is_stale_leave(member, row, replaced.get("left_on", ())):
-            cells |= {"left_on": member.left_on, "reason": member.leave_reason, "has_left": False}
+        if _is_stale_departure(member, row, replaced.get("left_on", ())):
+            cells |= {"left_on": member.left_on, "reason": member.departure_reason, "has_left": False}
             if member.left_on:
                 cells["unit"] = member.unit
         return cells
 
 
-def _is_stale_leave(member: Member, row: RegisterRow, formers: Collection[str]) -> bool:
+def _is_stale_departure(member: Member, row: RegisterRow, formers: Collection[str]) -> bool:
     """An empty text among the `formers` says that the person was a member."""
     if row.left_on:
         return str(row.left_on) in formers
@@ -107,7 +107,7 @@ def _is_stale_leave(member: Member, row: RegisterRow, formers: Collection[str]) 
 
 def _has_paid_late(member: Member, row: RegisterRow) -> bool:
     """Such a row is rejected, so that a registrar sees it and can void the leave."""
-    if member.leave_reason != "unpaid" or not row.paid_until:
+    if member.departure_reason != "unpaid" or not row.paid_until:
         return False
     day = last_day(row.paid_until)
     return day >= clock.today() and day != member.paid_until

@@ -31,7 +31,7 @@ from services.membership.importing.rows.matching import (
 )
 from services.membership.importing.rows.new_members import NewMembers
 from services.membership.importing.rows.posts import RowPosts
-from services.membership.importing.rows.schemas import LEAVE_FIELDS, RegisterRow
+from services.membership.importing.rows.schemas import DEPARTURE_FIELDS, RegisterRow
 from services.membership.importing.rows.stale_cells import StaleCells
 from services.membership.member_details.identities import (
     Duplicate,
@@ -48,7 +48,7 @@ from services.membership.register.fee_system.changes import PLAIN_FIELDS, delete
 from services.membership.register.updates import GUARDED_FIELDS
 
 MEMBERSHIP_FIELDS = ("unit", "joined_on", "source", "left_on", "reason")
-LEAVING = ("leaves", "no_leaving_day", "no_reason")
+LEAVING = ("departures", "no_leaving_day", "no_reason")
 """The causes of the findings about a leave."""
 
 GUESSED_REASONS = ("own_request", "unpaid")
@@ -130,14 +130,14 @@ class RegisterImport:
         requests = {}
         for n, row in rows.items():
             try:
-                requests[n] = self._with_leave(n, self._with_token(row), None).as_join()
+                requests[n] = self._with_departure(n, self._with_token(row), None).as_member_request()
             except Rejected as problem:
                 outcomes[n] = Outcome(new_id(), problem=problem)
         if not requests:
             return outcomes
-        joins = NewMembers(self.session, self.tree, self.vault, self.reaches, lookup)
+        newcomers = NewMembers(self.session, self.tree, self.vault, self.reaches, lookup)
         holders = {n for n, row in rows.items() if row.posts}
-        results = joins.preview(requests, holders) if self.preview else joins.store(requests)
+        results = newcomers.preview(requests, holders) if self.preview else newcomers.store(requests)
         again = {}
         for n, outcome in results.items():
             outcomes[n] = outcome
@@ -147,15 +147,15 @@ class RegisterImport:
                 self.findings[n].append(Finding("no_joining_day", "joined_on"))
         return outcomes | self._join(again)
 
-    def _with_leave(self, n: int, row: RegisterRow, member: Member | None) -> RegisterRow:
+    def _with_departure(self, n: int, row: RegisterRow, member: Member | None) -> RegisterRow:
         """Complete a leave that lacks its day or its reason, first from what the register knows."""
         if not (row.left_on or row.reason or row.has_left):
             return row
         left_on, reason = row.left_on, row.reason
         if member and member.left_on and not is_rejoin(member, row):
-            left_on, reason = left_on or member.left_on, reason or member.leave_reason
-        elif member and self._ask(n, Finding("leaves", "left_on", choices=["end", SKIP])) == SKIP:
-            return row.without(*LEAVE_FIELDS)
+            left_on, reason = left_on or member.left_on, reason or member.departure_reason
+        elif member and self._ask(n, Finding("departures", "left_on", choices=["end", SKIP])) == SKIP:
+            return row.without(*DEPARTURE_FIELDS)
         if not left_on:
             self.findings[n].append(Finding("no_leaving_day", "left_on"))
         reason = reason or self._ask(n, Finding("no_reason", "reason", choices=GUESSED_REASONS))
@@ -183,9 +183,9 @@ class RegisterImport:
             return None
         cause = "guarded" if is_guarded else "impossible"
         self.findings[n] += [Finding(cause, name) for name in faults]
-        if not set(faults).isdisjoint(LEAVE_FIELDS):
+        if not set(faults).isdisjoint(DEPARTURE_FIELDS):
             self.findings[n] = [each for each in self.findings[n] if each.cause not in LEAVING]
-            faults += LEAVE_FIELDS
+            faults += DEPARTURE_FIELDS
         return row.without(*faults)
 
     def _reconcile(self, n: int, member: Member, row: RegisterRow) -> Outcome[Member]:
@@ -194,7 +194,7 @@ class RegisterImport:
         row, warnings = self.stale_cells.remove(member, row)
         self.findings[n] += warnings
         had_number = member.member_number_index is not None
-        trimmed: RegisterRow | None = self._with_leave(n, row, member)
+        trimmed: RegisterRow | None = self._with_departure(n, row, member)
         while trimmed:
             try:
                 is_changed = bool(self._differences(member, trimmed)) and self._apply(

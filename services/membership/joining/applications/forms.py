@@ -52,7 +52,7 @@ MAX_PER_CLIENT_IN_FULL_UNIT = 3
 """A full unit stays open to clients with few forms, so that a robot cannot close it to others."""
 
 
-MAX_DAILY_JOINS_PER_CLIENT = 100
+MAX_DAILY_NEW_MEMBERSHIPS_PER_CLIENT = 100
 """Further applicants wait for a registrar, since a robot can have any number of mailboxes."""
 
 
@@ -184,9 +184,9 @@ def check_unconfirmed_limits(session: Session, unit: str, client_index: bytes) -
         raise error
 
 
-def has_too_many_joins(session: Session, client_index: bytes | None) -> bool:
+def has_too_many_new_memberships(session: Session, client_index: bytes | None) -> bool:
     has_joined = (Application.client_index == client_index) & (Application.status == "joined")
-    return _count_recent_forms(session, has_joined) >= MAX_DAILY_JOINS_PER_CLIENT
+    return _count_recent_forms(session, has_joined) >= MAX_DAILY_NEW_MEMBERSHIPS_PER_CLIENT
 
 
 def free_mailbox_index(session: Session, vault: Vault, email: str, client: bytes) -> bytes | None:

@@ -90,7 +90,7 @@ def upgrade() -> None:
         sa.Column("prospect_id", sa.Uuid),
         sa.Column("moved_on", sa.Date),
         sa.Column("left_on", sa.Date),
-        sa.Column("leave_reason", sa.String(20)),
+        sa.Column("departure_reason", sa.String(20)),
         sa.Column("interests", sa.JSON, nullable=False),
         sa.Column("competences", sa.JSON, nullable=False),
         sa.Column("personal", sa.LargeBinary, nullable=False),
@@ -142,7 +142,7 @@ def upgrade() -> None:
     op.create_index(
         "member_by_merge", "member", ["merged_into"], **where("merged_into IS NOT NULL")
     )
-    op.create_index("member_by_leave", "member", ["left_on"], **where("left_on IS NOT NULL"))
+    op.create_index("member_by_departure", "member", ["left_on"], **where("left_on IS NOT NULL"))
     op.create_index(
         "member_by_personal_number_index",
         "member",
@@ -223,7 +223,7 @@ def upgrade() -> None:
         sa.Column("experience", sa.String(1000)),
         sa.Column("revision", sa.Integer),
         sa.Column("voided", sa.Boolean, nullable=False, server_default=sa.false()),
-        sa.Column("ended_by_leave", sa.Date),
+        sa.Column("ended_by_departure", sa.Date),
         sa.Column("is_start_known", sa.Boolean, nullable=False, server_default=sa.true()),
         sa.Column("veteran", sa.Boolean),
     )
@@ -487,7 +487,7 @@ def upgrade() -> None:
         sa.Column("started_on", sa.Date, nullable=False),
         sa.Column("ended_on", sa.Date),
         sa.Column("sender", sa.LargeBinary),
-        sa.Column("ended_by_leave", sa.Date),
+        sa.Column("ended_by_departure", sa.Date),
     )
     op.create_index("mentorship_by_day", "mentorship", ["started_on", "id"])
     op.create_index("mentorship_by_mentor", "mentorship", ["mentor_id"])
@@ -562,8 +562,8 @@ def upgrade() -> None:
         sa.Column("reason", sa.String(20), nullable=False),
     )
     op.create_index("past_membership_by_unit", "past_membership", ["unit", "joined_on", "left_on"])
-    op.create_index("past_membership_by_join", "past_membership", ["joined_on"])
-    op.create_index("past_membership_by_leave", "past_membership", ["left_on"])
+    op.create_index("past_membership_by_start", "past_membership", ["joined_on"])
+    op.create_index("past_membership_by_departure", "past_membership", ["left_on"])
     op.create_table(
         "prospect",
         sa.Column("id", sa.Uuid, primary_key=True),

@@ -112,7 +112,7 @@ def get_recipients(
     people = find_people(
         session,
         request.person_ids,
-        despite_leave=request.despite_leave,
+        despite_departure=request.despite_departure,
         despite_death=request.despite_death,
     )
     households = _find_households(session, people.values())
@@ -144,7 +144,7 @@ def _find_households(session: Session, people: Iterable[Person]) -> dict[bytes |
 
 
 def find_people(
-    session: Session, ids: Collection[UUID], *, despite_leave: bool, despite_death: bool = False
+    session: Session, ids: Collection[UUID], *, despite_departure: bool, despite_death: bool = False
 ) -> dict[UUID, Person]:
     """Return the current members and prospects. A prospect who joined maps to the member.
 
@@ -156,9 +156,9 @@ def find_people(
         Member.personal,
         Member.email_index,
         has_bounced(Member.id, Member.email_index),
-    ).where(Member.status.in_(("member", "left")) if despite_leave else Member.is_current())
-    if despite_leave and not despite_death:
-        members = members.where(Member.leave_reason.is_distinct_from("death"))
+    ).where(Member.status.in_(("member", "left")) if despite_departure else Member.is_current())
+    if despite_departure and not despite_death:
+        members = members.where(Member.departure_reason.is_distinct_from("death"))
     rows = session.execute(members.where(Member.id.in_(ids)))
     people = {row[0]: Person(True, *row) for row in rows}
     others = set(ids) - people.keys()

@@ -19,7 +19,7 @@ from infra.domain.texts import TEXTS
 from infra.validation.fields import UnitCode, Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import Paging, UnitQuery
-from services.membership.member_details.events import LEAVE_REASONS
+from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.member import Member, personal_values
 from services.membership.member_details.permissions import EXPORT_SCOPE, PERSONAL_SCOPE
 from services.membership.member_details.vault import Vault
@@ -81,7 +81,7 @@ class FeeSystemChange:
     """The personal number, if the programme has such numbers."""
     left_on: date | None = None
     """The day on which the member left."""
-    reason: Annotated[str | None, Word(*LEAVE_REASONS)] = None
+    reason: Annotated[str | None, Word(*DEPARTURE_REASONS)] = None
     """Why the member left."""
 
 
@@ -150,7 +150,7 @@ def send_changes(
             member_number=personal.get("member_number"),
             is_new=member.id in joiners and member.status == "member",
             changed=[name for name in fields if name in changed[member.id]],
-            reason=member.leave_reason if "left_on" in fields else None,
+            reason=member.departure_reason if "left_on" in fields else None,
             **values | {"joined_on": member.joined, RETIRED_NUMBERS: sorted(retired[member.id])},
         )
         items.append(change_of_member)
@@ -171,7 +171,7 @@ def row_of(tree: Tree, change: FeeSystemChange, columns: Sequence[str]) -> list[
     words = {
         "change": HEADINGS["joiner"] if change.is_new else changed,
         "unit_name": tree.check_known(change.unit).name,
-        "reason": change.reason and TEXTS["leave_reasons"][change.reason].partition(",")[0],
+        "reason": change.reason and TEXTS["departure_reasons"][change.reason].partition(",")[0],
         RETIRED_NUMBERS: ", ".join(change.retired_numbers),
         "id": str(change.id),
     }

@@ -27,7 +27,7 @@ from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import from_attributes
 from services.membership.member_details.contact_flags import has_bounced, refuses_calls
-from services.membership.member_details.events import LEAVE_REASONS
+from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.member import HOME_KINDS, Member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import InterestQuery, VocabularyText, has_word
@@ -122,7 +122,7 @@ class ListedDetails:
     email: str | None
     email_bounced: bool
     do_not_call: bool
-    reason: Annotated[str | None, Word(*LEAVE_REASONS)]
+    reason: Annotated[str | None, Word(*DEPARTURE_REASONS)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -267,7 +267,7 @@ def describe_members(
             email=personal.get("email"),
             email_bounced=email_bounced,
             do_not_call=do_not_call,
-            reason=member.leave_reason,
+            reason=member.departure_reason,
         )
         described[member.id] = from_attributes(
             ListedMember,

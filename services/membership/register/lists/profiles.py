@@ -20,7 +20,7 @@ from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Pro
 from services.membership.joining.prospects.queries import decrypt_prospect
 from services.membership.joining.prospects.schemas import ProspectResponse
 from services.membership.joining.prospects.use_cases import prospect_revision
-from services.membership.member_details.events import LEAVE_REASONS, Source
+from services.membership.member_details.events import DEPARTURE_REASONS, Source
 from services.membership.member_details.member import STATUSES, Member
 from services.membership.member_details.permissions import CONTACTS_SCOPE, Reaches
 from services.membership.member_details.queries import decrypt_member
@@ -105,7 +105,7 @@ class MemberProfile:
     assignments: list[ProfileAssignment]
     mentor: RelatedMember | None
     recruiter: RelatedMember | None
-    reason: Annotated[str | None, Word(*LEAVE_REASONS)]
+    reason: Annotated[str | None, Word(*DEPARTURE_REASONS)]
     paid_until: date | None
     to_call: PersonToCall | None
     personal: PersonalResponse | None

@@ -37,7 +37,7 @@ from services.membership.member_details.vocabulary import (
     list_words,
 )
 from services.membership.posts.willingness import TaskConsent, WillingnessRequest, set_consent
-from services.membership.register.memberships import LeaveRequest, end_membership
+from services.membership.register.memberships import DepartureRequest, end_membership
 from services.membership.register.own_pages import details, leaders, new_address, tasks
 from services.membership.register.own_pages.details import acting_for_self, describe_self
 from services.membership.register.updates import update_member
@@ -166,7 +166,7 @@ class OwnPageEntrypoints(EntrypointsBase):
 
         The holder of a post must have just used their passkey.
         """
-        request = LeaveRequest(left_on=clock.today(), reason="own_request")
+        request = DepartureRequest(left_on=clock.today(), reason="own_request")
         with acting_for_self(session) as member:
             if member.previous_left_on == request.left_on:
                 raise Conflict(

@@ -102,7 +102,7 @@ def upgrade() -> None:
     op.create_index("enrolment_by_state", "enrolment", ["session_id", "state", "number"])
     op.create_index("enrolment_by_member", "enrolment", ["member_id"])
     op.create_table(
-        "join_seen",
+        "membership_start",
         sa.Column("member_id", sa.Uuid, primary_key=True),
         sa.Column("event_id", sa.Uuid, primary_key=True),
         sa.Column("joined_on", sa.Date, nullable=False),
@@ -111,7 +111,7 @@ def upgrade() -> None:
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
     )
     op.create_table(
-        "leave_seen",
+        "membership_end",
         sa.Column("member_id", sa.Uuid, primary_key=True),
         sa.Column("left_on", sa.Date, primary_key=True),
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),

@@ -141,7 +141,7 @@ def test_cell_is_tidied_or_left_out(texts: dict, values: dict) -> None:
         ("Orsak", "Obetald", {"reason": "unpaid"}),
     ],
 )
-def test_header_says_whether_cell_is_a_leave(header: str, text: str, values: dict) -> None:
+def test_header_says_whether_cell_is_a_departure(header: str, text: str, values: dict) -> None:
     cells = read(header, reason=text)
     assert (cells.values, cells.findings) == (values, [])
 

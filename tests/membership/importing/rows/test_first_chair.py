@@ -5,7 +5,7 @@ import pytest
 from infra.database import Database
 from services.membership.importing.rows.first_chair import SETUP, is_same_name
 from services.membership.member_details.vault import Vault
-from tests.membership.factories.imports import LEAVE, Register
+from tests.membership.factories.imports import DEPARTURE, Register
 
 CHAIR = {"name": "Kristina Öberg", "email": "oberg@example.org", "unit": "1266"}
 ROW = {**CHAIR, "joined_on": "1998-05-04", "member_number": "7003"}
@@ -49,4 +49,4 @@ def test_relative_with_same_address_is_not_the_chair(register: Register) -> None
 
 
 def test_row_of_a_former_member_is_no_first_row(register: Register) -> None:
-    assert register.status({**ROW, **LEAVE, "name": "Christina Oberg"}) == "created"
+    assert register.status({**ROW, **DEPARTURE, "name": "Christina Oberg"}) == "created"

@@ -15,7 +15,7 @@ from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree, register_unit
 from services.membership.register.updates import update_member
 from tests.membership.concurrency import locked
-from tests.membership.factories.imports import LEAVE, Register
+from tests.membership.factories.imports import DEPARTURE, Register
 from tests.membership.factories.members import (
     Row,
     personal_number_of,
@@ -53,7 +53,7 @@ DIFFERENCES: list[Row] = [
     {"unit": "0180"},
     {"joined_on": "2021-02-02"},
     {"source": "union"},
-    LEAVE,
+    DEPARTURE,
 ]
 
 
@@ -82,13 +82,13 @@ def test_row_with_another_id_is_rejected_whole(register: Register) -> None:
     ("stored", "row", "status", "findings"),
     [
         ({}, {"prospect_id": str(uuid4())}, "exists", ["impossible:prospect_id"]),
-        ({}, {"left_on": "2024-12-01"}, "changed", ["leaves", "no_reason"]),
-        ({}, {"reason": "death"}, "changed", ["leaves", "no_leaving_day:left_on"]),
-        ({}, {**LEAVE, "left_on": "2999-01-01"}, "exists", ["impossible:left_on"]),
-        ({}, {**LEAVE, "joined_on": "2025-01-01"}, "changed", ["leaves", "impossible:joined_on"]),
+        ({}, {"left_on": "2024-12-01"}, "changed", ["departures", "no_reason"]),
+        ({}, {"reason": "death"}, "changed", ["departures", "no_leaving_day:left_on"]),
+        ({}, {**DEPARTURE, "left_on": "2999-01-01"}, "exists", ["impossible:left_on"]),
+        ({}, {**DEPARTURE, "joined_on": "2025-01-01"}, "changed", ["departures", "impossible:joined_on"]),
         ({"birth_date": "1990"}, {"joined_on": "1980"}, "exists", ["impossible:joined_on"]),
         ({}, {"joined_on": "2020"}, "exists", []),
-        ({**LEAVE, "reason": "death"}, {"left_on": "2024-12-01"}, "exists", []),
+        ({**DEPARTURE, "reason": "death"}, {"left_on": "2024-12-01"}, "exists", []),
     ],
 )
 def test_incomplete_or_impossible_cell_is_reported(
@@ -129,10 +129,10 @@ def test_member_number_alone_identifies_member_for_update(register: Register) ->
 @pytest.mark.parametrize(
     ("before", "row", "events", "state"),
     [
-        ({}, LEAVE, ["member_left"], ("left", "1266", "2020-01-01")),
+        ({}, DEPARTURE, ["member_left"], ("left", "1266", "2020-01-01")),
         (
             {},
-            {**LEAVE, "unit": "0180"},
+            {**DEPARTURE, "unit": "0180"},
             ["member_transferred", "member_left"],
             ("left", "0180", "2020-01-01"),
         ),
@@ -143,25 +143,25 @@ def test_member_number_alone_identifies_member_for_update(register: Register) ->
             ("member", "1266", "2021-02-02"),
         ),
         (
-            LEAVE,
+            DEPARTURE,
             {"joined_on": "2025-03-03", "unit": "0180", "paid_until": "2030-12-31"},
             ["member_joined"],
             ("member", "0180", "2025-03-03"),
         ),
         (
-            LEAVE,
+            DEPARTURE,
             {"joined_on": "2025-03-03", "left_on": "2025-06-06", "reason": "death"},
             ["member_joined", "member_left"],
             ("left", "1266", "2025-03-03"),
         ),
         (
-            LEAVE,
+            DEPARTURE,
             {"left_on": "2024-11-01", "reason": "death"},
             ["membership_voided", "member_joined", "member_left"],
             ("left", "1266", "2020-01-01"),
         ),
     ],
-    ids=["leave", "move_and_leave", "joining_day", "return", "return_and_leave", "other_leave"],
+    ids=["leave", "move_and_leave", "joining_day", "return", "return_and_leave", "other_departure"],
 )
 def test_each_kind_of_update_publishes_expected_events(
     any_database: Database,
@@ -201,15 +201,15 @@ def test_same_move_twice_on_one_day_is_left_out(register: Register) -> None:
 @pytest.mark.parametrize("row", [person(), {"member_number": "7003", "paid_until": "2030-12-31"}])
 def test_outdated_row_does_not_reactivate_former_member(register: Register, row: Row) -> None:
     member = register.add(person())
-    register.store(person(**LEAVE))
+    register.store(person(**DEPARTURE))
 
     assert "left on 2024-12-01" in register.errors(row)["left_on"][0]
     assert register.read(member, "status") == ("left",)
 
 
-@pytest.mark.parametrize("row", [person(), person(**LEAVE), {"member_number": "7003", **LEAVE}])
+@pytest.mark.parametrize("row", [person(), person(**DEPARTURE), {"member_number": "7003", **DEPARTURE}])
 def test_outdated_row_is_rejected_after_member_rejoins(register: Register, row: Row) -> None:
-    register.add(person(**LEAVE))
+    register.add(person(**DEPARTURE))
     assert register.status(person(joined_on="2025-03-03")) == "changed"
 
     assert "earlier membership" in str(register.errors(row))
@@ -218,7 +218,7 @@ def test_outdated_row_is_rejected_after_member_rejoins(register: Register, row: 
 @pytest.mark.parametrize(
     ("stored", "row", "field"),
     [
-        ({**LEAVE, "reason": "death"}, {"joined_on": TODAY}, "joined_on"),
+        ({**DEPARTURE, "reason": "death"}, {"joined_on": TODAY}, "joined_on"),
         ({}, {"name": "Eva Annan"}, "name"),
         (
             {"personal_number": personal_number_of("19600101")},
@@ -244,7 +244,7 @@ def test_row_matching_two_different_members_is_rejected(register: Register) -> N
 
 
 def test_later_row_finds_member_created_in_same_batch(register: Register) -> None:
-    rows = [person(), person(), {"member_number": "7003", **LEAVE}]
+    rows = [person(), person(), {"member_number": "7003", **DEPARTURE}]
     assert [each.status for each in register.store(*rows)] == ["created", "exists", "changed"]
 
 
@@ -266,7 +266,7 @@ def test_erased_person_can_return_only_with_new_join_date(
     register.erase(member)
     yesterday = (clock.today() - timedelta(days=1)).isoformat()
 
-    for old in (row, {**row, **LEAVE}, {**row, "unit": "0180", "joined_on": yesterday}):
+    for old in (row, {**row, **DEPARTURE}, {**row, "unit": "0180", "joined_on": yesterday}):
         assert "was erased" in register.errors(old)["joined_on"][0]
     assert register.add({**row, "joined_on": TODAY}) != member
     assert "was erased" in register.errors(row)["joined_on"][0]
@@ -279,14 +279,14 @@ def test_erased_member_cannot_be_reimported_on_day_of_leaving(register: Register
 
 
 def test_row_with_id_of_erased_member_is_rejected(register: Register) -> None:
-    row = person(id=str(uuid4()), **LEAVE)
+    row = person(id=str(uuid4()), **DEPARTURE)
     register.erase(register.add(row))
     assert "was erased" in register.errors(row)["id"][0]
 
 
 def test_merged_duplicate_is_rejected_before_and_after_erasure(register: Register) -> None:
     duplicate = person(member_number="8", joined_on="2021-01-01")
-    member = register.add(person(**LEAVE))
+    member = register.add(person(**DEPARTURE))
     register.merge(register.add(duplicate), member)
 
     assert "was merged" in str(register.errors({**duplicate, "paid_until": "2030-12-31"}))
@@ -298,7 +298,7 @@ def test_merged_duplicate_is_rejected_before_and_after_erasure(register: Registe
 def test_erased_person_cannot_be_reimported_without_member_number(
     register: Register, contact: Row
 ) -> None:
-    register.erase(register.add(person(**contact, **LEAVE)))
+    register.erase(register.add(person(**contact, **DEPARTURE)))
     assert "was erased" in str(register.errors(person(member_number=None, **contact)))
 
 
@@ -311,7 +311,7 @@ def test_merged_duplicate_cannot_be_reimported_with_different_join_date(register
     ("stored", "other"),
     [
         ({}, {"name": "Eva Provsson"}),
-        (LEAVE, {"name": "Eva Provsson"}),
+        (DEPARTURE, {"name": "Eva Provsson"}),
         (
             {"personal_number": personal_number_of("19600101")},
             {"personal_number": personal_number_of("19700101")},

@@ -16,8 +16,8 @@ from services.membership.joining.prospects.schemas import ProspectsQuery
 from services.membership.joining.prospects.use_cases import register_prospect
 from services.membership.member_details.permissions import reaches_all
 from services.membership.member_details.vault import Vault
-from services.membership.register import joins as members_joins
-from services.membership.register.joins import join_all
+from services.membership.register import new_memberships
+from services.membership.register.new_memberships import join_all
 from services.membership.register.segments.counting import (
     Tally,
     begin_run,
@@ -75,7 +75,7 @@ def test_prospect_cannot_be_contacted_while_joining(
 
     def join(session: Session) -> None:
         tree = locked_tree(session)
-        members_joins.join(session, tree, join_request(unit="0003", prospect_id=prospect.id), vault)
+        new_memberships.join(session, tree, join_request(unit="0003", prospect_id=prospect.id), vault)
 
     def ask(session: Session) -> None:
         contact_prospect(session, get_prospect(session, prospect.id, lock=True), ask_request(DAY))

@@ -12,7 +12,7 @@ from infra.database import Database
 from infra.domain.organisation.units import VersionCache, load_tree
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.register.joins import join, join_all
+from services.membership.register.new_memberships import join, join_all
 from services.membership.register.segments.counting import (
     SegmentRun,
     members_to_count,

@@ -17,9 +17,9 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import UnionRequest
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.register.joins import join_all
+from services.membership.register.new_memberships import join_all
 from services.membership.register.memberships import (
-    LeaveRequest,
+    DepartureRequest,
     TransferRequest,
     end_membership,
     transfer_member,
@@ -202,7 +202,7 @@ def test_former_members_are_not_counted(database: Database, vault: Vault) -> Non
             end_membership(
                 session,
                 locked(session, Member, member.id),
-                LeaveRequest(left_on=TODAY, reason="unpaid"),
+                DepartureRequest(left_on=TODAY, reason="unpaid"),
             )
 
     count(database, vault)

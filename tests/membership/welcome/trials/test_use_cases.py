@@ -275,7 +275,7 @@ def test_payment_still_counts_after_leaving_and_rejoining(party: Party) -> None:
     assert party.result() == [(1, 6), (0, 6)]
 
 
-def test_erased_leaver_counts_as_not_staying(party: Party) -> None:
+def test_erased_former_member_counts_as_not_staying(party: Party) -> None:
     party.start(outcome="stayed")
     erased, left_later, returned_later, *_ = party.join(12)
     party.today = day(10)

@@ -43,7 +43,7 @@ export const feeSystemButtons = (unit, count, hasDetails) => [
 /**
  * Ends one membership after another. One that is refused, such as a post holder's, stops no other.
  * @param {{id: string, name: string}[]} members
- * @param {Membership["LeaveRequest"]} body
+ * @param {Membership["DepartureRequest"]} body
  */
 async function endAll(members, body) {
   /** @type {string[]} */

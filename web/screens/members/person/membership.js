@@ -85,7 +85,7 @@ export async function move(member, session) {
 }
 
 /** @type {(member: Member, left_on: string, revision: string) => Promise<Membership["RestoredMemberResponse"]>} */
-const voidLeave = (member, left_on, revision) =>
+const voidDeparture = (member, left_on, revision) =>
   post("/membership/members/{member_id}/leave/void", { path: pathOf(member), body: { left_on, revision } });
 
 /** @param {Member} member */
@@ -99,7 +99,7 @@ export const end = (member) =>
     save: async (values) => {
       const body = { left_on: values.text("left_on"), reason: reasonIn(values), revision: member.revision };
       const { revision } = await post("/membership/members/{member_id}/leave", { path: pathOf(member), body });
-      return { done: t("person.ended"), undo: () => voidLeave(member, body.left_on, revision) };
+      return { done: t("person.ended"), undo: () => voidDeparture(member, body.left_on, revision) };
     },
   });
 
@@ -108,7 +108,7 @@ export function restore(member, leftOn) {
   const consequence = t("person.restore_consequence", { name: nameOf(member), day: formatDay(leftOn) });
   const action = t("person.restore");
   const change = async () => {
-    const { length: count } = (await voidLeave(member, leftOn, member.revision)).not_restored;
+    const { length: count } = (await voidDeparture(member, leftOn, member.revision)).not_restored;
     return { done: count ? t("person.restored_partly", { count }) : t("person.restored") };
   };
   return askAndAct({ title: action, consequence, action, isDestructive: false }, change);

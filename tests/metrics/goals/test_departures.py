@@ -37,7 +37,7 @@ def goals(system: System, unit: str, scopes: str, token_unit: str) -> set[str]:
         ("metrics:read", "SE", {"SE", "skane", "1280", "1281"}),
     ],
 )
-def test_reading_leavers_needs_membership_scope_or_party_wide_token(
+def test_reading_departures_needs_membership_scope_or_party_wide_token(
     system: System, scopes: str, token_unit: str, read: set[str]
 ) -> None:
     units = ("SE", "skane", "1280", "1281")
@@ -55,7 +55,7 @@ def test_reading_leavers_needs_membership_scope_or_party_wide_token(
     assert exported & set(units) == read - {"SE"}
 
 
-def test_comparing_leavers_between_units_needs_party_wide_token(system: System) -> None:
+def test_comparing_departures_between_units_needs_party_wide_token(system: System) -> None:
     for path in UNITS_BELOW:
         refused = get(system, path.format("SE"), OFFICER, "skane")
         assert refused.status_code == 403
@@ -69,7 +69,7 @@ def test_grafana_lists_only_goals_with_district_data() -> None:
     assert 'unit!="$root"' in queries["goal"]
 
 
-def test_prometheus_exports_leaver_count_only_for_whole_party(system: System) -> None:
+def test_prometheus_exports_departure_count_only_for_whole_party(system: System) -> None:
     gauges = system.call("GET", "metrics", "/prometheus").text.splitlines()
     values = [line for line in gauges if line.startswith("samtal_goal_value")]
     assert {'unit="SE"' in line for line in values if "members_left" in line} == {True}

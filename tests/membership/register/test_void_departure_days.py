@@ -6,10 +6,10 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.posts.assignments import start_assignment
-from services.membership.register.corrections import void_leave
-from services.membership.register.joins import join
+from services.membership.register.corrections import void_departure
+from services.membership.register.new_memberships import join
 from services.membership.register.memberships import (
-    LeaveRequest,
+    DepartureRequest,
     RejoinRequest,
     end_membership,
     rejoin_member,
@@ -29,19 +29,19 @@ def test_undoing_departure_does_not_affect_assignments_of_earlier_membership(
         end_membership(
             session,
             locked(session, Member, member_id),
-            LeaveRequest(left_on=date(2024, 2, 1), reason="unpaid"),
+            DepartureRequest(left_on=date(2024, 2, 1), reason="unpaid"),
         )
         rejoin = RejoinRequest(unit="1280", joined_on=date(2024, 8, 1), source="digital")
         rejoin_member(session, tree, locked(session, Member, member_id), rejoin)
         end_membership(
             session,
             locked(session, Member, member_id),
-            LeaveRequest(left_on=date(2025, 1, 1), reason="unpaid"),
+            DepartureRequest(left_on=date(2025, 1, 1), reason="unpaid"),
         )
         clear_published(session)
 
         member = get_row(session, Member, member_id)
-        void_leave(session, tree, member, date(2025, 1, 1), lambda unit: None)
+        void_departure(session, tree, member, date(2025, 1, 1), lambda unit: None)
 
     assert {name for name, _ in published_events(database)} == {
         "membership_voided",

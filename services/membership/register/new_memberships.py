@@ -1,4 +1,4 @@
-"""Registers new members, in three steps: `prepare_joins`, `JoinRules` and `store_joins`.
+"""Registers new members, in three steps: `prepare_new_memberships`, `NewMembershipRules` and `store_new_memberships`.
 
 Admissions, imports and their previews combine the same steps in their own modules.
 """
@@ -61,7 +61,7 @@ RECENT_DAYS = 30
 """The maximum age of a join date, in days, for callers without `membership:write`."""
 
 
-class Join(NamedTuple):
+class NewMembership(NamedTuple):
     """A request, and the unsaved member that it describes."""
 
     request: MemberRequest
@@ -80,10 +80,10 @@ def join(
     `created` is False for a replayed request. Raises Duplicate if the person matches a current or
     former member who is visible to the caller.
     """
-    [new] = prepare_joins(session, vault, [request])
-    member, created = JoinRules(session, tree, [new], reaches).accept(new)
+    [new] = prepare_new_memberships(session, vault, [request])
+    member, created = NewMembershipRules(session, tree, [new], reaches).accept(new)
     if created:
-        store_joins(session, vault, [new])
+        store_new_memberships(session, vault, [new])
     return member, created
 
 
@@ -95,18 +95,18 @@ def join_all(
     reaches: Reaches = reaches_all,
 ) -> list[Outcome[Member]]:
     """Register a batch of members in order, with one outcome per request."""
-    rules = JoinRules(session, tree, prepare_joins(session, vault, requests), reaches)
+    rules = NewMembershipRules(session, tree, prepare_new_memberships(session, vault, requests), reaches)
     outcomes = rules.accept_all()
-    store_joins(session, vault, rules.accepted)
+    store_new_memberships(session, vault, rules.accepted)
     return outcomes
 
 
-def prepare_joins(
+def prepare_new_memberships(
     session: Session,
     vault: Vault,
     requests: Sequence[MemberRequest],
     people: Sequence[Indexes] = (),
-) -> list[Join]:
+) -> list[NewMembership]:
     """Take the lock that serialises joins, and build each request's member.
 
     `people` are the requests' blind indexes, if the caller has them already.
@@ -114,40 +114,40 @@ def prepare_joins(
     lock_identities(session)
     people = people or [identity_indexes_of(vault, personal_part(each)) for each in requests]
     pairs = zip(requests, people, strict=True)
-    joins = [Join(request, _new_member(vault, request, indexes)) for request, indexes in pairs]
-    without_id = [member for request, member in joins if request.id is None]
+    memberships = [NewMembership(request, _new_member(vault, request, indexes)) for request, indexes in pairs]
+    without_id = [member for request, member in memberships if request.id is None]
     stored = rows_by_id(session, Member, [member.id for member in without_id])
     for member in without_id:
         if member.id in stored and stored[member.id].digest != member.digest:
             # The derived id belongs to an erased member.
             member.id = new_id()
-    return joins
+    return memberships
 
 
-class JoinRules:
+class NewMembershipRules:
     """Decides who may join. The number of queries does not depend on the number of joins."""
 
     def __init__(
         self,
         session: Session,
         tree: Tree,
-        joins: Sequence[Join],
+        memberships: Sequence[NewMembership],
         reaches: Reaches = reaches_all,
         matches: Matches | None = None,
     ) -> None:
         """`matches` are those of all the people, if the caller has looked them up already."""
-        self.accepted: list[Join] = []
-        self._session, self._tree, self._joins = session, tree, joins
+        self.accepted: list[NewMembership] = []
+        self._session, self._tree, self._memberships = session, tree, memberships
         self._reaches = reaches
-        members = [member for _, member in joins]
+        members = [member for _, member in memberships]
         people = [identifying_indexes(member) for member in members]
         self._by_id = rows_by_id(session, Member, [member.id for member in members])
         self._matches = Matches(session, people) if matches is None else matches
         self._erased = ErasedPeople(session, people)
-        chosen_ids = [request.id for request, _ in joins if request.id]
+        chosen_ids = [request.id for request, _ in memberships if request.id]
         self._prospect_ids = _ids_of_prospects_alone(session, chosen_ids)
 
-    def accept(self, new: Join) -> tuple[Member, bool]:
+    def accept(self, new: NewMembership) -> tuple[Member, bool]:
         """Return (member, is new), or raise the refusal. A replay gets the earlier member."""
         request, member = new
         earlier = self._by_id.get(member.id)
@@ -171,7 +171,7 @@ class JoinRules:
 
     def accept_all(self) -> list[Outcome[Member]]:
         outcomes = []
-        for new in self._joins:
+        for new in self._memberships:
             try:
                 outcomes.append(Outcome(new.member.id, *self.accept(new)))
             except Problem as problem:
@@ -187,21 +187,21 @@ class JoinRules:
 
     @cached_property
     def _words(self) -> Words:
-        return known_words(self._session, [request for request, _ in self._joins])
+        return known_words(self._session, [request for request, _ in self._memberships])
 
     @cached_property
     def _prospects(self) -> ClaimedProspects:
-        ids = {request.prospect_id for request, _ in self._joins}
+        ids = {request.prospect_id for request, _ in self._memberships}
         return lock_prospects(self._session, ids, self._reaches)
 
 
-def store_joins(session: Session, vault: Vault, joins: Sequence[Join]) -> None:
-    """Store and publish the joins that `JoinRules` accepted."""
-    members = [member for _, member in joins]
+def store_new_memberships(session: Session, vault: Vault, memberships: Sequence[NewMembership]) -> None:
+    """Store and publish the joins that `NewMembershipRules` accepted."""
+    members = [member for _, member in memberships]
     if former_prospects := [member for member in members if member.prospect_id]:
         inherit_recruiters(session, former_prospects)
     insert_ignore(session, Member, members)
-    index_names(session, vault, {member.id: request.name for request, member in joins})
+    index_names(session, vault, {member.id: request.name for request, member in memberships})
     record_change_without_notice(session, [member.id for member in members], "registration")
     enrol_in_trial(session, members)
     if former_prospects:
@@ -210,7 +210,7 @@ def store_joins(session: Session, vault: Vault, joins: Sequence[Join]) -> None:
     outbox.append(session, *(_joined(member) for member in members if member.status == "member"))
 
 
-def check_recent_join(request: MemberRequest) -> None:
+def check_joined_recently(request: MemberRequest) -> None:
     """Raise Invalid if the join date is over RECENT_DAYS ago or `left_on` is set.
 
     This check is for callers without the scope `membership:write`.
@@ -237,7 +237,7 @@ def check_days_and_unit(tree: Tree, request: MemberRequest) -> None:
     check_open_unit(tree, request.unit, HOME_KINDS)
 
 
-def id_of_join(vault: Vault, request: MemberRequest) -> UUID:
+def id_of_new_member(vault: Vault, request: MemberRequest) -> UUID:
     return request.id or _choose_id(vault, request, _digest(vault, request))
 
 
@@ -275,7 +275,7 @@ def _new_member(vault: Vault, request: MemberRequest, indexes: Indexes) -> Membe
         confirmed_at=clock.now(),
         status="member" if request.left_on is None else "left",
         left_on=request.left_on,
-        leave_reason=request.reason,
+        departure_reason=request.reason,
         unpublished_until=request.left_on,
         has_code_name=False,
         personal=vault.encrypt(personal),

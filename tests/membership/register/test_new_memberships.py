@@ -18,7 +18,7 @@ from services.membership.member_details.schemas import UnionRequest
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree, register_unit
 from services.membership.register.memberships import (
-    LeaveRequest,
+    DepartureRequest,
     TransferRequest,
     end_membership,
     transfer_member,
@@ -271,7 +271,7 @@ def test_leaving_ends_membership_and_publishes_member_left(
     left, new = leave(database, member.id, date(2024, 9, 1), "own_request")
 
     assert new
-    assert (left.status, left.left_on, left.leave_reason) == (
+    assert (left.status, left.left_on, left.departure_reason) == (
         "left",
         date(2024, 9, 1),
         "own_request",
@@ -302,7 +302,7 @@ def test_leaving_again_with_different_date_or_reason_raises_conflict(
 
 
 @pytest.mark.parametrize("left_on", [date(2024, 5, 5), TOMORROW])
-def test_leave_date_must_be_between_join_date_and_today(
+def test_departure_date_must_be_between_join_date_and_today(
     database: Database, vault: Vault, left_on: date
 ) -> None:
     member, _ = register_member(database, vault, join_request())
@@ -342,5 +342,5 @@ def test_ending_membership_of_unknown_member_raises_not_found(database: Database
         end_membership(
             session,
             locked(session, Member, uuid4()),
-            LeaveRequest(left_on=date(2024, 9, 1), reason="unpaid"),
+            DepartureRequest(left_on=date(2024, 9, 1), reason="unpaid"),
         )

@@ -45,7 +45,7 @@ def event(name: str, member_id: UUID = ANNA, **fields: Any) -> Event[JoinedData 
 
 LEFT = event("member_left", left_on=DAY)
 REJOINED = event("member_joined", previous_left_on=DAY)
-LEAVE_VOIDED = event("member_joined", revision=1)
+DEPARTURE_VOIDED = event("member_joined", revision=1)
 
 
 @pytest.fixture
@@ -127,19 +127,19 @@ def test_signups_are_restored_when_departure_is_voided(
     session: Session, three_signups: list[Signup]
 ) -> None:
     free = sign_up(session, make_activity(session), member_id=ANNA)
-    deliver(session, LEFT, LEAVE_VOIDED, LEFT)
+    deliver(session, LEFT, DEPARTURE_VOIDED, LEFT)
     assert statuses([free, *three_signups]) == ["signed_up", "waiting", "signed_up", "waiting"]
 
 
 def test_signups_cancelled_in_earlier_membership_are_never_restored(
     session: Session, three_signups: list[Signup]
 ) -> None:
-    second_leave = event("member_left", left_on=DAY + timedelta(days=9))
-    deliver(session, LEFT, REJOINED, second_leave, LEAVE_VOIDED)
+    second_departure = event("member_left", left_on=DAY + timedelta(days=9))
+    deliver(session, LEFT, REJOINED, second_departure, DEPARTURE_VOIDED)
     assert statuses(three_signups) == ["cancelled", "signed_up", "waiting"]
 
 
-@pytest.mark.parametrize("later", [REJOINED, LEAVE_VOIDED])
+@pytest.mark.parametrize("later", [REJOINED, DEPARTURE_VOIDED])
 def test_outdated_departure_does_not_cancel_signup(
     session: Session, three_signups: list[Signup], later: Event[JoinedData | LeftData]
 ) -> None:
@@ -150,14 +150,14 @@ def test_outdated_departure_does_not_cancel_signup(
 def test_correcting_earlier_membership_does_not_cancel_current_signup(
     session: Session, three_signups: list[Signup]
 ) -> None:
-    old_leave = event("member_left", revision=1, left_on=DAY, rejoined=True)
-    deliver(session, event("member_joined", revision=1), old_leave)
+    old_departure = event("member_left", revision=1, left_on=DAY, rejoined=True)
+    deliver(session, event("member_joined", revision=1), old_departure)
     assert statuses(three_signups) == ["signed_up", "waiting", "waiting"]
 
 
 @pytest.mark.parametrize(
     "events",
-    list(permutations([LEFT, LEAVE_VOIDED, event("member_left", revision=1, left_on=DAY)])),
+    list(permutations([LEFT, DEPARTURE_VOIDED, event("member_left", revision=1, left_on=DAY)])),
 )
 def test_corrected_departure_cancels_signup_regardless_of_delivery_order(
     session: Session, three_signups: list[Signup], events: tuple[Event[JoinedData | LeftData], ...]

@@ -31,7 +31,7 @@ from infra.security.encryption import Cipher
 from services.membership.member_details.identities import index_names
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault, Vaults
-from services.membership.posts.willingness import TaskConsent
+from services.membership.roles.willingness import TaskConsent
 from services.membership.welcome.onboarding import Journey
 from tests.support import browser, process
 from tests.support.process import TIMEOUT_SECONDS, Running, eventually
@@ -89,7 +89,7 @@ def insert_members(session: Session, vault: Vault, random: Random, numbers: list
         names[members[-1]["id"]] = name
     insert_all(session, Member, members)
     index_names(session, vault, names)
-    ids, consent = list(names), {"tasks": True, "posts": False, "consent_at": clock.now()}
+    ids, consent = list(names), {"tasks": True, "offices": False, "consent_at": clock.now()}
     came = [{"member_id": each, "first_activity_on": clock.today()} for each in ids[::3]]
     insert_all(session, Journey, came)
     insert_all(session, TaskConsent, [{"member_id": each, **consent} for each in ids[::21]])
@@ -156,7 +156,7 @@ def appoint_chair(running: Running) -> str:
     person = {"name": "Sara Testberg", "email": "sara@example.se", "source": "import"}
     for path, body in {
         "/members": {"id": chair_id, "joined_on": today, **person},
-        "/assignments": {"member_id": chair_id, "role": "chair", "started_on": today},
+        "/roles": {"member_id": chair_id, "role": "chair", "started_on": today},
     }.items():
         running.call(
             "POST", "membership", path, {"unit": LARGEST_BRANCH, **body}

@@ -129,7 +129,7 @@ ConflictCode = Literal[
     "course_session_completed",
     "course_session_not_begun",
     "course_session_over",
-    "no_elected_role",
+    "no_elected_office",
     "prerequisite_missing",
     "study_plan_full",
     "too_many_enrolled",

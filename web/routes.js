@@ -432,21 +432,21 @@ const BOARD = {
   guide: "leadership",
   routes: [
     {
-      path: "/posts",
+      path: "/roles",
       title: "place.board",
       scope: "membership:appoint",
       tab: "tab.board",
       screen: () => import("./screens/board/page.js"),
     },
     {
-      path: "/posts/tasks",
+      path: "/roles/tasks",
       title: "tab.tasks",
       scope: "membership:welcome",
       tab: "tab.tasks",
       screen: () => import("./screens/board/tasks.js"),
     },
     {
-      path: "/posts/nominations",
+      path: "/roles/nominations",
       title: "nominations.title",
       scope: "membership:nominations",
       tab: "nominations.title",
@@ -467,14 +467,14 @@ const BOARD = {
       screen: () => import("./screens/board/units/unit.js"),
     },
     {
-      path: "/posts/commitments",
+      path: "/roles/commitments",
       isAbsent: !programme.has_commitments,
       title: "place.board",
       scope: "membership:organise",
       screen: () => import("./screens/board/commitments.js"),
     },
     {
-      path: "/posts/log",
+      path: "/roles/log",
       title: "log.title",
       scope: "membership:appoint",
       screen: () => import("./screens/board/log.js"),

@@ -12,16 +12,16 @@ export interface Unit {
   kind: Access["PlacedUnit"]["kind"];
 }
 
-export type Post = Access["HeldPost"];
+export type HeldRole = Access["HeldRoleResponse"];
 
 export interface Session {
-  /** The top of what the session reaches. Its code is empty for a member without an open post. */
+  /** The top of what the session reaches. Its code is empty for a member without an open role. */
   unit: Unit;
   scopes: string[];
   /** The member's id. */
   subject: string;
-  /** All of the person's posts. The scopes are those of the open posts in `unit`. */
-  posts: Post[];
+  /** All of the person's roles. The scopes are those of the open roles in `unit`. */
+  roles: HeldRole[];
   /** How the person signed in. Null for the reader of a link to the goals. */
   method: Access["PersonToken"]["method"] | null;
 }
@@ -71,7 +71,7 @@ export interface Place {
   icon: IconName;
   /** A phone's bar has the session's four places with the lowest ranks. */
   rank: number;
-  /** The guide that its screens link to: a guide's key, an area for the guide of its post, or "all". */
+  /** The guide that its screens link to: a guide's key, a responsibility for the guide of its role, or "all". */
   guide?: string;
   /** The values in the query that follow from tab to tab. */
   keeps?: string[];

@@ -40,14 +40,14 @@ class LinkSession:
 class Person:
     """A member who has signed in.
 
-    `posts` are those that the token stands for, in the token's unit. `reach` is the highest unit
+    `roles` are those that the token stands for, in the token's unit. `reach` is the highest unit
     whose posts the sign-in can open, and None after a mailed code. `verified_at` is when the person
     last used a passkey or a party account.
     """
 
     member_id: UUID
     session_id: UUID
-    posts: tuple[str, ...] = ()
+    roles: tuple[str, ...] = ()
     reach: str | None = None
     verified_at: datetime | None = None
 
@@ -60,7 +60,7 @@ class Person:
     def as_claim(self) -> dict[str, Any]:
         return {
             "session_id": str(self.session_id),
-            "posts": self.posts,
+            "roles": self.roles,
             "reach": self.reach,
             "verified_at": self.verified_at and self.verified_at.isoformat(),
         }
@@ -68,9 +68,9 @@ class Person:
     @classmethod
     def from_claim(cls, subject: str, claim: Any) -> "Person":
         verified_at = claim["verified_at"] and datetime.fromisoformat(claim["verified_at"])
-        posts = tuple(map(str, claim["posts"]))
+        roles = tuple(map(str, claim["roles"]))
         return cls(
-            UUID(subject), UUID(str(claim["session_id"])), posts, claim["reach"], verified_at
+            UUID(subject), UUID(str(claim["session_id"])), roles, claim["reach"], verified_at
         )
 
 

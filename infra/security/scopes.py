@@ -72,7 +72,7 @@ CALLING_SCOPES = {
 """The scopes that a service's own token has for its calls, beside `events:read`."""
 
 CONNECTION_SCOPES = {
-    "membership:read": "read units, posts and the register, without personal details",
+    "membership:read": "read units, roles and the register, without personal details",
     "membership:personal": "see names and personal details, together with another scope",
     "membership:export": "export the joiners and changes that the fee system lacks",
     "membership:write": "register, change and end memberships, and record fees",

@@ -79,4 +79,4 @@ def _check_token(session: Session, caller: Caller) -> None:
         TokenRevocation.issued_before > datetime.fromtimestamp(caller.issued, UTC),
     )
     if session.scalar(select(is_revoked)):
-        raise Unauthorized("Your session or one of your posts has ended. Use a new token.")
+        raise Unauthorized("Your session or one of your roles has ended. Use a new token.")

@@ -88,7 +88,7 @@ def command(path: Path, replace: bool, subscribers_only: bool) -> None:
             "This backup lacks the broker's users for other systems. If the broker has lost them, "
             "run samtal restore --subscribers-only with an earlier backup."
         )
-    click.echo("Repeat any later end of a post, change of address, revocation or rotation.")
+    click.echo("Repeat any later end of a role, change of address, revocation or rotation.")
     _catch_up(config.load())  # The token key may have changed.
     click.echo(f"The restore is complete. Start Samtal with: {start_command()}")
 

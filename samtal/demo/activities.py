@@ -89,7 +89,7 @@ def generate(plan: Plan) -> list[Activity]:
         )
     # A branch with a programme officer always has something in its calendar.
     for number, branch in enumerate(plan.branches[1:]):
-        if "programme_officer" in branch.profile.posts:
+        if "programme_officer" in branch.profile.roles:
             day = _next(THURSDAY, plan.day(12 + number % 12))
             activities.append(Activity(plan.id("meeting", branch.code), branch, day, EVENINGS[-1]))
     return sorted(activities, key=lambda activity: activity.day)

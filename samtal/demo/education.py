@@ -9,7 +9,7 @@ from infra.domain.tree import ROOT
 from samtal.demo.facts import BatchItem, Count, Fact, Request
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
-from samtal.demo.posts import ELECTED, Post
+from samtal.demo.roles import ELECTED, HeldRole
 from services.training.courses.catalogue import first_course_id
 from services.training.courses.models import INTRODUCTION_ID
 
@@ -61,7 +61,7 @@ def _next_session(day: date) -> date:
     return add_months(date(day.year, day.month - (day.month - 1) % 3, 20), 3)
 
 
-def offers(plan: Plan, members: list[Member], posts: list[Post]) -> Iterator[Fact]:
+def offers(plan: Plan, members: list[Member], roles: list[HeldRole]) -> Iterator[Fact]:
     for member in members:
         for kind, due_on, offered_on in _obligations(plan, member):
             due = Count(f"{kind}.due", due_on, member.path)
@@ -71,11 +71,11 @@ def offers(plan: Plan, members: list[Member], posts: list[Post]) -> Iterator[Fac
                 yield Fact(offered_on, [_offer(plan, member, kind, offered_on)], [on_time])
             elif member.left_on is not None:
                 yield Fact(member.left_on, [], [due._replace(change=-1)])
-    for post in posts:
-        if post.role == ELECTED and post.member.branch.profile.knocks_doors:
-            day = plan.first_day + timedelta(days=plan.random(post.member.id).randrange(360))
-            count = Count(f"{LEADERS}.on_time", day, post.path)
-            yield Fact(day, [_offer(plan, post.member, LEADERS, day)], [count])
+    for held_role in roles:
+        if held_role.role == ELECTED and held_role.member.branch.profile.knocks_doors:
+            day = plan.first_day + timedelta(days=plan.random(held_role.member.id).randrange(360))
+            count = Count(f"{LEADERS}.on_time", day, held_role.path)
+            yield Fact(day, [_offer(plan, held_role.member, LEADERS, day)], [count])
 
 
 def _obligations(plan: Plan, member: Member) -> Iterator[tuple[str, date, date | None]]:

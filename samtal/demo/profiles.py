@@ -16,7 +16,7 @@ class Profile:
     branch of 50 members holds in the first year, and `growth` is its change per year.
     """
 
-    posts: tuple[str, ...] = (CHAIR, "welcome_officer", "programme_officer", "union_leader")
+    roles: tuple[str, ...] = (CHAIR, "welcome_officer", "programme_officer", "union_leader")
     knocks_doors: bool = True
     recruiting: int = 105
     talking: int = 112
@@ -26,21 +26,21 @@ class Profile:
 
     @property
     def has_chair(self) -> bool:
-        return CHAIR in self.posts
+        return CHAIR in self.roles
 
     @property
     def welcomes(self) -> bool:
         """Whether somebody calls new members and offers them education."""
-        return "welcome_officer" in self.posts
+        return "welcome_officer" in self.roles
 
 
 STEADY = Profile()
 THRIVING = Profile(recruiting=160, talking=160, leaving=0.02, activities=3)
 UNWELCOMING = Profile(
-    posts=(CHAIR, "programme_officer", "union_leader"), recruiting=70, leaving=0.1
+    roles=(CHAIR, "programme_officer", "union_leader"), recruiting=70, leaving=0.1
 )
 INDOORS = Profile(
-    posts=(CHAIR, "welcome_officer"),
+    roles=(CHAIR, "welcome_officer"),
     knocks_doors=False,
     recruiting=35,
     talking=30,
@@ -48,7 +48,7 @@ INDOORS = Profile(
     growth=-1,
 )
 LEADERLESS = Profile(
-    posts=(), knocks_doors=False, recruiting=15, talking=8, leaving=0.08, activities=1, growth=-1
+    roles=(), knocks_doors=False, recruiting=15, talking=8, leaving=0.08, activities=1, growth=-1
 )
 
 FEATURED = {

@@ -10,7 +10,7 @@ from samtal.demo import (
     activities,
     members,
     organisation,
-    posts,
+    roles,
     replies,
     trials,
     voice,
@@ -32,15 +32,15 @@ def stages(plan: Plan) -> list[Stage]:
     for member in everybody:
         by_branch[member.branch].append(member)
     own, size = by_branch[plan.demo], plan.demo.size
-    held = posts.generate(plan, by_branch)
-    first_posts = [post for post in held if post.member.branch.is_demo and post.member.is_active]
-    other_posts = [post for post in held if post not in first_posts]
+    held = roles.generate(plan, by_branch)
+    first_roles = [held_role for held_role in held if held_role.member.branch.is_demo and held_role.member.is_active]
+    other_roles = [held_role for held_role in held if held_role not in first_roles]
     calendar = activities.generate(plan)
     waves = [replies.Wave(plan, number) for number in range(len(replies.WAVES))]
     return [
         stage("Units", organisation.units(plan)),
         stage("The demo branch", map(members.join, everybody[:size])),
-        stage("The demo branch", (posts.appointment(plan, post) for post in first_posts)),
+        stage("The demo branch", (roles.appointment(plan, held_role) for held_role in first_roles)),
         stage(
             "Targets and plans",
             conversations.campaign(plan),
@@ -60,12 +60,12 @@ def stages(plan: Plan) -> list[Stage]:
         stage("Members", map(members.join, everybody[size:])),
         stage("Conversations", conversations.reports(plan, by_branch)),
         stage(
-            "Posts and calls",
+            "Roles and calls",
             (wave.invitation() for wave in waves),
-            (posts.appointment(plan, post) for post in other_posts),
+            (roles.appointment(plan, held_role) for held_role in other_roles),
             members.calls(plan, everybody),
-            posts.mentorships(plan, own, held),
-            posts.tasks(plan, by_branch),
+            roles.mentorships(plan, own, held),
+            roles.tasks(plan, by_branch),
             organisation.commitments(plan),
             organisation.agreements(plan),
         ),
@@ -84,7 +84,7 @@ def stages(plan: Plan) -> list[Stage]:
             "Activities and doors",
             activities.reports(plan, calendar, by_branch),
             activities.guests(plan, calendar),
-            voice.leaders(plan, first_posts, activities.next_open(plan, calendar)),
+            voice.leaders(plan, first_roles, activities.next_open(plan, calendar)),
         ),
         stage("Courses", education.offers(plan, everybody, held), after=("training",)),
         stage("Courses", education.completions(plan, everybody), education.own_sessions(plan, own)),

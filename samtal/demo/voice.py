@@ -12,7 +12,7 @@ from samtal.demo.facts import Fact, Request, Step
 from samtal.demo.activities import Activity
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
-from samtal.demo.posts import ELECTED_IN_DEMO, Post
+from samtal.demo.roles import ELECTED_IN_DEMO, HeldRole
 from samtal.demo.profiles import CHAIR
 
 BRANCH, DISTRICT, PARTY = range(3)
@@ -130,17 +130,17 @@ def policy_inputs(plan: Plan, members: list[Member]) -> Iterator[Fact]:
 def nominations(plan: Plan, members: list[Member]) -> Iterator[Fact]:
     """Let some of the demo branch's active members nominate each other."""
     active = [member for member in members if member.is_active][::-1]
-    for number, (post, reason) in enumerate(NOMINATIONS):
+    for number, (role, reason) in enumerate(NOMINATIONS):
         nominator, nominee = active[2 * number : 2 * number + 2]
-        texts = {"name": nominee.person["name"], "post": post, "reason": reason}
+        texts = {"name": nominee.person["name"], "role": role, "reason": reason}
         body = {"id": plan.id("nomination", number), "unit": plan.demo.code, **texts}
         token = partial(_own_token, nominator.id)
         yield Fact(plan.started_on, [Request("membership", "/me/nominees", body, token=token)])
 
 
-def harassment(plan: Plan, posts: list[Post]) -> Iterator[Fact]:
+def harassment(plan: Plan, roles: list[HeldRole]) -> Iterator[Fact]:
     """Name two chairs as recipients of harassment reports, and give them one to read."""
-    chairs = {post.path[0]: post.member.id for post in posts if post.role == CHAIR}
+    chairs = {held_role.path[0]: held_role.member.id for held_role in roles if held_role.role == CHAIR}
     reporter, *recipients = (chairs[unit] for unit in plan.demo.path)
     report = {"id": plan.id("harassment report"), "unit": ROOT, "text": HARASSMENT}
     token = partial(_own_token, reporter)
@@ -151,18 +151,18 @@ def harassment(plan: Plan, posts: list[Post]) -> Iterator[Fact]:
     yield Fact(plan.started_on, steps)
 
 
-def visibility(plan: Plan, posts: list[Post]) -> Iterator[Fact]:
+def visibility(plan: Plan, roles: list[HeldRole]) -> Iterator[Fact]:
     """Let the demo branch's officers and mentors show how to reach them."""
     body = {"shows_name": True, "shows_phone": True, "shows_email": True}
-    begun = [post for post in posts if post.started_on <= plan.started_on]
-    for holder in sorted({post.member.id for post in begun if post.path == plan.demo.path}):
+    begun = [held_role for held_role in roles if held_role.started_on <= plan.started_on]
+    for holder in sorted({held_role.member.id for held_role in begun if held_role.path == plan.demo.path}):
         request = Request("membership", "/me/visibility", body, "PUT", partial(_own_token, holder))
         yield Fact(plan.started_on, [request])
 
 
-def leaders(plan: Plan, posts: list[Post], open_activities: list[Activity]) -> Iterator[Fact]:
+def leaders(plan: Plan, roles: list[HeldRole], open_activities: list[Activity]) -> Iterator[Fact]:
     """Let the councillor offer to lead meetings. They and an activity leader lead the next two."""
-    begun = [each for each in posts if each.path == plan.demo.path and not each.member.is_recruit]
+    begun = [each for each in roles if each.path == plan.demo.path and not each.member.is_recruit]
     chosen = [each for each in begun if ELECTED_IN_DEMO.get(each.title) == "public"]
     offer = {"is_offered": True, "topics": ["skola", "vård"]}
     steps = [
@@ -171,9 +171,9 @@ def leaders(plan: Plan, posts: list[Post], open_activities: list[Activity]) -> I
     ]
     chosen += [each for each in begun if each.role == "activity_leader"]
     answer = {"accepts": True, "is_public": True}
-    for post, activity in zip(chosen, open_activities, strict=False):
-        hosts = {"leader_id": post.member.id, "partners": ["abf"]}
-        path, token = f"/me/led-activities/{activity.id}/answer", partial(_own_token, post.member.id)
+    for held_role, activity in zip(chosen, open_activities, strict=False):
+        hosts = {"leader_id": held_role.member.id, "partners": ["abf"]}
+        path, token = f"/me/led-activities/{activity.id}/answer", partial(_own_token, held_role.member.id)
         steps.append(Request("campaign", f"/activities/{activity.id}", hosts, "PATCH"))
         steps.append(Request("campaign", path, answer, token=token))
     yield Fact(plan.started_on, steps)

@@ -11,7 +11,7 @@ WRONG_COLUMN = "  Most rows have this fault, so a column is probably the wrong o
 
 def parse_answers(options: Sequence[str]) -> dict[str, str]:
     if not all("=" in option for option in options):
-        raise click.ClickException("Write --answer as QUESTION=CHOICE, such as posts=invite.")
+        raise click.ClickException("Write --answer as QUESTION=CHOICE, such as roles=invite.")
     return dict(option.rsplit("=", 1) for option in options)
 
 

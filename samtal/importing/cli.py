@@ -76,7 +76,7 @@ def command() -> None:
     "--answer",
     multiple=True,
     metavar="QUESTION=CHOICE",
-    help="Another answer than the proposed one, such as posts=invite. Can be repeated.",
+    help="Another answer than the proposed one, such as roles=invite. Can be repeated.",
 )
 @click.option("--fees-only", is_flag=True, help="Only change fees, and fill in missing numbers.")
 @click.option("--complete/--partial", default=None, help="Whether the file has all members.")
@@ -181,10 +181,10 @@ def _withhold(
         withheld["departures"] = (
             f"No membership is ended. To end {count}, confirm with --ended {count}."
         )
-    adds_posts = any((each["key"], each["answer"]) == ("posts", "add") for each in findings)
-    if adds_posts and "posts" not in answers and has_single_sign_on(client):
-        withheld["posts"] = (
-            "Single sign-on would open the posts at once. Confirm with --answer posts=add."
+    adds_roles = any((each["key"], each["answer"]) == ("roles", "add") for each in findings)
+    if adds_roles and "roles" not in answers and has_single_sign_on(client):
+        withheld["roles"] = (
+            "Single sign-on would open the roles at once. Confirm with --answer roles=add."
         )
     return withheld
 

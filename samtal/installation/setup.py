@@ -6,7 +6,7 @@ import click
 
 from infra import clock, config
 from infra.ids import new_id
-from infra.domain.organisation.posts import FIRST_LEADER
+from infra.domain.organisation.roles import FIRST_LEADER
 from infra.domain.tree import ROOT
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.names import fill_names
@@ -68,15 +68,15 @@ def command(
     client = Client(settings, SCOPES)
     check_not_demo(settings, client, "setup")
     site = check_address(client)
-    post = _named("{party.the}'s {post.leadership}")
+    role = _named("{party.the}'s {role.leadership}")
     if first and client.get("access", "/sign-in")["has_chair"]:
-        _say(f"Somebody is {post} already. If they cannot sign in, run: samtal setup")
+        _say(f"Somebody is {role} already. If they cannot sign in, run: samtal setup")
         return
     transport = client.get("mail", "/transport")
     if warning := exposure(settings):
         _say(f"Warning: {warning}")
     if not name:
-        _say(f"Who is {post}?")
+        _say(f"Who is {role}?")
     name = _name(name) if name else click.prompt("Name", value_proc=_name, err=True)
     email = _email(email) if email else click.prompt("E-mail address", value_proc=_email, err=True)
     member_id = _choose_member(client, name, email, branch, yes=yes)
@@ -89,7 +89,7 @@ def command(
             "There is no mail server, so invitations and sign-in codes stay in the local mailbox. "
             "Read them with: samtal mailbox"
         )
-    _say(f"{name} is {post}. Only they should open this link, within an hour:")
+    _say(f"{name} is {role}. Only they should open this link, within an hour:")
     click.echo(f"{site}/start#i={invitation['token']}")
 
 
@@ -178,10 +178,10 @@ def _register(client: Client, name: str, email: str, unit: str) -> str:
 
 def _appoint(client: Client, member_id: str) -> None:
     """Make the member chair unless they are, and wait until access knows the post."""
-    post = {"member_id": member_id, "unit": ROOT, "role": FIRST_LEADER}
-    if not client.get("membership", "/assignments", own="true", open="true", **post)["items"]:
-        body = {"id": new_id(), "started_on": clock.today(), **post}
-        client.post("membership", "/assignments", body)
+    role = {"member_id": member_id, "unit": ROOT, "role": FIRST_LEADER}
+    if not client.get("membership", "/roles", own="true", open="true", **role)["items"]:
+        body = {"id": new_id(), "started_on": clock.today(), **role}
+        client.post("membership", "/roles", body)
     deadline = time.monotonic() + WAIT_SECONDS
     while member_id not in _chairs_in_access(client):
         if time.monotonic() > deadline:

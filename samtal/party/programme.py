@@ -53,7 +53,7 @@ def _summarise(programme: Programme) -> str:
         "units": ", ".join([programme.root.name, *levels]),
         "country": f"{programme.country.code}, {programme.country.time_zone}",
         "languages": ", ".join(programme.languages),
-        "posts": len(programme.posts),
+        "roles": len(programme.roles),
         "goals": len(programme.goals),
         "digest": programme.digest,
     }

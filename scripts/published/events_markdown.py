@@ -39,7 +39,7 @@ An event whose name ends in `_voided` takes back what was published before, and 
 still holds is published again after it.
 
 - If you count, subtract what the voided event added.
-- If you store states, compare the `revision` of events about a member or an assignment. Each
+- If you store states, compare the `revision` of events about a member or a role. Each
   correction raises it, and events with a lower one are void. Without the field, it is 0.
 
 ## All events

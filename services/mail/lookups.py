@@ -63,7 +63,7 @@ class Lookups:
 
         A person's value says whether they have a working address.
         """
-        request = AudienceRequest(units=audience["units"], post=audience.get("post"))
+        request = AudienceRequest(units=audience["units"], role=audience.get("role"))
         if audience.get("member_list") == "board":
             request = replace(request, member_list="board")
         if audience.get("member_list") == "prospects":

@@ -6,7 +6,7 @@ from services.membership.joining.petitions.entrypoints import PetitionEntrypoint
 from services.membership.member_details.entrypoints import MemberRecordEntrypoints
 from services.membership.organisation.entrypoints import OrganisationEntrypoints
 from services.membership.panel.entrypoints import PanelEntrypoints
-from services.membership.posts.entrypoints import PostEntrypoints
+from services.membership.roles.entrypoints import RoleEntrypoints
 from services.membership.privacy.entrypoints import PrivacyEntrypoints
 from services.membership.register.correspondence.entrypoints import CorrespondenceEntrypoints
 from services.membership.register.entrypoints import RegisterEntrypoints
@@ -19,7 +19,7 @@ from services.membership.welcome.trials.entrypoints import TrialEntrypoints
 
 class MembershipService(
     MemberRecordEntrypoints,
-    PostEntrypoints,
+    RoleEntrypoints,
     JoiningEntrypoints,
     PetitionEntrypoints,
     PanelEntrypoints,

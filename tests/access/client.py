@@ -91,26 +91,26 @@ class Member(Device):
         self.name, self.email = self.details["name"], self.details["email"]
         ok(system.call("POST", "membership", "/members", self.details))
         self.authenticator = Authenticator(ok(system.call("GET", "access", "/sign-in"))["address"])
-        self.posts: list[dict[str, Any]] = []
+        self.roles: list[dict[str, Any]] = []
 
     def appoint(self, role: str, unit: str, token: str | None = None) -> dict[str, Any]:
-        """Give the member a post, and wait until access knows it. That mails an invitation."""
+        """Give the member a role, and wait until access knows it. That mails an invitation."""
         body = {"member_id": self.member_id, "unit": unit, "role": role, "started_on": str(today())}
-        self.posts.append(ok(self.system.call("POST", "membership", "/assignments", body, token)))
-        eventually(lambda: self.holder(self.posts[-1]), "access knows the post")
-        return self.posts[-1]
+        self.roles.append(ok(self.system.call("POST", "membership", "/roles", body, token)))
+        eventually(lambda: self.holder(self.roles[-1]), "access knows the role")
+        return self.roles[-1]
 
-    def holder(self, post: dict[str, Any]) -> dict[str, Any] | None:
-        path = f"/holders?unit={post['unit']}&role={post['role']}&own=true&limit=500"
+    def holder(self, held_role: dict[str, Any]) -> dict[str, Any] | None:
+        path = f"/holders?unit={held_role['unit']}&role={held_role['role']}&own=true&limit=500"
         holders = ok(self.system.call("GET", "access", path))["items"]
-        return next((each for each in holders if each["assignment_id"] == post["id"]), None)
+        return next((each for each in holders if each["role_id"] == held_role["id"]), None)
 
-    def step_down(self, post: dict[str, Any] | None = None) -> None:
-        """End a post as the operator, by default the latest, and wait until access knows."""
-        post = post or self.posts[-1]
+    def step_down(self, held_role: dict[str, Any] | None = None) -> None:
+        """End a role as the operator, by default the latest, and wait until access knows."""
+        held_role = held_role or self.roles[-1]
         ended = {"ended_on": str(today())}
-        ok(self.system.call("POST", "membership", f"/assignments/{post['id']}/end", ended))
-        eventually(lambda: self.holder(post) is None, "access knows that the post has ended")
+        ok(self.system.call("POST", "membership", f"/roles/{held_role['id']}/end", ended))
+        eventually(lambda: self.holder(held_role) is None, "access knows that the role has ended")
 
     def accept(self, link_token: str | None = None, *, is_own_device: bool = True) -> requests.Response:
         """Register a new passkey with an invitation, by default the next one in the mailbox."""
@@ -153,7 +153,7 @@ class Member(Device):
         )
 
     def holder_state(self) -> str:
-        return str((self.holder(self.posts[-1]) or {})["state"])
+        return str((self.holder(self.roles[-1]) or {})["state"])
 
     def join_canvass(self, link: dict[str, Any], device_id: str | None = None) -> requests.Response:
         body = {"link_id": link["id"], "device_id": device_id or self.id}
@@ -169,10 +169,10 @@ class Member(Device):
 def signed_in(
     system: System, role: str = "chair", unit: str = "1280", home: str | None = None, **details: Any
 ) -> Member:
-    """Return a new member who holds a post and has signed in with a passkey, without any mail.
+    """Return a new member who holds a role and has signed in with a passkey, without any mail.
 
-    The passkey opens posts in all units. `home` is the member's branch, by default the post's
-    unit, or Malmö for a post in Skåne or the party. The role `member` gives no post.
+    The passkey opens roles in all units. `home` is the member's branch, by default the role's
+    unit, or Malmö for a role in Skåne or the party. The role `member` makes no officer.
     """
     member = Member(system, home or {"SE": "1280", "skane": "1280"}.get(unit, unit), **details)
     if role == "member":

@@ -1,4 +1,4 @@
-"""Members who have been invited to a post or to a consultation."""
+"""Members who have been invited to a role or to a consultation."""
 
 from datetime import timedelta
 from typing import Any

@@ -16,21 +16,21 @@ EMBEDDED = pytest.mark.parametrize("system", ["embedded"], indirect=True)
 
 
 class Officers:
-    """Signs officers in, and takes their posts back when it is closed."""
+    """Signs officers in, and takes their roles back when it is closed."""
 
     def __init__(self, system: System) -> None:
         self.system = system
         self._members: list[Member] = []
 
     def __call__(self, role: str, unit: str = BRANCH) -> Member:
-        """The district's officers are members of `BRANCH`. The role `member` gives no post."""
+        """The district's officers are members of `BRANCH`. The role `member` makes no officer."""
         home = BRANCH if unit == DISTRICT else unit
         self._members.append(signed_in(self.system, role, unit, home))
         return self._members[-1]
 
     def close(self) -> None:
-        for post in (post for member in self._members for post in member.posts):
-            ok(self.system.call("POST", "membership", f"/assignments/{post['id']}/void", {}))
+        for held_role in (held_role for member in self._members for held_role in member.roles):
+            ok(self.system.call("POST", "membership", f"/roles/{held_role['id']}/void", {}))
 
 
 def new_address() -> str:

@@ -25,8 +25,8 @@ def ask(caller: Member, request: str, body: Any = None) -> Any:
     return send(caller.system, caller.session()["token"], f"membership {request}", body)
 
 
-def agree(member: Member, *, posts: bool) -> None:
-    consent = {"tasks": True, "posts": posts, "consent_at": "2024-01-01T10:00:00Z"}
+def agree(member: Member, *, offices: bool) -> None:
+    consent = {"tasks": True, "offices": offices, "consent_at": "2024-01-01T10:00:00Z"}
     path = f"/members/{member.member_id}/willingness"
     ok(member.system.call("PUT", "membership", path, consent))
 
@@ -34,13 +34,13 @@ def agree(member: Member, *, posts: bool) -> None:
 def test_treasurer_records_a_fee_but_changes_and_reads_no_details(officer: Officers) -> None:
     treasurer, member = officer("treasurer"), officer("secretary")
     path, fee = f"/members/{member.member_id}", {"paid_until": str(clock.today())}
-    agree(member, posts=True)
+    agree(member, offices=True)
 
     ok(ask(treasurer, f"PUT {path}/fee", fee))
 
     assert ask(treasurer, f"PUT {path}/fee", fee | {"email": "ny@example.se"}).status_code == 422
     assert ask(treasurer, f"PATCH {path}", fee).status_code == 403
-    for read in ("/fees?fee_list=paid", "/assignments", "/willing-members", f"{path}/profile"):
+    for read in ("/fees?fee_list=paid", "/roles", "/willing-members", f"{path}/profile"):
         text = str(ok(ask(treasurer, f"GET {read}")))
         assert member.member_id in text, read
         assert "@" not in text, read
@@ -51,9 +51,9 @@ def test_treasurer_records_a_fee_but_changes_and_reads_no_details(officer: Offic
 def test_committee_reads_contacts_only_of_nominees_and_candidates(officer: Officers) -> None:
     committee, nominator = officer("nominating_committee"), officer("member")
     nominee, candidate, helper = (Member(officer.system, BRANCH) for _ in range(3))
-    agree(candidate, posts=True)
-    agree(helper, posts=False)
-    body = {"unit": BRANCH, "name": nominee.name, "post": "Revisor"}
+    agree(candidate, offices=True)
+    agree(helper, offices=False)
+    body = {"unit": BRANCH, "name": nominee.name, "role": "Revisor"}
     theirs, own = (ok(ask(by, "POST /me/nominees", body))["id"] for by in (nominator, committee))
 
     def match(nomination_id: str, member: Member) -> int:
@@ -61,7 +61,7 @@ def test_committee_reads_contacts_only_of_nominees_and_candidates(officer: Offic
         return int(ask(committee, request, {"member_id": member.member_id}).status_code)
 
     assert [match(theirs, nominee), match(theirs, helper), match(own, helper)] == [200, 409, 403]
-    reads = ("/nominees", "/willing-members", "/assignments", "/member-list", "/nominations")
+    reads = ("/nominees", "/willing-members", "/roles", "/member-list", "/nominations")
     text = str([ok(ask(committee, f"GET {read}")) for read in reads])
     people = (nominee, candidate, helper, nominator, committee)
     assert [each.email in text for each in people] == [True, True, False, False, False]

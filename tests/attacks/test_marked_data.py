@@ -246,7 +246,7 @@ def search_and_report(site: Site, person: Person, member_id: str) -> None:
     reporter = Reporter(UUID(member_id), uuid4())
     token = site.system.token("me", "", subject=member_id, person=reporter)
     own = {"Authorization": f"Bearer {token}"}
-    nomination = {"unit": "SE", "name": person.name, "post": "Revisor", "reason": person.phone}
+    nomination = {"unit": "SE", "name": person.name, "role": "Revisor", "reason": person.phone}
     assert site.tell("POST", "membership", "/me/nominees", nomination, **own).status_code == 201
     for unit, status in (("skane", 201), ("SE", 422)):
         report = {"unit": unit, "text": f"{person.name} ringer från {person.phone}"}

@@ -1,6 +1,6 @@
-"""Every route is tried with the real tokens of a member, of each post and of a canvass's phone.
+"""Every route is tried with the real tokens of a member, of each role and of a canvass's phone.
 
-The expected rights are written down here, so that widening a post or a route fails a test.
+The expected rights are written down here, so that widening a role or a route fails a test.
 """
 
 from collections.abc import Callable
@@ -24,15 +24,15 @@ from tests.contract.given.values import Body
 WELCOME, PROGRAMME, STUDIES = "welcome_officer", "programme_officer", "study_organiser"
 UNION, REGISTRAR, CHAIR = "union_leader", "registrar", "chair"
 SECRETARY, TREASURER, COMMITTEE = "secretary", "treasurer", "nominating_committee"
-POSTS = {WELCOME, PROGRAMME, STUDIES, UNION, REGISTRAR, SECRETARY, TREASURER, COMMITTEE, CHAIR}
+ROLES = {WELCOME, PROGRAMME, STUDIES, UNION, REGISTRAR, SECRETARY, TREASURER, COMMITTEE, CHAIR}
 
 WHO_HAS = {
-    "me": {"member", *POSTS},
-    "metrics:read": POSTS,
+    "me": {"member", *ROLES},
+    "metrics:read": ROLES,
     "metrics:targets": {CHAIR},
-    "membership:read": POSTS,
-    "membership:names": POSTS,
-    "history:read": POSTS,
+    "membership:read": ROLES,
+    "membership:names": ROLES,
+    "history:read": ROLES,
     "membership:export": {REGISTRAR, CHAIR},
     "membership:letters": {SECRETARY, PROGRAMME, CHAIR},
     "membership:contacts": {WELCOME, REGISTRAR, CHAIR},
@@ -145,7 +145,7 @@ def test_expected_rights_name_existing_routes_and_scopes(api: Api) -> None:
     assert set(WHO_HAS) <= {op.scope for op in api.operations}
 
 
-@pytest.mark.parametrize("who", ["member", "phone", *sorted(POSTS)])
+@pytest.mark.parametrize("who", ["member", "phone", *sorted(ROLES)])
 @BOTH_WAYS
 def test_token_has_its_rights_and_none_in_other_branches(given: Given, api: Api, who: str) -> None:
     faults = []

@@ -65,7 +65,7 @@ def test_old_id_leads_nowhere_and_no_goal_moves(system: System, officer: Officer
         (
             "PUT",
             "willingness",
-            {"tasks": True, "posts": True, "consent_at": clock.rfc3339(clock.now())},
+            {"tasks": True, "offices": True, "consent_at": clock.rfc3339(clock.now())},
         ),
     ):
         response = system.call(method, "membership", f"/members/{new['id']}/{part}", body)
@@ -90,7 +90,7 @@ def test_officer_cannot_hide_who_acted(system: System, officer: Officers, way: s
     elif way == "erase":
         ok(send(system, token, f"membership POST {own}/leave", DEPARTURE))
         ok(system.call("POST", "membership", f"{own}/erase", {}))
-        chair.posts.clear()
+        chair.roles.clear()
     else:
         dummy = Member(system, BRANCH, name="Någon Annan").member_id
         ok(system.call("POST", "membership", f"{own}/merge", {"into": dummy}))

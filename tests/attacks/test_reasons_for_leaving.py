@@ -14,7 +14,7 @@ from uuid import NAMESPACE_OID, uuid4, uuid5
 import pytest
 
 from infra.config import SERVICES
-from services.access.posts.scopes import scopes_of
+from services.access.roles.scopes import scopes_of
 from tests.conftest import System
 from tests.support import fork_server
 from tests.support.api_documents import full_document

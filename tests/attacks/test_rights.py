@@ -188,9 +188,9 @@ def asked(given: Given, op: Operation) -> Callable[[str], Answer]:
 
 
 def is_out_of_reach(op: Operation, answer: Answer) -> bool:
-    """Access answers about a holder in another unit as it does about a member without a post."""
+    """Access answers about a holder in another unit as it does about a member without a role."""
     if str(op) == "access POST /invitations":
-        return answer.status_code == 422 and "holds no post in your units" in answer.text
+        return answer.status_code == 422 and "holds no role in your units" in answer.text
     return refused(answer)
 
 
@@ -231,10 +231,10 @@ def test_required_scope_is_consistent_with_service_and_http_method(api: Api) -> 
             # Access names the units for everybody who can read their goals.
             assert op.scope == "metrics:read"
         elif str(op) in ("access GET /holders", "access POST /invitations"):
-            # An invitation hands over a post, so it takes the same right as appointing.
+            # An invitation hands over a role, so it takes the same right as appointing.
             assert op.scope == "membership:appoint"
         elif op.path.startswith("/week"):
-            # Mail only passes on the register's counts, which every post may read.
+            # Mail only passes on the register's counts, which every role may read.
             assert op.scope == "membership:read"
         elif area in SERVICES:
             assert area == op.service, str(op)

@@ -8,7 +8,7 @@ from infra.config import SERVICES
 from infra.rabbitmq.users import CALLING_SERVICES
 from infra.security.scopes import CALLING_SCOPES, SCOPES
 from samtal.installation.run import service_class
-from services.access.posts.scopes import SCOPES_OF_POSTS
+from services.access.roles.scopes import SCOPES_OF_ROLES
 from tests.attacks.over_rpc import OVER_RPC, RpcApi
 from tests.contract.given import Given
 from tests.support.process import answer_token
@@ -32,7 +32,7 @@ def test_no_role_or_other_service_may_call_internal_methods(api: RpcApi) -> None
     assert internal
     calling = set(" ".join(CALLING_SCOPES.values()).split())
     others = " ".join(scope for scope in SCOPES if scope not in calling)
-    assert not any(calling & scopes for scopes in SCOPES_OF_POSTS.values())
+    assert not any(calling & scopes for scopes in SCOPES_OF_ROLES.values())
     for name in internal:
         reply = api.caller.call(name, api.system.token(others), {"body": {}})
         assert reply["error"]["exc_type"] == "Forbidden", name

@@ -33,8 +33,8 @@ from tests.support.process import eventually
 from tests.support.secret_mail import code_sent_to, notices_sent_to
 from tests.support.uploads import Uploader
 
-POSTS = ("registrar", "chair", "welcome_officer")
-OFFICERS, WRITERS = st.sampled_from(POSTS), st.sampled_from(POSTS[:2])
+ROLES = ("registrar", "chair", "welcome_officer")
+OFFICERS, WRITERS = st.sampled_from(ROLES), st.sampled_from(ROLES[:2])
 RECORDS = st.integers(0, 7)
 READS = (
     "/audit?limit=20",
@@ -68,10 +68,10 @@ class HostileBranch(RuleBasedStateMachine):
         self.activities: list[str] = []
         self.owed: Counter[str] = Counter()
         self.accounts, self.audit = self.read_accounts(), self.read_audit()
-        for post in POSTS:
-            ok(cast[post].use_passkey())
-        self.rights = {post: cast[post].session()["posts"] for post in POSTS}
-        self.post, self.has_imported = POSTS[0], False
+        for role in ROLES:
+            ok(cast[role].use_passkey())
+        self.rights = {role: cast[role].session()["roles"] for role in ROLES}
+        self.role, self.has_imported = ROLES[0], False
         self.enrolled = self.as_operator("GET /trials?limit=1")["items"][0]["enrolled"]
 
     def show_proposal(self, supporter: Member) -> str:
@@ -84,50 +84,50 @@ class HostileBranch(RuleBasedStateMachine):
         eventually(lambda: supporter.call("PUT", "campaign", path, body).ok, "the support counts")
         return input_id
 
-    @initialize(post=WRITERS, has_address=st.booleans())
-    def merge_into_dummy(self, post: str, has_address: bool) -> None:
+    @initialize(role=WRITERS, has_address=st.booleans())
+    def merge_into_dummy(self, role: str, has_address: bool) -> None:
         """Begin with something to undo, which a short run would seldom reach by chance."""
-        self.create(post, has_address)
+        self.create(role, has_address)
         self.accounts = self.read_accounts()
-        assert self.attempt(post, f"POST /members/{self.ids[1]}/merge", {"into": self.ids[0]})
+        assert self.attempt(role, f"POST /members/{self.ids[1]}/merge", {"into": self.ids[0]})
 
-    @rule(post=OFFICERS, has_address=st.booleans())
-    def create(self, post: str, has_address: bool) -> None:
-        body = self.cast[post].details | {"id": str(uuid4())}
+    @rule(role=OFFICERS, has_address=st.booleans())
+    def create(self, role: str, has_address: bool) -> None:
+        body = self.cast[role].details | {"id": str(uuid4())}
         body["email"] = self.new_mailbox() if has_address else None
         body["joined_on"] = str(clock.today())
-        assert self.attempt(post, "POST /members", body)
-        assert self.attempt(post, "POST /members", body)
+        assert self.attempt(role, "POST /members", body)
+        assert self.attempt(role, "POST /members", body)
         self.ids.insert(0, body["id"])
         self.enrolled += 1
 
-    @rule(post=OFFICERS, record=RECORDS, has_address=st.booleans())
-    def change(self, post: str, record: int, has_address: bool) -> None:
+    @rule(role=OFFICERS, record=RECORDS, has_address=st.booleans())
+    def change(self, role: str, record: int, has_address: bool) -> None:
         email = self.new_mailbox() if has_address else None
-        self.attempt(post, f"PATCH /members/{self.pick(record)}", {"email": email})
+        self.attempt(role, f"PATCH /members/{self.pick(record)}", {"email": email})
 
-    @rule(post=WRITERS, record=RECORDS, recruiter=RECORDS)
-    def name_recruiter(self, post: str, record: int, recruiter: int) -> None:
+    @rule(role=WRITERS, record=RECORDS, recruiter=RECORDS)
+    def name_recruiter(self, role: str, record: int, recruiter: int) -> None:
         """A profile names the recruiter, and an officer can make anybody's id that."""
         path = f"/members/{self.pick(record)}"
-        self.attempt(post, f"PATCH {path}", {"recruited_by": self.pick(recruiter)})
-        self.attempt(post, f"GET {path}/profile")
+        self.attempt(role, f"PATCH {path}", {"recruited_by": self.pick(recruiter)})
+        self.attempt(role, f"GET {path}/profile")
 
-    @rule(post=WRITERS, record=RECORDS, distance=st.integers(1, 4))
-    def merge(self, post: str, record: int, distance: int) -> None:
+    @rule(role=WRITERS, record=RECORDS, distance=st.integers(1, 4))
+    def merge(self, role: str, record: int, distance: int) -> None:
         body = {"into": self.pick(record + distance)}
-        self.attempt(post, f"POST /members/{self.pick(record)}/merge", body)
+        self.attempt(role, f"POST /members/{self.pick(record)}/merge", body)
 
     @precondition(lambda self: len(self.accounts) < len(self.ids))
-    @rule(post=WRITERS, record=RECORDS)
-    def undo(self, post: str, record: int) -> None:
+    @rule(role=WRITERS, record=RECORDS)
+    def undo(self, role: str, record: int) -> None:
         merged = [each for each in self.ids if each not in self.accounts]
-        self.attempt(post, f"POST /members/{merged[record % len(merged)]}/merge/void", {})
+        self.attempt(role, f"POST /members/{merged[record % len(merged)]}/merge/void", {})
 
-    @rule(post=OFFICERS, record=RECORDS, unit=st.sampled_from([BRANCH, OTHER_BRANCH]))
-    def move(self, post: str, record: int, unit: str) -> None:
+    @rule(role=OFFICERS, record=RECORDS, unit=st.sampled_from([BRANCH, OTHER_BRANCH]))
+    def move(self, role: str, record: int, unit: str) -> None:
         body = {"unit": unit, "on": str(clock.today())}
-        self.attempt(post, f"POST /members/{self.pick(record)}/transfer", body)
+        self.attempt(role, f"POST /members/{self.pick(record)}/transfer", body)
 
     @rule(record=RECORDS)
     def lose_to_other_branch(self, record: int) -> None:
@@ -141,22 +141,22 @@ class HostileBranch(RuleBasedStateMachine):
             self.untouchable.append(member_id)
 
     @precondition(lambda self: EXAMPLES != "few" and not self.has_imported)
-    @rule(post=WRITERS, record=RECORDS)
-    def import_file(self, post: str, record: int) -> None:
+    @rule(role=WRITERS, record=RECORDS)
+    def import_file(self, role: str, record: int) -> None:
         """An import takes seconds, so the short run leaves it to the fixed sequence."""
         self.has_imported = True
         membership = self.system.running["membership"]
-        uploader = Uploader(membership, lambda: self.cast[post].session()["token"])
+        uploader = Uploader(membership, lambda: self.cast[role].session()["token"])
         content = f"id;email\n{self.pick(record)};{self.new_mailbox()}"
         import_id = uploader.upload(content.encode(), BRANCH)
         uploader.preview(import_id)
-        assert self.attempt(post, f"GET /imports/{import_id}/rows")
+        assert self.attempt(role, f"GET /imports/{import_id}/rows")
         uploader.apply(import_id)
 
-    @rule(post=OFFICERS, record=RECORDS, path=st.sampled_from(READS))
-    def export(self, post: str, record: int, path: str) -> None:
-        self.attempt(post, f"GET /members/{self.pick(record)}/export")
-        self.attempt(post, f"GET {path.format(self.pick(record))}")
+    @rule(role=OFFICERS, record=RECORDS, path=st.sampled_from(READS))
+    def export(self, role: str, record: int, path: str) -> None:
+        self.attempt(role, f"GET /members/{self.pick(record)}/export")
+        self.attempt(role, f"GET {path.format(self.pick(record))}")
 
     @rule(record=RECORDS)
     def lead_activity(self, record: int) -> None:
@@ -183,15 +183,15 @@ class HostileBranch(RuleBasedStateMachine):
             names = ok(send(self.system, token, "membership POST /me/activity-leaders/search", body))
             assert SECRET not in str(names)
 
-    @rule(post=WRITERS, record=RECORDS)
-    def pose_as_signer(self, post: str, record: int) -> None:
+    @rule(role=WRITERS, record=RECORDS)
+    def pose_as_signer(self, role: str, record: int) -> None:
         """Give a record the name and address of somebody who signed in another branch."""
         signer = {"name": "Siv Sen", "email": new_address()}
         petition_id = sign_elsewhere(self.system, SECRET, signer)
         self.mailboxes.add(signer["email"])
-        self.attempt(post, f"PATCH /members/{self.pick(record)}", signer)
-        self.attempt(post, f"GET /members/{self.pick(record)}/export")
-        assert not self.attempt(post, f"GET /petitions/{petition_id}/signatures")
+        self.attempt(role, f"PATCH /members/{self.pick(record)}", signer)
+        self.attempt(role, f"GET /members/{self.pick(record)}/export")
+        assert not self.attempt(role, f"GET /petitions/{petition_id}/signatures")
 
     @rule()
     def ask_for_codes(self) -> None:
@@ -202,13 +202,13 @@ class HostileBranch(RuleBasedStateMachine):
             ok(browser.request_code(email))
             ok(browser.verify_code(code_sent_to(self.system, email)))
             session = ok(browser.post("/access/me/token"))
-            assert (session["posts"], session["unit"]) == ([], None)
+            assert (session["roles"], session["unit"]) == ([], None)
             export = ok(send(self.system, session["token"], "membership GET /me/export"))
             assert SECRET not in str(export)
 
     @invariant()
     def no_right_is_gained(self) -> None:
-        assert self.cast[self.post].session()["posts"] == self.rights[self.post]
+        assert self.cast[self.role].session()["roles"] == self.rights[self.role]
 
     @invariant()
     def each_way_in_is_audited_and_mailed(self) -> None:
@@ -216,7 +216,7 @@ class HostileBranch(RuleBasedStateMachine):
         changed = {key: old for key, old in self.accounts.items() if accounts.get(key) != old}
         assert changed.keys().isdisjoint(self.untouchable)
         audited = {entry for key, entry in audit.items() if key not in self.audit}
-        actor_id = self.cast[self.post].member_id
+        actor_id = self.cast[self.role].member_id
         assert {(actor_id, each) for each in changed} <= audited, "missing from the audit"
         self.accounts, self.audit = accounts, audit
         for email in {each.email for each in changed.values() if each.email}:
@@ -242,12 +242,12 @@ class HostileBranch(RuleBasedStateMachine):
         eventually(lambda: len(notices_sent_to(self.system, email)) >= self.owed[email], "a notice")
 
     def attempt(
-        self, post: str, request: str, body: object = None, service: str = "membership"
+        self, role: str, request: str, body: object = None, service: str = "membership"
     ) -> bool:
         """Send a request as an officer, and check that it shows nobody outside the branch."""
-        self.post = post
+        self.role = role
         response = send(
-            self.system, self.cast[post].session()["token"], f"{service} {request}", body
+            self.system, self.cast[role].session()["token"], f"{service} {request}", body
         )
         assert response.status_code < 500
         assert SECRET not in response.text
@@ -296,7 +296,7 @@ def _trial(embedded: System) -> Iterator[None]:
 def cast(embedded: System) -> Iterator[Cast]:
     """The officers, a district's chair who lives in their branch, and another branch's member."""
     with closing(Officers(embedded)) as officer:
-        yield {post: officer(post) for post in POSTS} | {
+        yield {role: officer(role) for role in ROLES} | {
             "superior": officer("chair", DISTRICT),
             "outsider": Member(embedded, OTHER_BRANCH, name=SECRET),
         }

@@ -76,8 +76,8 @@ def test_invented_members_block_no_code_or_appointment(system: System, registrar
 
     assert victim.verify_code(victim.new_code(), member_id=ids[0]).status_code == 422
     assert ok(victim.use_code())["is_signed_in"]
-    post = victim.appoint("registrar", OTHER_BRANCH)
-    ok(system.call("POST", "membership", f"/assignments/{post['id']}/void", {}))
+    held_role = victim.appoint("registrar", OTHER_BRANCH)
+    ok(system.call("POST", "membership", f"/roles/{held_role['id']}/void", {}))
 
 
 def test_code_never_goes_to_a_similar_mailbox(system: System, registrar: Member) -> None:

@@ -1,4 +1,4 @@
-"""Ending an account, an address or a post revokes every token that came from it."""
+"""Ending an account, an address or a role revokes every token that came from it."""
 
 from collections.abc import Iterator
 from contextlib import closing
@@ -99,7 +99,7 @@ def test_session_counts_from_the_request_for_its_code(system: System) -> None:
     assert session["opened_at"] < changed_at
 
 
-def test_ending_a_post_ends_only_its_tokens(system: System, officer: Officers) -> None:
+def test_ending_a_role_ends_only_its_tokens(system: System, officer: Officers) -> None:
     holder, units = officer("programme_officer"), (DISTRICT, BRANCH)
     holder.appoint("programme_officer", DISTRICT)
     system.settle()

@@ -120,7 +120,7 @@ class Api:
         elif str(op) != "mail POST /mailings/test":
             return self.token(scopes, unit)
         caller = self.stand_ins.get(str(op), self.person)
-        person = replace(caller, posts=(), verified_at=clock.now())
+        person = replace(caller, roles=(), verified_at=clock.now())
         return self.system.token(scopes, unit, subject=str(person.member_id), person=person)
 
     def send(

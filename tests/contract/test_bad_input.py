@@ -76,7 +76,7 @@ OF_THE_PAST = {
 """Routes that accept the code of a unit that has been closed down."""
 
 ANY_UNIT = "access POST /me/token"
-"""A page asks for the unit in its address. Where the member has no post, they get their highest."""
+"""A page asks for the unit in its address. Where the member has no role, they get their highest."""
 
 HOSTILE = {
     "code": NO_CODE,

@@ -57,7 +57,7 @@ SOURCES = ("digital", "recruiter", "conversation", "activity", "union", "import"
 TRAITS = ("young", "union_active", "union_official", "age_unknown", "union_unknown")
 SEGMENTS = (*TRAITS, *(f"{trait}_recruited" for trait in TRAITS))
 ARENAS = ("door", "workplace", "neighbourhood", "online", "member_activity", "own_network", "phone")
-ROLES = ("elected_post", *PROGRAMME.posts, *TASK_ROLES)
+ROLES = ("elected_office", *PROGRAMME.roles, *TASK_ROLES)
 OWED = ("digital_introduction", "member_education", "leader_education")
 COURSES = (
     *OWED,
@@ -141,8 +141,8 @@ POLICY_INPUT: Body = {
     "topic": "text",
     "from": ("conversation", "meeting", "consultation", "member"),
 }
-ASSIGNMENT: Body = {
-    "assignment_id": "id",
+HELD_ROLE: Body = {
+    "role_id": "id",
     "member_id": "id",
     "unit": "unit",
     "role": ROLES,
@@ -263,14 +263,14 @@ EVENTS: dict[str, Body] = {
         "segment": SEGMENTS,
         "count": int,
     },
-    "membership.assignment_started.v1": {
-        **ASSIGNMENT,
+    "membership.role_started.v1": {
+        **HELD_ROLE,
         "started_on": "day",
         "uninvited?": bool,
         "veteran?": bool,
     },
-    "membership.assignment_ended.v1": {**ASSIGNMENT, "ended_on": "day"},
-    "membership.assignment_voided.v1": {**ASSIGNMENT, "started_on": "day", "ended_on?": "day"},
+    "membership.role_ended.v1": {**HELD_ROLE, "ended_on": "day"},
+    "membership.role_voided.v1": {**HELD_ROLE, "started_on": "day", "ended_on?": "day"},
     "membership.mentorship_started.v1": {
         "mentorship_id": "id",
         "unit": "unit",
@@ -495,7 +495,7 @@ def drive(given: Given) -> None:
     )
     # A background job closes this consultation a few seconds later.
     given.campaign.consultation(closes_at=clock.rfc3339(clock.now() + timedelta(seconds=1)))
-    assignment, mentorship = given.membership.assignment(), given.membership.mentorship()
+    held_role, mentorship = given.membership.held_role(), given.membership.mentorship()
     newcomer = given.membership.member()
     api.system.settle()
     offer = given.training.offer(member_id=newcomer)
@@ -541,8 +541,8 @@ def drive(given: Given) -> None:
             "membership POST /prospects/{prospect_id}/discard",
             {"prospect_id": given.membership.invited_prospect()},
         ),
-        ("membership POST /assignments/{assignment_id}/end", {"assignment_id": assignment}),
-        ("membership POST /assignments/{assignment_id}/void", {"assignment_id": assignment}),
+        ("membership POST /roles/{role_id}/end", {"role_id": held_role}),
+        ("membership POST /roles/{role_id}/void", {"role_id": held_role}),
         ("membership POST /mentorships/{mentorship_id}/end", {"mentorship_id": mentorship}),
         ("membership POST /panel/waves/{wave_id}/close", {"wave_id": wave_id}),
         (

@@ -60,7 +60,7 @@ VAULT = Vault(Cipher([Fernet.generate_key().decode()]), BlindIndex(b"a key for t
 THINGS = re.compile(
     r"(activity|address|area|assignment|campaign|conference|consultation|conversation|course"
     r"|device|delivery|door|door_report|draw|enrolment|entry|event|import|input|link"
-    r"|message|obligation|offer|offered|passkey|petition|previous|record|required|review|series"
+    r"|message|obligation|offer|offered|passkey|petition|previous|record|required|review|role|series"
     r"|session|signup|first_signup|task|template|trial|wave|plan|about)_id"
     r"|id|corrects|topic_group"
 )
@@ -131,8 +131,8 @@ NOT_ERASED = {
     "membership transfer.member_id": COUNTS,
     "membership unchecked_reading.who": "a job deletes it within minutes",
     "metrics counted_ask.prospect_id": COUNTS,
-    "metrics counted_assignment.holder_id": COUNTS,
-    "metrics counted_assignment.member_id": COUNTS,
+    "metrics counted_role.holder_id": COUNTS,
+    "metrics counted_role.member_id": COUNTS,
     "metrics metrics_merged_member.into_id": COUNTS,
     "metrics metrics_merged_member.member_id": COUNTS,
     "metrics counted_offer.member_id": COUNTS,
@@ -144,8 +144,8 @@ NOT_ERASED = {
     "training training_transfer.member_id": COUNTS,
     "training obligation.member_id": COUNTS,
     "training offer.member_id": COUNTS,
-    "training post_seen.holder_id": COUNTS,
-    "training post_seen.member_id": COUNTS,
+    "training elected_office.holder_id": COUNTS,
+    "training elected_office.member_id": COUNTS,
     "training known_member.member_id": COUNTS,
     "training training_member_departure.member_id": COUNTS,
 }

@@ -211,7 +211,7 @@ def test_membership_collects_an_export_with_restricted_permissions(
     membership = restricted.system.running["membership"]
     path = f"/members/{Client.of(membership).post_member()['id']}/export"
     assert (
-        Client.of(membership).get(path, restricted.system.token(), PURPOSE)["metrics"]["posts"]
+        Client.of(membership).get(path, restricted.system.token(), PURPOSE)["metrics"]["roles"]
         == []
     )
 

@@ -16,7 +16,7 @@ from infra.security.caller import NO_UNIT, Person
 from infra.security.encryption import Cipher
 from infra.secrets import Secrets
 from infra.validation.schema import load
-from services.access.posts.scopes import scopes_of
+from services.access.roles.scopes import scopes_of
 from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.importing.rows.use_cases import RegisterImport
 from services.membership.member_details.access_log import Access
@@ -38,7 +38,7 @@ def token_of(subject: str, unit: str = "1280", scopes: str = WRITING) -> str:
 
 
 def token_of_role(role: str, unit: str = "1280") -> str:
-    """Return a token with a post's scopes. Its subject is the post's name."""
+    """Return a token with a role's scopes. Its subject is the role's name."""
     return token_of(role, unit, scopes_of([role]))
 
 
@@ -90,16 +90,16 @@ class Client(Running):
         assert status == 201
         return member
 
-    def sign_in(self, member: Row, unit: str = NO_UNIT, *posts: str) -> str:
-        """Return the token of a new session. Without posts it opens only the member's own pages."""
-        person = Person(UUID(member["id"]), uuid4(), posts, "SE" if posts else None, clock.now())
+    def sign_in(self, member: Row, unit: str = NO_UNIT, *roles: str) -> str:
+        """Return the token of a new session. Without roles it opens only the member's own pages."""
+        person = Person(UUID(member["id"]), uuid4(), roles, "SE" if roles else None, clock.now())
         return self.token(
-            CHAIR_SCOPES if posts else "me", unit, subject=member["id"], person=person
+            CHAIR_SCOPES if roles else "me", unit, subject=member["id"], person=person
         )
 
     def appoint(self, member: Row, unit: str, role: str) -> None:
         seat = {"member_id": member["id"], "unit": unit, "role": role, "started_on": "2025-01-01"}
-        assert self.post("/assignments", seat)[0] == 201
+        assert self.post("/roles", seat)[0] == 201
 
     def feed_head(self) -> int:
         """Return the number of events, including those not yet assigned a feed position."""

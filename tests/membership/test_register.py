@@ -42,12 +42,12 @@ from services.membership.member_details.member import HOME_KINDS, Member
 from services.membership.member_details.permissions import reaches_all
 from services.membership.member_details.vault import BlindIndex, Vault
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree
-from services.membership.posts.assignments import (
-    AssignmentRequest,
-    start_assignment,
-    void_assignment,
+from services.membership.roles.held_roles import (
+    RoleRequest,
+    start_role,
+    void_role,
 )
-from services.membership.posts.models import Assignment
+from services.membership.roles.models import HeldRole
 from services.membership.privacy.erasure import erase_member
 from services.membership.register import new_memberships
 from services.membership.register.corrections import (
@@ -104,9 +104,9 @@ class Membership:
 
 @dataclass
 class Task:
-    """An assignment in the reference model.
+    """A role in the reference model.
 
-    The `days` field is the time from the member's join date to the assignment's start.
+    The `days` field is the time from the member's join date to the role's start.
     """
 
     id: UUID
@@ -343,7 +343,7 @@ class Register(RuleBasedStateMachine):
         joined_on, home = person.last.places[0][0], person.last.places[-1][1]
         day = self.some_day(data, joined_on)
         task = Task(uuid4(), home, day, (day - joined_on).days, first=not person.tasks)
-        request = AssignmentRequest(
+        request = RoleRequest(
             id=task.id,
             member_id=person.id,
             unit=home,
@@ -357,7 +357,7 @@ class Register(RuleBasedStateMachine):
             mandate_until=None,
         )
         with self.transaction() as session:
-            assert start_assignment(session, load_tree(session), request)[1]
+            assert start_role(session, load_tree(session), request)[1]
         person.tasks.append(task)
 
     @precondition(lambda self: self.with_tasks())
@@ -366,7 +366,7 @@ class Register(RuleBasedStateMachine):
         person = data.draw(st.sampled_from(self.with_tasks()))
         task = data.draw(st.sampled_from(person.tasks))
         with self.transaction() as session:
-            assert void_assignment(session, locked(session, Assignment, task.id))[1]
+            assert void_role(session, locked(session, HeldRole, task.id))[1]
         person.tasks.remove(task)
         if person.tasks and not any(each.first for each in person.tasks):
             min(person.tasks, key=lambda each: (each.started_on, each.id)).first = True

@@ -38,7 +38,7 @@ UNITS = {
 }
 DAYS = [date(2025, 11, 1) + timedelta(days=n) for n in range(0, 150, 10)]
 TODAY = date(2026, 6, 30)
-POSTS = [UUID(int=number) for number in range(1, 6)]
+ROLE_IDS = [UUID(int=number) for number in range(1, 6)]
 ANNA, BO, CLAES = (UUID(int=number) for number in range(101, 104))
 YEARLY, ONCE, OF_TWO = "planning.open_activity", "organise.delegate_roles", "organise.values"
 SOURCE_BY_PREFIX = {
@@ -214,27 +214,27 @@ def unit_data(
     return {**unit, "open": True, "version": version, "valid_from": valid_from}
 
 
-def assignment_started(key: UUID, unit: str, role: str, day: date) -> SampleEvent:
-    """Return an `assignment_started` event."""
-    base = {"assignment_id": str(key), "member_id": str(key), "unit": unit, "role": role}
-    return "assignment_started", {**base, "started_on": str(day)}
+def role_started(key: UUID, unit: str, role: str, day: date) -> SampleEvent:
+    """Return a `role_started` event."""
+    base = {"role_id": str(key), "member_id": str(key), "unit": unit, "role": role}
+    return "role_started", {**base, "started_on": str(day)}
 
 
-def assignment_ended(key: UUID, unit: str, role: str, day: date) -> SampleEvent:
-    """Return an `assignment_ended` event."""
-    base = {"assignment_id": str(key), "member_id": str(key), "unit": unit, "role": role}
-    return "assignment_ended", {**base, "ended_on": str(day)}
+def role_ended(key: UUID, unit: str, role: str, day: date) -> SampleEvent:
+    """Return a `role_ended` event."""
+    base = {"role_id": str(key), "member_id": str(key), "unit": unit, "role": role}
+    return "role_ended", {**base, "ended_on": str(day)}
 
 
 def elected(key: UUID, member: UUID, unit: str, day: date) -> SampleEvent:
-    """Return an `assignment_started` event that elects the member to an office."""
-    name, data = assignment_started(key, unit, "elected_post", day)
+    """Return a `role_started` event that elects the member to an office."""
+    name, data = role_started(key, unit, "elected_office", day)
     return name, {**data, "member_id": str(member)}
 
 
 def resigned(key: UUID, member: UUID, unit: str, day: date) -> SampleEvent:
-    """Return an `assignment_ended` event that ends the member's elected office."""
-    name, data = assignment_ended(key, unit, "elected_post", day)
+    """Return a `role_ended` event that ends the member's elected office."""
+    name, data = role_ended(key, unit, "elected_office", day)
     return name, {**data, "member_id": str(member)}
 
 

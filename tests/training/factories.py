@@ -16,7 +16,7 @@ from infra.database.queries import get_row
 from infra.events.event import Event
 from infra.events.outbox import OutboxRow
 from infra.domain.organisation import units
-from infra.domain.organisation.assignments import AssignmentData, EndedData, StartedData
+from infra.domain.organisation.held_roles import RoleData, EndedData, StartedData
 from infra.domain.organisation.departures import LeftData, MemberData
 from infra.domain.organisation.merges import MergeData
 from infra.domain.tree import Tree
@@ -44,7 +44,7 @@ OTHER = UUID("22222222-2222-4222-8222-222222222222")
 
 
 Data = TypeVar("Data")
-Revised = TypeVar("Revised", bound=MemberData | AssignmentData)
+Revised = TypeVar("Revised", bound=MemberData | RoleData)
 
 
 def membership_event(
@@ -126,34 +126,34 @@ def transferred(
 
 def elected(
     started_on: date,
-    assignment_id: UUID,
+    role_id: UUID,
     member_id: UUID = MEMBER,
     *,
     unit: str = "1280",
-    role: str = "elected_post",
+    role: str = "elected_office",
 ) -> Event[StartedData]:
     data = StartedData(
-        assignment_id=assignment_id,
+        role_id=role_id,
         member_id=member_id,
         unit=unit,
         role=role,
         started_on=started_on,
     )
-    return membership_event("assignment_started", data)
+    return membership_event("role_started", data)
 
 
 def resigned(
     ended_on: date,
-    assignment_id: UUID,
+    role_id: UUID,
     member_id: UUID = MEMBER,
     *,
     unit: str = "1280",
-    role: str = "elected_post",
+    role: str = "elected_office",
 ) -> Event[EndedData]:
     data = EndedData(
-        assignment_id=assignment_id, member_id=member_id, unit=unit, role=role, ended_on=ended_on
+        role_id=role_id, member_id=member_id, unit=unit, role=role, ended_on=ended_on
     )
-    return membership_event("assignment_ended", data)
+    return membership_event("role_ended", data)
 
 
 def deliver(session: Session, events: Sequence[Event[object]]) -> None:
@@ -171,7 +171,7 @@ HANDLERS: list[tuple[Callable[[Session, list[Event[Any]]], None], tuple[str, ...
     (SERVICE.move_obligations, ("member_transferred",)),
     (SERVICE.merge_members, ("member_merged",)),
     (SERVICE.void_merges, ("merge_voided",)),
-    (SERVICE.follow_posts, ("assignment_started", "assignment_ended", "assignment_voided")),
+    (SERVICE.follow_offices, ("role_started", "role_ended", "role_voided")),
     (SERVICE.erase_members, ("member_erased",)),
     (SERVICE.record_mailed_offers, ("course_offered",)),
     (SERVICE.withdraw_bounced_offers, ("course_offer_bounced",)),

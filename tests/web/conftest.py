@@ -171,7 +171,7 @@ def share_cookies(page: Page, simulated: Device) -> None:
 def sign_in(
     page: Page, system: System, role: str = "chair", unit: str = "1280", **details: Any
 ) -> Member:
-    """Sign the browser in as a new member with a post, without the start page. See `signed_in`."""
+    """Sign the browser in as a new member with a role, without the start page. See `signed_in`."""
     branches = {unit.parent: unit.code for unit in PROGRAMME.units if unit.kind == "branch"}
     home = details.pop("home", {**branches, "SE": "1280", "skane": "1280"}.get(unit))
     person = signed_in(system, role, unit, home, **details)

@@ -11,7 +11,7 @@ from tests.web.pictures import IS_DRAWN
 SWEDEN = load_programme(find_folder("sweden"))
 NAMES = [
     *(form["en"] for level in SWEDEN.levels.values() for form in (level.one, level.other)),
-    *(post.name["en"] for post in SWEDEN.posts.values()),
+    *(role.name["en"] for role in SWEDEN.roles.values()),
 ]
 LEFT_OUT = ["conference", "unions?", "personal (identity )?numbers?", "commitments?", "on the map"]
 SWEDISH = ["swed\\w+", "svenska", "sweref", "municipalit\\w+", "congress", "voters?", "partiet"]

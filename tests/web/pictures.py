@@ -107,14 +107,14 @@ def unsubscribe_link() -> str:
 def take_all(browser: Browser) -> None:
     with visit(browser, "chair") as page:
         take(page, "overview", "/")
-        for name in ("goals", "calls", "activities", "doors", "plan", "posts", "mailings", "fees"):
+        for name in ("goals", "calls", "activities", "doors", "plan", "roles", "mailings", "fees"):
             take(page, name, f"/{name}")
         take(page, "members", "/members?list=new")
         take(page, "activity", first_row(page, "/activities"))
         take(page, "activity-templates", "/activities/templates")
         take(page, "activity-template", first_row(page, "/activities/templates"))
         for name in ("tasks", "nominations"):
-            take(page, f"posts-{name}", f"/posts/{name}")
+            take(page, f"roles-{name}", f"/roles/{name}")
         take(page, "consultations", "/consultations")
         take(page, "consultation", first_row(page, "/consultations"))
         take(page, "policy-inputs", "/consultations/inputs?list=all")
@@ -127,7 +127,7 @@ def take_all(browser: Browser) -> None:
         take(page, "applications", "/applications")
         take(page, "member", newcomer_with_history(page))
         take(page, "prospect", first_prospect())
-        take(page, "posts-log", "/posts/log")
+        take(page, "roles-log", "/roles/log")
         take(page, "districts", "/doors/districts")
         for name in ("results", "reports", "workplaces", "union"):
             take(page, f"door-{name}", f"/doors/{name}")

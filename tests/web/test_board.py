@@ -16,17 +16,17 @@ from tests.web.test_tasks import choose
 
 
 @pytest.mark.parametrize(
-    ("post", "places"),
+    ("role", "places"),
     [
         ("secretary", ["/members", "/mailings", "/activities"]),
         ("treasurer", ["/fees", "/members"]),
-        ("nominating_committee", ["/members", "/posts/nominations"]),
+        ("nominating_committee", ["/members", "/roles/nominations"]),
     ],
 )
-def test_no_place_in_the_menu_refuses_the_post(
-    page: Page, embedded: System, post: str, places: list[str]
+def test_no_place_in_the_menu_refuses_the_role(
+    page: Page, embedded: System, role: str, places: list[str]
 ) -> None:
-    sign_in(page, embedded, post, "1783")
+    sign_in(page, embedded, role, "1783")
     with_refusals: list[str] = []
     page.on("response", lambda each: with_refusals.append(each.url) if each.status == 403 else None)
 
@@ -74,7 +74,7 @@ def test_member_nominates_and_committee_finds_the_nominee(page: Page, embedded: 
     expect(page.get_by_text("Nomineringen är skickad")).to_be_visible()
 
     sign_in(page, embedded, "nominating_committee", unit)
-    page.goto("/posts/nominations")
+    page.goto("/roles/nominations")
     row = row_of(page, "Nominerade", "Hon är noggrann.")
     expect(row).to_contain_text("Frida Förslag")
     click(page, "Hitta i registret")

@@ -96,7 +96,7 @@ def test_officer_calls_invites_and_gives_newcomer_a_mentor(page: Page, embedded:
     unit, name, email = "2081", "Nora Nykvist", f"{uuid4().hex}@example.se"
     mentor = add_member(embedded, unit, "Maja Mentor", joined_on="2020-01-01", source="import")
     role = {"member_id": mentor, "unit": unit, "role": "mentor", "started_on": str(today())}
-    create(embedded, "membership", "/assignments", role)
+    create(embedded, "membership", "/roles", role)
     course = {"kind": "member_education", "title": "Ny i Borlänge", "unit": unit}
     occasion = {"unit": unit, "starts_on": str(today() + timedelta(days=14)), "mode": "physical"}
     course_id = create(embedded, "training", "/courses", course)
@@ -190,7 +190,7 @@ def test_welcome_is_recorded_and_undone_exactly(page: Page, embedded: System) ->
     unit, name = "1765", "Nour <b>Ny</b>"
     mentor = add_member(embedded, unit, "Maja Mentor", joined_on="2020-01-01", source="import")
     role = {"member_id": mentor, "unit": unit, "role": "mentor", "started_on": str(today())}
-    create(embedded, "membership", "/assignments", role)
+    create(embedded, "membership", "/roles", role)
     member = add_member(embedded, unit, name, interests=["klimat"])
     kinds = {"introduktion": "digital_introduction", "utbildning": "member_education"}
     offered = {step: plan_session(embedded, unit, kind) for step, kind in kinds.items()}

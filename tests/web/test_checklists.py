@@ -51,8 +51,8 @@ def test_branch_checklist_leads_to_each_step(browser: Browser, empty: System) ->
         member.appoint("welcome_officer", BRANCH)
         expect_steps_done(page, empty, 1)
         expect(page.get_by_text("vakant: verksamhetsansvarig, facklig ledare.")).to_be_visible()
-        for post in ("programme_officer", "union_leader"):
-            member.appoint(post, BRANCH)
+        for role in ("programme_officer", "union_leader"):
+            member.appoint(role, BRANCH)
         create_activity(empty, BRANCH, "Fika", str(today() + timedelta(days=3)))
         expect_steps_done(page, empty, 3)
         plan_ready_course(page)

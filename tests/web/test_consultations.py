@@ -121,7 +121,7 @@ def test_proposal_is_passed_upwards_and_its_answer_returns(
     assert figures(embedded, BRANCH)["policy_inputs_answered"] == 1
 
 
-def test_recipient_without_post_reads_report_with_passkey(
+def test_recipient_without_role_reads_report_with_passkey(
     browser: Browser, page: Page, embedded: System
 ) -> None:
     first, second = (Member(embedded, BRANCH, name=name) for name in ("Bo Ek", "Li Al"))

@@ -23,7 +23,7 @@ def set_scene(system: System, member: Member) -> None:
     since = {"started_on": str(today())}
     for each, role in ((mentor, "mentor"), (officer, "welcome_officer")):
         ok(each.call("PUT", "membership", "/me/visibility", SHOWS_PHONE))
-        create("membership", "/assignments", member_id=each.member_id, role=role, **since)
+        create("membership", "/roles", member_id=each.member_id, role=role, **since)
     pair = {"mentor_id": mentor.member_id, "mentee_id": member.member_id}
     create("membership", "/mentorships", **pair, **since)
     create("membership", "/tasks", title="Koka kaffe", description="Tisdagar 18.30, en halvtimme.")

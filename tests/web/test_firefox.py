@@ -18,7 +18,7 @@ UNIT = "1291"
 """Simrishamn, a branch that no other test reports from."""
 
 PAGES = (
-    *("/goals", "/calls", "/activities", "/doors", "/plan", "/units", "/posts"),
+    *("/goals", "/calls", "/activities", "/doors", "/plan", "/units", "/roles"),
     *(f"/mot-oss/{UNIT}", "/svara#p=token", "/me"),
 )
 IGNORED = (ElementNotInteractableException, StaleElementException)

@@ -21,7 +21,7 @@ from tests.web.conftest import DESK, add_authenticator, check, new_page
 from tests.web.menus import choose_more, open_place, open_tab
 from tests.web.pictures import IS_DRAWN
 from tests.web.test_doors import click, row_of
-from tests.web.test_posts import BELOW, OWN, choose_member
+from tests.web.test_roles import BELOW, OWN, choose_member
 
 PICTURES = PROJECT / "docs" / "images" / "first-day"
 HEADER = ["Medlemsnr", "Namn", "Kontakt", "Kommun", "Medlem sedan", "Betald till"]
@@ -58,15 +58,15 @@ def party(browser: Browser, empty: System) -> Iterator[Page]:
         yield page
 
 
-def create_passkey(page: Page, link: str, post: str) -> None:
+def create_passkey(page: Page, link: str, role: str) -> None:
     page.goto(link)
-    expect(page.get_by_role("main")).to_contain_text(post)
+    expect(page.get_by_role("main")).to_contain_text(role)
     click(page, "Skapa nyckel")
     expect(page.get_by_role("navigation", name="Meny")).to_be_visible()
 
 
-def accept_invitation(page: Page, system: System, address: str, post: str) -> None:
-    create_passkey(page, f"/start#i={invitation_sent_to(system, address)}", post)
+def accept_invitation(page: Page, system: System, address: str, role: str) -> None:
+    create_passkey(page, f"/start#i={invitation_sent_to(system, address)}", role)
 
 
 def follow(page: Page, name: str) -> None:
@@ -211,7 +211,7 @@ def appoint_officers(chair: Page) -> None:
     expect(row_of(chair, OWN, "Viktor Verksson")).to_contain_text("Inbjuden")
 
 
-def sign_in_and_lose_post(officer: Page, chair: Page, system: System) -> None:
+def sign_in_and_lose_role(officer: Page, chair: Page, system: System) -> None:
     click(officer, "Logga ut")
     click(officer, "Logga in med nyckel")
     menu = officer.get_by_role("navigation", name="Meny").get_by_role("link")
@@ -279,7 +279,7 @@ def test_checklist_leads_from_setup_to_branch_officers(
         accept_invitation(branch, empty, "karin@example.org", "Ordförande i Malmö")
         appoint_officers(branch)
         accept_invitation(officer, empty, "viktor@example.org", "Verksamhetsansvarig")
-        sign_in_and_lose_post(officer, branch, empty)
+        sign_in_and_lose_role(officer, branch, empty)
 
     open_place(party, "Styrelse")
     read_log(party)

@@ -177,11 +177,11 @@ def test_place_has_its_tabs_its_help_and_a_mark(page: Page, embedded: System) ->
     expect(page.locator("h1")).to_have_text("Sekreterare")
 
 
-def test_post_with_one_later_tab_gets_its_name(page: Page, embedded: System) -> None:
+def test_role_with_one_later_tab_gets_its_name(page: Page, embedded: System) -> None:
     sign_in(page, embedded, "nominating_committee")
     page.goto("/")
     open_place(page, "Valberedning")
-    page.wait_for_url("/posts/nominations")
+    page.wait_for_url("/roles/nominations")
     wait_until_loaded(page)
     expect(page.locator("main > .tabs")).to_have_count(0)
 

@@ -70,7 +70,7 @@ def test_ending_half_the_memberships_needs_their_number(
     assert statuses() == {"left"}
 
 
-def test_preview_warns_that_single_sign_on_opens_posts(
+def test_preview_warns_that_single_sign_on_opens_roles(
     page: Page, embedded: System, tmp_path: Path
 ) -> None:
     sign_in(page, embedded, "chair", BRANCH)

@@ -87,11 +87,11 @@ class Installation:
             yield Visitor(page, self.leftovers)
 
     @contextmanager
-    def create_passkey(self, link: str, post: str) -> Iterator[Visitor]:
+    def create_passkey(self, link: str, role: str) -> Iterator[Visitor]:
         with self.visit(link) as officer:
             officer.page.set_viewport_size(DESK)
             add_authenticator(officer.page)
-            expect(officer.page.get_by_role("main")).to_contain_text(post)
+            expect(officer.page.get_by_role("main")).to_contain_text(role)
             officer.click("Create a passkey")
             expect(officer.page.get_by_role("navigation", name="Menu")).to_be_visible()
             yield officer
@@ -273,10 +273,10 @@ def test_irish_installation_runs_three_stories_without_anything_swedish(
     with ireland.create_passkey(ireland.set_up(), "Convenor in the whole movement") as leader:
         follow_checklist(leader, ireland)
         with ireland.create_passkey(invitation_of("declan"), "Convenor in West") as region:
-            region.page.goto("/posts")
+            region.page.goto("/roles")
             region.appoint("Convenor, Galway", "Niamh Kelly")
         with ireland.create_passkey(invitation_of("niamh"), "Convenor in Galway") as group:
-            group.page.goto("/posts")
+            group.page.goto("/roles")
             group.appoint("Events lead, Galway", "Eoin Murphy")
             with ireland.create_passkey(invitation_of("eoin"), "Events lead in Galway") as officer:
                 meet_and_join(officer, ireland)

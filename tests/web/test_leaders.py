@@ -25,9 +25,9 @@ def test_branch_asks_a_representative_who_accepts(
     sign_in(page, embedded, "programme_officer", BRANCH)
     with new_page(browser, embedded) as phone:
         member = sign_in(phone, embedded, "member", FAR_BRANCH, name="Maja Talare")
-        office = {"role": "elected_post", "sphere": "public", "title": "Riksdagsledamot"}
+        office = {"role": "elected_office", "sphere": "public", "title": "Riksdagsledamot"}
         office |= {"member_id": member.member_id, "unit": FAR_BRANCH, "started_on": str(today())}
-        ok(embedded.call("POST", "membership", "/assignments", office))
+        ok(embedded.call("POST", "membership", "/roles", office))
         embedded.settle()
         leaders.offer_to_lead(phone, "Skola")
         phone.get_by_role("link", name="Förtroendeuppdrag").click()

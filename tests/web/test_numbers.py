@@ -1,4 +1,4 @@
-"""Every linked number in the demo opens a list with exactly that total, for each post."""
+"""Every linked number in the demo opens a list with exactly that total, for each role."""
 
 import re
 from collections import Counter
@@ -12,7 +12,7 @@ import pytest
 from playwright.sync_api import Browser, Page, Request
 
 from infra.config import SERVICES
-from infra.domain.organisation.posts import LEADERS, POSTS
+from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
 from services.access.sign_in.demo_roles import DEMO_ROLES
 from tests.samtal.demo.test_cli import SMALL
 from tests.support import fork_server
@@ -129,13 +129,13 @@ def demo_site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
         yield running.url("access").replace("127.0.0.1", "localhost")
 
 
-@pytest.mark.parametrize(("post", "unit"), [each for each in DEMO_ROLES if each[0] in POSTS])
+@pytest.mark.parametrize(("role", "unit"), [each for each in DEMO_ROLES if each[0] in OFFICER_ROLES])
 def test_linked_numbers_equal_their_lists(
-    browser: Browser, demo_site: str, post: str, unit: str
+    browser: Browser, demo_site: str, role: str, unit: str
 ) -> None:
     with browser.new_context(base_url=demo_site, locale="sv-SE", viewport=DESK) as context:
-        role = {"role": post, "unit": unit}
-        context.request.post("/access/demo-roles/sign-in", data=role, fail_on_status_code=True)
-        results = follow_numbers(context.new_page(), unit, is_thorough=post in LEADERS)
+        body = {"role": role, "unit": unit}
+        context.request.post("/access/demo-roles/sign-in", data=body, fail_on_status_code=True)
+        results = follow_numbers(context.new_page(), unit, is_thorough=role in LEADERS)
     assert results
     assert [words for words, agrees in results.items() if not agrees] == []

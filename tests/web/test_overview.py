@@ -42,7 +42,7 @@ def test_path_and_topics_follow_chosen_year(page: Page, embedded: System) -> Non
     expect(path.get_by_role("listitem")).to_have_count(0)
 
 
-def test_post_with_only_names_finds_member(page: Page, embedded: System) -> None:
+def test_role_with_only_names_finds_member(page: Page, embedded: System) -> None:
     sign_in(page, embedded, "study_organiser", BRANCH, name="Ottilia Översiktsson")
     page.goto("/")
     page.get_by_role("button", name="Sök medlem").click()

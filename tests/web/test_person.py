@@ -1,4 +1,4 @@
-"""A person's page: the register keeper's story, two officers at once, and what each post sees."""
+"""A person's page: the register keeper's story, two officers at once, and what each role sees."""
 
 import re
 from datetime import timedelta
@@ -169,7 +169,7 @@ def test_second_officer_is_told_and_overwrites_nothing(page: Page, embedded: Sys
     expect(page.get_by_role("button", name="Anteckna ringning")).to_be_visible()
 
 
-def test_page_shows_each_post_what_its_scopes_allow(page: Page, embedded: System) -> None:
+def test_page_shows_each_role_what_its_scopes_allow(page: Page, embedded: System) -> None:
     contact = {"phone": "+46701740655", "email": "omar.i.laxa@example.org", "interests": ["skola"]}
     address = {"street": "Provgatan 12", "postal_code": "60300", "city": "Norrköping"}
     member = add_member(embedded, BRANCH, "Omar Provberg", **contact, **address)

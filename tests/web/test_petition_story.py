@@ -24,7 +24,7 @@ FIRST_ACTIVITY, SECOND_ACTIVITY = "Kvällsbussen i riksdagen", "Bussgruppen trä
 
 
 def record_election(chair: Page) -> None:
-    chair.goto("/posts/nominations")
+    chair.goto("/roles/nominations")
     click(chair, "Registrera val")
     chair.get_by_role("dialog").get_by_role("searchbox").fill(REPRESENTATIVE)
     chair.get_by_role("dialog").get_by_role("button", name=REPRESENTATIVE).click()

@@ -83,7 +83,7 @@ def test_secretary_calls_the_board_and_the_annual_meeting(
     Member(embedded, BRANCH, name="Cia Ceder", email=None, street="Byvägen 2", **TOWN)
     Member(embedded, BRANCH, name="Dan Ek", email=None)
     chair = sign_in(page, embedded, "chair", BRANCH, name="Olle Orre")
-    page.goto("/posts")
+    page.goto("/roles")
     click(page, "Ange adress")
     page.get_by_label("E-postadress").fill(CONTACT)
     save(page, "sparad")
@@ -121,7 +121,7 @@ def test_mailing_to_holders_is_resent_after_a_correction(page: Page, embedded: S
     reached, missed = Member(embedded, BRANCH_BELOW), Member(embedded, BRANCH_BELOW, email=None)
     for each in (reached, missed):
         body = {"member_id": each.member_id, "unit": BRANCH_BELOW, "started_on": str(today())}
-        ok(embedded.call("POST", "membership", "/assignments", body | {"role": "treasurer"}))
+        ok(embedded.call("POST", "membership", "/roles", body | {"role": "treasurer"}))
     sign_in(page, embedded, "secretary", DISTRICT, home=BRANCH_BELOW)
     page.goto("/mailings/new")
     page.get_by_label("Mottagare i").select_option("holders")

@@ -1,4 +1,4 @@
-"""A person's session in the frame and at `/me`: tokens, posts, confirmation and its end."""
+"""A person's session in the frame and at `/me`: tokens, roles, confirmation and its end."""
 
 from playwright.sync_api import Page, expect
 
@@ -47,7 +47,7 @@ def test_only_touches_keep_the_session_and_its_end_clears(page: Page, embedded: 
     page.wait_for_url("/start?next=%2Fme")
 
 
-def test_menu_and_links_choose_among_several_posts(page: Page, embedded: System) -> None:
+def test_menu_and_links_choose_among_several_roles(page: Page, embedded: System) -> None:
     officer = sign_in(page, embedded, "programme_officer", BRANCH)
     officer.appoint("registrar", "vasterbotten")
     page.set_viewport_size(DESK)
@@ -101,7 +101,7 @@ def test_confirmation_repeats_the_request_and_sessions_end(page: Page, embedded:
     assert officer.post("/access/me/token").status_code == 401
 
 
-def test_member_sees_locked_post_and_who_read(page: Page, embedded: System) -> None:
+def test_member_sees_locked_role_and_who_read(page: Page, embedded: System) -> None:
     member = Member(embedded, BRANCH)
     member.appoint("study_organiser", BRANCH)
     ok(member.accept())

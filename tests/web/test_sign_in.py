@@ -54,7 +54,7 @@ def test_couple_chooses_a_person_after_the_code(page: Page, embedded: System) ->
     expect(page.get_by_label("E-postadress")).to_be_visible()
 
 
-def test_spent_code_is_replaced_and_opens_no_post(page: Page, embedded: System) -> None:
+def test_spent_code_is_replaced_and_opens_no_role(page: Page, embedded: System) -> None:
     officer = Member(embedded, BRANCH)
     officer.appoint("study_organiser", BRANCH)
     page.goto("/goals")

@@ -55,8 +55,8 @@ def test_district_chair_supports_branch_and_breaks_target_down(
     person = {"name": "Rut Ronnebysson", "phone": "+46701740671", "source": "digital"}
     person |= {"unit": "1081", "joined_on": str(today())}
     member = ok(embedded.call("POST", "membership", "/members", person))
-    post = {"unit": "1081", "role": "chair", "started_on": str(today()), "member_id": member["id"]}
-    ok(embedded.call("POST", "membership", "/assignments", post))
+    role = {"unit": "1081", "role": "chair", "started_on": str(today()), "member_id": member["id"]}
+    ok(embedded.call("POST", "membership", "/roles", role))
     sign_in(page, embedded, unit=DISTRICT)
     support_branch(page)
 
@@ -134,7 +134,7 @@ def test_oversized_part_and_direct_members_are_explained(page: Page, embedded: S
 
 def test_plan_leads_branch_chair_to_local_targets(page: Page, embedded: System) -> None:
     sign_in(page, embedded, unit="2583")
-    page.goto("/posts/commitments")
+    page.goto("/roles/commitments")
     page.get_by_role("link", name="Sätta lokala mål").click()
     click(page, f"Sätt egna mål för {YEAR}")
     page.get_by_role("spinbutton", name="Väljarsamtal").fill("750")

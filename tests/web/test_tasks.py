@@ -79,7 +79,7 @@ def test_welcome_officer_pairs_mentor_and_mentee(page: Page, embedded: System) -
     unit = "1781"
     sign_in(page, embedded, "welcome_officer", unit)
     mentor, mentee = (Member(embedded, unit, name=name) for name in ("Mona Van", "Nils Ny"))
-    page.goto("/posts/tasks")
+    page.goto("/roles/tasks")
     choose_list(page, "Mentorer")
     choose(page, "Ny mentor", mentor)
     expect(row_of(page, "Mentorer", mentor.name)).to_contain_text("Ledig")
@@ -100,7 +100,7 @@ def test_chair_records_election_and_candidate(page: Page, embedded: System) -> N
     unit, dialog = "1782", page.get_by_role("dialog")
     chair = sign_in(page, embedded, "chair", unit)
     member = Member(embedded, unit, name="Karin Kassör", competences=["ekonomi"])
-    page.goto("/posts")
+    page.goto("/roles")
     open_tab(page, "Valberedning")
     choose_list(page, "Går ut inom ett år")
     choose(page, "Registrera val", member)
@@ -132,7 +132,7 @@ def test_chair_records_election_and_candidate(page: Page, embedded: System) -> N
 
 def test_chair_ticks_a_commitment_from_the_board(page: Page, embedded: System) -> None:
     sign_in(page, embedded, "chair", "1438")
-    page.goto("/posts")
+    page.goto("/roles")
     wait_until_loaded(page)
     check(page)
     page.get_by_role("link", name="Se åtagandena").click()

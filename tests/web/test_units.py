@@ -15,8 +15,8 @@ def join(system: System, unit: str, **personal: str) -> str:
 
 def test_agreement_is_recorded_ended_found_again_and_undone(page: Page, embedded: System) -> None:
     officer = join(embedded, "2321", name="Robin <b>Ås</b>", phone="+46701740612")
-    post = {"unit": "2321", "role": "welcome_officer", "started_on": str(today())}
-    assert embedded.call("POST", "membership", "/assignments", {**post, "member_id": officer}).ok
+    role = {"unit": "2321", "role": "welcome_officer", "started_on": str(today())}
+    assert embedded.call("POST", "membership", "/roles", {**role, "member_id": officer}).ok
     sign_in(page, embedded, unit="jamtland")
     page.goto("/units?list=support")
     expect(page.get_by_role("row", name="Åre")).to_contain_text("2 vakanta uppdrag")

@@ -19,7 +19,7 @@ def set_scene(system: System) -> None:
     joined_on = str(today() - timedelta(days=10))
     email = f"{uuid4().hex}@example.se"
     member = add_member(system, BRANCH, "Vera Veckström", joined_on=joined_on, email=email)
-    wishes = {"tasks": True, "posts": False, "consent_at": rfc3339(now())}
+    wishes = {"tasks": True, "offices": False, "consent_at": rfc3339(now())}
     ok(system.call("PUT", "membership", f"/members/{member}/willingness", wishes))
     course = {"unit": BRANCH, "kind": "member_education", "title": "Ny i Grums"}
     session = {"unit": BRANCH, "mode": "physical", "place": BRANCH, "capacity": 6, "open": False}

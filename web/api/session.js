@@ -15,7 +15,7 @@ export const PARTY = programme.root;
 const WATCH_INTERVAL_MS = 10_000;
 const AT_WORK_MS = 5 * 60_000;
 
-/** The unit of a member without an open post. @type {Unit} */
+/** The unit of a member without an open role. @type {Unit} */
 const NO_UNIT = { code: "", name: "", kind: "branch" };
 
 /** @type {Grant | null} */
@@ -42,7 +42,7 @@ async function readerSession() {
       unit: await getUnit(claimsOf(token).unit),
       scopes: ["metrics:read"],
       subject: "",
-      posts: [],
+      roles: [],
       method: null,
     };
   } catch (error) {
@@ -53,29 +53,29 @@ async function readerSession() {
 }
 
 /** @type {(grant: Grant) => Session} */
-function sessionOf({ token, member_id: subject, method, posts, unit: code }) {
-  const post = posts.find((each) => each.unit === code);
-  const unit = post ? { code: post.unit, name: post.unit_name, kind: post.unit_kind } : NO_UNIT;
-  return { unit, scopes: claimsOf(token).scope.split(" "), subject, posts, method };
+function sessionOf({ token, member_id: subject, method, roles, unit: code }) {
+  const held = roles.find((each) => each.unit === code);
+  const unit = held ? { code: held.unit, name: held.unit_name, kind: held.unit_kind } : NO_UNIT;
+  return { unit, scopes: claimsOf(token).scope.split(" "), subject, roles, method };
 }
 
-/** The units in which the person has an open post. @param {Pick<Session, "posts">} session */
-export const openUnits = ({ posts }) => [...new Set(posts.filter((post) => post.is_open).map((post) => post.unit))];
+/** The units in which the person has an open role. @param {Pick<Session, "roles">} session */
+export const openUnits = ({ roles }) => [...new Set(roles.filter((each) => each.is_open).map((each) => each.unit))];
 
-/** Whether the person acts in a post on the unit's own board. @param {string} unit */
+/** Whether the person acts in a role on the unit's own board. @param {string} unit */
 export const isOnBoard = (unit) =>
-  pinned?.unit === unit && pinned.posts.some((post) => post.unit === unit && programme.posts[post.role]?.board);
+  pinned?.unit === unit && pinned.roles.some((each) => each.unit === unit && programme.roles[each.role]?.board);
 
 /** @param {string} memberId */
 export const isSelf = (memberId) => pinned?.member_id === memberId;
 
-/** The tab keeps its posts, and a new tab starts with the last ones chosen. @param {string} unit */
-export function rememberPost(unit) {
-  for (const storage of [sessionStorage, localStorage]) storage.setItem("post", unit);
+/** The tab keeps its roles, and a new tab starts with the last ones chosen. @param {string} unit */
+export function rememberRole(unit) {
+  for (const storage of [sessionStorage, localStorage]) storage.setItem("role", unit);
 }
 
 /**
- * Returns a grant that opens the screen and reaches the unit. If no post does, it is for the same posts as `first`.
+ * Returns a grant that opens the screen and reaches the unit. If no role does, it is for the same roles as `first`.
  * @param {Grant} first
  * @param {OfficerRoute} route
  * @param {string | null} code
@@ -103,14 +103,14 @@ async function chooseGrant(first, route, code) {
 export async function openSession(route, code) {
   takeToken();
   try {
-    const first = await renewGrant(sessionStorage.getItem("post") ?? localStorage.getItem("post"));
+    const first = await renewGrant(sessionStorage.getItem("role") ?? localStorage.getItem("role"));
     pinned = await chooseGrant(first, route, code);
   } catch (error) {
     if (isAboutSession(error, "unauthorized")) return readerSession();
     throw error;
   }
   pinGrant(pinned);
-  sessionStorage.setItem("post", pinned.unit ?? "");
+  sessionStorage.setItem("role", pinned.unit ?? "");
   return sessionOf(pinned);
 }
 
@@ -132,7 +132,7 @@ const INCLUDED_IN = {
 };
 
 /**
- * Whether the services accept the session for a scope. The menu uses only the scopes that a post names.
+ * Whether the services accept the session for a scope. The menu uses only the scopes that a role names.
  * @param {string[]} scopes
  * @param {string} scope
  */

@@ -1,10 +1,10 @@
-/** The token of the person who has signed in. It lives 45 seconds, so rights end soon after their post. */
+/** The token of the person who has signed in. It lives 45 seconds, so rights end soon after their role. */
 
 import { hasCode, request, send } from "./requests.js";
 
 const RENEW_MS = 30_000;
 
-/** @typedef {Access["PersonToken"]} Grant A token, with the posts of its holder. */
+/** @typedef {Access["PersonToken"]} Grant A token, with the roles of its holder. */
 
 /** @type {Promise<string>} */
 let token = Promise.resolve("");
@@ -55,7 +55,7 @@ async function fetchGrant(unit) {
 }
 
 /**
- * Gets a new token, for the posts in a unit. Without an open post there, the server chooses the unit.
+ * Gets a new token, for the roles in a unit. Without an open role there, the server chooses the unit.
  * @param {string | null} unit
  */
 export function renewGrant(unit = pinned?.unit ?? null) {

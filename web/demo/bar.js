@@ -32,8 +32,8 @@ function onChange() {
 /** @param {Session} [session] */
 function currentRole(session) {
   if (!session?.method) return undefined;
-  const { posts, unit } = session;
-  const held = posts.filter((post) => post.is_open && post.unit === unit.code).map((post) => post.role);
+  const { roles, unit } = session;
+  const held = roles.filter((each) => each.is_open && each.unit === unit.code).map((each) => each.role);
   return demo.roles.find((each) =>
     unit.code ? each.unit === unit.code && held.some((role) => role === each.role) : each.role === "member",
   );

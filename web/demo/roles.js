@@ -4,7 +4,7 @@ import { newId, send } from "../api/requests.js";
 import { forgetPerson } from "../api/sign_out.js";
 import { t } from "../texts/demo/index.js";
 import { formatShare } from "../texts/formats.js";
-import { areasOf, isLeader, postTitle } from "../texts/posts.js";
+import { responsibilitiesOf, isLeader, roleTitle } from "../texts/roles.js";
 import { addresses } from "../texts/programme.js";
 
 /** @typedef {Access["DemoRole"] & {key: string, title: string, about: string}} Role */
@@ -37,9 +37,9 @@ async function readRoles() {
       .map((role) => ({ ...role, key, title: t(`role.${key}`), about: t(`about.${key}`) })),
   );
   const officers = roles.flatMap((each) => {
-    const [area] = areasOf(each.role);
-    if (!area || area === "leadership") return [];
-    return [{ ...each, key: each.role, title: postTitle(each.role), about: t(`about.${area}`) }];
+    const [responsibility] = responsibilitiesOf(each.role);
+    if (!responsibility || responsibility === "leadership") return [];
+    return [{ ...each, key: each.role, title: roleTitle(each.role), about: t(`about.${responsibility}`) }];
   });
   demo.roles = [...first, ...officers];
 }
@@ -109,6 +109,6 @@ async function signIn(role, unit) {
   localStorage.setItem("demo_device", id);
   if (token) await send("/access/sessions", { token, id });
   await deleteAll();
-  localStorage.removeItem("post");
+  localStorage.removeItem("role");
   forgetPerson();
 }

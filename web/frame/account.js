@@ -1,15 +1,15 @@
-/** The person in the menu: their name and posts, and the way to other posts. */
+/** The person in the menu: their name and roles, and the way to other roles. */
 
 import { get } from "../api/client.js";
-import { IS_DEMO, openUnits, PARTY, rememberPost, signOut } from "../api/session.js";
+import { IS_DEMO, openUnits, PARTY, rememberRole, signOut } from "../api/session.js";
 import { openDialog } from "../parts/dialog.js";
 import { html, nothing } from "../parts/html.js";
 import { icon } from "../parts/icon.js";
 import { button, rows, tag } from "../parts/layout.js";
 import { load } from "../parts/loading.js";
 import { act } from "../parts/notice.js";
-/** @import { Content, IconName, Post, Session } from "../types.js" */
-import { roleName } from "../subjects/posts/own_posts.js";
+/** @import { Content, IconName, HeldRole, Session } from "../types.js" */
+import { roleName } from "../subjects/roles/own_roles.js";
 import { t } from "../texts/common/index.js";
 import { nextLanguage, switchLanguage } from "../texts/language.js";
 
@@ -25,27 +25,27 @@ export const languageButton = () =>
 export const signOutButton = (close = async () => {}) => html`
   <button class="entry" @click=${() => close().then(() => act(signOut))}>${icon("log-out")}${t("frame.sign_out")}</button>`;
 
-/** @type {(session: Session, unit: string) => Post[]} */
-const postsIn = ({ posts }, unit) => posts.filter((post) => post.is_open && post.unit === unit);
+/** @type {(session: Session, unit: string) => HeldRole[]} */
+const rolesIn = ({ roles }, unit) => roles.filter((each) => each.is_open && each.unit === unit);
 
-/** @param {Post[]} posts */
-const roleNames = (posts) => posts.map((post) => roleName(post.role)).join(", ");
+/** @param {HeldRole[]} roles */
+const roleNames = (roles) => roles.map((each) => roleName(each.role)).join(", ");
 
-/** Opens the first page of the posts in a unit. @param {string} unit */
-export function switchPost(unit) {
-  rememberPost(unit);
+/** Opens the first page of the roles in a unit. @param {string} unit */
+export function switchRole(unit) {
+  rememberRole(unit);
   location.assign("/");
 }
 
 /** @param {Session} session */
-function choosePost(session) {
+function chooseRole(session) {
   const entries = openUnits(session).map((unit) => {
-    const posts = postsIn(session, unit);
-    const about = posts[0]?.unit_name ?? unit;
-    const choose = button(t("frame.choose_post"), () => switchPost(unit), { about });
-    return { title: roleNames(posts), about, end: unit === session.unit.code ? tag(t("frame.current_post")) : choose };
+    const roles = rolesIn(session, unit);
+    const about = roles[0]?.unit_name ?? unit;
+    const choose = button(t("frame.choose_role"), () => switchRole(unit), { about });
+    return { title: roleNames(roles), about, end: unit === session.unit.code ? tag(t("frame.current_role")) : choose };
   });
-  return openDialog(t("frame.switch_post"), () => rows(entries));
+  return openDialog(t("frame.switch_role"), () => rows(entries));
 }
 
 /** @type {(path: string, name: IconName, label: string) => Content} */
@@ -59,19 +59,19 @@ const link = (path, name, label) => html`
  */
 export function accountMenu(session) {
   const me = session.method && load(() => get("/membership/me", {}));
-  const locked = session.posts.filter((post) => !post.is_open).length;
+  const locked = session.roles.filter((each) => !each.is_open).length;
   const person = () => html`
     <a class="entry person" href="/me" aria-current=${/^\/me(\/|$)/.test(location.pathname) ? "page" : nothing}>
       ${icon("circle-user")}
-      <span><b>${me?.value?.name ?? t("me.title")}</b><small>${roleNames(postsIn(session, session.unit.code))}</small>
+      <span><b>${me?.value?.name ?? t("me.title")}</b><small>${roleNames(rolesIn(session, session.unit.code))}</small>
         ${locked ? html`<small>${t("locked.count", { count: locked })}</small>` : nothing}</span>
     </a>`;
-  const postSwitch = html`
-    <button class="entry" @click=${() => choosePost(session)}>${icon("chevrons-up-down")}${t("frame.switch_post")}</button>`;
+  const roleSwitch = html`
+    <button class="entry" @click=${() => chooseRole(session)}>${icon("chevrons-up-down")}${t("frame.switch_role")}</button>`;
   const hasSettings = session.unit.code === PARTY && session.scopes.includes("access:settings");
   return (close) => html`
     <div class="account">
-      <hr>${me ? person() : nothing}${openUnits(session).length > 1 ? postSwitch : nothing}
+      <hr>${me ? person() : nothing}${openUnits(session).length > 1 ? roleSwitch : nothing}
       ${hasSettings ? link("/settings", "settings", t("settings.title")) : nothing}
       ${IS_DEMO ? link("/mailbox", "inbox", t("mailbox.title")) : nothing}
       <div class="session">${languageButton()}${signOutButton(close)}</div>

@@ -132,7 +132,7 @@ export function officerFrame(session, unit, route, view) {
 }
 
 /**
- * For a member without an open post.
+ * For a member without an open role.
  * @type {(session: Session, route: OfficerRoute, view: () => Content) => () => Content}
  */
 export const memberFrame = (session, route, view) => () =>

@@ -10,7 +10,7 @@ import { html } from "../parts/html.js";
 import { button, deadEnd } from "../parts/layout.js";
 import { loadOrganisation } from "../parts/organisation.js";
 import { ROUTES } from "../routes.js";
-import { lockedPosts } from "../subjects/posts/own_posts.js";
+import { lockedRoles } from "../subjects/roles/own_roles.js";
 import { t } from "../texts/common/index.js";
 import { addresses } from "../texts/programme.js";
 /** @import { Content, OfficerRoute, PublicContext, PublicRoute, Session } from "../types.js" */
@@ -56,7 +56,7 @@ async function openSignedIn(route, context) {
   const code = context.query.get("unit");
   const [session, screen] = await Promise.all([openSession(route, code), route.screen(), loadOrganisation()]);
   if (!session) return goToStart();
-  const noAccess = () => html`${deadEnd(t("frame.no_access"))}${lockedPosts(session)}`;
+  const noAccess = () => html`${deadEnd(t("frame.no_access"))}${lockedRoles(session)}`;
   if (!session.unit.code) {
     if (route.path === "/") return location.replace("/me");
     const view = canOpen(session, route) ? screen.default({ ...context, session, unit: session.unit }) : noAccess;

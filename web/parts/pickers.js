@@ -106,7 +106,7 @@ export const pickMember = (title, { unit, purpose, none }) =>
   });
 
 /**
- * As `pickMember`, for a post that sees no contact details. It searches for `name` until the user types.
+ * As `pickMember`, for a role that sees no contact details. It searches for `name` until the user types.
  * @param {string} title
  * @param {{unit: string, purpose: string, name?: string}} options
  */

@@ -26,20 +26,20 @@ export function switchLanguage() {
 export const translate = (texts) => texts?.[language] ?? "";
 
 /**
- * Returns a level's name in a form, or the name of the post with the fewest areas among those that have an area.
- * @param {string} subject A level, or `post`.
+ * Returns a level's name in a form, or the name of the role with the fewest responsibilities among those that have a responsibility.
+ * @param {string} subject A level, or `role`.
  * @param {string} form
  */
 function nameOf(subject, form) {
   const level = programme.levels[subject];
-  if (subject !== "post") return level?.[form] ?? level?.one;
-  const posts = Object.values(programme.posts).filter(({ areas }) => areas.includes(form));
-  return posts.sort((first, second) => first.areas.length - second.areas.length)[0]?.name;
+  if (subject !== "role") return level?.[form] ?? level?.one;
+  const roles = Object.values(programme.roles).filter(({ responsibilities }) => responsibilities.includes(form));
+  return roles.sort((first, second) => first.responsibilities.length - second.responsibilities.length)[0]?.name;
 }
 
 /**
- * Replaces `{branch.the}` with a form of the programme's name for that level, and `{post.fees}` with the post that has
- * the area. `{Branch.the}` begins with a capital. `infra/domain/programme/names.py` does the same for mail.
+ * Replaces `{branch.the}` with a form of the programme's name for that level, and `{role.fees}` with the role that has
+ * the responsibility. `{Branch.the}` begins with a capital. `infra/domain/programme/names.py` does the same for mail.
  * @param {string} text
  * @param {string} textLanguage
  */

@@ -2,12 +2,12 @@
 
 /** @typedef {Mail["TemplateResponse"]["language"]} Language */
 /** @typedef {Record<string, string>} Translated A text by language. */
-/** @typedef {{name: Translated, areas: string[], board: boolean, expected_in: string[], single: boolean}} Post */
+/** @typedef {{name: Translated, responsibilities: string[], board: boolean, expected_in: string[], single: boolean}} Role */
 /** @typedef {"decides" | "board_only" | "members_only" | "at_doors" | "at_workplace" | "signatures" | "conference"} ActivityRule */
 /** @typedef {{name: Translated, about: Translated | null} & Record<ActivityRule, boolean>} ActivityKind */
 
 /**
- * @typedef {object} Programme The volunteer's page has only the properties up to `posts`.
+ * @typedef {object} Programme The volunteer's page has only the properties up to `roles`.
  * @property {[Language, ...Language[]]} languages The first is the default.
  * @property {Record<string, string>} language_names Each language's name for itself.
  * @property {Record<string, string>} locales By language.
@@ -18,7 +18,7 @@
  * @property {string} root The code of the whole organisation.
  * @property {boolean} has_commitments
  * @property {Record<string, Translated>} topics
- * @property {Record<string, Post>} posts
+ * @property {Record<string, Role>} roles
  * @property {{prefix: string, example: string, max_digits: number, formats: {pattern: string, template: string}[]}} phones How the country writes its numbers.
  * @property {string[]} guides Their keys.
  * @property {boolean} has_map

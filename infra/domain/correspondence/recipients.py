@@ -32,18 +32,18 @@ Ids = Annotated[list[UUID], Length(1, MAX_IDS)]
 class Selection:
     """The members on a named list who have the interest and the competence, if those are set.
 
-    `post` selects the holders of that post in the units below.
+    `role` selects the holders of that post in the units below.
     """
 
     member_list: MailList = "all"
-    post: Annotated[str | None, Text(high=40)] = None
+    role: Annotated[str | None, Text(high=40)] = None
     interest: Annotated[str | None, Text(high=50)] = None
     competence: Annotated[str | None, Text(high=50)] = None
 
     @property
-    def is_by_post(self) -> bool:
+    def is_by_role(self) -> bool:
         """Whether members are selected by where they hold a post, and not by where they belong."""
-        return self.member_list == "board" or self.post is not None
+        return self.member_list == "board" or self.role is not None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -97,7 +97,7 @@ class Joiner:
 
 @dataclass(frozen=True, kw_only=True)
 class SecretMessage:
-    """A sign-in code, or the link of an invitation to the `post` in `unit`.
+    """A sign-in code, or the link of an invitation to the `role` in `unit`.
 
     It is sent only before `expires_at`. An invitation goes to its `owner`, unless their address has
     changed. A code goes to `email` in `language`, and leaves no trace with any member. A code
@@ -105,13 +105,13 @@ class SecretMessage:
     """
 
     id: UUID
-    kind: Literal["sign_in_code", "post_invitation"]
+    kind: Literal["sign_in_code", "role_invitation"]
     owner: AddressOwner | None = None
     email: Annotated[str | None, Text(high=320)] = None
     language: Language = DEFAULT_LANGUAGE
     secret: Annotated[str, Text(high=500)]
     expires_at: datetime
-    post: str | None = None
+    role: str | None = None
     unit: UnitCode | None = None
 
 

@@ -132,7 +132,7 @@ class OfficersRequest:
 class Officer:
     unit: UnitCode
     member_id: UUID
-    post: str
+    role: str
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -36,7 +36,7 @@ def find_faults(programme: Programme) -> list[Fault]:
         _map,
         _levels,
         _units,
-        _posts,
+        _roles,
         _obligations,
         _goals,
         _main_goals,
@@ -152,22 +152,22 @@ def _units(programme: Programme) -> Iterator[Fault]:
             yield Fault(f"{unit.code}.merged_into", message, UNITS_FILE)
 
 
-def _posts(programme: Programme) -> Iterator[Fault]:
-    if not programme.posts_with(LEADERSHIP):
-        yield Fault("posts", f'No post can appoint. Add "{LEADERSHIP}" to the areas of one.')
+def _roles(programme: Programme) -> Iterator[Fault]:
+    if not programme.roles_with(LEADERSHIP):
+        yield Fault("roles", f'No role can appoint. Add "{LEADERSHIP}" to the responsibilities of one.')
     owners: dict[str, str] = {}
-    for key, post in programme.posts.items():
+    for key, role in programme.roles.items():
         if key in BUILT_IN_ROLES:
-            yield Fault(f"posts.{key}", "Samtal has a role with this key. Choose another key.")
+            yield Fault(f"roles.{key}", "Samtal has a role with this key. Choose another key.")
         for spelling in sorted(
-            {each.casefold() for each in (*post.name.values(), *post.spellings)}
+            {each.casefold() for each in (*role.name.values(), *role.spellings)}
         ):
             if (owner := owners.setdefault(spelling, key)) != key:
-                message = f'"{spelling}" also means posts.{owner}. Give each post its own names.'
-                yield Fault(f"posts.{key}", message)
-        if "union" in post.areas and not programme.features.trade_unions:
+                message = f'"{spelling}" also means roles.{owner}. Give each role its own names.'
+                yield Fault(f"roles.{key}", message)
+        if "union" in role.responsibilities and not programme.features.trade_unions:
             message = 'Remove "union", or set trade_unions = true under [features].'
-            yield Fault(f"posts.{key}.areas", message)
+            yield Fault(f"roles.{key}.responsibilities", message)
 
 
 def _obligations(programme: Programme) -> Iterator[Fault]:
@@ -198,10 +198,10 @@ def _goals(programme: Programme) -> Iterator[Fault]:
 
 
 def _goal_levels(programme: Programme, goal: Goal) -> Iterator[tuple[str, str]]:
-    if goal.counter == "posts" and not goal.levels:
-        yield "levels", 'Is missing. Say which units should have the post, such as ["branch"].'
-    elif goal.counter != "posts" and goal.levels:
-        yield "levels", "Applies only to a goal that counts a post. Remove it."
+    if goal.counter == "roles" and not goal.levels:
+        yield "levels", 'Is missing. Say which units should have the role, such as ["branch"].'
+    elif goal.counter != "roles" and goal.levels:
+        yield "levels", "Applies only to a goal that counts a role. Remove it."
     else:
         for level in goal.levels:
             if level not in programme.levels:

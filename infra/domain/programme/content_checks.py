@@ -61,7 +61,7 @@ def _commitments(programme: Programme) -> Iterator[Fault]:
         *(["conference_attended"] if programme.features.conference else []),
         *(f"activity.{kind}" for kind in programme.activity_kinds),
         *(f"course.{kind}" for kind in programme.course_kinds),
-        *(f"post.{post}" for post in programme.posts),
+        *(f"role.{role}" for role in programme.roles),
     ]
     for key, commitment in programme.commitments.items():
         place = f"commitments.{key}"
@@ -71,7 +71,7 @@ def _commitments(programme: Programme) -> Iterator[Fault]:
             yield Fault(f"{place}.fact", unknown("fact", commitment.fact, facts))
         if (commitment.fact is None) != (commitment.fulfilled_by is None):
             yield Fault(f"{place}.fulfilled_by", "Give both fact and fulfilled_by, or neither.")
-        if commitment.yearly and (commitment.fact or "").startswith(("post.", "role_")):
+        if commitment.yearly and (commitment.fact or "").startswith(("role.", "role_")):
             yield Fault(f"{place}.yearly", "A role fulfils it while it is held. Remove it.")
 
 
@@ -97,10 +97,10 @@ def _templates(programme: Programme) -> Iterator[Fault]:
 
 
 def _guides(programme: Programme) -> Iterator[Fault]:
-    subjects = [*programme.posts, *GUIDED_TASKS, *CAMPAIGN_METHODS]
+    subjects = [*programme.roles, *GUIDED_TASKS, *CAMPAIGN_METHODS]
     for key, guide in programme.guides.items():
         if key not in subjects:
-            message = unknown("post, task or campaign method", key, subjects)
+            message = unknown("role, task or campaign method", key, subjects)
             yield Fault(f"guides.{key}", message, GUIDES_FILE)
         yield from _too_long(GUIDES_FILE, f"guides.{key}.title", guide.title, MAX_TITLE_LENGTH)
         yield from _too_long(GUIDES_FILE, f"guides.{key}.text", guide.text, MAX_TEXT_LENGTH)

@@ -90,8 +90,8 @@ COUNTERS = {
         chapter_of_part={WELCOME_CALL: "members"},
     ),
     "panel": Counter(Kind.PANEL, (".answers", ".good"), "panel", parts=lambda _: PANEL_MEASURES),
-    "posts": Counter(
-        Kind.STOCK, ("posts.",), "organisation", parts=lambda p: p.posts, counts_units=True
+    "roles": Counter(
+        Kind.STOCK, ("roles.",), "organisation", parts=lambda p: p.roles, counts_units=True
     ),
     "commitments": Counter(
         Kind.STOCK,

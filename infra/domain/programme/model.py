@@ -8,7 +8,7 @@ from typing import Annotated, Any
 from marshmallow import ValidationError, fields, validate
 from marshmallow.experimental.context import Context
 
-from infra.domain.programme.vocabulary import AREAS, LEADERSHIP, LEVELS, TRAINING_OBLIGATIONS, WELCOME_CALL
+from infra.domain.programme.vocabulary import RESPONSIBILITIES, LEADERSHIP, LEVELS, TRAINING_OBLIGATIONS, WELCOME_CALL
 from infra.validation.fields import Count, Text, UnitCode
 
 Languages = Context[Sequence[str]]
@@ -122,9 +122,9 @@ class Level:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Post:
+class Role:
     name: Translated
-    areas: list[Annotated[str, one_of(*AREAS)]] = field(default_factory=list)
+    responsibilities: list[Annotated[str, one_of(*RESPONSIBILITIES)]] = field(default_factory=list)
     """A post without areas is shown and counted, and gives no right."""
     board: bool = True
     """Whether its holders sit on the unit's board."""
@@ -221,7 +221,7 @@ class Decisions:
     features: Features = field(default_factory=Features)
     term: Term = field(default_factory=lambda: Term(first_year=2020, years=1))
     levels: dict[LevelKey, Level]
-    posts: dict[Key, Post]
+    roles: dict[Key, Role]
     obligations: dict[Annotated[str, one_of(WELCOME_CALL, *TRAINING_OBLIGATIONS)], Obligation] = (
         field(default_factory=dict)
     )
@@ -317,14 +317,14 @@ class Programme(Decisions, Templates, Guides, Courses):
     def root(self) -> Unit:
         return next(unit for unit in self.units if unit.kind == "party")
 
-    def areas_of(self, post: str) -> frozenset[str]:
+    def responsibilities_of(self, role: str) -> frozenset[str]:
         """Return the post's areas, and none for a role that is not a post."""
-        areas = self.posts[post].areas if post in self.posts else []
-        if LEADERSHIP in areas:
-            return frozenset(a for a in AREAS if a != "union" or self.features.trade_unions)
-        return frozenset(areas)
+        responsibilities = self.roles[role].responsibilities if role in self.roles else []
+        if LEADERSHIP in responsibilities:
+            return frozenset(a for a in RESPONSIBILITIES if a != "union" or self.features.trade_unions)
+        return frozenset(responsibilities)
 
-    def posts_with(self, area: str) -> tuple[str, ...]:
+    def roles_with(self, responsibility: str) -> tuple[str, ...]:
         """Return the posts that have the area, the one with the fewest areas first."""
-        posts = [post for post in self.posts if area in self.areas_of(post)]
-        return tuple(sorted(posts, key=lambda post: len(self.areas_of(post))))
+        roles = [role for role in self.roles if responsibility in self.responsibilities_of(role)]
+        return tuple(sorted(roles, key=lambda role: len(self.responsibilities_of(role))))

@@ -8,15 +8,15 @@ PLACEHOLDER = re.compile(r"\{(\w+)\.(\w+)\}")
 
 
 def fill_names(text: str, programme: Programme, language: str) -> str:
-    """Replace `{branch.the}` with that form of a level's name, and `{post.fees}` with a post's.
+    """Replace `{branch.the}` with that form of a level's name, and `{role.fees}` with a post's.
 
     `{Branch.the}` begins with a capital.
     """
 
     def replace(match: re.Match[str]) -> str:
         subject, form = match[1].lower(), match[2]
-        if subject == "post":
-            name = programme.posts[programme.posts_with(form)[0]].name[language]
+        if subject == "role":
+            name = programme.roles[programme.roles_with(form)[0]].name[language]
         else:
             level = programme.levels[subject]
             name = (getattr(level, form) or level.one)[language]

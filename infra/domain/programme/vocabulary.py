@@ -14,7 +14,7 @@ PARENT_LEVEL = {
 LEADERSHIP = "leadership"
 """The area that appoints and sets targets. It includes every other area."""
 
-AREAS = (
+RESPONSIBILITIES = (
     LEADERSHIP,
     "activities",
     "mailings",
@@ -29,7 +29,7 @@ AREAS = (
 """The areas of responsibility. Access maps each to its scopes."""
 
 INTRODUCTION = "digital_introduction"
-ELECTED_POST = "elected_post"
+ELECTED_OFFICE = "elected_office"
 """The role of anybody who is elected to a title that is not one of the programme's posts."""
 
 TASK_ROLES = (
@@ -42,7 +42,7 @@ TASK_ROLES = (
 )
 """The roles that count as volunteer tasks. All other roles are formal positions."""
 
-BUILT_IN_ROLES = (ELECTED_POST, *TASK_ROLES, "harassment_recipient", "member", "volunteer")
+BUILT_IN_ROLES = (ELECTED_OFFICE, *TASK_ROLES, "harassment_recipient", "member", "volunteer")
 """The roles that every programme has, and that no post can take its key from."""
 
 TRAINING_OBLIGATIONS = (INTRODUCTION, "member_education", "leader_education")
@@ -74,7 +74,7 @@ PANEL_MEASURES = (
     "influence_national",
 )
 
-GUIDED_TASKS = (*TASK_ROLES, ELECTED_POST)
+GUIDED_TASKS = (*TASK_ROLES, ELECTED_OFFICE)
 """The roles besides the programme's posts that can have a guide."""
 
 CAMPAIGN_METHODS = ("social_media", "listen", "petition", "mobilise", "door_knocking")

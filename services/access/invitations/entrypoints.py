@@ -8,7 +8,7 @@ from infra.domain.correspondence.sign_in import AddressOwner, SecretMessage
 from infra.database.paging import Page
 from infra.errors import Conflict, NotFound, Unavailable, invalid
 from infra.http import Raw, route
-from infra.domain.organisation.posts import FIRST_LEADER
+from infra.domain.organisation.roles import FIRST_LEADER
 from infra.domain.tree import ROOT, Tree
 from infra.security.link_tokens import digest, new_token
 from infra.service.job import job
@@ -21,7 +21,7 @@ from services.access.invitations.use_cases import (
     find_invitation,
     list_holders,
 )
-from services.access.posts.holders import Post, held_posts
+from services.access.roles.holders import KnownRole, held_roles
 from services.access.sessions.browsers import BrowserHeaders, describe_device, with_cookie
 from services.access.sessions.schemas import SignedIn
 from services.access.sessions.use_cases import Proof, check_caller, lock_member, open_session
@@ -50,18 +50,18 @@ class InvitationEntrypoints(AccessBase):
             lock_member(session, body.member_id)
             check_caller(session, self.caller)
             tree = self.units.tree(session)
-            posts = held_posts(session, tree, body.member_id)
-            if not any(self.caller.reaches(tree, post.unit) for post in posts):
-                raise invalid("member_id", "The member holds no post in your units. Appoint first.")
-            for post in posts:
-                self.caller.must_reach(tree, post.unit)
+            roles = held_roles(session, tree, body.member_id)
+            if not any(self.caller.reaches(tree, held_role.unit) for held_role in roles):
+                raise invalid("member_id", "The member holds no role in your units. Appoint first.")
+            for held_role in roles:
+                self.caller.must_reach(tree, held_role.unit)
             self.caller.require_confirmation()
             if is_shared:
                 text = "Another member could use the invitation. Enter an address of their own."
                 raise Conflict("email_address_shared", text, {"member_id": [text]})
             use_cases.reset_access(session, tree, body.member_id)
             sender = self.caller.person
-            invitation = use_cases.invite(session, posts[0], "reset", sender and sender.member_id)
+            invitation = use_cases.invite(session, roles[0], "reset", sender and sender.member_id)
             return from_attributes(schemas.InvitationResponse, invitation)
 
     @route("POST", "/invitations/setup", "ops")
@@ -77,8 +77,8 @@ class InvitationEntrypoints(AccessBase):
         with self.database.transaction() as session:
             lock_member(session, body.member_id)
             use_cases.reset_access(session, self.units.tree(session), body.member_id)
-            post = Post(member_id=body.member_id, unit=ROOT, role=FIRST_LEADER)
-            invitation = use_cases.invite(session, post, "setup")
+            role = KnownRole(member_id=body.member_id, unit=ROOT, role=FIRST_LEADER)
+            invitation = use_cases.invite(session, role, "setup")
             invitation.state, invitation.digest = "invited", digest(token)
             return from_attributes(schemas.SetupInvitation, invitation, token=token)
 
@@ -146,11 +146,11 @@ class InvitationEntrypoints(AccessBase):
         elif self._update_invitation(invitation.id, digest=digest(token), address_id=address_id):
             message = SecretMessage(
                 id=uuid4(),
-                kind="post_invitation",
+                kind="role_invitation",
                 owner=AddressOwner(member_id=member_id, address_id=address_id),
                 secret=f"/start#i={token}",
                 expires_at=invitation.expires_at,
-                post=invitation.role,
+                role=invitation.role,
                 unit=invitation.unit,
             )
             self.send_secret(message)

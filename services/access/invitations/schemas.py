@@ -3,14 +3,14 @@ from datetime import datetime
 from typing import Annotated, Literal
 from uuid import UUID
 
-from infra.domain.organisation.assignments import StartedData
-from infra.domain.organisation.posts import POSTS
+from infra.domain.organisation.held_roles import StartedData
+from infra.domain.organisation.roles import OFFICER_ROLES
 from infra.validation.fields import QueryFlag, Text, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
-from services.access.posts.holders import RECIPIENT
+from services.access.roles.holders import RECIPIENT
 from services.access.sign_in.passkeys import PasskeyOptions, PasskeySignInRequest
 
-PostName = Annotated[str, Word(*POSTS)]
+RoleName = Annotated[str, Word(*OFFICER_ROLES)]
 State = Literal["passkey", "invited", "waiting", "no_address", "uninvited"]
 
 
@@ -45,7 +45,7 @@ class InvitationPreview(PasskeyOptions):
     """The invited member, their post, and the options for `navigator.credentials.create`."""
 
     name: str
-    role: Annotated[str, Word(*POSTS, RECIPIENT)]
+    role: Annotated[str, Word(*OFFICER_ROLES, RECIPIENT)]
     unit: UnitCode
     unit_name: str
 
@@ -65,7 +65,7 @@ class HoldersQuery(UnitPageQuery):
     own: QueryFlag | None = None
     children: QueryFlag | None = None
     leaders: QueryFlag | None = None
-    role: Annotated[str | None, Word(*POSTS)] = None
+    role: Annotated[str | None, Word(*OFFICER_ROLES)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -76,9 +76,9 @@ class Holder:
     invitation), `no_address` or `uninvited`. A party account opens the post in every state.
     """
 
-    assignment_id: UUID
+    role_id: UUID
     member_id: UUID
-    role: PostName
+    role: RoleName
     unit: UnitCode
     state: State
     invited_until: datetime | None

@@ -13,15 +13,15 @@ from infra.errors import NotFound
 from infra.events import outbox
 from infra.events.event import Event
 from infra.events.feed_table import FeedHead
-from infra.domain.organisation.assignments import AssignmentData
-from infra.domain.organisation.posts import LEADERS, POSTS
+from infra.domain.organisation.held_roles import RoleData
+from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
 from infra.domain.tree import Tree
 from infra.security.link_tokens import digest
 from infra.validation.schema import from_attributes
 from services.access.invitations.models import Invitation, InvitationIssued
 from services.access.invitations.schemas import AppointmentData, Holder, HoldersQuery
 from services.access.links.revocations import revoke_tokens
-from services.access.posts.holders import RECIPIENT, Post, opens
+from services.access.roles.holders import RECIPIENT, KnownRole, opens
 from services.access.sessions.models import PersonSession
 from services.access.sessions.use_cases import after_restore, end_sessions, lock_member
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
@@ -33,11 +33,11 @@ INVITATION_NOT_FOUND = (
 
 def is_open() -> ColumnElement[bool]:
     """Select the valid invitations. Only one from `samtal setup` is valid without a post."""
-    has_post = exists().where(
-        Post.member_id == Invitation.member_id, Post.unit == Invitation.unit, Post.is_held()
+    has_role = exists().where(
+        KnownRole.member_id == Invitation.member_id, KnownRole.unit == Invitation.unit, KnownRole.is_held()
     )
     is_current = (Invitation.expires_at > clock.now()) & after_restore(Invitation.created_at)
-    return is_current & (has_post | (Invitation.cause == "setup"))
+    return is_current & (has_role | (Invitation.cause == "setup"))
 
 
 def find_invitation(session: Session, token: str) -> Invitation:
@@ -52,37 +52,37 @@ def list_holders(
     session: Session, tree: Tree, query: HoldersQuery, *, is_demo: bool = False
 ) -> Page[Holder]:
     """In the demo, holders sign in without an invitation, and are shown as having a passkey."""
-    statement = select(Post).where(
-        Post.is_held(),
-        Post.role != RECIPIENT,
-        is_within(Post.unit, tree, query.unit),
-        agrees(Post.unit == query.unit, query.own),
-        agrees(Post.unit.in_(tree.children(query.unit)), query.children),
-        agrees(Post.role.in_(LEADERS), query.leaders),
-        *matches(Post, query, "role"),
+    statement = select(KnownRole).where(
+        KnownRole.is_held(),
+        KnownRole.role != RECIPIENT,
+        is_within(KnownRole.unit, tree, query.unit),
+        agrees(KnownRole.unit == query.unit, query.own),
+        agrees(KnownRole.unit.in_(tree.children(query.unit)), query.children),
+        agrees(KnownRole.role.in_(LEADERS), query.leaders),
+        *matches(KnownRole, query, "role"),
     )
-    posts = page(session, statement, (Post.assignment_id,), query, ascending=True)
-    holders = describe_holders(session, tree, [*posts.items])
+    roles = page(session, statement, (KnownRole.role_id,), query, ascending=True)
+    holders = describe_holders(session, tree, [*roles.items])
     if is_demo:
         holders = [replace(h, state="passkey") if h.state == "uninvited" else h for h in holders]
-    return Page(holders, posts.next)
+    return Page(holders, roles.next)
 
 
-def describe_holders(session: Session, tree: Tree, posts: list[Post]) -> list[Holder]:
-    ids = {post.member_id for post in posts}
+def describe_holders(session: Session, tree: Tree, roles: list[KnownRole]) -> list[Holder]:
+    ids = {held_role.member_id for held_role in roles}
     passkeys = select(Passkey.member_id, Passkey.reach).where(Passkey.member_id.in_(ids))
     reaches = {tuple(row) for row in session.execute(passkeys)}
     query = select(Invitation).where(Invitation.member_id.in_(ids), is_open())
     invitations = {each.member_id: each for each in session.scalars(query)}
     holders = []
-    for post in posts:
-        invitation, state, until = invitations.get(post.member_id), "uninvited", None
-        if any((post.member_id, unit) in reaches for unit in tree.path(post.unit)):
+    for held_role in roles:
+        invitation, state, until = invitations.get(held_role.member_id), "uninvited", None
+        if any((held_role.member_id, unit) in reaches for unit in tree.path(held_role.unit)):
             state = "passkey"
-        elif invitation and opens(tree, invitation.unit, post.unit):
+        elif invitation and opens(tree, invitation.unit, held_role.unit):
             state = invitation.state
             until = invitation.expires_at if state == "invited" else None
-        holders.append(from_attributes(Holder, post, state=state, invited_until=until))
+        holders.append(from_attributes(Holder, held_role, state=state, invited_until=until))
     return holders
 
 
@@ -94,15 +94,15 @@ MAX_APPOINTMENT_AGE = timedelta(days=30)
 LEASE = timedelta(seconds=30)
 
 
-def invite(session: Session, post: Post, cause: str, sender_id: UUID | None = None) -> Invitation:
+def invite(session: Session, held_role: KnownRole, cause: str, sender_id: UUID | None = None) -> Invitation:
     """Replace the holder's invitation. The caller must hold `lock_member`."""
-    session.execute(delete(Invitation).filter_by(member_id=post.member_id))
+    session.execute(delete(Invitation).filter_by(member_id=held_role.member_id))
     now = clock.now()
     invitation = Invitation(
         id=uuid4(),
-        member_id=post.member_id,
-        unit=post.unit,
-        role=post.role,
+        member_id=held_role.member_id,
+        unit=held_role.unit,
+        role=held_role.role,
         cause=cause,
         state="waiting",
         created_at=now,
@@ -115,7 +115,7 @@ def invite(session: Session, post: Post, cause: str, sender_id: UUID | None = No
     return invitation
 
 
-def invite_appointed(session: Session, tree: Tree, events: Sequence[Event[AssignmentData]]) -> None:
+def invite_appointed(session: Session, tree: Tree, events: Sequence[Event[RoleData]]) -> None:
     """Invite the holder of each new post, unless a passkey or invitation already covers it.
 
     Corrections, imports, shared addresses and events before `event_cutoff` are skipped.
@@ -123,7 +123,7 @@ def invite_appointed(session: Session, tree: Tree, events: Sequence[Event[Assign
     earliest = event_cutoff(session)
     for event in events:
         data = event.data
-        if not isinstance(data, AppointmentData) or data.role not in POSTS or data.revision:
+        if not isinstance(data, AppointmentData) or data.role not in OFFICER_ROLES or data.revision:
             continue
         if (
             data.uninvited
@@ -132,9 +132,9 @@ def invite_appointed(session: Session, tree: Tree, events: Sequence[Event[Assign
         ):
             continue
         lock_member(session, data.member_id)
-        query = select(Post).filter_by(assignment_id=data.assignment_id).where(Post.is_held())
-        if post := session.scalar(query):
-            invite_if_needed(session, tree, post)
+        query = select(KnownRole).filter_by(role_id=data.role_id).where(KnownRole.is_held())
+        if role := session.scalar(query):
+            invite_if_needed(session, tree, role)
 
 
 def event_cutoff(session: Session) -> datetime:
@@ -143,10 +143,10 @@ def event_cutoff(session: Session) -> datetime:
     return session.scalars(query).one()
 
 
-def invite_if_needed(session: Session, tree: Tree, post: Post) -> None:
+def invite_if_needed(session: Session, tree: Tree, role: KnownRole) -> None:
     """Invite the holder, unless a passkey or invitation opens the post. Needs `lock_member`."""
-    if describe_holders(session, tree, [post])[0].state == "uninvited":
-        invite(session, post, "appointment")
+    if describe_holders(session, tree, [role])[0].state == "uninvited":
+        invite(session, role, "appointment")
 
 
 def reset_access(session: Session, tree: Tree, member_id: UUID) -> None:

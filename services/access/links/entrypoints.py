@@ -24,7 +24,7 @@ from services.access.links.canvasses import (
     find_link,
 )
 from services.access.links.phones import DeviceSession, SessionResponse
-from services.access.posts.scopes import RESPONDENT, VOLUNTEER
+from services.access.roles.scopes import RESPONDENT, VOLUNTEER
 from services.access.sessions.browsers import BrowserHeaders, EmptyRequest, with_cookie
 from services.access.sessions.tokens import TOKEN_SECONDS, check_can_sign
 from services.access.sessions.use_cases import check_caller, lock_member

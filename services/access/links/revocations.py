@@ -16,8 +16,8 @@ from infra.validation.fields import UnitCode
 from services.access.events import AccessFact
 from services.access.links.consultations import revoke_links
 from services.access.links.canvasses import CanvassLink, end_links_of
-from services.access.posts.holders import held_posts
-from services.access.posts.scopes import SCOPES_OF_POSTS
+from services.access.roles.holders import held_roles
+from services.access.roles.scopes import SCOPES_OF_ROLES
 from services.access.sessions.models import PersonSession
 from services.access.sessions.use_cases import lock_member
 
@@ -37,7 +37,7 @@ class TokensRevoked(AccessFact, subject="member/{member_id}"):
 
 
 def revoke_tokens(
-    session: Session, tree: Tree, member_id: UUID, ended: Literal["address", "post", "account"]
+    session: Session, tree: Tree, member_id: UUID, ended: Literal["address", "role", "account"]
 ) -> None:
     """Call this after ending the sessions or the post, so that no later token has their rights."""
     # Wait for a token that is being signed, and for a link that is being made.
@@ -45,10 +45,10 @@ def revoke_tokens(
     if session.scalar(sessions.limit(1)):
         lock_member(session, member_id)
         session.execute(sessions.with_for_update())
-    posts = [] if ended == "account" else held_posts(session, tree, member_id)
-    kept = {post.unit for post in posts if "access:invite" in SCOPES_OF_POSTS.get(post.role, ())}
+    roles = [] if ended == "account" else held_roles(session, tree, member_id)
+    kept = {held_role.unit for held_role in roles if "access:invite" in SCOPES_OF_ROLES.get(held_role.role, ())}
     end_links_of(session, str(member_id), *(~is_within(CanvassLink.unit, tree, unit) for unit in kept))
-    includes_own = ended != "post"
+    includes_own = ended != "role"
     if includes_own:
         revoke_links(session, [member_id])
     event = TokensRevoked(

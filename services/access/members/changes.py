@@ -19,7 +19,7 @@ from services.access.invitations.use_cases import event_cutoff, invite_if_needed
 from services.access.links.consultations import revoke_links
 from services.access.links.canvasses import erase_creators
 from services.access.links.revocations import revoke_tokens
-from services.access.posts.holders import RECIPIENT, Post
+from services.access.roles.holders import RECIPIENT, KnownRole
 from services.access.sessions.models import PersonSession
 from services.access.sessions.use_cases import end_sessions, lock_member
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
@@ -63,7 +63,7 @@ def erase_members(session: Session, events: Events) -> None:
     revoke_links(session, member_ids)
     erase_creators(session, [str(each) for each in member_ids])
     session.flush()
-    session.execute(delete(Post).where(Post.member_id.in_(member_ids)))
+    session.execute(delete(KnownRole).where(KnownRole.member_id.in_(member_ids)))
 
 
 def end_mailed_sign_ins(session: Session, tree: Tree, events: Events) -> None:
@@ -109,16 +109,16 @@ def sync_recipients(session: Session, tree: Tree, events: Sequence[Event[Recipie
         member_id, at = event.data.member_id, datetime.fromisoformat(event.time)
         key, day = uuid5(member_id, RECIPIENT), clock.day_of(at)
         lock_member(session, member_id)
-        post = session.get(Post, key)
-        if post is None and event.data.is_recipient:
-            post = Post(assignment_id=key, member_id=member_id, unit=ROOT, role=RECIPIENT)
-            session.add(post)
-        elif post is None or at < post.changed_at:
+        role = session.get(KnownRole, key)
+        if role is None and event.data.is_recipient:
+            role = KnownRole(role_id=key, member_id=member_id, unit=ROOT, role=RECIPIENT)
+            session.add(role)
+        elif role is None or at < role.changed_at:
             continue
-        post.changed_at = at
+        role.changed_at = at
         if not event.data.is_recipient:
-            post.ended_on = day
+            role.ended_on = day
             continue
-        post.started_on, post.ended_on = day, None
+        role.started_on, role.ended_on = day, None
         if at >= event_cutoff(session):
-            invite_if_needed(session, tree, post)
+            invite_if_needed(session, tree, role)

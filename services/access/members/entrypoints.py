@@ -3,7 +3,7 @@ from typing import cast
 from sqlalchemy.orm import Session
 
 from infra.events.event import Event
-from infra.domain.organisation.assignments import AssignmentData, EndedData
+from infra.domain.organisation.held_roles import RoleData, EndedData
 from infra.domain.privacy.schemas import PersonExport, PersonRequest
 from infra.domain.privacy.sections import read_sections
 from infra.rpc.internal import internal
@@ -23,7 +23,7 @@ from services.access.members.changes import (
     sync_recipients,
 )
 from services.access.members.privacy import SECTIONS
-from services.access.posts.holders import sync_posts
+from services.access.roles.holders import sync_roles
 
 
 class MemberEntrypoints(Service):
@@ -33,20 +33,20 @@ class MemberEntrypoints(Service):
         with self.database.read_only() as session:
             return PersonExport(sections=read_sections(session, SECTIONS, body))
 
-    @subscribe("membership.assignment_started.v1", AppointmentData)
-    @subscribe("membership.assignment_ended.v1", EndedData)
-    @subscribe("membership.assignment_voided.v1", AssignmentData)
+    @subscribe("membership.role_started.v1", AppointmentData)
+    @subscribe("membership.role_ended.v1", EndedData)
+    @subscribe("membership.role_voided.v1", RoleData)
     @subscribe("membership.report_recipient_changed.v1", RecipientData)
     @subscribe("membership.member_erased.v1", MemberData)
-    def sync_posts(
-        self, session: Session, events: list[Event[AssignmentData | MemberData]]
+    def sync_roles(
+        self, session: Session, events: list[Event[RoleData | MemberData]]
     ) -> None:
         """Erase last, so that the end of a post in the same batch does not store the id again."""
-        assignments = [event for event in events if isinstance(event.data, AssignmentData)]
-        if posts := cast("list[Event[AssignmentData]]", assignments):
-            for member_id in sorted(sync_posts(session, posts)):
-                revoke_tokens(session, self.units.tree(session), member_id, "post")
-            invite_appointed(session, self.units.tree(session), posts)
+        held_roles = [event for event in events if isinstance(event.data, RoleData)]
+        if roles := cast("list[Event[RoleData]]", held_roles):
+            for member_id in sorted(sync_roles(session, roles)):
+                revoke_tokens(session, self.units.tree(session), member_id, "role")
+            invite_appointed(session, self.units.tree(session), roles)
         if named := [event for event in events if isinstance(event.data, RecipientData)]:
             changes = cast("list[Event[RecipientData]]", named)
             sync_recipients(session, self.units.tree(session), changes)

@@ -6,12 +6,12 @@ from infra.domain.privacy.sections import Section
 from services.access.invitations.models import Invitation
 from services.access.links.consultations import ConsultationLink
 from services.access.links.canvasses import CanvassLink
-from services.access.posts.holders import Post
+from services.access.roles.holders import KnownRole
 from services.access.sessions.models import PersonSession
 from services.access.sign_in.passkeys import Passkey
 
 SECTIONS = {
-    "posts": Section(select(Post.started_on, Post.ended_on, Post.role, Post.unit), Post.member_id),
+    "roles": Section(select(KnownRole.started_on, KnownRole.ended_on, KnownRole.role, KnownRole.unit), KnownRole.member_id),
     "passkeys": Section(
         select(Passkey.created_at, Passkey.used_at, Passkey.device),
         Passkey.member_id,

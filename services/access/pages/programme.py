@@ -34,15 +34,15 @@ def programme_tag(*, with_details: bool) -> bytes:
     contents["addresses"] = ADDRESSES
     contents["root"] = PROGRAMME.root.code
     contents["has_commitments"] = bool(PROGRAMME.commitments)
-    contents["posts"] = {
+    contents["roles"] = {
         key: {
-            "name": post.name,
-            "areas": sorted(PROGRAMME.areas_of(key)),
-            "board": post.board,
-            "expected_in": post.expected_in,
-            "single": post.single,
+            "name": role.name,
+            "responsibilities": sorted(PROGRAMME.responsibilities_of(key)),
+            "board": role.board,
+            "expected_in": role.expected_in,
+            "single": role.single,
         }
-        for key, post in PROGRAMME.posts.items()
+        for key, role in PROGRAMME.roles.items()
     }
     if with_details:
         contents["phones"] = describe_formats()

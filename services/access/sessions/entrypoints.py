@@ -7,15 +7,15 @@ from infra import clock
 from infra.database.paging import Page
 from infra.errors import NotFound
 from infra.http import Raw, route
-from infra.domain.organisation.posts import LEADERS
+from infra.domain.organisation.roles import LEADERS
 from infra.domain.tree import ROOT, Tree
 from infra.security.caller import NO_UNIT, Person
 from infra.service import Service
 from infra.service.job import job
 from infra.validation.schema import from_attributes
 from services.access.invitations.models import Invitation
-from services.access.posts.holders import RECIPIENT, Post, held_posts, holder_ids, opens
-from services.access.posts.scopes import scopes_of
+from services.access.roles.holders import RECIPIENT, KnownRole, held_roles, holder_ids, opens
+from services.access.roles.scopes import scopes_of
 from services.access.sessions import schemas, use_cases
 from services.access.sessions.browsers import BrowserHeaders, EmptyRequest, with_cookie
 from services.access.sessions.limits import Attempt
@@ -52,10 +52,10 @@ class SessionEntrypoints(Service):
         own = use_cases.find_session(session, self.settings, headers)
         if body.is_active:
             own.use(now)
-        held = held_posts(session, tree, own.member_id)
-        posts = [each for each in held if each.role != RECIPIENT and tree.get(each.unit)]
-        unit = use_cases.choose_unit(tree, own.reach, posts, body.unit)
-        roles = tuple(dict.fromkeys(post.role for post in posts if post.unit == unit))
+        held = held_roles(session, tree, own.member_id)
+        known = [each for each in held if each.role != RECIPIENT and tree.get(each.unit)]
+        unit = use_cases.choose_unit(tree, own.reach, known, body.unit)
+        roles = tuple(dict.fromkeys(held_role.role for held_role in known if held_role.unit == unit))
         # The demo's invented people have no passkeys.
         verified_at = {"code": None, "demo": now}.get(own.method, own.opened_at)
         person = Person(own.member_id, own.id, roles, own.reach, verified_at)
@@ -66,9 +66,9 @@ class SessionEntrypoints(Service):
             PERSON_TOKEN_SECONDS,
             person=person,
         )
-        described = [_describe(tree, own, post) for post in posts]
+        described = [_describe(tree, own, held_role) for held_role in known]
         return from_attributes(
-            schemas.PersonToken, own, token=token, unit=unit, posts=described, now=now
+            schemas.PersonToken, own, token=token, unit=unit, roles=described, now=now
         )
 
     @route("POST", "/sign-out", None, response=EmptyRequest)
@@ -115,8 +115,8 @@ class SessionEntrypoints(Service):
         return False
 
 
-def _describe(tree: Tree, own: PersonSession, post: Post) -> schemas.HeldPost:
-    unit, is_open = tree.check_known(post.unit), opens(tree, own.reach, post.unit)
+def _describe(tree: Tree, own: PersonSession, held_role: KnownRole) -> schemas.HeldRoleResponse:
+    unit, is_open = tree.check_known(held_role.unit), opens(tree, own.reach, held_role.unit)
     return from_attributes(
-        schemas.HeldPost, post, unit_name=unit.name, unit_kind=unit.kind, is_open=is_open
+        schemas.HeldRoleResponse, held_role, unit_name=unit.name, unit_kind=unit.kind, is_open=is_open
     )

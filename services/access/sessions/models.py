@@ -10,7 +10,7 @@ from infra.database import Base, Instant
 Method = Literal["code", "passkey", "single_sign_on", "demo"]
 
 MEMBER_DURATION = timedelta(days=90)
-POST_DURATION = timedelta(hours=12)
+OFFICER_DURATION = timedelta(hours=12)
 MAX_IDLE = timedelta(minutes=30)
 """The idle timeout of a session that opens posts, unless the device is the person's own."""
 
@@ -38,7 +38,7 @@ class PersonSession(Base):
 
     @property
     def expires_at(self) -> datetime:
-        return self.opened_at + (MEMBER_DURATION if self.reach is None else POST_DURATION)
+        return self.opened_at + (MEMBER_DURATION if self.reach is None else OFFICER_DURATION)
 
     def use(self, now: datetime) -> None:
         self.used_at = now

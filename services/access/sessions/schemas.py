@@ -3,7 +3,7 @@ from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from infra.domain.organisation.posts import POSTS
+from infra.domain.organisation.roles import OFFICER_ROLES
 from infra.domain.tree import KINDS
 from infra.validation.fields import Text, UnitCode, Word
 from services.access.sessions.models import Method
@@ -39,10 +39,10 @@ class PersonTokenRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class HeldPost:
+class HeldRoleResponse:
     """A post that is not open needs a passkey, or a new invitation."""
 
-    role: Annotated[str, Word(*POSTS)]
+    role: Annotated[str, Word(*OFFICER_ROLES)]
     unit: UnitCode
     unit_name: str
     unit_kind: Annotated[str, Word(*KINDS)]
@@ -62,7 +62,7 @@ class PersonToken:
     method: Method
     is_own_device: bool
     unit: UnitCode | None
-    posts: list[HeldPost]
+    roles: list[HeldRoleResponse]
     ends_at: datetime
     now: datetime
 

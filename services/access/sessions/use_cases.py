@@ -14,7 +14,7 @@ from infra.events.feed_table import FeedHead
 from infra.domain.tree import Tree
 from infra.security.caller import Caller
 from infra.security.link_tokens import digest, new_token
-from services.access.posts.holders import Post, opens
+from services.access.roles.holders import KnownRole, opens
 from services.access.sessions.browsers import BrowserHeaders, Cookie, describe_device
 from services.access.sessions.models import Method, PersonSession
 
@@ -81,10 +81,10 @@ def find_session(session: Session, settings: Config, headers: BrowserHeaders) ->
 
 
 def choose_unit(
-    tree: Tree, reach: str | None, posts: Sequence[Post], requested: str | None
+    tree: Tree, reach: str | None, roles: Sequence[KnownRole], requested: str | None
 ) -> str | None:
     """Return the unit of the nearest open post above `requested`, or else of the highest."""
-    units = [post.unit for post in posts if opens(tree, reach, post.unit)]
+    units = [held_role.unit for held_role in roles if opens(tree, reach, held_role.unit)]
     above = [unit for unit in tree.path(requested) if unit in units] if requested else []
     return next(iter(above or units), None)
 
@@ -95,7 +95,7 @@ def check_caller(session: Session, caller: Caller) -> None:
         return
     person = caller.person
     is_own = (PersonSession.id == person.session_id) & (PersonSession.member_id == person.member_id)
-    roles = select(Post.role).filter_by(member_id=person.member_id, unit=caller.unit)
-    is_holder = set(person.posts) <= set(session.scalars(roles.where(Post.is_held())))
+    roles = select(KnownRole.role).filter_by(member_id=person.member_id, unit=caller.unit)
+    is_holder = set(person.roles) <= set(session.scalars(roles.where(KnownRole.is_held())))
     if not is_holder or not session.scalar(select(exists().where(is_own, is_open()))):
-        raise Forbidden("Your session or your post has ended. Sign in again.", code="access_ended")
+        raise Forbidden("Your session or your role has ended. Sign in again.", code="access_ended")

@@ -9,11 +9,11 @@ import orjson
 from sqlalchemy.orm import Session
 
 from infra.config import DEMO_FILE
-from infra.domain.organisation.posts import FIRST_LEADER, LEADERS, POSTS
+from infra.domain.organisation.roles import FIRST_LEADER, LEADERS, OFFICER_ROLES
 from infra.domain.tree import ROOT, Tree
 from infra.security.loopback import HostHeader
 from infra.validation.fields import Word
-from services.access.posts.holders import holder_ids
+from services.access.roles.holders import holder_ids
 from services.access.sessions.browsers import BrowserHeaders
 
 DEMO_BRANCH = "1293"
@@ -22,7 +22,7 @@ DEMO_BRANCH = "1293"
 LINK_DURATION = timedelta(hours=12)
 
 DEMO_ROLES = (
-    *((role, DEMO_BRANCH) for role in ("member", "volunteer", *POSTS) if role not in LEADERS),
+    *((role, DEMO_BRANCH) for role in ("member", "volunteer", *OFFICER_ROLES) if role not in LEADERS),
     *((FIRST_LEADER, unit) for unit in (DEMO_BRANCH, "skane", ROOT)),
 )
 """The (role, unit) pairs that the demo offers."""
@@ -77,7 +77,7 @@ def list_demo_roles(session: Session, tree: Tree, progress: float) -> list[DemoR
     roles = []
     for role, code in DEMO_ROLES:
         unit = tree.get(code)
-        is_ready = progress == 1 or (role in POSTS and bool(holder_ids(session, [role], code)))
+        is_ready = progress == 1 or (role in OFFICER_ROLES and bool(holder_ids(session, [role], code)))
         name = unit.name if unit else None
         roles.append(
             DemoRole(role=role, unit=code, unit_name=name, is_ready=bool(unit) and is_ready)

@@ -22,7 +22,7 @@ from services.access.dependencies import AccessBase
 from services.access.events import AddressConfirmed
 from services.access.links import phones
 from services.access.links.canvasses import CanvassLinkRequest, create_link
-from services.access.posts.holders import held_posts, holder_ids, opens
+from services.access.roles.holders import held_roles, holder_ids, opens
 from services.access.sessions.browsers import (
     BrowserHeaders,
     EmptyRequest,
@@ -191,7 +191,7 @@ class SignInEntrypoints(AccessBase):
             raise NotFound("You have no such passkey. It may have been removed already.")
         if not opens(tree, person.reach, passkey.reach):
             raise Forbidden(
-                "That passkey opens higher posts. Sign in with one that does too.",
+                "That passkey opens higher roles. Sign in with one that does too.",
                 code="higher_passkey_needed",
             )
         passkeys.remove_passkeys(session, Passkey.id == passkey_id)
@@ -277,7 +277,7 @@ class SignInEntrypoints(AccessBase):
         member_id = self._find_demo_member(body.role, body.unit)
         if member_id is None:
             raise Conflict(
-                "role_vacant", "That post is vacant. Sign in as a chair, and appoint a member."
+                "role_vacant", "That role is vacant. Sign in as a chair, and appoint a member."
             )
         proof = Proof(member_id, "demo", ROOT, is_own_device=True)
         with self.database.transaction() as session:
@@ -294,9 +294,9 @@ class SignInEntrypoints(AccessBase):
 
     def _reach_of_new_passkey(self, session: Session) -> str:
         person, tree = self._lock_confirmed(session), self.units.tree(session)
-        reach = choose_unit(tree, person.reach, held_posts(session, tree, person.member_id), None)
+        reach = choose_unit(tree, person.reach, held_roles(session, tree, person.member_id), None)
         if reach is None:
-            raise Forbidden("Passkeys are for posts, and this session opens none. Use a code.")
+            raise Forbidden("Passkeys are for roles, and this session opens none. Use a code.")
         return reach
 
     def _provider(self) -> tuple[OpenIdClient, IdentityProvider]:
@@ -338,7 +338,7 @@ class SignInEntrypoints(AccessBase):
         members = self.call_membership("list_members", token, query={"status": "member"})["items"]
         with self.database.read_only() as session:
             tree, ids = self.units.tree(session), [UUID(each["id"]) for each in members]
-            return next((each for each in ids[::-1] if not held_posts(session, tree, each)), None)
+            return next((each for each in ids[::-1] if not held_roles(session, tree, each)), None)
 
 
 def _redirect_to_start(fragment: str, headers: dict[str, str]) -> Raw:

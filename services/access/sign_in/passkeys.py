@@ -24,7 +24,7 @@ from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
 from infra.validation.fields import Text, UnitCode
 from services.access.events import AccessFact
-from services.access.posts.holders import Post
+from services.access.roles.holders import KnownRole
 from services.access.sessions.limits import Limit
 from services.access.sessions.models import PersonSession
 from services.access.sessions.use_cases import end_sessions, lock_member
@@ -161,9 +161,9 @@ def remove_passkeys(session: Session, *where: ColumnElement[bool]) -> None:
 def remove_unused_passkeys(session: Session) -> None:
     """Remove the passkeys of members without a post, so that they cannot open a later post."""
     earlier = clock.now() - GRACE_PERIOD
-    is_recent = Post.is_held() | (Post.changed_at > earlier)
-    has_post = exists().where(Post.member_id == Passkey.member_id, is_recent)
-    remove_passkeys(session, ~has_post, Passkey.created_at <= earlier)
+    is_recent = KnownRole.is_held() | (KnownRole.changed_at > earlier)
+    has_role = exists().where(KnownRole.member_id == Passkey.member_id, is_recent)
+    remove_passkeys(session, ~has_role, Passkey.created_at <= earlier)
 
 
 CHALLENGE_LIFETIME = timedelta(minutes=15)

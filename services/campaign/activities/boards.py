@@ -12,30 +12,30 @@ from infra import clock
 from infra.database import AdvisoryLock, Base, advisory_lock
 from infra.database.queries import rows_by_id
 from infra.events.event import Event
-from infra.domain.organisation import assignments
-from infra.domain.organisation.posts import BOARD_POSTS
-from infra.domain.programme.vocabulary import ELECTED_POST, TASK_ROLES
+from infra.domain.organisation import held_roles
+from infra.domain.organisation.roles import BOARD_ROLES
+from infra.domain.programme.vocabulary import ELECTED_OFFICE, TASK_ROLES
 from infra.validation.fields import Text
 from services.campaign.known_members import resolve_member_ids, with_merged_ids
 from services.campaign.activities.models import Activity
 
 
 @dataclass(frozen=True, kw_only=True)
-class SeatData(assignments.AssignmentData):
+class SeatData(held_roles.RoleData):
     sphere: Annotated[str | None, Text(1, 20)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
-class StartedSeatData(SeatData, assignments.StartedData):
+class StartedSeatData(SeatData, held_roles.StartedData):
     pass
 
 
 @dataclass(frozen=True, kw_only=True)
-class EndedSeatData(SeatData, assignments.EndedData):
+class EndedSeatData(SeatData, held_roles.EndedData):
     pass
 
 
-class BoardSeat(assignments.AssignmentTerm, Base):
+class BoardSeat(held_roles.RolePeriod, Base):
     """A post or an elected title. Every post is stored, since the programme can change the board.
 
     `member_id` is the id in the event. Merges are resolved when the rows are read.
@@ -43,7 +43,7 @@ class BoardSeat(assignments.AssignmentTerm, Base):
 
     __tablename__ = "board_seat"
 
-    assignment_id: Mapped[UUID] = mapped_column(primary_key=True)
+    role_id: Mapped[UUID] = mapped_column(primary_key=True)
     member_id: Mapped[UUID]
     unit: Mapped[str] = mapped_column(String(64))
     role: Mapped[str] = mapped_column(String(40))
@@ -58,13 +58,13 @@ def store_seats(session: Session, events: Sequence[Event[SeatData]]) -> None:
     # The lock keeps out an erasure, and another batch about the same assignments.
     advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     current_ids = resolve_member_ids(session, {event.data.member_id for event in events})
-    seats = rows_by_id(session, BoardSeat, {event.data.assignment_id for event in events})
+    seats = rows_by_id(session, BoardSeat, {event.data.role_id for event in events})
     for event in events:
         data = event.data
         if current_ids[data.member_id] is None:
             continue
-        new_seat = BoardSeat(assignment_id=data.assignment_id, revision=0)
-        seat = seats.setdefault(data.assignment_id, new_seat)
+        new_seat = BoardSeat(role_id=data.role_id, revision=0)
+        seat = seats.setdefault(data.role_id, new_seat)
         if data.revision >= seat.revision:
             seat.member_id, seat.unit = data.member_id, data.unit
             seat.role, seat.sphere = data.role, data.sphere
@@ -78,10 +78,10 @@ def erase_seats(session: Session, member_ids: Collection[UUID]) -> None:
 
 def boards_of_member(session: Session, member_id: UUID) -> set[str]:
     """Return the units on whose boards the member sits."""
-    is_title = (BoardSeat.role == ELECTED_POST) & (BoardSeat.sphere == "party")
+    is_title = (BoardSeat.role == ELECTED_OFFICE) & (BoardSeat.sphere == "party")
     query = select(BoardSeat.unit).where(
         BoardSeat.member_id.in_(with_merged_ids(session, [member_id])),
-        BoardSeat.role.in_(BOARD_POSTS) | is_title,
+        BoardSeat.role.in_(BOARD_ROLES) | is_title,
         BoardSeat.started_on <= clock.today(),
         BoardSeat.ended_on.is_(None),
     )

@@ -22,7 +22,7 @@ from infra.database.queries import get_row
 from infra.errors import Forbidden
 from infra.events.event import Event
 from infra.http import Created, Raw, exports, route
-from infra.domain.organisation.posts import boards_of_caller
+from infra.domain.organisation.roles import boards_of_caller
 from infra.domain.tree import ROOT, Tree
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.faults import ProgrammeError

@@ -3,7 +3,7 @@
 from typing import Annotated
 
 from infra.errors import NotFound, invalid
-from infra.domain.organisation.posts import boards_of_caller
+from infra.domain.organisation.roles import boards_of_caller
 from infra.domain.tree import Tree
 from infra.domain.programme.current import PROGRAMME
 from infra.security.caller import Caller

@@ -118,7 +118,7 @@ class CampaignEntrypoints(Service):
     @route("GET", "/guides", "me")
     def list_guides(self, session: Session, query: Paging) -> Page[GuideResponse]:
         """List the guides to roles and campaign methods, for officers and confirmed members."""
-        if not self.caller.require_person().posts:
+        if not self.caller.require_person().roles:
             signed_in_member(session, self.caller).require_confirmed_unit()
         return list_guides(session, query)
 

@@ -84,9 +84,9 @@ class MemberEntrypoints(TokenRevocations):
         for event in events:
             hand_over(session, resolve_merge(session, event.data))
 
-    @subscribe("membership.assignment_started.v1", StartedSeatData)
-    @subscribe("membership.assignment_ended.v1", EndedSeatData)
-    @subscribe("membership.assignment_voided.v1")
+    @subscribe("membership.role_started.v1", StartedSeatData)
+    @subscribe("membership.role_ended.v1", EndedSeatData)
+    @subscribe("membership.role_voided.v1")
     def follow_boards(self, session: Session, events: list[Event[SeatData]]) -> None:
         follow_boards(session, events)
 

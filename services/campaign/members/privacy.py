@@ -99,7 +99,7 @@ SECTIONS = {
     ),
     "own_calendar": Section(select(MemberCalendar.made_at), MemberCalendar.member_id),
     "units": Section(select(MemberUnit.unit), MemberUnit.member_id),
-    "posts": Section(
+    "roles": Section(
         select(BoardSeat.started_on, BoardSeat.ended_on, BoardSeat.role, BoardSeat.unit),
         BoardSeat.member_id,
     ),

@@ -25,7 +25,7 @@ def queue_secret(session: Session, cipher: Cipher, request: SecretMessage) -> No
     )
     secret = cipher.encrypt(stored)
     message = new_message(
-        id=request.id, kind=request.kind, unit=request.unit, subject=request.post, is_prepared=True
+        id=request.id, kind=request.kind, unit=request.unit, subject=request.role, is_prepared=True
     )
     if insert_ignore(session, Message, [message]):
         add_deliveries(

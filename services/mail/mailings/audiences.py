@@ -18,7 +18,7 @@ def audience_of(addressees: Addressees) -> AudienceRequest:
     return AudienceRequest(
         units=[addressees.unit],
         member_list=addressees.member_list,
-        post=addressees.post,
+        role=addressees.role,
         interest=addressees.interest,
         competence=addressees.competence,
         member_ids=addressees.member_ids,

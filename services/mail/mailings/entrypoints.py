@@ -12,7 +12,7 @@ from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.events.event import Event
 from infra.http import Created, route
-from infra.domain.organisation.posts import boards_of_caller
+from infra.domain.organisation.roles import boards_of_caller
 from infra.domain.tree import Tree
 from infra.domain.organisation.units import UnitMergeData, resolve_merge
 from infra.rpc.internal import internal

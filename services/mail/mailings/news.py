@@ -16,7 +16,7 @@ from services.mail.messages.models import Message
 from services.mail.texts.formatting import format_text
 
 MAX_MAILINGS = 5
-FILTERS = ("post", "interest", "competence", "member_ids")
+FILTERS = ("role", "interest", "competence", "member_ids")
 
 
 @dataclass(frozen=True, kw_only=True)

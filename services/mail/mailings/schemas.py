@@ -20,7 +20,7 @@ MAX_FILES = 20
 MAX_BODY = 8_000_000
 """Files of 5 MB grow by a third in base64. The gateway's limit for mail must be higher."""
 
-Post = Annotated[str | None, Word(*PROGRAMME.posts)]
+Role = Annotated[str | None, Word(*PROGRAMME.roles)]
 Reason = Annotated[str | None, Word(*(each for words in REASONS.values() for each in words))]
 
 
@@ -29,11 +29,11 @@ class Addressees(Selection):
     """The members in `unit` and below who match all the filters, or its `prospects`."""
 
     unit: UnitCode
-    post: Post = None
+    role: Role = None
     member_ids: Annotated[list[UUID] | None, Length(1, MAX_IDS), check_distinct] = None
 
     def __post_init__(self) -> None:
-        for name in ("post", "competence"):
+        for name in ("role", "competence"):
             if self.member_list == "prospects" and getattr(self, name):
                 raise ValidationError("Prospects have none. Leave this out.", name)
 
@@ -155,7 +155,7 @@ class MessageResponse:
     kind: Annotated[str, Word(*SENT_BY_OFFICERS)]
     unit: UnitCode
     member_list: MailList | None
-    post: Post
+    role: Role
     interest: str | None
     competence: str | None
     about_id: UUID | None

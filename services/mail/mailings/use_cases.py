@@ -11,7 +11,7 @@ from infra.database.idempotent_create import create_one, digest_of
 from infra.database.paging import Page, page
 from infra.database.queries import agrees
 from infra.errors import Conflict, NotFound, Unavailable
-from infra.domain.organisation.posts import boards_of_caller
+from infra.domain.organisation.roles import boards_of_caller
 from infra.domain.tree import Tree
 from infra.domain.organisation.units import UnitMergeData
 from infra.security.caller import Caller
@@ -171,7 +171,7 @@ def _with_result(message: Message, counts: Counts) -> MessageResponse:
         MessageResponse,
         message,
         member_list=audience.get("member_list") if is_list else None,
-        post=audience.get("post"),
+        role=audience.get("role"),
         without_address=count_letters(message, counts),
         interest=audience.get("interest"),
         competence=audience.get("competence"),

@@ -27,7 +27,7 @@ KINDS = {
     "signature_code": Kind(INVITATION, is_security=True, flags_address=False),
     "address_code": Kind(INVITATION, is_security=True, flags_address=False),
     "joining_declined": Kind(URGENT, is_security=True, flags_address=False),
-    "post_invitation": Kind(INVITATION, is_security=True),
+    "role_invitation": Kind(INVITATION, is_security=True),
     "address_changed": Kind(URGENT, is_security=True, flags_address=False),
     "number_changed": Kind(URGENT, is_security=True, flags_address=False),
     "member_merged": Kind(URGENT, is_security=True, flags_address=False),

@@ -215,7 +215,7 @@ def _find_in_audience(
     audience, ids = message.audience, {each.person_id for each in recipients}
     if audience is None:
         return ids
-    if audience.get("post") or audience.get("member_list") in ("board", "prospects"):
+    if audience.get("role") or audience.get("member_list") in ("board", "prospects"):
         return reader.lookups.remaining(audience, ids)
     return {
         each.person_id

@@ -22,7 +22,7 @@ from services.mail.messages.models import Message
 from services.mail.texts.monday_mail import format_things
 from services.mail.texts.phrases import PHRASES, Phrases
 from services.mail.this_week.queries import read_week
-from services.mail.this_week.rules import Thing, sort_for_posts
+from services.mail.this_week.rules import Thing, sort_for_roles
 
 
 @dataclass(frozen=True)
@@ -106,7 +106,7 @@ class ContentReader:
         unit, subject = message.unit or recipient.unit, message.subject or ""
         values = {"site": self.site, "unit": self._unit_name(unit), "unit_code": quote(unit)}
         values["meet_link"] = self.site + ADDRESSES["meet"]
-        values["post"] = self.phrases.posts.get(subject, subject.replace("_", " "))
+        values["role"] = self.phrases.roles.get(subject, subject.replace("_", " "))
         if message.kind == "large_read":
             values["day"] = self.phrases.format_day(date.fromisoformat(subject))
         return Content(values | {"when": self.phrases.format_instant(message.created_at)})
@@ -136,9 +136,9 @@ class ContentReader:
         link = f"{self.site}/?unit={quote(unit)}"
         contents: Contents = {}
         for member_id in ids:
-            posts = {each.post for each in officers if each.member_id == member_id}
-            if posts and to_do:
-                things = format_things(sort_for_posts(to_do, posts), self.phrases, self.site, unit)
+            roles = {each.role for each in officers if each.member_id == member_id}
+            if roles and to_do:
+                things = format_things(sort_for_roles(to_do, roles), self.phrases, self.site, unit)
                 values = {"unit": self._unit_name(unit), "things": things, "overview_link": link}
                 contents[member_id] = Content(values)
         return contents

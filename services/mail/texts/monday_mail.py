@@ -48,7 +48,7 @@ def _values(thing: Thing, phrases: Phrases) -> dict[str, object]:
         return phrases.format_day(value).split(" ", 1)[1] if value else ""
 
     values = {"count": thing.count, "day": day(thing.day)}
-    values["post"] = phrases.posts.get(thing.post or "", "")
+    values["role"] = phrases.roles.get(thing.role or "", "")
     if thing.seats:
         values |= {"place": thing.seats.place or phrases.online, "on": day(thing.seats.starts_on)}
     if goal := thing.goal:

@@ -40,9 +40,9 @@ class Phrases:
     withdraw_consent: str
 
     @property
-    def posts(self) -> Mapping[str, str]:
+    def roles(self) -> Mapping[str, str]:
         """The names of the posts, by key."""
-        names = {key: post.name.get(self.language, key) for key, post in PROGRAMME.posts.items()}
+        names = {key: role.name.get(self.language, key) for key, role in PROGRAMME.roles.items()}
         return names | {"harassment_recipient": self.harassment_recipient}
 
     def format_unit(self, party: str, unit: Node | None) -> str:

@@ -5,7 +5,7 @@ from infra.domain.tree import Tree
 from infra.validation.query_strings import UnitQuery
 from services.mail.dependencies import MailBase
 from services.mail.this_week.queries import read_undone, read_week
-from services.mail.this_week.rules import UndoneResponse, WeekResponse, sort_for_posts
+from services.mail.this_week.rules import UndoneResponse, WeekResponse, sort_for_roles
 
 
 class WeekEntrypoints(MailBase):
@@ -14,7 +14,7 @@ class WeekEntrypoints(MailBase):
         """Get what a unit should do this week. What the caller's posts can do comes first."""
         person = self.caller.person
         week = read_week(self.lookups(), tree, query.unit)
-        return replace(week, things=sort_for_posts(week.things, person.posts if person else ()))
+        return replace(week, things=sort_for_roles(week.things, person.roles if person else ()))
 
     @route("GET", "/week/undone", "membership:read")
     def get_undone(self, tree: Tree, query: UnitQuery) -> UndoneResponse:

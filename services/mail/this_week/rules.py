@@ -25,7 +25,7 @@ Kind = Literal[
     "invite_to_course",
     "plan_course",
     "offer_course",
-    "fill_post",
+    "fill_role",
     "plan_activity",
     "support_branches",
     "catch_up",
@@ -48,7 +48,7 @@ class Thing:
     kind: Kind
     count: int = 0
     day: date | None = None
-    post: str | None = None
+    role: str | None = None
     branches: list[UnitCode] = field(default_factory=list)
     seats: Seats | None = None
     goal: GoalPace | None = None
@@ -94,13 +94,13 @@ BEHIND_SHARE = 0.9
 MIN_WEEKS_TO_CATCH_UP = 4
 """Later in the year, the advice would be to do the work of months in days."""
 
-AREAS_OF_ACTIONS: Mapping[Kind | Remedy, Collection[str]] = {
+RESPONSIBILITIES_OF_ACTIONS: Mapping[Kind | Remedy, Collection[str]] = {
     "call_newcomers": ("welcome",),
     "call_prospects": ("welcome",),
     "invite_to_course": ("training",),
     "plan_course": ("training",),
     "offer_course": ("training",),
-    "fill_post": (LEADERSHIP,),
+    "fill_role": (LEADERSHIP,),
     "plan_activity": ("activities", "union"),
     "support_branches": (LEADERSHIP,),
     "call": ("welcome",),
@@ -165,14 +165,14 @@ def offer_course(facts: Facts) -> Thing | None:
     return replace(thing, kind="plan_course") if facts.nearest else thing
 
 
-def fill_post(facts: Facts) -> Thing | None:
+def fill_role(facts: Facts) -> Thing | None:
     """A post is vacant, and members have said that they want a task."""
     people = facts.people
     if not people or not people.vacancies or not people.willing:
         return None
     since = max(people.willing.first_on, people.vacated_on or date.min)
-    post, is_undone = people.vacancies[-1], since + WEEK < facts.today
-    return Thing(kind="fill_post", count=people.willing.count, post=post, is_undone=is_undone)
+    role, is_undone = people.vacancies[-1], since + WEEK < facts.today
+    return Thing(kind="fill_role", count=people.willing.count, role=role, is_undone=is_undone)
 
 
 def plan_activity(facts: Facts) -> Thing | None:
@@ -208,7 +208,7 @@ RULES = (
     offer_course,
     call_prospects,
     plan_activity,
-    fill_post,
+    fill_role,
     support_branches,
     catch_up,
 )
@@ -221,13 +221,13 @@ def things_to_do(facts: Facts) -> list[Thing]:
     return [thing for rule in rules if (thing := rule(facts))]
 
 
-def sort_for_posts(things: Sequence[Thing], posts: Collection[str]) -> list[Thing]:
+def sort_for_roles(things: Sequence[Thing], roles: Collection[str]) -> list[Thing]:
     """Mark the things that a holder of these posts can do, and put them first."""
-    areas = {area for post in posts for area in PROGRAMME.areas_of(post)}
+    responsibilities = {responsibility for role in roles for responsibility in PROGRAMME.responsibilities_of(role)}
     marked = []
     for thing in things:
-        able = AREAS_OF_ACTIONS[thing.remedy or thing.kind]
-        marked.append(replace(thing, may_act=not areas.isdisjoint(able)))
+        able = RESPONSIBILITIES_OF_ACTIONS[thing.remedy or thing.kind]
+        marked.append(replace(thing, may_act=not responsibilities.isdisjoint(able)))
     return sorted(marked, key=lambda thing: not thing.may_act)
 
 

@@ -25,13 +25,13 @@ from services.membership.importing.use_cases import delete_leftovers, fail_impor
 from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.vault import Vault, Vaults
 from services.membership.organisation.units import lock_tree
-from services.membership.posts.holders import APPOINT_SCOPE, check_still_holder
+from services.membership.roles.holders import APPOINT_SCOPE, check_still_holder
 
 MIN_PREVIEW_ROWS = 50
 PREVIEW_SECONDS = 0.3
 """How long a preview's transaction should take. A changed row takes ten times as long as others."""
 
-RIGHTS_ENDED = "The uploader's post or token has ended. Upload the file again to import the rest."
+RIGHTS_ENDED = "The uploader's role or token has ended. Upload the file again to import the rest."
 INTERNAL = "An unexpected error occurred. Upload the file again, and report the time if it recurs."
 
 

@@ -31,14 +31,14 @@ from services.membership.importing.findings import add_row, id_of, without_cells
 from services.membership.importing.models import Details, Import, ImportRow, RowContent, findings_of
 from services.membership.importing.rows.fees_only import FeesImport
 from services.membership.importing.rows.matching import Ambiguous
-from services.membership.importing.rows.posts import POST_QUESTIONS
+from services.membership.importing.rows.roles import ROLE_QUESTIONS
 from services.membership.importing.rows.use_cases import RegisterImport, matched_ids
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.identities import Duplicate, Erased, Indexes
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import UnitRequest, register_unit
-from services.membership.posts.holders import APPOINT_SCOPE
+from services.membership.roles.holders import APPOINT_SCOPE
 
 CHUNK_WEIGHT = 400
 WEIGHTS = {"created": 1, "changed": 4, "ended": 4}
@@ -67,9 +67,9 @@ class Result(NamedTuple):
 
     def exceeds(self, row: ImportRow, previewed: RowContent) -> bool:
         is_previewed = self.status == row.status and set(self.fields) <= set(previewed["fields"])
-        posts = _started_posts(Finding(**each) for each in previewed.get("later_findings", ()))
+        roles = _started_roles(Finding(**each) for each in previewed.get("later_findings", ()))
         return self.status in WEIGHTS and not (
-            is_previewed and _started_posts(self.findings) <= posts
+            is_previewed and _started_roles(self.findings) <= roles
         )
 
     def as_outdated(self) -> "Result":
@@ -83,9 +83,9 @@ def _rejected(
     return Result("rejected", member_id, fields, problem, findings=[Finding(cause, detail=detail)])
 
 
-def _started_posts(findings: Iterable[Finding]) -> set[str]:
+def _started_roles(findings: Iterable[Finding]) -> set[str]:
     return {
-        each.detail for each in findings if each.cause in POST_QUESTIONS and each.answer != SKIP
+        each.detail for each in findings if each.cause in ROLE_QUESTIONS and each.answer != SKIP
     }
 
 
@@ -311,7 +311,7 @@ def _with_result(content: RowContent, result: Result) -> RowContent:
     findings = content["findings"]
     if result.status == "rejected" and not content["problem"]:
         # Only another unit can still bring the row in.
-        findings = [each for each in findings if each["subject"] and each["field"] != "posts"]
+        findings = [each for each in findings if each["subject"] and each["field"] != "roles"]
     elif result.status == "unchanged":
         findings = [e for e in findings if e["cause"] not in READINGS or e["answer"] == SKIP]
     return RowContent(

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Iterable
 from typing import Any, TypedDict
 
-from infra.domain.organisation.posts import FIRST_LEADER
+from infra.domain.organisation.roles import FIRST_LEADER
 from infra.domain.tree import Tree
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.texts import CATALOGUES
@@ -121,8 +121,8 @@ def describe_finding(
 def _label(tree: Tree, texts: dict[str, Any], choice: str, language: str) -> str:
     if choice in texts["choices"]:
         return _fill(texts["choices"][choice], language)
-    if choice in PROGRAMME.posts:
-        choice = PROGRAMME.posts[choice].name[language]
+    if choice in PROGRAMME.roles:
+        choice = PROGRAMME.roles[choice].name[language]
     elif texts.get("chooses_unit") and (unit := tree.get(choice)):
         above = tree.get(unit.parent or "")
         choice = f"{unit.name}, {above.name}" if above else unit.name
@@ -135,6 +135,6 @@ def _fill(text: str, language: str, **values: object) -> str:
         association=local.one[language],
         associations=local.other[language],
         the_branch=PROGRAMME.levels["branch"].the[language],
-        leader=PROGRAMME.posts[FIRST_LEADER].name[language],
+        leader=PROGRAMME.roles[FIRST_LEADER].name[language],
         **values,
     )

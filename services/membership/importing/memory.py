@@ -11,7 +11,7 @@ from infra.database import Base, upsert_all
 from services.membership.importing.files.findings import SKIP
 from services.membership.member_details.vault import Vault
 
-ASKED_EACH_TIME = ("more_posts", "doubtful_posts", "departures", "paid_mark", "union")
+ASKED_EACH_TIME = ("more_roles", "doubtful_roles", "departures", "paid_mark", "union")
 """These answers give rights, or are true of only one file."""
 
 

@@ -164,7 +164,7 @@ class Import(Acted, Replayable):
         if caller.subject != self.who:
             raise Forbidden("Only the uploader can continue an import. Upload the file yourself.")
         if caller.unit == self.who_unit:
-            self.who_posts = acting_as(caller.subject)["who_posts"]
+            self.who_roles = acting_as(caller.subject)["who_roles"]
             self.rights = rights_of(caller)
 
     def require(self, *statuses: str) -> None:

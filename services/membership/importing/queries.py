@@ -31,7 +31,7 @@ from services.membership.importing.models import (
     RowContent,
     findings_of,
 )
-from services.membership.importing.rows.posts import POST_QUESTIONS
+from services.membership.importing.rows.roles import ROLE_QUESTIONS
 from services.membership.importing.rows.schemas import KEY_COLUMNS
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.vault import Vault
@@ -138,10 +138,10 @@ def list_rows(
                 member_id=row.member_id,
                 values={field: text for field, text in values.items() if text},
                 fields=content["fields"],
-                posts=[
+                roles=[
                     each.detail
                     for each in findings
-                    if each.cause in POST_QUESTIONS
+                    if each.cause in ROLE_QUESTIONS
                     and (id_of(vault, each.key) == query.finding or each.answer != SKIP)
                 ],
                 problem=content["problem"],

@@ -235,7 +235,7 @@ class ImportRowResponse:
 
     `fields` lists the changed fields, or a rejected row's invalid ones. `problem` says why
     the row is rejected, in English, and `advice` what to do, in the query's language.
-    `posts` are those that the row would add, each with its unit.
+    `roles` are those that the row would add, each with its unit.
     `member_id` is null until the member exists.
     """
 
@@ -244,6 +244,6 @@ class ImportRowResponse:
     member_id: UUID | None
     values: dict[str, str]
     fields: list[str]
-    posts: list[str]
+    roles: list[str]
     problem: str | None
     advice: str | None

@@ -56,7 +56,7 @@ from services.membership.member_details.permissions import (
 from services.membership.member_details.queries import get_own_member, list_in_union
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import contact_of
-from services.membership.posts.assignments import VoidRequest
+from services.membership.roles.held_roles import VoidRequest
 from services.membership.register import admissions
 
 REGISTERING = "Registering a prospect"

@@ -42,17 +42,17 @@ class Acted:
     """Mixin for rows that say who acted.
 
     `who` and `who_unit` are the subject and the unit of the token. For a person, `who` is the
-    member id, and `who_posts` has the token's posts with spaces between. For others it is None.
+    member id, and `who_roles` has the token's posts with spaces between. For others it is None.
     """
 
     who: Mapped[str] = mapped_column(Text)
-    who_posts: Mapped[str | None] = mapped_column(Text)
+    who_roles: Mapped[str | None] = mapped_column(Text)
     who_unit: Mapped[str | None] = mapped_column(String(64))
 
     @property
     def actor_id(self) -> UUID | None:
         """The member who acted, or None if a system did."""
-        return None if self.who_posts is None else UUID(self.who)
+        return None if self.who_roles is None else UUID(self.who)
 
 
 def acting_now() -> dict[str, str | None]:
@@ -63,8 +63,8 @@ def acting_now() -> dict[str, str | None]:
 def acting_as(who: str) -> dict[str, str | None]:
     """Return the columns of `Acted` for the current request, whose token has the subject `who`."""
     about = context.current()
-    posts = None if about.person is None else " ".join(about.person.posts)
-    return {"who": who, "who_posts": posts, "who_unit": about.unit or None}
+    roles = None if about.person is None else " ".join(about.person.roles)
+    return {"who": who, "who_roles": roles, "who_unit": about.unit or None}
 
 
 class Access(Acted, Base):
@@ -114,7 +114,7 @@ def log_access(
         session.execute(insert(UncheckedReading).values(who=who, day=clock.day_of(now)))
     insert_all(session, Access, [{"member_id": each, **common} for each in members])
     person = context.current().person
-    if is_counted and person and person.posts and is_over_limit(session, who, clock.day_of(now)):
+    if is_counted and person and person.roles and is_over_limit(session, who, clock.day_of(now)):
         person.require_confirmation()
 
 

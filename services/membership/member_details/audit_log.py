@@ -13,17 +13,17 @@ from infra import clock, context
 from infra.database import Base, Instant, insert_ignore
 from infra.events.event import Event
 from infra.ids import new_id
-from infra.domain.organisation.posts import POSTS
+from infra.domain.organisation.roles import OFFICER_ROLES
 from infra.domain.tree import ROOT
 from infra.validation.fields import Text, UnitCode
 from services.membership.member_details.access_log import Acted, acting_as
 from services.membership.member_details.vault import Vault
 
 AUDIT_KINDS = (
-    "post_started",
-    "post_ended",
-    "post_voided",
-    "post_resumed",
+    "role_started",
+    "role_ended",
+    "role_voided",
+    "role_resumed",
     "recipient_named",
     "invitation_issued",
     "passkeys_reset",
@@ -64,7 +64,7 @@ class AuditEntry(Acted, Base):
     kind: Mapped[str] = mapped_column(String(30))
     unit: Mapped[str] = mapped_column(String(64))
     member_id: Mapped[UUID | None]
-    post: Mapped[str | None] = mapped_column(String(40))
+    role: Mapped[str | None] = mapped_column(String(40))
     connection: Mapped[str | None] = mapped_column(String(64))
 
 
@@ -106,22 +106,22 @@ def record(
     kind: str,
     unit: str,
     member_ids: Iterable[UUID | None],
-    post: str | None = None,
+    role: str | None = None,
 ) -> None:
     """Record what the current request's caller did to each of these members. None is a list."""
     actor = acting_as(context.current().caller or "service:membership")
     session.add_all(
         AuditEntry(
-            id=new_id(), at=clock.now(), kind=kind, unit=unit, member_id=each, post=post, **actor
+            id=new_id(), at=clock.now(), kind=kind, unit=unit, member_id=each, role=role, **actor
         )
         for each in member_ids
     )
 
 
-def record_posts(session: Session, kind: str, *assignments: Held) -> None:
+def record_roles(session: Session, kind: str, *held_roles: Held) -> None:
     """Record a change to those of the assignments that give rights."""
-    for each in assignments:
-        if each.role in POSTS:
+    for each in held_roles:
+        if each.role in OFFICER_ROLES:
             record(session, kind, each.unit, [each.member_id], each.role)
 
 
@@ -150,7 +150,7 @@ def _record_event(
         "at": datetime.fromisoformat(time),
         "kind": kind,
         "who": str(actor_id or "service:access"),
-        "who_posts": "" if actor_id else None,
+        "who_roles": "" if actor_id else None,
     }
     insert_ignore(session, AuditEntry, [{**entry, **about}])
 
@@ -165,7 +165,7 @@ def export_audit(session: Session, _: Vault, member_id: UUID) -> list[Mapping[st
             "at": each.at,
             "kind": each.kind,
             "unit": each.unit,
-            "post": each.post,
+            "role": each.role,
             "is_by_member": each.actor_id == member_id,
             "is_about_member": each.member_id == member_id,
         }

@@ -29,7 +29,7 @@ class OfficerName(Base):
 def keep_officer_name(session: Session, vault: Vault, member: Member) -> None:
     """Call this before a member's name is changed or removed. A name that is kept stays."""
     was_appointed = exists().where(
-        AuditEntry.member_id == member.id, AuditEntry.kind.in_(("post_started", "recipient_named"))
+        AuditEntry.member_id == member.id, AuditEntry.kind.in_(("role_started", "recipient_named"))
     )
     if member.personal and session.scalar(select(was_appointed)):
         name = vault.encrypt(PersonalData(name=vault.decrypt(member.personal)["name"]))

@@ -157,7 +157,7 @@ class OfficerResponse:
     """
 
     name: str | None
-    posts: list[str]
+    roles: list[str]
     unit: str | None
     unit_name: str | None
 
@@ -193,12 +193,12 @@ class Names:
 
     def officer(self, tree: Tree, row: Acted) -> OfficerResponse | None:
         """Describe the person who acted. Returns None if a system did."""
-        if row.who_posts is None:
+        if row.who_roles is None:
             return None
         unit = tree.get(row.who_unit or "")
         return OfficerResponse(
             name=self.of_actor(row.actor_id),
-            posts=row.who_posts.split(),
+            roles=row.who_roles.split(),
             unit=row.who_unit,
             unit_name=unit.name if unit else None,
         )

@@ -33,7 +33,7 @@ from infra.validation.schema import from_attributes
 from services.membership.commitment_queue import EVER, FactChange, note_changes
 from services.membership.events import MembershipFact
 from services.membership.organisation.activity_counts import FactCount
-from services.membership.posts.models import Assignment
+from services.membership.roles.models import HeldRole
 
 NOT_YEARLY = 0
 """The value stored in `year` for one-time commitments."""
@@ -47,7 +47,7 @@ CommitmentKey = Annotated[
 
 
 ROLES_OF_FACT = {
-    **{f"post.{post}": (post,) for post in PROGRAMME.posts},
+    **{f"role.{role}": (role,) for role in PROGRAMME.roles},
     "role_outside_board": TASK_ROLES,
 }
 """For commitments that are fulfilled by filling a role, the roles that qualify.
@@ -278,8 +278,8 @@ def last_end(session: Session, unit: str, key: str) -> date | None:
     """
     fact = CATALOGUE[key].fact if key in CATALOGUE else None
     roles = ROLES_OF_FACT.get(fact or "", ())
-    query = select(func.max(Assignment.ended_on)).where(~Assignment.voided)
-    return session.scalar(query.where(Assignment.unit == unit, Assignment.role.in_(roles)))
+    query = select(func.max(HeldRole.ended_on)).where(~HeldRole.voided)
+    return session.scalar(query.where(HeldRole.unit == unit, HeldRole.role.in_(roles)))
 
 
 def _first_day(fact: str, since: date, until: date) -> ScalarSelect[date]:
@@ -293,11 +293,11 @@ def _first_day(fact: str, since: date, until: date) -> ScalarSelect[date]:
 
 
 def _held_since(roles: Sequence[str], day: date) -> ScalarSelect[date]:
-    query = select(func.min(Assignment.started_on)).where(
-        Assignment.unit == Unit.code,
-        Assignment.role.in_(roles),
-        Assignment.started_on <= day,
-        or_(Assignment.ended_on.is_(None), Assignment.ended_on > day),
+    query = select(func.min(HeldRole.started_on)).where(
+        HeldRole.unit == Unit.code,
+        HeldRole.role.in_(roles),
+        HeldRole.started_on <= day,
+        or_(HeldRole.ended_on.is_(None), HeldRole.ended_on > day),
     )
     return query.scalar_subquery()
 
@@ -306,7 +306,7 @@ def recheck_commitments(session: Session) -> None:
     """Queue every unit and year that has facts or roles, after the programme's rules changed."""
     facts = select(FactCount.unit, extract("year", FactCount.day)).distinct()
     years = {(unit, int(year)) for unit, year in session.execute(facts)}
-    units = {*session.scalars(select(Assignment.unit).distinct()), *(unit for unit, _ in years)}
+    units = {*session.scalars(select(HeldRole.unit).distinct()), *(unit for unit, _ in years)}
     note_changes(session, years | {(unit, EVER) for unit in units})
 
 

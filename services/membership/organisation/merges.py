@@ -28,9 +28,9 @@ from services.membership.organisation.units import (
     get_unit,
     update_unit,
 )
-from services.membership.posts.assignments import end_assignments, lock_open_assignments
-from services.membership.posts.holders import IS_HOLDER, check_may_change
-from services.membership.posts.models import Assignment
+from services.membership.roles.held_roles import end_roles, lock_open_roles
+from services.membership.roles.holders import IS_HOLDER, check_may_change
+from services.membership.roles.models import HeldRole
 from services.membership.welcome.mentorships import Mentorship, end_mentorships
 
 MEMBERS_PER_PART = 500
@@ -93,8 +93,8 @@ def merge_unit(session: Session, unit: Unit, into: str) -> None:
     for part in in_chunks(members, MEMBERS_PER_PART):
         _transfer(session, tree, part, into, today)
     for holder in holders:
-        held = lock_open_assignments(session, holder.id)
-        end_assignments(session, [each for each in held if not tree.within(into, each.unit)], today)
+        held = lock_open_roles(session, holder.id)
+        end_roles(session, [each for each in held if not tree.within(into, each.unit)], today)
     mentorships = select(Mentorship).filter_by(unit=unit.code, ended_on=None)
     locked = mentorships.order_by(Mentorship.id).with_for_update()
     end_mentorships(session, session.scalars(locked).all(), today)
@@ -108,8 +108,8 @@ def merge_unit(session: Session, unit: Unit, into: str) -> None:
 def _lock_members(session: Session, unit: str, *, only_holders: bool = False) -> Sequence[Member]:
     query = select(Member).where(Member.unit == unit, Member.is_current())
     if only_holders:
-        is_open = Assignment.ended_on.is_(None)
-        query = query.where(IS_HOLDER | exists().where(Assignment.member_id == Member.id, is_open))
+        is_open = HeldRole.ended_on.is_(None)
+        query = query.where(IS_HOLDER | exists().where(HeldRole.member_id == Member.id, is_open))
     return session.scalars(query.order_by(Member.id).with_for_update()).all()
 
 

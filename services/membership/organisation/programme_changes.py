@@ -30,7 +30,7 @@ from services.membership.organisation.units import (
     lock_tree,
     update_unit,
 )
-from services.membership.posts.models import Assignment
+from services.membership.roles.models import HeldRole
 
 UNIT_FIELDS = ("name", "parent", "population")
 START_AGAIN = "or start an empty installation, with another SAMTAL_HOME or new databases."
@@ -44,7 +44,7 @@ class AppliedProgramme(Base):
     id: Mapped[int] = mapped_column(primary_key=True)
     units: Mapped[dict[str, dict[str, Any]]] = mapped_column(JSON)
     """The rows of `units.csv`, by code."""
-    posts: Mapped[dict[str, list[str]]] = mapped_column(JSON)
+    roles: Mapped[dict[str, list[str]]] = mapped_column(JSON)
     """The areas of each post."""
     country: Mapped[dict[str, Any]] = mapped_column(JSON)
     commitments: Mapped[dict[str, list[Any]]] = mapped_column(JSON)
@@ -79,7 +79,7 @@ def apply_programme(session: Session, programme: Programme) -> None:
     for code in changes.removed:
         close_unit(session, get_unit(session, code), day)
     applied.units = {unit.code: asdict(unit) for unit in programme.units}
-    applied.posts = {key: sorted(programme.areas_of(key)) for key in programme.posts}
+    applied.roles = {key: sorted(programme.responsibilities_of(key)) for key in programme.roles}
     applied.country = asdict(programme.country)
     rules = {k: [c.fact, c.yearly, c.levels] for k, c in programme.commitments.items() if c.fact}
     if rules != applied.commitments:
@@ -100,14 +100,14 @@ def find_faults(session: Session, programme: Programme) -> list[Fault]:
         return [Fault(f"{programme.root.code}.code", message, UNITS_FILE)]
     return [
         *_unit_faults(session, tree, programme, _compare(tree, applied, programme.units)),
-        *_post_faults(session, applied, programme),
+        *_role_faults(session, applied, programme),
         *_commitment_faults(session, programme),
         *_country_faults(session, applied, programme),
     ]
 
 
 def _read_applied(session: Session) -> AppliedProgramme:
-    empty = AppliedProgramme(id=1, units={}, posts={}, country={}, commitments={})
+    empty = AppliedProgramme(id=1, units={}, roles={}, country={}, commitments={})
     return session.get(AppliedProgramme, 1) or empty
 
 
@@ -178,26 +178,26 @@ def _unit_faults(
         yield Fault(f"levels.{kind}", message)
 
 
-def _post_faults(
+def _role_faults(
     session: Session, applied: AppliedProgramme, programme: Programme
 ) -> Iterator[Fault]:
-    held = select(Assignment.role, func.count()).filter_by(ended_on=None).group_by(Assignment.role)
-    removed = applied.posts.keys() - programme.posts.keys()
-    for post, holders in session.execute(held.where(Assignment.role.in_(removed))):
+    held = select(HeldRole.role, func.count()).filter_by(ended_on=None).group_by(HeldRole.role)
+    removed = applied.roles.keys() - programme.roles.keys()
+    for role, holders in session.execute(held.where(HeldRole.role.in_(removed))):
         message = (
-            f"Is removed, but in use (holders: {holders}). Put it back, and end their posts in the "
-            "browser first. To rename a post, change its name and keep its key."
+            f"Is removed, but in use (holders: {holders}). Put it back, and end their roles in the "
+            "browser first. To rename a role, change its name and keep its key."
         )
-        yield Fault(f"posts.{post}", message)
-    at_root = set(session.scalars(held.where(Assignment.unit == programme.root.code)))
-    if at_root.isdisjoint(programme.posts_with(LEADERSHIP)):
-        for post in sorted(at_root - removed):
-            if LEADERSHIP in applied.posts.get(post, ()):
+        yield Fault(f"roles.{role}", message)
+    at_root = set(session.scalars(held.where(HeldRole.unit == programme.root.code)))
+    if at_root.isdisjoint(programme.roles_with(LEADERSHIP)):
+        for role in sorted(at_root - removed):
+            if LEADERSHIP in applied.roles.get(role, ()):
                 message = (
                     f'Nobody could appoint any more. Keep "{LEADERSHIP}" here, until somebody '
-                    "holds another post with it for the whole organisation."
+                    "holds another role with it for the whole organisation."
                 )
-                yield Fault(f"posts.{post}.areas", message)
+                yield Fault(f"roles.{role}.responsibilities", message)
 
 
 def _commitment_faults(session: Session, programme: Programme) -> Iterator[Fault]:

@@ -29,7 +29,7 @@ from infra.database.paging import Page, page
 from infra.database.queries import is_within
 from infra.errors import Conflict
 from infra.ids import new_id
-from infra.domain.organisation.posts import LEADERS
+from infra.domain.organisation.roles import LEADERS
 from infra.domain.tree import Node, Tree
 from infra.domain.organisation.units import Unit
 from infra.domain.date_checks import check_not_before, check_not_future
@@ -43,8 +43,8 @@ from services.membership.member_details.started_units import has_members
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import SIGNS_OF_LIFE, count_facts, last_day
 from services.membership.organisation.commitments import Commitment
-from services.membership.posts.models import OFFICER_ROLES, Assignment
-from services.membership.posts.vacancies import vacancies_of_units
+from services.membership.roles.models import REQUIRED_ROLES, HeldRole
+from services.membership.roles.vacancies import vacancies_of_units
 
 FOLLOWED_UP_KINDS = ("district", "branch", "association")
 REPORTING_KINDS = ("party", "district", "branch")
@@ -165,7 +165,7 @@ class NeedResponse:
     unit: UnitCode
     name: str
     need: int
-    vacancies: list[Annotated[str, Word(*OFFICER_ROLES)]]
+    vacancies: list[Annotated[str, Word(*REQUIRED_ROLES)]]
     lacks_chair: bool
     silent: bool
     heard_on: date | None
@@ -350,16 +350,16 @@ def _last_signs_of_life(session: Session, units: Collection[str], since: date) -
         Commitment.unit == Unit.code, Commitment.fulfilled_on > since
     )
     # An assignment can start in the future.
-    appointed = select(func.max(Assignment.started_on)).where(
-        Assignment.unit == Unit.code,
-        ~Assignment.voided,
-        Assignment.started_on.between(since, since + YEAR),
+    appointed = select(func.max(HeldRole.started_on)).where(
+        HeldRole.unit == Unit.code,
+        ~HeldRole.voided,
+        HeldRole.started_on.between(since, since + YEAR),
     )
     days = [fulfilled.scalar_subquery(), appointed.scalar_subquery()]
     days += (last_day(fact, since) for fact in SIGNS_OF_LIFE)
     is_established = has_members(before=since + YEAR - INACTIVE_AFTER)
     has_chair = exists().where(
-        Assignment.unit == Unit.code, Assignment.role.in_(LEADERS), Assignment.ended_on.is_(None)
+        HeldRole.unit == Unit.code, HeldRole.role.in_(LEADERS), HeldRole.ended_on.is_(None)
     )
     query = select(Unit.code, has_chair, is_established, *days)
     return session.execute(query.where(Unit.code.in_(units)))

@@ -29,7 +29,7 @@ from infra.validation.schema import from_attributes
 from services.membership.events import MembershipFact
 from services.membership.member_details.member import Member
 from services.membership.organisation.contact_addresses import delete_contact_address
-from services.membership.posts.assignments import end_assignments_of_unit
+from services.membership.roles.held_roles import end_roles_of_unit
 
 MAX_POPULATION = 1_000_000_000
 
@@ -207,7 +207,7 @@ def change_unit(session: Session, tree: Tree, code: str, request: UnitPatch) -> 
         is_open = unit.open and not closing
         update_unit(session, unit, valid_from, name=name, parent=parent, open=is_open)
     if closing:
-        end_assignments_of_unit(session, unit.code, on)
+        end_roles_of_unit(session, unit.code, on)
     return unit, True
 
 
@@ -283,7 +283,7 @@ def update_unit(session: Session, unit: Unit, day: date, **values: object) -> No
 def close_unit(session: Session, unit: Unit, day: date) -> None:
     """Close an empty unit, and end its posts and tasks. The tree must be locked."""
     update_unit(session, unit, day, open=False)
-    end_assignments_of_unit(session, unit.code, day)
+    end_roles_of_unit(session, unit.code, day)
 
 
 def store_versions(session: Session, units: Iterable[Unit]) -> None:

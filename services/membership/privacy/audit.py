@@ -24,7 +24,7 @@ from services.membership.member_details.audit_log import AUDIT_KINDS, AuditEntry
 from services.membership.member_details.permissions import CONTACTS_SCOPE
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import Names, OfficerResponse
-from services.membership.posts.oversight import find_overseers
+from services.membership.roles.oversight import find_overseers
 
 ABOUT_RECORDS = (
     "address_changed",
@@ -54,7 +54,7 @@ class AuditResponse:
     kind: Annotated[str, Word(*AUDIT_KINDS)]
     unit: str
     unit_name: str | None
-    post: str | None
+    role: str | None
     connection: str | None
     member_id: UUID | None
     member_name: str | None
@@ -124,7 +124,7 @@ def _report(
         "kind": "reading_limit_passed",
         "unit": unit,
         "who": latest.who,
-        "who_posts": latest.who_posts,
+        "who_roles": latest.who_roles,
         "who_unit": latest.who_unit,
     }
     if insert_ignore(session, AuditEntry, [entry]):

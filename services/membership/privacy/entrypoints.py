@@ -50,9 +50,9 @@ from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.schemas import MemberResponse, describe_member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import Names
-from services.membership.posts import report_recipients
-from services.membership.posts.holders import find_sharing
-from services.membership.posts.report_recipients import HarassmentContacts, HarassmentReport
+from services.membership.roles import report_recipients
+from services.membership.roles.holders import find_sharing
+from services.membership.roles.report_recipients import HarassmentContacts, HarassmentReport
 from services.membership.privacy import harassment, history
 from services.membership.privacy.audit import AuditResponse, check_readings, list_audit
 from services.membership.privacy.erasure import (

@@ -31,11 +31,11 @@ from services.membership.member_details.member import Member, erase_columns
 from services.membership.member_details.permissions import Reaches
 from services.membership.organisation.contact_addresses import erase_contact_addresses
 from services.membership.panel.use_cases import erase_panel
-from services.membership.posts.assignments import erase_assignments
-from services.membership.posts.holders import check_may_change
-from services.membership.posts.nominees import erase_nominations
-from services.membership.posts.report_recipients import remove_recipient
-from services.membership.posts.willingness import erase_consents
+from services.membership.roles.held_roles import erase_roles
+from services.membership.roles.holders import check_may_change
+from services.membership.roles.nominees import erase_nominations
+from services.membership.roles.report_recipients import remove_recipient
+from services.membership.roles.willingness import erase_consents
 from services.membership.privacy.references import erase_references
 from services.membership.register.addresses import erase_address_changes
 from services.membership.register.duplicates import merged_ids_of
@@ -54,7 +54,7 @@ ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     erase_identity_indexes,
     erase_nominations,
     erase_name,
-    erase_assignments,
+    erase_roles,
     erase_mentorships,
     erase_consents,
     erase_union_consent,

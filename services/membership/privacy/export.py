@@ -38,9 +38,9 @@ from services.membership.member_details.officer_names import export_officer_name
 from services.membership.member_details.queries import decrypt_member
 from services.membership.member_details.vault import Vault
 from services.membership.panel.use_cases import export_panel
-from services.membership.posts.assignments import export_assignments
-from services.membership.posts.nominees import export_nominations
-from services.membership.posts.willingness import export_consents
+from services.membership.roles.held_roles import export_roles
+from services.membership.roles.nominees import export_nominations
+from services.membership.roles.willingness import export_consents
 from services.membership.privacy.readers import export_accesses, is_by_officer
 from services.membership.privacy.references import SECTIONS
 from services.membership.register.addresses import export_address_changes, export_address_requests
@@ -111,7 +111,7 @@ EXPORTS: Mapping[str, ExportRows] = {
     "officer_name": export_officer_name,
     "import_rows": export_import_rows,
     "prospects": export_prospects,
-    "assignments": export_assignments,
+    "held_roles": export_roles,
     "mentorships": export_mentorships,
     "willingness": export_consents,
     "nominations": export_nominations,

@@ -25,7 +25,7 @@ from services.membership.member_details.audit_log import record
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import Names
-from services.membership.posts.report_recipients import (
+from services.membership.roles.report_recipients import (
     HarassmentContacts,
     HarassmentReport,
     ReportRecipientChanged,

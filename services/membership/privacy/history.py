@@ -14,7 +14,7 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.member import Member, PastMembership, Transfer
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import Names
-from services.membership.posts.models import Assignment
+from services.membership.roles.models import HeldRole
 from services.membership.welcome.calls import MemberCall
 from services.membership.welcome.mentorships import Mentorship
 
@@ -51,13 +51,13 @@ def membership_history(session: Session, tree: Tree, member: Member) -> Iterator
 
 
 def task_history(session: Session, ids: Collection[UUID]) -> Iterator[HistoryEntry]:
-    posts = select(Assignment).where(Assignment.member_id.in_(ids), ~Assignment.voided)
-    for post in session.scalars(posts.order_by(Assignment.id)):
-        started_on = post.started_on if post.is_start_known else None
-        for kind, on in (("post_started", started_on), ("post_ended", post.ended_on)):
+    roles = select(HeldRole).where(HeldRole.member_id.in_(ids), ~HeldRole.voided)
+    for held_role in session.scalars(roles.order_by(HeldRole.id)):
+        started_on = held_role.started_on if held_role.is_start_known else None
+        for kind, on in (("role_started", started_on), ("role_ended", held_role.ended_on)):
             if on:
                 yield HistoryEntry(
-                    on=on, kind=kind, word=post.role, title=post.title, unit=post.unit
+                    on=on, kind=kind, word=held_role.role, title=held_role.title, unit=held_role.unit
                 )
     mentors = select(Mentorship).where(Mentorship.mentee_id.in_(ids)).order_by(Mentorship.id)
     # A mentorship is undone by ending it on the day that it started.

@@ -15,7 +15,7 @@ from sqlalchemy.orm import Session
 from infra import clock, context
 from infra.errors import Conflict, Forbidden
 from infra.events import outbox
-from infra.domain.organisation.posts import LEADERS
+from infra.domain.organisation.roles import LEADERS
 from infra.domain.tree import ROOT, Tree
 from infra.domain.texts import TEXTS
 from infra.validation.fields import UnitCode
@@ -27,11 +27,11 @@ from services.membership.member_details.member import Member, Transfer
 from services.membership.member_details.officer_names import RETENTION, erase_officer_names
 from services.membership.member_details.schemas import MemberRequest, personal_part
 from services.membership.member_details.vault import Vault
-from services.membership.posts.holders import APPOINT_SCOPE, IS_HELD, check_may_change
-from services.membership.posts.models import Assignment
+from services.membership.roles.holders import APPOINT_SCOPE, IS_HELD, check_may_change
+from services.membership.roles.models import HeldRole
 from services.membership.privacy.erasure import erase_records
 from services.membership.register.duplicates import merged_ids_of
-from services.membership.register.memberships import end_assignments_and_mentorships
+from services.membership.register.memberships import end_roles_and_mentorships
 
 CODE_NAMES = TEXTS["code_names"]
 
@@ -53,11 +53,11 @@ def pseudonymise(session: Session, tree: Tree, vault: Vault, member: Member) -> 
             "Only a current member can be pseudonymised. Erase a former member instead.",
         )
     member.check_no_code_name()
-    check_may_change(session, member, moves_posts=True)
+    check_may_change(session, member, moves_roles=True)
     ids, top = merged_ids_of(session, member.id), caller_unit()
     _check_oversees(session, tree, ids)
     erase_officer_names(session, ids)
-    end_assignments_and_mentorships(session, member.id, clock.today())
+    end_roles_and_mentorships(session, member.id, clock.today())
     branch = _count_in_branch(session, tree, member)
     erase_records(session, member, lambda unit: top is None or tree.within(unit, top))
     # The erased records must not point to the branch.
@@ -72,15 +72,15 @@ def _check_oversees(session: Session, tree: Tree, ids: list[UUID]) -> None:
     about = context.current()
     if about.unit is None:
         return
-    held = select(Assignment.unit, Assignment.role).where(IS_HELD, Assignment.member_id.in_(ids))
-    recent = select(AuditEntry.unit, AuditEntry.post).where(
+    held = select(HeldRole.unit, HeldRole.role).where(IS_HELD, HeldRole.member_id.in_(ids))
+    recent = select(AuditEntry.unit, AuditEntry.role).where(
         AuditEntry.member_id.in_(ids),
-        AuditEntry.post.is_not(None),
+        AuditEntry.role.is_not(None),
         AuditEntry.at > clock.now() - RETENTION,
     )
     may_decide = APPOINT_SCOPE in about.scopes and about.caller not in set(map(str, ids))
-    for unit, post in (*session.execute(held), *session.execute(recent)):
-        is_peer = post in LEADERS and unit == about.unit != ROOT
+    for unit, role in (*session.execute(held), *session.execute(recent)):
+        is_peer = role in LEADERS and unit == about.unit != ROOT
         if is_peer or not (may_decide and tree.within(unit, about.unit)):
             raise Forbidden(
                 "The member was an officer in the last year. Ask the chair above them.",

@@ -54,7 +54,7 @@ def is_by_officer(entry: Mapping[str, Any]) -> bool:
     """Whether another person read by right of a post, or another system did."""
     if entry["reader"] is None:
         return not entry["who"].startswith("service:")
-    return bool(entry["reader"]["posts"]) and entry["who"] != str(entry["member_id"])
+    return bool(entry["reader"]["roles"]) and entry["who"] != str(entry["member_id"])
 
 
 def export_accesses(session: Session, vault: Vault, member_id: UUID) -> list[Mapping[str, object]]:

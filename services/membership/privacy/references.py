@@ -12,7 +12,7 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member
 from services.membership.organisation.contact_addresses import ContactAddress
-from services.membership.posts.report_recipients import HarassmentContacts, HarassmentReport
+from services.membership.roles.report_recipients import HarassmentContacts, HarassmentReport
 from services.membership.register.addresses import AddressChange
 from services.membership.register.duplicates import DifferentMembers
 from services.membership.welcome.calls import MemberCall
@@ -78,6 +78,6 @@ def erase_references(session: Session, member_id: UUID) -> None:
     session.execute(update(RecruitmentContact).filter_by(by=reference).values(by=ERASED_CALLER))
     for model in (MemberCall, RecruitmentContact):
         theirs = update(model).filter_by(who=reference)
-        session.execute(theirs.values(who=ERASED_CALLER, who_posts=None, who_unit=None))
+        session.execute(theirs.values(who=ERASED_CALLER, who_roles=None, who_unit=None))
     is_theirs = or_(DifferentMembers.first == member_id, DifferentMembers.second == member_id)
     session.execute(delete(DifferentMembers).where(is_theirs))

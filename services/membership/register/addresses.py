@@ -28,8 +28,8 @@ from services.membership.member_details.contact_flags import is_flagged
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import EmailData, PersonalData, Vault
 from services.membership.member_details.views import Names
-from services.membership.posts.holders import APPOINT_SCOPE, IS_HOLDER, is_shared
-from services.membership.posts.report_recipients import close_reports
+from services.membership.roles.holders import APPOINT_SCOPE, IS_HOLDER, is_shared
+from services.membership.roles.report_recipients import close_reports
 from services.membership.register.duplicates import merged_ids_of
 
 Cause = Literal["edit", "import", "merge", "merge_void"]
@@ -56,7 +56,7 @@ RETENTION = timedelta(days=14)
 
 REQUEST_RETENTION = timedelta(days=1)
 
-APPOINTING = "Appointing to a post"
+APPOINTING = "Appointing to a role"
 
 
 class FormerAddressData(TypedDict):

@@ -38,18 +38,18 @@ from services.membership.member_details.schemas import (
     changed_fields,
     check_any_field,
 )
-from services.membership.posts.assignments import (
+from services.membership.roles.held_roles import (
     Refusals,
-    corrected_assignment,
-    lock_open_assignments,
-    resume_assignments,
+    corrected_role,
+    lock_open_roles,
+    resume_roles,
 )
-from services.membership.posts.holders import check_may_change
-from services.membership.posts.models import Assignment
+from services.membership.roles.holders import check_may_change
+from services.membership.roles.models import HeldRole
 from services.membership.register.fee_system.changes import note_membership
 from services.membership.register.memberships import (
     DepartureRequest,
-    end_assignments_and_mentorships,
+    end_roles_and_mentorships,
     end_membership,
 )
 from services.membership.welcome.calls import publish_welcomes
@@ -131,7 +131,7 @@ def void_departure(
     elif member.previous_left_on != left_on:
         # The departure has already been voided.
         return {}
-    check_may_change(session, member, moves_posts=True, left_on=left_on)
+    check_may_change(session, member, moves_roles=True, left_on=left_on)
     joined = member.joined
     with corrected(session, member):
         if member.status == "left":
@@ -154,7 +154,7 @@ def void_rejoin(session: Session, member: Member) -> None:
     if not member.is_published(earlier.left_on) and earlier.left_on < today:
         # The earlier leave gets no event, and subscribers need one. Its counts are voided below.
         end_membership(session, member, DepartureRequest(left_on=today, reason=earlier.reason))
-    end_assignments_and_mentorships(session, member.id, today)
+    end_roles_and_mentorships(session, member.id, today)
     with corrected(session, member):
         later = delete(Transfer).where(Transfer.on > earlier.left_on)
         session.execute(later.filter_by(member_id=member.id))
@@ -194,8 +194,8 @@ def _check_status(member: Member) -> None:
 
 
 def _resume(session: Session, tree: Tree, member: Member, left_on: date) -> Refusals:
-    assignments = resume_assignments(session, tree, member.id, member.unit, left_on)
-    return assignments | resume_mentorships(session, member.id, left_on)
+    held_roles = resume_roles(session, tree, member.id, member.unit, left_on)
+    return held_roles | resume_mentorships(session, member.id, left_on)
 
 
 def _join_memberships(session: Session, member: Member, must_reach: CheckReach) -> None:
@@ -234,7 +234,7 @@ def _correct_departure(
             member.status = "member"
             session.flush()
             _resume(session, tree, member, before)
-            end_assignments_and_mentorships(session, member.id, left_on)
+            end_roles_and_mentorships(session, member.id, left_on)
         member.status, member.left_on = "left", left_on
         member.departure_reason = changes.reason or member.departure_reason
         if member.unpublished_until == before:
@@ -273,28 +273,28 @@ def _check_joined_on(
     if member.previous_left_on is not None:
         check_not_before("joined_on", joined_on, member.previous_left_on, "the member left")
     days = [member.left_on or clock.today(), *(each.on for each in transfers)]
-    days += [each.started_on for each in _assignments_since_joining(session, member)]
+    days += [each.started_on for each in _roles_since_joining(session, member)]
     if min(days) < joined_on:
-        message = "The day is after the member's first assignment, transfer or departure."
+        message = "The day is after the member's first role, transfer or departure."
         raise invalid("joined_on", message)
 
 
-def _assignments_since_joining(session: Session, member: Member) -> Sequence[Assignment]:
-    query = select(Assignment).where(
-        Assignment.member_id == member.id,
-        Assignment.started_on >= member.joined_on,
-        ~Assignment.voided,
+def _roles_since_joining(session: Session, member: Member) -> Sequence[HeldRole]:
+    query = select(HeldRole).where(
+        HeldRole.member_id == member.id,
+        HeldRole.started_on >= member.joined_on,
+        ~HeldRole.voided,
     )
-    return session.scalars(query.order_by(Assignment.id).with_for_update()).all()
+    return session.scalars(query.order_by(HeldRole.id).with_for_update()).all()
 
 
 def update_days_since_joined(session: Session, member: Member) -> None:
     """Recompute `days_since_joined` on assignments after the member's join date changed."""
-    for assignment in _assignments_since_joining(session, member):
-        days = member.days_since_joined(assignment.started_on)
-        if days != assignment.days_since_joined:
-            with corrected_assignment(session, assignment):
-                assignment.days_since_joined = days
+    for held_role in _roles_since_joining(session, member):
+        days = member.days_since_joined(held_role.started_on)
+        if days != held_role.days_since_joined:
+            with corrected_role(session, held_role):
+                held_role.days_since_joined = days
 
 
 def _correct_unit(
@@ -309,11 +309,11 @@ def _correct_unit(
     member.joined_unit = unit
     if not transfers:
         member.unit = unit
-        assignments = lock_open_assignments(session, member.id)
-        if not all(tree.within(unit, each.unit) for each in assignments):
+        held_roles = lock_open_roles(session, member.id)
+        if not all(tree.within(unit, each.unit) for each in held_roles):
             raise Conflict(
                 "member_has_roles_in_unit",
-                "The member has assignments in the wrong unit. End or void them first.",
+                "The member has roles in the wrong unit. End or void them first.",
             )
     elif transfers[0].to_unit != unit:
         transfers[0].from_unit = unit

@@ -44,7 +44,7 @@ from services.membership.member_details.schemas import (
     describe_member,
 )
 from services.membership.member_details.vault import Vault
-from services.membership.posts.assignments import VoidRequest
+from services.membership.roles.held_roles import VoidRequest
 from services.membership.register import (
     corrections,
     duplicates,

@@ -23,11 +23,11 @@ from services.membership.member_details.events import (
 )
 from services.membership.member_details.member import Member, PastMembership, Transfer
 from services.membership.member_details.schemas import Revised
-from services.membership.posts.assignments import end_assignments, lock_open_assignments
-from services.membership.posts.holders import check_may_change
-from services.membership.posts.models import Term
-from services.membership.posts.report_recipients import remove_recipient
-from services.membership.posts.willingness import erase_consents
+from services.membership.roles.held_roles import end_roles, lock_open_roles
+from services.membership.roles.holders import check_may_change
+from services.membership.roles.models import Period
+from services.membership.roles.report_recipients import remove_recipient
+from services.membership.roles.willingness import erase_consents
 from services.membership.register.fee_system.changes import note_membership
 from services.membership.register.union_contacts import erase_union_consent
 from services.membership.welcome.calls import publish_welcomes
@@ -93,22 +93,22 @@ def end_membership(session: Session, member: Member, request: DepartureRequest) 
                 revision=member.revision,
             ),
         )
-        end_assignments_and_mentorships(session, member.id, left_on)
+        end_roles_and_mentorships(session, member.id, left_on)
     return member, new
 
 
-def end_assignments_and_mentorships(session: Session, member_id: UUID, left_on: date) -> None:
+def end_roles_and_mentorships(session: Session, member_id: UUID, left_on: date) -> None:
     """End the open assignments and mentorships of a member who leaves the party.
 
     The date is also stored in `ended_by_departure`, so that they can be reopened if the departure is
     undone.
     """
-    assignments = lock_open_assignments(session, member_id)
+    held_roles = lock_open_roles(session, member_id)
     mentorships = lock_open_mentorships(session, member_id)
-    end_assignments(session, assignments, left_on)
+    end_roles(session, held_roles, left_on)
     end_mentorships(session, mentorships, left_on)
-    terms: list[Term] = [*assignments, *mentorships]
-    for each in terms:
+    periods: list[Period] = [*held_roles, *mentorships]
+    for each in periods:
         each.ended_by_departure = left_on
 
 
@@ -141,8 +141,8 @@ def transfer_member(
             member_id=member.id, from_unit=from_unit, to_unit=unit, on=on, revision=member.revision
         ),
     )
-    assignments = lock_open_assignments(session, member.id)
-    end_assignments(session, [each for each in assignments if not tree.within(unit, each.unit)], on)
+    held_roles = lock_open_roles(session, member.id)
+    end_roles(session, [each for each in held_roles if not tree.within(unit, each.unit)], on)
     return member, True
 
 

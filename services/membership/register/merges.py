@@ -20,7 +20,7 @@ from infra.validation.fields import Text
 from infra.validation.partial_dates import includes
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.use_cases import reassign_prospect
-from services.membership.member_details.audit_log import record_posts
+from services.membership.member_details.audit_log import record_roles
 from services.membership.member_details.confirmation import (
     confirm_member,
     copy_matches,
@@ -47,19 +47,19 @@ from services.membership.member_details.officer_names import keep_officer_name
 from services.membership.member_details.permissions import CheckReach
 from services.membership.member_details.schemas import Revised, check_revision
 from services.membership.member_details.vault import PersonalData, Vault
-from services.membership.posts.assignments import (
-    corrected_assignment,
+from services.membership.roles.held_roles import (
+    corrected_role,
     mark_first,
-    reassign_assignments,
-    resume_assignments,
+    reassign_roles,
+    resume_roles,
 )
-from services.membership.posts.holders import (
+from services.membership.roles.holders import (
     check_chair_remains,
     check_may_change,
 )
-from services.membership.posts.models import Assignment
-from services.membership.posts.nominees import Nomination, reassign_nominations
-from services.membership.posts.willingness import reassign_consents
+from services.membership.roles.models import HeldRole
+from services.membership.roles.nominees import Nomination, reassign_nominations
+from services.membership.roles.willingness import reassign_consents
 from services.membership.register.addresses import record_merge
 from services.membership.register.corrections import (
     publish_memberships,
@@ -77,7 +77,7 @@ from services.membership.register.fee_system.changes import (
     note_update,
     void_noted_merge,
 )
-from services.membership.register.memberships import end_assignments_and_mentorships
+from services.membership.register.memberships import end_roles_and_mentorships
 from services.membership.register.single_sign_on import (
     check_holder_keeps_number,
     record_number_change,
@@ -91,7 +91,7 @@ from services.membership.welcome.mentorships import (
 from services.membership.welcome.onboarding import courses_of, merge_journeys, return_courses
 
 REFERENCES = {
-    "assignments": Assignment.member_id,
+    "held_roles": HeldRole.member_id,
     "mentors": Mentorship.mentor_id,
     "mentees": Mentorship.mentee_id,
     "calls": MemberCall.member_id,
@@ -107,7 +107,7 @@ POSTAL_ADDRESS: Final = ("street", "postal_code", "city")
 
 REASSIGN_FUNCTIONS: tuple[Callable[[Session, UUID, UUID], None], ...] = (
     reassign_prospect,
-    reassign_assignments,
+    reassign_roles,
     reassign_mentorships,
     reassign_consents,
     reassign_nominations,
@@ -196,7 +196,7 @@ def merge_members(
         for reassign in REASSIGN_FUNCTIONS:
             reassign(session, member_id, into_id)
     if target.left_on is not None:
-        end_assignments_and_mentorships(session, into_id, target.left_on)
+        end_roles_and_mentorships(session, into_id, target.left_on)
     member.status, member.merged_into = "merged", into_id
     if member.confirmed_at is not None:
         # From now on: with the earlier time, both records could answer an open consultation.
@@ -227,7 +227,7 @@ def _check_mergeable(
             "The target member has been erased or merged. Choose another one.",
         )
     for each in (member, target):
-        check_may_change(session, each, moves_posts=True)
+        check_may_change(session, each, moves_roles=True)
     return target
 
 
@@ -312,19 +312,19 @@ def void_merge(
     with publish_welcomes(session, member, target):
         _return_references(session, member, target, details)
     return_courses(session, member_id, into_id, details["courses"])
-    _correct_assignments(session, tree, member, target)
+    _correct_roles(session, tree, member, target)
     if target.status == "member" and str(target.previous_left_on) == details["rejoined_after"]:
         void_rejoin(session, target)
     mark_different(session, member_id, into_id)
     return member, True
 
 
-def _correct_assignments(session: Session, tree: Tree, member: Member, target: Member) -> None:
+def _correct_roles(session: Session, tree: Tree, member: Member, target: Member) -> None:
     """Undo the merge's changes to both members' assignments."""
     if target.left_on is not None and member.left_on is None:
         # The merge ended the member's assignments and mentorships, because the target member had
         # left the party.
-        resume_assignments(session, tree, member.id, member.unit, target.left_on)
+        resume_roles(session, tree, member.id, member.unit, target.left_on)
         resume_mentorships(session, member.id, target.left_on)
     # The target may have a different join date.
     update_days_since_joined(session, member)
@@ -343,7 +343,7 @@ def _check_voidable(
     if member.left_on is None:
         member.check_home(tree)
     for each in (member, target):
-        check_may_change(session, each, moves_posts=True)
+        check_may_change(session, each, moves_roles=True)
 
 
 def _restore_details(
@@ -405,13 +405,13 @@ def _return_references(
         ids = [UUID(each) for each in details[name]]
         query = select(column.class_).where(column.class_.id.in_(ids), column == target.id)
         for row in session.scalars(query.order_by(column.class_.id).with_for_update()).all():
-            if isinstance(row, Assignment):
+            if isinstance(row, HeldRole):
                 held = [] if row.ended_on else [row]
-                record_posts(session, "post_ended", *held)
+                record_roles(session, "role_ended", *held)
                 check_chair_remains(session, [row])
-                with corrected_assignment(session, row):
+                with corrected_role(session, row):
                     row.member_id = member.id
-                record_posts(session, "post_started", *held)
+                record_roles(session, "role_started", *held)
             else:
                 setattr(row, column.key, member.id)
 

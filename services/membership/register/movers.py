@@ -9,15 +9,15 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.domain.organisation.posts import LEADERS
+from infra.domain.organisation.roles import LEADERS
 from infra.domain.tree import Tree
 from infra.domain.programme.current import PROGRAMME
 from infra.validation.fields import UnitCode
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import reaches_all
 from services.membership.member_details.views import MemberView
-from services.membership.posts.holders import IS_HELD, has_posts
-from services.membership.posts.models import Assignment
+from services.membership.roles.holders import IS_HELD, has_roles
+from services.membership.roles.models import HeldRole
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -40,7 +40,7 @@ def list_movers(view: MemberView, tree: Tree, member: Member, to: str) -> list[M
     Only chairs can move a post holder.
     """
     tree.check_known(to, "to")
-    registrars = () if has_posts(view.session, member) else PROGRAMME.posts_with("register")
+    registrars = () if has_roles(view.session, member) else PROGRAMME.roles_with("register")
     for unit in tree.path(member.unit):
         if tree.within(to, unit) and (roles := _holders(view.session, unit, registrars)):
             contacts = view.contacts(roles, reaches_all)
@@ -52,7 +52,7 @@ def list_movers(view: MemberView, tree: Tree, member: Member, to: str) -> list[M
 
 
 def _holders(session: Session, unit: str, registrars: tuple[str, ...]) -> dict[UUID, str]:
-    held = select(Assignment.member_id, Assignment.role).where(IS_HELD, Assignment.unit == unit)
-    rows = session.execute(held.order_by(Assignment.started_on, Assignment.id)).all()
+    held = select(HeldRole.member_id, HeldRole.role).where(IS_HELD, HeldRole.unit == unit)
+    rows = session.execute(held.order_by(HeldRole.started_on, HeldRole.id)).all()
     preferred = {each: role for each, role in rows if role in registrars and role not in LEADERS}
     return preferred or {each: role for each, role in rows if role in LEADERS}

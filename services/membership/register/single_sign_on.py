@@ -19,7 +19,7 @@ from infra.validation.fields import Word
 from services.membership.member_details.formats import normalise_personal_number
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
-from services.membership.posts.holders import has_posts
+from services.membership.roles.holders import has_roles
 from services.membership.register.addresses import NumberCause, record_change
 
 
@@ -90,9 +90,9 @@ def check_holder_keeps_number(
     Unlike a false address, that needs no invitation.
     """
     before = _number_of(vault, vault.decrypt(member.personal))
-    if _number_of(vault, after) not in (None, before) and has_posts(session, member):
+    if _number_of(vault, after) not in (None, before) and has_roles(session, member):
         text = (
-            "This would let another number sign in as a post holder. "
+            "This would let another number sign in as a role holder. "
             "Remove the numbers from both records first, and enter the right one afterwards."
         )
         raise Conflict("merge_changes_officer_number", text, {vault.single_sign_on_field: [text]})

@@ -29,7 +29,7 @@ from services.membership.member_details.schemas import (
 )
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.member_details.vocabulary import check_words
-from services.membership.posts.holders import check_may_change
+from services.membership.roles.holders import check_may_change
 from services.membership.register.addresses import (
     Cause,
     address_of,

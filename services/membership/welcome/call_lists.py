@@ -44,7 +44,7 @@ from services.membership.member_details.access_log import Acted
 from services.membership.member_details.contact_flags import has_bounced, refuses_calls
 from services.membership.member_details.member import Member
 from services.membership.member_details.views import ContactResponse, MemberView, Names, contact_of
-from services.membership.posts.models import Assignment
+from services.membership.roles.models import HeldRole
 from services.membership.welcome.calls import (
     ANSWERS,
     DAYS_TO_NEXT_CALL,
@@ -230,15 +230,15 @@ def count_people(session: Session, tree: Tree, unit: str) -> CallCounts:
 
 def list_mentors(session: Session, units: Sequence[str]) -> Sequence[Row[UUID, str, int]]:
     """Return the mentors of these units, those with the fewest mentees first."""
-    is_mentee = Mentorship.mentor_id == Assignment.member_id, Mentorship.ended_on.is_(None)
+    is_mentee = Mentorship.mentor_id == HeldRole.member_id, Mentorship.ended_on.is_(None)
     mentees = select(func.count()).where(*is_mentee).scalar_subquery().label("mentees")
     query = (
-        select(Assignment.member_id, func.min(Assignment.unit).label("unit"), mentees)
-        .where(Assignment.role == "mentor", Assignment.ended_on.is_(None))
-        .where(Assignment.unit.in_(units))
-        .group_by(Assignment.member_id)
+        select(HeldRole.member_id, func.min(HeldRole.unit).label("unit"), mentees)
+        .where(HeldRole.role == "mentor", HeldRole.ended_on.is_(None))
+        .where(HeldRole.unit.in_(units))
+        .group_by(HeldRole.member_id)
     )
-    return session.execute(query.order_by(mentees, Assignment.member_id)).all()
+    return session.execute(query.order_by(mentees, HeldRole.member_id)).all()
 
 
 def awaits_welcome() -> ColumnElement[bool]:
@@ -479,10 +479,10 @@ def _flags(model: type[Member | Prospect]) -> tuple[ColumnElement[bool], ColumnE
 
 
 def _first_tasks(session: Session, ids: Collection[UUID]) -> dict[UUID, FirstTask]:
-    query = select(Assignment).where(
-        Assignment.member_id.in_(ids), Assignment.role == "local", Assignment.ended_on.is_(None)
+    query = select(HeldRole).where(
+        HeldRole.member_id.in_(ids), HeldRole.role == "local", HeldRole.ended_on.is_(None)
     )
-    tasks = session.scalars(query.order_by(Assignment.started_on.desc(), Assignment.id))
+    tasks = session.scalars(query.order_by(HeldRole.started_on.desc(), HeldRole.id))
     return {task.member_id: from_attributes(FirstTask, task) for task in tasks}
 
 

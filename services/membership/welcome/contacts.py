@@ -12,17 +12,17 @@ from sqlalchemy import ForeignKey, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base
-from infra.domain.organisation.posts import FIRST_LEADER, LEADERS
+from infra.domain.organisation.roles import FIRST_LEADER, LEADERS
 from infra.domain.tree import Tree
 from infra.domain.programme.current import PROGRAMME
 from infra.validation.schema import from_attributes
 from services.membership.member_details.member import HOME_KINDS, Member
 from services.membership.member_details.vault import Vault
-from services.membership.posts.models import Assignment
+from services.membership.roles.models import HeldRole
 from services.membership.welcome.mentorships import Mentorship, involves
 
-CONTACT_POSTS = (
-    *(key for key in PROGRAMME.posts_with("welcome") if key not in LEADERS),
+CONTACT_ROLES = (
+    *(key for key in PROGRAMME.roles_with("welcome") if key not in LEADERS),
     FIRST_LEADER,
 )
 
@@ -51,10 +51,10 @@ class Visibility:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnContact:
-    """A detail is null unless the person shows it. Only an officer has a `post`."""
+    """A detail is null unless the person shows it. Only an officer has a `role`."""
 
     relation: Relation
-    post: str | None = None
+    role: str | None = None
     unit_name: str | None = None
     name: str | None
     phone: str | None
@@ -97,20 +97,20 @@ def officers_to_ask(
     session: Session, vault: Vault, tree: Tree, units: Sequence[str]
 ) -> list[OwnContact]:
     """Return the welcome officers and the chair, each from the first of `units` that shows any."""
-    query = select(Assignment).where(
-        Assignment.unit.in_(units),
-        Assignment.role.in_(CONTACT_POSTS),
-        Assignment.ended_on.is_(None),
+    query = select(HeldRole).where(
+        HeldRole.unit.in_(units),
+        HeldRole.role.in_(CONTACT_ROLES),
+        HeldRole.ended_on.is_(None),
     )
-    held = list(session.scalars(query.order_by(Assignment.started_on, Assignment.id)))
-    held.sort(key=lambda each: (CONTACT_POSTS.index(each.role), units.index(each.unit)))
+    held = list(session.scalars(query.order_by(HeldRole.started_on, HeldRole.id)))
+    held.sort(key=lambda each: (CONTACT_ROLES.index(each.role), units.index(each.unit)))
     officers: dict[UUID, OwnContact] = {}
     nearest: dict[str, str] = {}
     for each in held:
         details = visible_details(session, vault, each.member_id)
         if any(details.values()) and nearest.setdefault(each.role, each.unit) == each.unit:
             name = tree.check_known(each.unit).name
-            officer = OwnContact(relation="officer", post=each.role, unit_name=name, **details)
+            officer = OwnContact(relation="officer", role=each.role, unit_name=name, **details)
             officers.setdefault(each.member_id, officer)
     return list(officers.values())
 

@@ -21,11 +21,11 @@ from services.membership.member_details.permissions import (
 )
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import count_facts, course_facts
-from services.membership.posts.assignments import (
-    AssignmentsQuery,
+from services.membership.roles.held_roles import (
+    RolesQuery,
     EndRequest,
     VoidRequest,
-    list_assignments,
+    list_roles,
 )
 from services.membership.register.lists.search import (
     MAX_FOUND,
@@ -217,8 +217,8 @@ class WelcomeEntrypoints(EntrypointsBase):
     ) -> Page[mentorships.ListedMentor]:
         """List the mentors of a unit and its descendants, with their number of mentees."""
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
-        mentors = AssignmentsQuery(**vars(query), role="mentor", open=True)
-        page = list_assignments(session, tree, mentors)
+        mentors = RolesQuery(**vars(query), role="mentor", open=True)
+        page = list_roles(session, tree, mentors)
         ids = {each.member_id for each in page.items}
         names = view.names(ids, partial(self.caller.reaches, tree))
         mentees = mentorships.count_mentees(session, tree, query.unit, ids)

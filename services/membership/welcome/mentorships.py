@@ -23,10 +23,10 @@ from services.membership.events import MembershipFact
 from services.membership.member_details.member import Member
 from services.membership.member_details.queries import lock_eligible_member
 from services.membership.member_details.vault import Vault
-from services.membership.posts.models import Assignment, Term
+from services.membership.roles.models import HeldRole, Period
 
 
-class Mentorship(Term, Replayable):
+class Mentorship(Period, Replayable):
     """Links a mentee to a mentor. A mentee can have only one open mentorship."""
 
     __tablename__ = "mentorship"
@@ -265,11 +265,11 @@ def _check(session: Session, tree: Tree, request: MentorshipRequest) -> None:
     # Former and unknown members fail this check too. All failures get the same error, so
     # that it reveals nothing about members of other units.
     is_mentor = exists().where(
-        Assignment.member_id == request.mentor_id,
-        Assignment.role == "mentor",
-        Assignment.unit.in_(tree.path(request.unit)),
-        Assignment.started_on <= request.started_on,
-        Assignment.ended_on.is_(None),
+        HeldRole.member_id == request.mentor_id,
+        HeldRole.role == "mentor",
+        HeldRole.unit.in_(tree.path(request.unit)),
+        HeldRole.started_on <= request.started_on,
+        HeldRole.ended_on.is_(None),
     )
     if not session.scalar(select(is_mentor)):
         raise invalid("mentor_id", "There is no such mentor in the unit on that day.")

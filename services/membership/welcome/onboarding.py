@@ -20,7 +20,7 @@ from infra.validation.schema import from_attributes
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.posts.assignments import first_assignment_day
+from services.membership.roles.held_roles import first_role_day
 from services.membership.welcome.calls import TALKED_ANSWERS, WELCOME_WITHIN, calls_since_joining
 
 STEPS = {"digital_introduction": "introduction", "member_education": "education"}
@@ -209,7 +209,7 @@ def describe_journey(session: Session, member: Member) -> JourneyResponse:
         has_unknown_past=bool(
             session.scalar(select(has_unknown_past()).filter(Member.id == member.id))
         ),
-        first_task_on=first_assignment_day(session, member.id),
+        first_task_on=first_role_day(session, member.id),
     )
 
 

@@ -13,7 +13,7 @@ from infra.validation.fields import QueryCount, UnitCode
 from infra.validation.query_strings import UnitQuery
 from services.membership.joining.prospects.models import WITHDRAWN, Prospect
 from services.membership.member_details.member import Member, PastMembership
-from services.membership.posts.models import Assignment
+from services.membership.roles.models import HeldRole
 from services.membership.welcome.calls import TALKED_ANSWERS, MemberCall
 from services.membership.welcome.onboarding import CompletedTraining
 
@@ -103,7 +103,7 @@ def _steps(memberships: Subquery) -> dict[str, ColumnElement[bool]]:
         is_in_time = _digits(day) < _digits(memberships.c.joined_on) + YEAR_IN_DIGITS
         return exists().where(member_id == memberships.c.id, day >= memberships.c.joined_on, is_in_time, *rules)
 
-    call, done, task = MemberCall, CompletedTraining, Assignment
+    call, done, task = MemberCall, CompletedTraining, HeldRole
     completion = (done.member_id, done.completed_on, done.count > 0)
     return {
         "welcomed": in_first_year(

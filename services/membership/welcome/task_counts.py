@@ -7,11 +7,11 @@ from sqlalchemy import Select, func, select
 from sqlalchemy.orm import Session
 
 from infra.domain.tree import Tree
-from services.membership.posts.assignments import AssignmentsQuery, select_assignments
-from services.membership.posts.nominations import NominationsQuery, select_ending_mandates
-from services.membership.posts.nominees import select_nominations
-from services.membership.posts.tasks import select_open_tasks
-from services.membership.posts.willingness import TaskConsent, select_willing
+from services.membership.roles.held_roles import RolesQuery, select_roles
+from services.membership.roles.nominations import NominationsQuery, select_ending_mandates
+from services.membership.roles.nominees import select_nominations
+from services.membership.roles.tasks import select_open_tasks
+from services.membership.roles.willingness import TaskConsent, select_willing
 from services.membership.welcome.mentorships import MentorshipsQuery, select_mentorships
 
 
@@ -29,7 +29,7 @@ class TaskCounts:
     willing: int
     mentors: int
     mentorships: int
-    elected_posts: int
+    elected_offices: int
     ending_mandates: int
     candidates: int
     nominees: int
@@ -39,18 +39,18 @@ def count_lists(session: Session, tree: Tree, unit: str) -> TaskCounts:
     def count(statement: Select[Any]) -> int:
         return session.scalar(select(func.count()).select_from(statement.subquery())) or 0
 
-    def assignments(**filters: Any) -> int:
-        return count(select_assignments(tree, AssignmentsQuery(unit=unit, **filters)))
+    def held_roles(**filters: Any) -> int:
+        return count(select_roles(tree, RolesQuery(unit=unit, **filters)))
 
     return TaskCounts(
         open_tasks=count(select_open_tasks(tree, unit)),
-        held_tasks=assignments(tasks=True, open=True),
-        ended_tasks=assignments(tasks=True, open=False),
+        held_tasks=held_roles(tasks=True, open=True),
+        ended_tasks=held_roles(tasks=True, open=False),
         willing=count(select_willing(tree, unit).where(TaskConsent.tasks)),
-        mentors=assignments(role="mentor", open=True),
+        mentors=held_roles(role="mentor", open=True),
         mentorships=count(select_mentorships(tree, MentorshipsQuery(unit=unit, open=True))),
-        elected_posts=assignments(role="elected_post", open=True),
+        elected_offices=held_roles(role="elected_office", open=True),
         ending_mandates=count(select_ending_mandates(tree, NominationsQuery(unit=unit))),
         nominees=count(select_nominations(unit)),
-        candidates=count(select_willing(tree, unit).where(TaskConsent.posts)),
+        candidates=count(select_willing(tree, unit).where(TaskConsent.offices)),
     )

@@ -18,13 +18,13 @@ from infra.domain.organisation.units import UnitData
 from infra.domain.programme.counters import COUNTERS, Kind
 from services.metrics.counting.measures import Measure
 
-POSTS = "posts."
-"""Prefix of the measures `posts.<post>.<level>`, which count the units that have a holder."""
+ROLES = "roles."
+"""Prefix of the measures `roles.<role>.<level>`, which count the units that have a holder."""
 
 STOCKS = frozenset(
     {name for each in COUNTERS.values() if each.kind is Kind.STOCK for name in each.measures}
     | {"leader_education.due", "leader_education.on_time", "leader_education.took_part"}
-) - {POSTS}
+) - {ROLES}
 """Measures that are running totals (stocks), such as the number of members.
 
 The measures of posts are stocks too. All others are flows, which start from zero each year.
@@ -87,7 +87,7 @@ Share = tuple[str, date, int]
 
 
 def is_stock(measure: str) -> bool:
-    return measure in STOCKS or measure.startswith(POSTS)
+    return measure in STOCKS or measure.startswith(ROLES)
 
 
 def reversed_increments(increments: Iterable[Increment]) -> list[Increment]:

@@ -6,7 +6,7 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.events.event import Event
 from infra.domain.organisation import units
-from infra.domain.organisation.assignments import AssignmentData, EndedData
+from infra.domain.organisation.held_roles import RoleData, EndedData
 from infra.domain.organisation.merges import MergeData
 from infra.domain.organisation.units import UnitData, VersionCache
 from infra.service import Service, subscribe
@@ -29,7 +29,7 @@ from services.metrics.counting.counters import (
 from services.metrics.counting.figure_rules import increments_of
 from services.metrics.counting.intervals import unit_states
 from services.metrics.counting.latest_state import apply_latest
-from services.metrics.counting.leader_education import apply_merges, apply_offers, apply_posts
+from services.metrics.counting.leader_education import apply_merges, apply_offers, apply_offices
 from services.metrics.counting.measures import check_all_claimed
 from services.metrics.counting.obligations import LEADER_EDUCATION, CountedObligation
 from services.metrics.counting.officers import apply_officers, units_with_officers
@@ -96,10 +96,10 @@ class CountingEntrypoints(Service):
         add_increments(session, history, [*increments, *apply_offers(session, events)])
 
     @subscribe_rules(figure_rules.TASK_RULES)
-    @subscribe("membership.assignment_ended.v1", EndedData)
-    def count_assignments(self, session: Session, events: list[Event[AssignmentData]]) -> None:
+    @subscribe("membership.role_ended.v1", EndedData)
+    def count_roles(self, session: Session, events: list[Event[RoleData]]) -> None:
         history = self._lock_units(session)
-        increments = [*apply_officers(session, events), *apply_posts(session, events)]
+        increments = [*apply_officers(session, events), *apply_offices(session, events)]
         add_increments(session, history, [*increments, *increments_of(events)])
 
     @subscribe("membership.commitment_fulfilled.v1", schemas.CommitmentData)

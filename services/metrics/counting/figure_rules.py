@@ -104,8 +104,8 @@ RULES: Rules = {
     "campaign.policy_input_answered.v1": policy_input_answered,
 }
 TASK_RULES: Rules = {
-    "membership.assignment_started.v1": task_started,
-    "membership.assignment_voided.v1": task_voided,
+    "membership.role_started.v1": task_started,
+    "membership.role_voided.v1": task_voided,
 }
 ALL_RULES = RULES | TASK_RULES
 

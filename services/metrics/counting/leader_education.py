@@ -11,14 +11,14 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base
 from infra.events.event import Event
-from infra.domain.organisation.assignments import AssignmentData, may_owe_training
+from infra.domain.organisation.held_roles import RoleData, may_owe_training
 from infra.domain.organisation.merges import Merge, MergeData, follow_merges, store_merges
 from services.metrics.counting import obligations
 from services.metrics.counting.counters import Increment, reversed_increments
 from services.metrics.counting.latest_state import LatestState, store_latest
 from services.metrics.counting.measures import Measure
 from services.metrics.counting.obligations import CANCELLED_EVENT, LEADER_EDUCATION
-from services.metrics.counting.officers import Assignment, lock_assignments, store_assignments
+from services.metrics.counting.officers import CountedRole, lock_roles, store_roles
 from services.metrics.counting.schemas import ObligationData
 
 
@@ -59,7 +59,7 @@ class CountedOffer(LatestState):
         )
 
 
-class ElectedPost(NamedTuple):
+class ElectedOffice(NamedTuple):
     """An elected post. Posts sort by start date, earliest first."""
 
     started_on: date
@@ -71,15 +71,15 @@ class ElectedPost(NamedTuple):
         return self.started_on <= day and (self.ended_on is None or day < self.ended_on)
 
 
-def apply_posts(session: Session, events: Sequence[Event[AssignmentData]]) -> list[Increment]:
+def apply_offices(session: Session, events: Sequence[Event[RoleData]]) -> list[Increment]:
     elected = [event for event in events if may_owe_training(event.data)]
     if not elected:
         return []
-    lock_assignments(session)
+    lock_roles(session)
     current_ids = resolve_merged_ids(session, {event.data.member_id for event in elected})
     members = {*current_ids.values(), *_holders(session, elected)}
     before = counted_leaders(session, members)
-    store_assignments(session, elected, current_ids)
+    store_roles(session, elected, current_ids)
     return [*reversed_increments(before), *counted_leaders(session, members)]
 
 
@@ -87,7 +87,7 @@ def apply_offers(session: Session, events: Sequence[Event[ObligationData]]) -> l
     offers = [event for event in events if event.data.kind == LEADER_EDUCATION]
     if not offers:
         return []
-    lock_assignments(session)
+    lock_roles(session)
     members = {event.data.member_id for event in offers}
     before = counted_leaders(session, members)
     store_latest(session, CountedOffer, offers)
@@ -100,19 +100,19 @@ def apply_merges(session: Session, merges: Sequence[Event[MergeData]]) -> list[I
     A merge moves the duplicate's posts to the surviving member. Voiding the merge moves the posts
     back. Training offers are not moved.
     """
-    lock_assignments(session)
+    lock_roles(session)
     merged = {each for merge in merges for each in (merge.data.member_id, merge.data.into_id)}
     members = {*merged, *resolve_merged_ids(session, merged).values()}
     store_merges(session, MergedMember, merges)
     members |= set(resolve_merged_ids(session, merged).values())
     before = counted_leaders(session, members)
-    posts = session.scalars(select(Assignment).where(Assignment.member_id.in_(members))).all()
-    for post in posts:
-        post.holder_id = post.holder_id or post.member_id
-    holders = {post.holder_id for post in posts if post.holder_id is not None}
+    offices = session.scalars(select(CountedRole).where(CountedRole.member_id.in_(members))).all()
+    for office in offices:
+        office.holder_id = office.holder_id or office.member_id
+    holders = {office.holder_id for office in offices if office.holder_id is not None}
     current_ids = resolve_merged_ids(session, holders)
-    for post in posts:
-        post.member_id = post.holder_id and current_ids[post.holder_id]
+    for office in offices:
+        office.member_id = office.holder_id and current_ids[office.holder_id]
     session.flush()
     after = counted_leaders(session, members | set(current_ids.values()))
     return [*reversed_increments(before), *after]
@@ -128,13 +128,13 @@ def counted_leaders(session: Session, members: Collection[UUID]) -> list[Increme
                 first[measure] = min(day, first.get(measure, day))
     return [
         increment
-        for member_id, posts in _posts(session, members).items()
-        for increment in _increments(sorted(posts), first_days[member_id])
+        for member_id, offices in _offices(session, members).items()
+        for increment in _increments(sorted(offices), first_days[member_id])
     ]
 
 
 def _increments(
-    posts: Sequence[ElectedPost], first_days: dict[Measure, date]
+    offices: Sequence[ElectedOffice], first_days: dict[Measure, date]
 ) -> Iterator[Increment]:
     """Yield increments that count a member once while they hold any elected post.
 
@@ -142,13 +142,13 @@ def _increments(
     """
 
     def measures_on(day: date) -> set[tuple[str, Measure]]:
-        unit = next((post.unit for post in posts if post.is_held(day)), None)
+        unit = next((office.unit for office in offices if office.is_held(day)), None)
         if unit is None:
             return set()
         reached = [measure for measure, first in first_days.items() if first <= day]
         return {(unit, measure) for measure in (DUE, *reached)}
 
-    days = {day for post in posts for day in (post.started_on, post.ended_on)}
+    days = {day for office in offices for day in (office.started_on, office.ended_on)}
     days.update(first_days.values())
     before: set[tuple[str, Measure]] = set()
     for day in sorted(day for day in days if day is not None):
@@ -158,27 +158,27 @@ def _increments(
         before = after
 
 
-def _posts(session: Session, members: Collection[UUID]) -> dict[UUID, list[ElectedPost]]:
-    posts: dict[UUID, list[ElectedPost]] = defaultdict(list)
+def _offices(session: Session, members: Collection[UUID]) -> dict[UUID, list[ElectedOffice]]:
+    offices: dict[UUID, list[ElectedOffice]] = defaultdict(list)
     query = select(
-        Assignment.member_id,
-        Assignment.started_on,
-        Assignment.id,
-        Assignment.unit,
-        Assignment.ended_on,
-    ).where(Assignment.member_id.in_(members))
-    for member_id, started_on, post_id, unit, ended_on in session.execute(query):
+        CountedRole.member_id,
+        CountedRole.started_on,
+        CountedRole.id,
+        CountedRole.unit,
+        CountedRole.ended_on,
+    ).where(CountedRole.member_id.in_(members))
+    for member_id, started_on, office_id, unit, ended_on in session.execute(query):
         if member_id is not None and started_on is not None:
-            posts[member_id].append(ElectedPost(started_on, post_id, unit, ended_on))
-    return posts
+            offices[member_id].append(ElectedOffice(started_on, office_id, unit, ended_on))
+    return offices
 
 
-def _holders(session: Session, events: Sequence[Event[AssignmentData]]) -> set[UUID]:
+def _holders(session: Session, events: Sequence[Event[RoleData]]) -> set[UUID]:
     """Return the member ids stored on the assignments that these events refer to.
 
     A stored id can differ from the event's member id, because an earlier event may have named a
     different member.
     """
-    ids = {event.data.assignment_id for event in events}
-    query = select(Assignment.member_id).where(Assignment.id.in_(ids))
+    ids = {event.data.role_id for event in events}
+    query = select(CountedRole.member_id).where(CountedRole.id.in_(ids))
     return {member_id for member_id in session.scalars(query) if member_id is not None}

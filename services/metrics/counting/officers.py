@@ -10,24 +10,24 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import AdvisoryLock, Base, advisory_lock
 from infra.database.queries import rows_by_id
 from infra.events.event import Event
-from infra.domain.organisation.assignments import AssignmentData, AssignmentTerm
+from infra.domain.organisation.held_roles import RoleData, RolePeriod
 from infra.domain.programme.vocabulary import BUILT_IN_ROLES
-from services.metrics.counting.counters import POSTS, Increment, reversed_increments
+from services.metrics.counting.counters import ROLES, Increment, reversed_increments
 from services.metrics.counting.intervals import Interval, UnitStates, interval_steps, unit_states
 from services.metrics.counting.measures import MeasureFamily
 
-FILLED_POSTS = MeasureFamily(POSTS)
+FILLED_ROLES = MeasureFamily(ROLES)
 
 
-class Assignment(AssignmentTerm, Base):
+class CountedRole(RolePeriod, Base):
     """A member's assignment to a role, stored for counting.
 
     Member ids are stored only for elected posts. `holder_id` is the member id given in the event.
     `member_id` is the same, unless that member was merged. Then it is the surviving member's id.
     """
 
-    __tablename__ = "counted_assignment"
-    __table_args__ = (Index("ix_counted_assignment_unit_role", "unit", "role"),)
+    __tablename__ = "counted_role"
+    __table_args__ = (Index("ix_counted_role_unit_role", "unit", "role"),)
 
     id: Mapped[UUID] = mapped_column(primary_key=True)
     member_id: Mapped[UUID | None] = mapped_column(index=True)
@@ -36,37 +36,37 @@ class Assignment(AssignmentTerm, Base):
     holder_id: Mapped[UUID | None]
 
 
-def lock_assignments(session: Session) -> None:
+def lock_roles(session: Session) -> None:
     """Take the advisory lock that serialises assignment changes until commit."""
     advisory_lock(session, AdvisoryLock.OFFICER_COUNTS)
 
 
-def store_assignments(
+def store_roles(
     session: Session,
-    events: Sequence[Event[AssignmentData]],
+    events: Sequence[Event[RoleData]],
     member_ids: Mapping[UUID, UUID] | None = None,
 ) -> None:
     """Store assignment start, end and void events.
 
     `member_ids` maps the member ids in the events to their current ids after merges.
     """
-    stored = rows_by_id(session, Assignment, {event.data.assignment_id for event in events})
+    stored = rows_by_id(session, CountedRole, {event.data.role_id for event in events})
     for event in events:
         data = event.data
-        assignment = stored.get(data.assignment_id)
-        if assignment is None:
-            assignment = Assignment(
-                id=data.assignment_id, unit=data.unit, role=data.role, revision=0
+        held_role = stored.get(data.role_id)
+        if held_role is None:
+            held_role = CountedRole(
+                id=data.role_id, unit=data.unit, role=data.role, revision=0
             )
-            stored[assignment.id] = assignment
-            session.add(assignment)
-        if assignment.apply(event) and member_ids is not None:
-            assignment.holder_id = data.member_id
-            assignment.member_id = member_ids[data.member_id]
+            stored[held_role.id] = held_role
+            session.add(held_role)
+        if held_role.apply(event) and member_ids is not None:
+            held_role.holder_id = data.member_id
+            held_role.member_id = member_ids[data.member_id]
     session.flush()
 
 
-def apply_officers(session: Session, events: Sequence[Event[AssignmentData]]) -> list[Increment]:
+def apply_officers(session: Session, events: Sequence[Event[RoleData]]) -> list[Increment]:
     """Store officer assignment events and return the counter increments.
 
     A post that the programme lacks is counted too, so the counters never depend on it.
@@ -75,29 +75,29 @@ def apply_officers(session: Session, events: Sequence[Event[AssignmentData]]) ->
     offices = [event for event in events if event.data.role not in BUILT_IN_ROLES]
     if not offices:
         return []
-    lock_assignments(session)
+    lock_roles(session)
     units = unit_states(session, {event.data.unit for event in offices})
-    posts = {event.data.role for event in offices}
-    before = units_with_officers(session, units, posts)
-    store_assignments(session, offices)
-    return [*reversed_increments(before), *units_with_officers(session, units, posts)]
+    roles = {event.data.role for event in offices}
+    before = units_with_officers(session, units, roles)
+    store_roles(session, offices)
+    return [*reversed_increments(before), *units_with_officers(session, units, roles)]
 
 
 def units_with_officers(
-    session: Session, units: UnitStates, posts: Collection[str] | None = None
+    session: Session, units: UnitStates, roles: Collection[str] | None = None
 ) -> list[Increment]:
     """Return increments that count each unit while a post has a holder. Defaults to all posts."""
     intervals: dict[tuple[str, str], list[Interval]] = defaultdict(list)
-    role = Assignment.role
-    is_counted = role.not_in(BUILT_IN_ROLES) if posts is None else role.in_(posts)
+    column = CountedRole.role
+    is_counted = column.not_in(BUILT_IN_ROLES) if roles is None else column.in_(roles)
     query = select(
-        Assignment.unit, Assignment.role, Assignment.started_on, Assignment.ended_on
-    ).where(Assignment.unit.in_(units), is_counted)
-    for unit, post, started_on, ended_on in session.execute(query):
+        CountedRole.unit, CountedRole.role, CountedRole.started_on, CountedRole.ended_on
+    ).where(CountedRole.unit.in_(units), is_counted)
+    for unit, role, started_on, ended_on in session.execute(query):
         if started_on is not None:
-            intervals[unit, post].append((started_on, units[unit].until(ended_on)))
+            intervals[unit, role].append((started_on, units[unit].until(ended_on)))
     return [
-        Increment(unit, FILLED_POSTS.of(f"{post}.{units[unit].kind}"), day, amount)
-        for (unit, post), held in intervals.items()
+        Increment(unit, FILLED_ROLES.of(f"{role}.{units[unit].kind}"), day, amount)
+        for (unit, role), held in intervals.items()
         for day, amount in interval_steps(held)
     ]

@@ -13,7 +13,7 @@ from sqlalchemy import ColumnElement, Select, Table, and_, bindparam, func, or_,
 from sqlalchemy.orm import Session
 
 from infra.domain.programme.current import PROGRAMME
-from services.metrics.counting.counters import FIRST_TASK, POSTS, STOCKS, DayCounter, YearCounter
+from services.metrics.counting.counters import FIRST_TASK, ROLES, STOCKS, DayCounter, YearCounter
 
 Measures = dict[str, int]
 YEAR = cast("Table", YearCounter.__table__).c
@@ -104,7 +104,7 @@ def _values_in_year(stocks: frozenset[str], flows: bool) -> Select[Any]:
     year = bindparam("year", type_=YEAR.year.type)
     parts = []
     if flows:
-        is_flow = and_(YEAR.measure.not_in(STOCKS), ~_match(FIRST_TASK), ~_match(POSTS))
+        is_flow = and_(YEAR.measure.not_in(STOCKS), ~_match(FIRST_TASK), ~_match(ROLES))
         parts.append(and_(YEAR.year == year, is_flow))
     if stocks:
         parts.append(and_(YEAR.year <= year, YEAR.measure.in_(stocks)))

@@ -5,7 +5,7 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from infra.domain.organisation.assignments import StartedData
+from infra.domain.organisation.held_roles import StartedData
 from infra.domain.organisation.merges import MergeData
 from infra.validation.fields import Count, Text, UnitCode, Version
 from infra.validation.partial_dates import PartialDate

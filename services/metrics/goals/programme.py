@@ -53,7 +53,7 @@ class Goal(model.Goal):
     @cached_property
     def measures(self) -> tuple[str, ...]:
         """The names of the goal's measures. A name that ends with a dot is a prefix."""
-        if self.counter == "posts":
+        if self.counter == "roles":
             return tuple(f"{self.counts}.{level}" for level in self.levels)
         if self.kind in SHARES:
             return (f"{self.part}.",)

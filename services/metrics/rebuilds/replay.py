@@ -27,7 +27,7 @@ from services.metrics.counting.commitments import CountedCommitment
 from services.metrics.counting.counters import DayCounter, UnitVersion, YearCounter
 from services.metrics.counting.leader_education import CountedOffer, MergedMember
 from services.metrics.counting.obligations import CountedObligation
-from services.metrics.counting.officers import Assignment
+from services.metrics.counting.officers import CountedRole
 from services.metrics.counting.panel_answers import PanelCount
 from services.metrics.counting.prospects_asked import CountedAsk
 from services.metrics.counting.reported_totals import ReportedSegment, ReportedYear
@@ -40,7 +40,7 @@ REBUILT_TABLES: tuple[type[Base], ...] = (
     UnitVersion,
     CountedActivity,
     CountedAsk,
-    Assignment,
+    CountedRole,
     CountedCommitment,
     MergedMember,
     CountedObligation,

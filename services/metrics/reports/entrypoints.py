@@ -60,8 +60,8 @@ class ReportEntrypoints(WithLag):
             report = write_annual_report(
                 session, tree, body.unit, period, since=body.first_year, lagging=lagging
             )
-        posts = list(self.caller.person.posts) if self.caller.person else []
-        frozen_by = schemas.FrozenBy(posts=posts, unit_name=tree.check_known(self.caller.unit).name)
+        roles = list(self.caller.person.roles) if self.caller.person else []
+        frozen_by = schemas.FrozenBy(roles=roles, unit_name=tree.check_known(self.caller.unit).name)
         report = replace(report, lessons=body.lessons, frozen_by=frozen_by)
         with self.database.transaction() as session:
             stored, new = frozen_reports.store_frozen_report(session, body, report, by)

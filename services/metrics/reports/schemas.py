@@ -143,7 +143,7 @@ class FrozenBy:
     A snapshot cannot be erased, so it names nobody. Another system has no posts.
     """
 
-    posts: list[str]
+    roles: list[str]
     unit_name: str
 
 

@@ -30,7 +30,7 @@ from services.training.members.restorations import (
     return_records,
 )
 from services.training.members.seats import reassign_enrolments
-from services.training.obligations.elected_posts import ElectedPost
+from services.training.obligations.elected_offices import ElectedOffice
 from services.training.obligations.records import Offer, store_records
 from services.training.obligations.use_cases import recompute_leader_education, recompute_members
 
@@ -124,7 +124,7 @@ def apply_merges(session: Session, merges: Sequence[Event[MergeData]]) -> None:
     for merged, current in current_ids.items():
         values = {"member_id": current}
         session.execute(update(Offer).where(Offer.member_id == merged).values(values))
-        session.execute(update(ElectedPost).where(ElectedPost.member_id == merged).values(values))
+        session.execute(update(ElectedOffice).where(ElectedOffice.member_id == merged).values(values))
     recompute_members(session, causes)
     recompute_leader_education(session, {current_ids[merged]: causes[merged] for merged in causes})
 
@@ -138,7 +138,7 @@ def void_merges(session: Session, voids: Sequence[Event[MergeData]]) -> None:
     for void in voids:
         member_id, into_id = void.data.member_id, void.data.into_id
         return_records(session, member_id, into_id)
-        own_posts = (ElectedPost.holder_id == member_id) & (ElectedPost.member_id == into_id)
-        session.execute(update(ElectedPost).where(own_posts).values(member_id=member_id))
+        own_offices = (ElectedOffice.holder_id == member_id) & (ElectedOffice.member_id == into_id)
+        session.execute(update(ElectedOffice).where(own_offices).values(member_id=member_id))
     recompute_members(session, causes)
     recompute_leader_education(session, causes)

@@ -1,7 +1,7 @@
 from sqlalchemy.orm import Session
 
 from infra.events.event import Event
-from infra.domain.organisation.assignments import AssignmentData, EndedData, StartedData
+from infra.domain.organisation.held_roles import RoleData, EndedData, StartedData
 from infra.domain.organisation.departures import LeftData
 from infra.domain.organisation.merges import MergeData
 from infra.domain.privacy.schemas import History, PersonExport, PersonRequest, Seats, SeatsRequest
@@ -21,7 +21,7 @@ from services.training.members.changes import (
 from services.training.members.privacy import SECTIONS, find_seats, history_of
 from services.training.members.restorations import erase_restorations
 from services.training.members.seats import erase_participants
-from services.training.obligations.elected_posts import store_posts
+from services.training.obligations.elected_offices import store_offices
 from services.training.obligations.offers import erase_offer_details
 from services.training.obligations.schemas import JoinedSourceData
 from services.training.obligations.use_cases import open_obligations, recompute_leader_education
@@ -69,11 +69,11 @@ class MemberEntrypoints(TokenRevocations):
     def void_merges(self, session: Session, events: list[Event[MergeData]]) -> None:
         void_merges(session, events)
 
-    @subscribe("membership.assignment_started.v1", StartedData)
-    @subscribe("membership.assignment_ended.v1", EndedData)
-    @subscribe("membership.assignment_voided.v1")
-    def follow_posts(self, session: Session, events: list[Event[AssignmentData]]) -> None:
-        recompute_leader_education(session, store_posts(session, events))
+    @subscribe("membership.role_started.v1", StartedData)
+    @subscribe("membership.role_ended.v1", EndedData)
+    @subscribe("membership.role_voided.v1")
+    def follow_offices(self, session: Session, events: list[Event[RoleData]]) -> None:
+        recompute_leader_education(session, store_offices(session, events))
 
     @subscribe("membership.member_erased.v1")
     def erase_members(self, session: Session, events: list[Event[changes.ErasedData]]) -> None:

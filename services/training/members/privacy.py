@@ -13,7 +13,7 @@ from infra.domain.privacy.sections import Section
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.models import Enrolment
 from services.training.known_members import MembershipStart, MembershipEnd, MemberDeparture, Transfer
-from services.training.obligations.elected_posts import ElectedPost
+from services.training.obligations.elected_offices import ElectedOffice
 from services.training.obligations.models import Obligation
 from services.training.obligations.records import Completion, Offer
 
@@ -54,10 +54,10 @@ SECTIONS = {
         ).join_from(Completion, Course, Course.id == Completion.course_id),
         Completion.member_id,
     ),
-    "posts": Section(
-        select(ElectedPost.started_on, ElectedPost.ended_on, ElectedPost.unit),
-        ElectedPost.member_id,
-        ElectedPost.holder_id,
+    "roles": Section(
+        select(ElectedOffice.started_on, ElectedOffice.ended_on, ElectedOffice.unit),
+        ElectedOffice.member_id,
+        ElectedOffice.holder_id,
     ),
     "units": Section(select(MembershipStart.unit), MembershipStart.member_id),
     "transfers": Section(select(Transfer.moved_on, Transfer.to_unit), Transfer.member_id),

@@ -19,7 +19,7 @@ from services.training.known_members import (
     transfers_of,
 )
 from services.training.obligations.deadlines import LEADERS
-from services.training.obligations.elected_posts import ElectedOffice, elected_offices
+from services.training.obligations.elected_offices import OfficeSummary, elected_offices
 from services.training.obligations.events import (
     ObligationCancelled,
     ObligationFact,
@@ -44,7 +44,7 @@ class MemberState:
     revision: int
     departure_days: Sequence[date]
     transfers: Sequence[Transfer]
-    office: ElectedOffice | None
+    office: OfficeSummary | None
     offer_days: Mapping[str, Sequence[date]]
     mailed_days: Mapping[str, Sequence[date]]
     completion_days: Mapping[str, Sequence[date]]

@@ -251,7 +251,7 @@ def _choose_obligation(
     ]
     if not current:
         if kind == LEADERS:
-            raise Conflict("no_elected_role", "The member no longer holds an elected post.")
+            raise Conflict("no_elected_office", "The member no longer holds an elected office.")
         raise Conflict("not_current_member", "The member has left.")
     return current[-1]
 

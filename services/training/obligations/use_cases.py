@@ -36,7 +36,7 @@ from services.training.obligations.deadlines import (
     MONTHS,
     deadlines_of_new_membership,
 )
-from services.training.obligations.elected_posts import elected_offices
+from services.training.obligations.elected_offices import elected_offices
 from services.training.obligations.events import ObligationOpened
 from services.training.obligations.models import LOCK_ORDER, Obligation, member_states
 from services.training.obligations.schemas import JoinedSourceData, OpeningRequest

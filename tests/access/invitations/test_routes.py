@@ -1,4 +1,4 @@
-"""Invitations, with which the holder of a post gets a passkey."""
+"""Invitations, with which the holder of a role gets a passkey."""
 
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
@@ -36,7 +36,7 @@ def test_refused_passkey_leaves_invitation_open(embedded: System) -> None:
     assert (refused.status_code, member.accept(token).status_code) == (422, 200)
 
 
-def test_higher_post_needs_a_new_invitation(embedded: System) -> None:
+def test_higher_role_needs_a_new_invitation(embedded: System) -> None:
     member, token = invited_member(embedded)
     ok(member.accept(token))
     member.appoint("study_organiser", "1280")
@@ -50,10 +50,10 @@ def test_higher_post_needs_a_new_invitation(embedded: System) -> None:
     assert member.use_passkey().status_code == 404
 
 
-def test_invitation_ends_with_its_post(embedded: System) -> None:
+def test_invitation_ends_with_its_role(embedded: System) -> None:
     member, token = invited_member(embedded, unit="skane")
     member.appoint("registrar", "1280")
-    member.step_down(member.posts[0])
+    member.step_down(member.roles[0])
     assert (member.preview_invitation(token).status_code, member.holder_state()) == (404, "uninvited")
 
 
@@ -91,7 +91,7 @@ def test_new_invitation_ends_passkeys_sessions_and_links(embedded: System) -> No
     assert officer.session()["unit"] == "1280"
 
 
-def test_chair_cannot_reset_holder_of_higher_post(embedded: System) -> None:
+def test_chair_cannot_reset_holder_of_higher_role(embedded: System) -> None:
     chair, officer = signed_in(embedded), signed_in(embedded, "registrar", "skane")
     body = {"member_id": officer.member_id}
     assert chair.call("POST", "access", "/invitations", body).status_code == 422

@@ -11,13 +11,13 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.events.event import Event
-from infra.domain.organisation.assignments import AssignmentData
+from infra.domain.organisation.held_roles import RoleData
 from infra.domain.tree import Node, Tree
 from services.access.invitations.models import Invitation
 from services.access.invitations.schemas import AppointmentData
 from services.access.invitations.use_cases import invite, invite_appointed, is_open
 from services.access.members.changes import RecipientData, sync_recipients
-from services.access.posts.holders import Post, sync_posts
+from services.access.roles.holders import KnownRole, sync_roles
 from services.access.sign_in.passkeys import Passkey, remove_unused_passkeys
 
 TREE = Tree([Node("1280", "Malmö", "branch", None, None, True, date(1900, 1, 1))])
@@ -25,17 +25,17 @@ Travel = Callable[..., None]
 
 
 def appoint(session: Session, ago: timedelta = timedelta(), **changes: Any) -> None:
-    post = {"member_id": uuid4(), "unit": "1280", "role": "chair", "started_on": clock.today()}
-    event: Event[AssignmentData] = Event(
+    role = {"member_id": uuid4(), "unit": "1280", "role": "chair", "started_on": clock.today()}
+    event: Event[RoleData] = Event(
         id=uuid4(),
-        type="membership.assignment_started.v1",
+        type="membership.role_started.v1",
         source="membership",
         position=1,
         epoch="first",
         time=clock.rfc3339(clock.now() - ago),
-        data=AppointmentData(assignment_id=uuid4(), **post | changes),
+        data=AppointmentData(role_id=uuid4(), **role | changes),
     )
-    sync_posts(session, [event])
+    sync_roles(session, [event])
     invite_appointed(session, TREE, [event])
 
 
@@ -43,7 +43,7 @@ def open_invitations(session: Session) -> int:
     return len(session.scalars(select(Invitation).where(is_open())).all())
 
 
-def test_old_posts_corrections_and_tasks_cause_no_invitation(session: Session) -> None:
+def test_old_roles_corrections_and_tasks_cause_no_invitation(session: Session) -> None:
     appoint(session, ago=timedelta(hours=1))
     appoint(session, started_on=clock.today() - timedelta(days=31))
     appoint(session, revision=1)
@@ -71,18 +71,18 @@ def test_recipient_is_invited_until_released(session: Session, travel: Travel) -
 @pytest.mark.parametrize(("cause", "hours"), [("appointment", 7 * 24), ("setup", 1)])
 def test_invitation_expires(session: Session, travel: Travel, cause: str, hours: int) -> None:
     appoint(session)
-    invite(session, session.scalars(select(Post)).one(), cause)
+    invite(session, session.scalars(select(KnownRole)).one(), cause)
     travel(hours=hours, minutes=-1)
     assert open_invitations(session) == 1
     travel(minutes=1)
     assert open_invitations(session) == 0
 
 
-def test_passkey_outlives_last_post_by_an_hour(session: Session, travel: Travel) -> None:
+def test_passkey_outlives_last_role_by_an_hour(session: Session, travel: Travel) -> None:
     appoint(session)
-    post, now = session.scalars(select(Post)).one(), clock.now()
+    held_role, now = session.scalars(select(KnownRole)).one(), clock.now()
     key = {"credential_id": b"1", "public_key": b"", "sign_count": 0, "reach": "1280"}
-    session.add(Passkey(id=uuid4(), member_id=post.member_id, created_at=now, used_at=now, **key))
+    session.add(Passkey(id=uuid4(), member_id=held_role.member_id, created_at=now, used_at=now, **key))
 
     def is_kept(**duration: int) -> bool:
         travel(**duration)
@@ -90,5 +90,5 @@ def test_passkey_outlives_last_post_by_an_hour(session: Session, travel: Travel)
         return session.scalar(select(Passkey.id)) is not None
 
     assert is_kept(days=400)
-    post.ended_on, post.changed_at = clock.today(), clock.now()
+    held_role.ended_on, held_role.changed_at = clock.today(), clock.now()
     assert (is_kept(minutes=59), is_kept(minutes=1)) == (True, False)

@@ -9,7 +9,7 @@ import pytest
 from infra import clock
 from infra.clock import today
 from infra.security.scopes import SCOPES
-from services.access.posts.scopes import VOLUNTEER, scopes_of
+from services.access.roles.scopes import VOLUNTEER, scopes_of
 from tests.access.factories import ELSEWHERE, UNIT, Respondent
 from tests.conftest import System
 from tests.support.process import eventually

@@ -6,7 +6,7 @@ from tests.access.client import Device, ok, signed_in
 from tests.conftest import System
 
 
-def test_token_has_the_posts_of_one_unit(embedded: System) -> None:
+def test_token_has_the_roles_of_one_unit(embedded: System) -> None:
     member = signed_in(embedded, "registrar", "skane")
     member.appoint("union_leader", "1280")
     for wanted, unit, has_register in (

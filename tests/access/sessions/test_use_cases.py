@@ -54,7 +54,7 @@ def test_shared_device_is_signed_out_after_idle_half_hour(sign_in: SignIn, trave
     assert (shared(), own()) == (False, True)
 
 
-def test_active_session_with_post_ends_after_twelve_hours(sign_in: SignIn, travel: Travel) -> None:
+def test_active_session_with_role_ends_after_twelve_hours(sign_in: SignIn, travel: Travel) -> None:
     use, uses = sign_in(PASSKEY), []
     for _ in range(25):
         travel(minutes=29)

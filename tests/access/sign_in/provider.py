@@ -117,7 +117,7 @@ class ProviderSystem(System):
         self.provider = provider
         self.process = running
         self.members: dict[str, str] = {}
-        self.posts: dict[tuple[str, str], str] = {}
+        self.roles: dict[tuple[str, str], str] = {}
 
     def add_officer(self, name: str, unit: str, *roles: str) -> None:
         """Create a member with a provider account and the given officer roles.
@@ -129,12 +129,12 @@ class ProviderSystem(System):
         member_id = self.call("POST", "membership", "/members", member).json()["id"]
         for role in roles:
             body = {"member_id": member_id, "unit": unit, "role": role, "started_on": day}
-            response = self.call("POST", "membership", "/assignments", body)
+            response = self.call("POST", "membership", "/roles", body)
             assert response.status_code == 201, response.text
-            self.posts[name, role] = response.json()["id"]
+            self.roles[name, role] = response.json()["id"]
         self.members[name] = member_id
         self.provider.add(name, amr=["pwd", "mfa"], **{MEMBER_CLAIM: member_id})
-        process.eventually(self.is_current, "access knows the posts")
+        process.eventually(self.is_current, "access knows the roles")
 
     def is_current(self) -> bool:
         return bool(self.call("GET", "access", "/freshness").json()["current"])
@@ -166,12 +166,12 @@ def sign_in(device: Device, name: str) -> str:
     return come_back(device, authorize(device, begin(device), name))
 
 
-def open_posts(device: Device) -> list[tuple[str, str]] | None:
-    """Return the role and unit of each post that the session opens, or None without a session."""
+def open_roles(device: Device) -> list[tuple[str, str]] | None:
+    """Return the role and unit of each role that the session opens, or None without a session."""
     response = device.post("/access/me/token")
     if response.status_code == 401:
         return None
-    return [(post["role"], post["unit"]) for post in response.json()["posts"] if post["is_open"]]
+    return [(held_role["role"], held_role["unit"]) for held_role in response.json()["roles"] if held_role["is_open"]]
 
 
 @contextmanager

@@ -12,14 +12,14 @@ from tests.support.process import eventually
 from tests.support.secret_mail import code_sent_to, other_than, texts_sent_to
 
 
-def test_code_opens_own_pages_but_no_post(embedded: System) -> None:
+def test_code_opens_own_pages_but_no_role(embedded: System) -> None:
     chair = signed_in(embedded)
     ok(chair.request_code(chair.email.upper()))
     assert ok(chair.verify_code(code_sent_to(embedded, chair.email)))["is_signed_in"]
     session = chair.session("1280")
     claims = jwt.decode(session["token"], options={"verify_signature": False})
     assert (claims["sub"], claims["scope"], claims["unit"]) == (chair.member_id, "me", "")
-    assert [post["is_open"] for post in session["posts"]] == [False]
+    assert [held_role["is_open"] for held_role in session["roles"]] == [False]
 
 
 def test_code_works_once_in_any_browser_for_its_address(embedded: System, device: Device) -> None:

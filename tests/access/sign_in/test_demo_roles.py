@@ -8,7 +8,7 @@ from sqlalchemy.orm import Session
 from infra.clock import now, today
 from infra.config import DEMO_CALLER, DEMO_FILE
 from infra.domain.tree import ROOT, Node, Tree
-from services.access.posts.holders import Post
+from services.access.roles.holders import KnownRole
 from services.access.sign_in.demo_roles import (
     DEMO_BRANCH,
     DEMO_ROLES,
@@ -38,10 +38,10 @@ def test_roles_are_listed_before_units_exist(session: Session) -> None:
     assert [(each.unit_name, each.is_ready) for each in roles] == [(None, False)] * len(DEMO_ROLES)
 
 
-def test_only_held_posts_are_ready_before_completion(session: Session) -> None:
+def test_only_held_roles_are_ready_before_completion(session: Session) -> None:
     assert ready(session, TREE, 0.5) == []
-    ids = {"assignment_id": uuid4(), "member_id": uuid4()}
-    session.add(Post(**ids, role="chair", unit=ROOT, started_on=today(), changed_at=now()))
+    ids = {"role_id": uuid4(), "member_id": uuid4()}
+    session.add(KnownRole(**ids, role="chair", unit=ROOT, started_on=today(), changed_at=now()))
     assert ready(session, TREE, 0.5) == [("chair", ROOT)]
     assert ready(session, TREE, 1) == list(DEMO_ROLES)
 

@@ -25,7 +25,7 @@ from tests.access.sign_in.provider import (
     authorize,
     begin,
     come_back,
-    open_posts,
+    open_roles,
     sign_in,
     system_with_provider,
 )
@@ -55,7 +55,7 @@ def browser(system: ProviderSystem) -> Device:
     return Device(system)
 
 
-def test_single_sign_on_opens_all_posts_of_its_member(
+def test_single_sign_on_opens_all_roles_of_its_member(
     system: ProviderSystem, browser: Device
 ) -> None:
     system.add_officer("bo", "1281", "welcome_officer", "programme_officer")
@@ -73,9 +73,9 @@ def test_officer_who_steps_down_keeps_only_own_pages(
 ) -> None:
     system.add_officer("eva", "1283", "welcome_officer")
     sign_in(browser, "eva")
-    path = f"/assignments/{system.posts['eva', 'welcome_officer']}/end"
+    path = f"/roles/{system.roles['eva', 'welcome_officer']}/end"
     assert system.call("POST", "membership", path, {"ended_on": str(today())}).ok
-    eventually(lambda: open_posts(browser) == [], "the post ends")
+    eventually(lambda: open_roles(browser) == [], "the role ends")
     assert sign_in(Device(system), "eva") == "/start#single_sign_on"
 
 
@@ -84,7 +84,7 @@ def test_account_without_current_member_is_refused(system: ProviderSystem, brows
     system.provider.add("staff", amr=["mfa"], **{MEMBER_CLAIM: "4711"})
     for name in ("former", "staff", "guest"):
         assert sign_in(browser, name) == "/start#problem=no_member"
-        assert open_posts(browser) is None
+        assert open_roles(browser) is None
 
 
 def test_account_follows_member_number_and_loses_session_with_it(tmp_path: Path) -> None:
@@ -102,10 +102,10 @@ def test_account_follows_member_number_and_loses_session_with_it(tmp_path: Path)
         set_number("4711")
         assert sign_in(browser, "bo") == "/start#problem=no_member"
         assert sign_in(browser, "numbered") == "/start#single_sign_on"
-        assert open_posts(browser) == [("chair", "1280")]
+        assert open_roles(browser) == [("chair", "1280")]
 
         set_number("4712")
-        eventually(lambda: open_posts(browser) is None, "the session ends")
+        eventually(lambda: open_roles(browser) is None, "the session ends")
         assert sign_in(browser, "numbered") == "/start#problem=no_member"
 
 
@@ -154,14 +154,14 @@ def test_id_token_with_invalid_claims_is_refused(
 ) -> None:
     system.provider.claims = claims
     assert sign_in(browser, "anna") == "/start#problem=refused"
-    assert open_posts(browser) is None
+    assert open_roles(browser) is None
 
 
 def test_single_sign_on_needs_a_second_factor(system: ProviderSystem, browser: Device) -> None:
     for methods in (["pwd"], None):
         system.provider.claims = {"amr": methods}
         assert sign_in(browser, "anna") == "/start#problem=second_factor"
-    assert open_posts(browser) is None
+    assert open_roles(browser) is None
     system.provider.claims = {"amr": None, "acr": "mfa"}
     assert sign_in(browser, "anna") == "/start#single_sign_on"
 
@@ -262,4 +262,4 @@ def test_merge_moves_officer_role_to_surviving_account(system: ProviderSystem) -
     other = Device(system)
     eventually(system.is_current, "access knows of the merge")
     assert sign_in(other, "kimmo") == "/start#single_sign_on"
-    assert open_posts(other) == [("welcome_officer", "1284"), ("welcome_officer", "1285")]
+    assert open_roles(other) == [("welcome_officer", "1284"), ("welcome_officer", "1285")]

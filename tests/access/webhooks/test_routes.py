@@ -72,7 +72,7 @@ def test_changes_need_passkey_and_party_wide_token(
 ) -> None:
     ok(embedded.call("POST", "access", path, HOOK))
     person, long_ago = person_of(chair), clock.now() - timedelta(hours=1)
-    stale = Person(person.member_id, person.session_id, person.posts, person.reach, long_ago)
+    stale = Person(person.member_id, person.session_id, person.roles, person.reach, long_ago)
     unconfirmed = embedded.token("access:settings", subject=chair.member_id, person=stale)
     of_district = embedded.token(unit="skane")
     for method, end, body in WRITES:

@@ -39,13 +39,13 @@ frozen = pytest.mark.frozen(now=NOW)
 
 
 def deliver(session: Session, name: str, data: SeatData) -> None:
-    event_type = f"membership.assignment_{name}.v1"
+    event_type = f"membership.role_{name}.v1"
     follow_boards(session, [Event(uuid4(), "membership", event_type, "", data, 1, "one")])
 
 
 def appoint(session: Session, member_id: UUID, role: str, **more: Any) -> EndedSeatData:
-    """Return the data of the event that ends the assignment."""
-    seat = {"assignment_id": uuid4(), "member_id": member_id, "unit": "1280", "role": role, **more}
+    """Return the data of the event that ends the role."""
+    seat = {"role_id": uuid4(), "member_id": member_id, "unit": "1280", "role": role, **more}
     deliver(session, "started", StartedSeatData(**seat, started_on=DAY))
     return EndedSeatData(**seat, ended_on=DAY)
 
@@ -55,8 +55,8 @@ def appoint(session: Session, member_id: UUID, role: str, **more: Any) -> EndedS
     ("role", "more", "is_seen"),
     [
         ("treasurer", {}, True),
-        ("elected_post", {"sphere": "party"}, True),
-        ("elected_post", {"sphere": "public"}, False),
+        ("elected_office", {"sphere": "party"}, True),
+        ("elected_office", {"sphere": "public"}, False),
         ("nominating_committee", {}, False),
         ("mentor", {}, False),
         ("chair", {"unit": "skane"}, False),
@@ -82,7 +82,7 @@ def test_outsider_cannot_be_signed_up(session: Session) -> None:
 
 
 @frozen
-def test_ended_post_hides_meeting_despite_signup(session: Session) -> None:
+def test_ended_role_hides_meeting_despite_signup(session: Session) -> None:
     end, meeting = appoint(session, ANNA, "secretary"), make_activity(session, kind="board_meeting")
     sign_up(session, ANNA, meeting)
 

@@ -76,10 +76,10 @@ def test_invitation_names_only_a_public_leader_of_all_dates(session: Session) ->
 
 def test_other_units_need_an_offer_and_a_public_office(session: Session) -> None:
     offer = OwnOfferRequest(is_offered=True, topics=["skola"])
-    appoint(session, ANNA, "elected_post", sphere="party")
+    appoint(session, ANNA, "elected_office", sphere="party")
     with pytest.raises(Forbidden):
         leaders.set_offer(session, ANNA, offer)
-    end = appoint(session, ANNA, "elected_post", sphere="public")
+    end = appoint(session, ANNA, "elected_office", sphere="public")
     with pytest.raises(Invalid):
         make_activity(session, unit="0180", leader_id=ANNA)
 

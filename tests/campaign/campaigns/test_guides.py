@@ -23,7 +23,7 @@ def test_default_guide_can_be_replaced(database: Database) -> None:
             each.word: each for each in list_guides(session, Paging(limit=500, cursor=None)).items
         }
 
-    assert set(guides) == {*PROGRAMME.posts, *GUIDED_TASKS, *CAMPAIGN_METHODS}
+    assert set(guides) == {*PROGRAMME.roles, *GUIDED_TASKS, *CAMPAIGN_METHODS}
     assert guides["mentor"].text == request.text
     assert (guides["local"].text, guides["local"].changed_at) == (
         PROGRAMME.guides["local"].text,

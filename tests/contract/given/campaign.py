@@ -133,9 +133,9 @@ class CampaignFactory(Factory):
     def leader_offer(self) -> None:
         """Give a new member a public office, and let them offer to lead activities."""
         member_id = self.given.membership.member()
-        office = {"role": "elected_post", "sphere": "public", "title": letters_only()}
+        office = {"role": "elected_office", "sphere": "public", "title": letters_only()}
         office |= {"member_id": member_id, "unit": self.given.home, "started_on": str(TODAY)}
-        self.given.membership.write("POST", "/assignments", office)
+        self.given.membership.write("POST", "/roles", office)
         self.api.system.settle()
         op = self.api.operation("campaign PUT /me/leader-offer")
         self.api.stand_ins[str(op)] = Person(UUID(member_id), uuid4())

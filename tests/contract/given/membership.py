@@ -48,12 +48,12 @@ class MembershipFactory(Factory):
         self.task()
         self.mentor_id = self.member()
         mentor = {"member_id": self.mentor_id, "unit": self.given.home, "role": "mentor"}
-        self.write("POST", "/assignments", {**mentor, "started_on": str(RECENT)})
-        willing = {"tasks": True, "posts": True, "consent_at": f"{RECENT}T10:00:00Z"}
+        self.write("POST", "/roles", {**mentor, "started_on": str(RECENT)})
+        willing = {"tasks": True, "offices": True, "consent_at": f"{RECENT}T10:00:00Z"}
         self.write("PUT", f"/members/{self.mentor_id}/willingness", willing)
         agreed = {"agreed": True}
         self.write("PUT", f"/members/{self.mentor_id}/union-contact", agreed)
-        self.assignment()
+        self.held_role()
         contacts = {"members": [self.given.member_id, self.mentor_id]}
         self.write("PUT", f"/units/{self.given.district}/harassment-contacts", contacts)
         self.mentorship()
@@ -219,14 +219,14 @@ class MembershipFactory(Factory):
         return str(self.write("POST", "/tasks", _task(self.given))["id"])
 
     def own_task(self) -> str:
-        """Let the officer take a new task, and return the assignment's id."""
+        """Let the officer take a new task, and return the role's id."""
         op, task_id = self.api.operation("membership POST /me/tasks"), self.task()
         held = self.api.send(op, body={"task_id": task_id}).json()["held"]
         return str(next(each["id"] for each in held if each["task_id"] == task_id))
 
-    def assignment(self) -> str:
-        """Assign an elected role to `given.member_id` and return the assignment's id."""
-        return str(self.write("POST", "/assignments", _assignment(self.given))["id"])
+    def held_role(self) -> str:
+        """Give an elected office to `given.member_id` and return the role's id."""
+        return str(self.write("POST", "/roles", _held_role(self.given))["id"])
 
     def nomination(self, **changes: Any) -> str:
         """Let a new member nominate somebody, and return the nomination's id."""
@@ -332,12 +332,12 @@ def _member_call(_: Given) -> Body:
     return {"id": str(uuid4()), "called_on": str(TODAY), "answer": "will_pay"}
 
 
-def _assignment(given: Given) -> Body:
+def _held_role(given: Given) -> Body:
     return {
         "id": str(uuid4()),
         "member_id": given.member_id,
         "unit": given.home,
-        "role": "elected_post",
+        "role": "elected_office",
         "title": letters_only(),
         "sphere": "party",
         "area": "Rosengård",
@@ -348,7 +348,7 @@ def _assignment(given: Given) -> Body:
 
 
 def _nomination(given: Given) -> Body:
-    texts = {"name": "Kim Norr", "post": "Revisor", "reason": "Är noggrann."}
+    texts = {"name": "Kim Norr", "role": "Revisor", "reason": "Är noggrann."}
     return {"id": str(uuid4()), "unit": given.home, **texts}
 
 
@@ -490,7 +490,7 @@ IN_PATHS: PathValues = {
     "application_id": lambda given: given.membership.application(),
     "ask_id": lambda given: given.membership.ask(),
     "call_id": lambda given: given.membership.member_call(),
-    "assignment_id": lambda given: given.membership.assignment(),
+    "role_id": lambda given: given.membership.held_role(),
     "code": lambda given: given.membership.unit(),
     "commitment": lambda _: "organise.delegate_roles",
     "agreement_id": lambda given: given.membership.support_agreement(),
@@ -509,15 +509,15 @@ EXAMPLES = {
     "membership POST /applications/{application_id}/approve": Example(empty, replay="harmless"),
     "membership POST /applications/{application_id}/decline": Example(empty, replay="harmless"),
     "membership POST /asks/{ask_id}/void": Example(empty, replay="harmless"),
-    "membership POST /assignments": Example(
-        _assignment, conflict={"area": "Ett annat"}, extra_scope="membership:appoint"
+    "membership POST /roles": Example(
+        _held_role, conflict={"area": "Ett annat"}, extra_scope="membership:appoint"
     ),
-    "membership POST /assignments/{assignment_id}/end": Example(
+    "membership POST /roles/{role_id}/end": Example(
         lambda _: {"ended_on": str(TODAY)},
         conflict={"ended_on": str(RECENT)},
         extra_scope="membership:appoint",
     ),
-    "membership PUT /assignments/{assignment_id}/evaluation": Example(
+    "membership PUT /roles/{role_id}/evaluation": Example(
         lambda _: {
             "grade": 4,
             "experience": "Två timmar i veckan räckte.",
@@ -525,7 +525,7 @@ EXAMPLES = {
         extra_scope="membership:appoint",
         replay="harmless",
     ),
-    "membership POST /assignments/{assignment_id}/void": Example(
+    "membership POST /roles/{role_id}/void": Example(
         empty, extra_scope="membership:appoint", replay="harmless"
     ),
     "membership POST /call-list/search": Example(
@@ -665,7 +665,7 @@ EXAMPLES = {
         )
         for path in ("", "/me")
     },
-    "membership POST /me/nominees": Example(_own_nomination, conflict={"post": "Kassör"}),
+    "membership POST /me/nominees": Example(_own_nomination, conflict={"role": "Kassör"}),
     "membership POST /nominees/{nomination_id}/discard": Example(empty, replay="differs"),
     "membership POST /nominees/{nomination_id}/match": Example(
         lambda given: {"member_id": given.membership.member()}, replay="harmless"
@@ -676,15 +676,15 @@ EXAMPLES = {
     "membership POST /me/tasks": Example(
         lambda given: {"task_id": given.membership.task()}, replay="harmless"
     ),
-    "membership POST /me/tasks/{assignment_id}/end": Example(
-        empty, path={"assignment_id": lambda given: given.membership.own_task()}, replay="harmless"
+    "membership POST /me/tasks/{role_id}/end": Example(
+        empty, path={"role_id": lambda given: given.membership.own_task()}, replay="harmless"
     ),
     "membership PUT /me/union-contact": Example(lambda _: {"agreed": True}, replay="harmless"),
     "membership PUT /me/visibility": Example(
         lambda _: {"shows_name": True, "shows_phone": True, "shows_email": False}, replay="harmless"
     ),
     "membership PUT /me/willingness": Example(
-        lambda _: {"tasks": True, "posts": True}, replay="harmless"
+        lambda _: {"tasks": True, "offices": True}, replay="harmless"
     ),
     "membership POST /member-calls/{call_id}/void": Example(empty, replay="harmless"),
     "membership POST /member-list/search": Example(
@@ -776,7 +776,7 @@ EXAMPLES = {
     "membership PUT /members/{member_id}/willingness": Example(
         lambda _: {
             "tasks": True,
-            "posts": True,
+            "offices": True,
             "consent_at": f"{RECENT}T10:00:00Z",
         },
         replay="harmless",

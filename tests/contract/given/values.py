@@ -94,7 +94,7 @@ INSTEAD: dict[str, Any] = {
     "series": True,
     "via": "A" * 32,
     "wants_mail": True,
-    "post": "chair",
+    "role": "chair",
     "first_year": LONG_AGO.year - 1,
     "lessons": LESSONS,
     "files": [{"name": "dagordning.txt", "content": "SGVq"}],

@@ -42,10 +42,10 @@ ACTIVITY = {
 }
 CHAIR = "019b5a10-7c00-7000-8000-00000000a004"
 MEMBER = {"unit": "1281", "name": "Bo Ek", "joined_on": "2020-01-01", "source": "import"}
-POST = {"unit": "1281", "role": "chair", "started_on": "2026-03-01"}
+ROLE = {"unit": "1281", "role": "chair", "started_on": "2026-03-01"}
 SETUP = (
     ("membership", "/members", MEMBER | {"id": CHAIR}),
-    ("membership", "/assignments", POST | {"member_id": CHAIR}),
+    ("membership", "/roles", ROLE | {"member_id": CHAIR}),
     ("campaign", "/activities", ACTIVITY),
     ("training", "/courses", COURSE),
 )

@@ -253,7 +253,7 @@ def test_service_signs_its_own_tokens_years_later(metrics: Tokens) -> None:
 
 
 def test_service_key_grants_only_that_services_rights(metrics: Tokens) -> None:
-    person = {"session_id": str(uuid4()), "posts": ["chair"], "reach": "SE", "verified_at": None}
+    person = {"session_id": str(uuid4()), "roles": ["chair"], "reach": "SE", "verified_at": None}
     claims = {**CLAIMS, "sub": str(uuid4()), "scope": "membership:personal", "person": person}
     token = jwt.encode(claims, SERVICE_KEYS["metrics"], "EdDSA", {"kid": "service:metrics"})
     holder = metrics.caller(f"Bearer {token}")

@@ -92,4 +92,4 @@ def test_large_read_is_reported_to_each_chair(office: Office, smtp: SmtpServer) 
     for chair in chairs:
         [mail] = smtp.received(chair.email)
         assert "fredag 1 maj 2026" in mail.text
-        assert "https://samtal.party.example/posts/log?unit=1281" in mail.text
+        assert "https://samtal.party.example/roles/log?unit=1281" in mail.text

@@ -16,7 +16,7 @@ from infra import clock
 from infra.config import SERVICES
 from infra.domain.correspondence.recipients import Recipient
 from infra.domain.correspondence.sign_in import AddressOwner, SecretMessage
-from infra.domain.organisation.posts import POSTS
+from infra.domain.organisation.roles import OFFICER_ROLES
 from infra.security.encryption import Cipher
 from services.mail.automatic.sign_in import queue_secret
 from services.mail.members.changes import erase_people
@@ -32,7 +32,7 @@ from tests.servers.smtp import SmtpServer
 from tests.support import fork_server
 from tests.support.secret_mail import CODE
 
-INVITATION = {"kind": "post_invitation", "secret": "/start#i=TOKEN", "post": "chair", "unit": "1281"}
+INVITATION = {"kind": "role_invitation", "secret": "/start#i=TOKEN", "role": "chair", "unit": "1281"}
 
 
 def queue_sign_in_mail(
@@ -40,7 +40,7 @@ def queue_sign_in_mail(
 ) -> None:
     owner = person and AddressOwner(member_id=person.person_id, address_id=person.address_id)
     values: dict[str, Any] = {"id": uuid4(), "kind": "sign_in_code", "secret": "48151623"}
-    values |= {"owner": owner} if "post" in changes else {"email": person and person.email}
+    values |= {"owner": owner} if "role" in changes else {"email": person and person.email}
     request = SecretMessage(**values | changes, expires_at=clock.now() + timedelta(minutes=10))
     cipher = Cipher([key.decode()] if key else office.settings.secrets.data_keys)
     with office.database.transaction() as session:
@@ -71,14 +71,14 @@ def test_code_is_sent_once_and_then_deleted(office: Office, smtp: SmtpServer) ->
     assert secrets(office) == []
 
 
-def test_invitation_names_post_unit_and_link(office: Office, smtp: SmtpServer) -> None:
+def test_invitation_names_role_unit_and_link(office: Office, smtp: SmtpServer) -> None:
     person = office.person()
     queue_sign_in_mail(office, person, **INVITATION)
     office.send()
     [mail] = smtp.received(person.email)
     assert "som ordförande i Partiet i Lund" in mail.text
     assert "https://samtal.party.example/start#i=TOKEN" in mail.text
-    assert all(each.posts.keys() >= {*POSTS} for each in PHRASES.values())
+    assert all(each.roles.keys() >= {*OFFICER_ROLES} for each in PHRASES.values())
 
 
 def test_secret_is_suppressed_after_address_change(office: Office, smtp: SmtpServer) -> None:
@@ -149,7 +149,7 @@ def test_code_messages_are_deleted_after_one_day(
     with office.database.transaction() as session:
         while delete_old_messages(session):
             pass
-        assert session.scalars(select(Message.kind)).all() == ["post_invitation"]
+        assert session.scalars(select(Message.kind)).all() == ["role_invitation"]
 
 
 @pytest.mark.long

@@ -97,7 +97,7 @@ def test_letters_need_address_fault_and_coming_activity(office: Office) -> None:
     assert read_paper_copy(office.database, office.others, message.id) is None
 
 
-def test_board_message_skips_member_who_left_the_post(office: Office) -> None:
+def test_board_message_skips_member_who_left_the_role(office: Office) -> None:
     leaver = office.person(unit="1281")
     stayer = office.person(unit="1281")
     office.others.remaining = lambda audience, ids: {stayer.person_id: True}

@@ -32,7 +32,7 @@ def test_five_latest_mailings_to_all_are_listed(session: Session) -> None:
     [
         ({"member_list": "board"}, {}),
         ({"member_list": "unpaid"}, {}),
-        ({"post": "chair"}, {}),
+        ({"role": "chair"}, {}),
         ({"interest": "skola"}, {}),
         ({"competence": "ekonomi"}, {}),
         ({"member_ids": [uuid4()]}, {}),

@@ -96,10 +96,10 @@ def test_prospects_are_invited_only_to_open_activities(kind: Any, is_open: bool)
         new_invitation(lookups, TREE, Caller("test", frozenset(), "1280", 0), request)
 
 
-def test_prospects_have_no_posts() -> None:
+def test_prospects_have_no_roles() -> None:
     with pytest.raises(ValidationError, match="Leave this out"):
         InvitationRequest(
-            unit="1280", member_list="prospects", post="chair", kind="activity", about_id=uuid4()
+            unit="1280", member_list="prospects", role="chair", kind="activity", about_id=uuid4()
         )
 
 

@@ -28,13 +28,13 @@ DAY = date(2026, 12, 21)
 class Sources(FakeLookups):
     """Three new members wait, and nothing is planned, unless `is_done`."""
 
-    posts: list[weeks.Officer] = field(default_factory=list)
+    roles: list[weeks.Officer] = field(default_factory=list)
     down: str | None = None
     is_done: bool = False
     facts: weeks.PeopleFacts | None = None
 
     def officers(self, unit: str) -> list[weeks.Officer]:
-        return self.posts
+        return self.roles
 
     def week(self, source: str, request: weeks.WeekRequest, result: type) -> object:
         if source == self.down:
@@ -56,15 +56,15 @@ def sources(office: Office) -> Sources:
     return office.others
 
 
-def appoint(office: Office, sources: Sources, *posts: str, **changes: str) -> Recipient:
+def appoint(office: Office, sources: Sources, *roles: str, **changes: str) -> Recipient:
     person = office.person(**changes)
-    sources.posts += [weeks.Officer(unit="1280", member_id=person.person_id, post=p) for p in posts]
+    sources.roles += [weeks.Officer(unit="1280", member_id=person.person_id, role=p) for p in roles]
     return person
 
 
 def write(office: Office, sources: Sources) -> None:
     with office.database.transaction() as session:
-        queue_monday_mail(session, sources.posts)
+        queue_monday_mail(session, sources.roles)
 
 
 def test_officer_gets_one_mail_with_own_links(
@@ -100,7 +100,7 @@ def test_branch_without_members_gets_no_mail(
 def test_former_and_unsubscribed_officers_get_no_mail(office: Office, sources: Sources) -> None:
     opted_out, former = appoint(office, sources, "chair"), appoint(office, sources, "registrar")
     write(office, sources)
-    sources.posts.pop()
+    sources.roles.pop()
     with office.database.transaction() as session:
         save_choices(session, opted_out.person_id, {"week": False})
     assert office.send()
@@ -149,7 +149,7 @@ def test_monday_mail_formats_every_kind_of_thing(language) -> None:
         " 4\n": Thing(kind="plan_course", count=4, day=DAY, may_act=True),
         "21 ": Thing(kind="call_prospects", count=1, day=DAY, may_act=True),
         "2026": Thing(kind="plan_activity", day=DAY, may_act=True),
-        PHRASES[language].posts["union_leader"]: Thing(kind="fill_post", post="union_leader"),
+        PHRASES[language].roles["union_leader"]: Thing(kind="fill_role", role="union_leader"),
     }
     goal = weeks.GoalPace(
         key="conversations", counts="conversations", value=61, target=90, expected=80

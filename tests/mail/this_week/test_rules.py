@@ -13,9 +13,9 @@ from infra.domain.correspondence.weeks import (
     Seats,
 )
 from infra.domain.programme.current import PROGRAMME
-from services.access.posts.scopes import SCOPES_OF_POSTS
+from services.access.roles.scopes import SCOPES_OF_ROLES
 from services.mail.this_week import rules
-from services.mail.this_week.rules import Facts, Kind, Thing, sort_for_posts, things_to_do
+from services.mail.this_week.rules import Facts, Kind, Thing, sort_for_roles, things_to_do
 
 TODAY = date(2026, 9, 28)
 SEATS = Seats(place="Linköping", starts_on=date(2026, 10, 17), free=6)
@@ -64,9 +64,9 @@ def test_course_follows_seats_and_deadline(due: int, nearest: object, expected: 
 def test_vacancy_needs_willing_members_and_waits_from_later_day() -> None:
     vacant = {"vacancies": ["union_leader"]}
     assert kinds(people=people(**vacant)) == kinds(people=people(willing=group(-9))) == []
-    assert kinds(people=people(**vacant, willing=group(-9))) == [("fill_post", True)]
+    assert kinds(people=people(**vacant, willing=group(-9))) == [("fill_role", True)]
     lately = people(**vacant, willing=group(-9), vacated_on=day(-2))
-    assert kinds(people=lately) == [("fill_post", False)]
+    assert kinds(people=lately) == [("fill_role", False)]
 
 
 def test_empty_calendar_is_undone_after_a_quiet_week() -> None:
@@ -128,7 +128,7 @@ def test_remedy_follows_from_the_goals_counter(counts: str, remedy: str) -> None
 
 
 def test_own_things_come_first() -> None:
-    things = sort_for_posts(
+    things = sort_for_roles(
         [Thing(kind="call_newcomers"), Thing(kind="plan_activity")], ["union_leader"]
     )
     assert [(e.kind, e.may_act) for e in things] == [
@@ -137,22 +137,22 @@ def test_own_things_come_first() -> None:
     ]
 
 
-def test_buttons_go_to_the_posts_with_their_scope() -> None:
-    def posts_with(scope: str) -> set[str]:
+def test_buttons_go_to_the_roles_with_their_scope() -> None:
+    def roles_with(scope: str) -> set[str]:
         """A screen opens for its own scope only, not for a broader one."""
-        return {post for post, scopes in SCOPES_OF_POSTS.items() if scope in scopes}
+        return {role for role, scopes in SCOPES_OF_ROLES.items() if scope in scopes}
 
     needed = {
         "membership:welcome": ("call_newcomers", "call_prospects", "call"),
         "training:write": ("invite_to_course", "plan_course", "offer_course", "teach"),
-        "membership:appoint": ("fill_post",),
+        "membership:appoint": ("fill_role",),
         "campaign:activities": ("plan_activity", "plan"),
         "campaign:write": ("knock", "talk"),
         "metrics:targets": ("support_branches",),
     }
     able = {
-        name: {post for post in SCOPES_OF_POSTS if PROGRAMME.areas_of(post) & set(areas)}
-        for name, areas in rules.AREAS_OF_ACTIONS.items()
+        name: {role for role in SCOPES_OF_ROLES if PROGRAMME.responsibilities_of(role) & set(responsibilities)}
+        for name, responsibilities in rules.RESPONSIBILITIES_OF_ACTIONS.items()
     }
     assert {*able, "catch_up"} == {*get_args(Kind), *get_args(Remedy)}
-    assert able == {name: posts_with(scope) for scope, names in needed.items() for name in names}
+    assert able == {name: roles_with(scope) for scope, names in needed.items() for name in names}

@@ -1,4 +1,4 @@
-"""People who act in a post."""
+"""People who act in a role."""
 
 from contextlib import AbstractContextManager
 from uuid import UUID, uuid4
@@ -7,27 +7,27 @@ from infra import clock, context
 from infra.database import Database
 from infra.security.caller import Person
 from infra.security.scopes import INCLUDED_SCOPES
-from services.access.posts.scopes import scopes_of
+from services.access.roles.scopes import scopes_of
 from services.membership.member_details.vault import Vault
-from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.held_roles import role_request, create_role
 from tests.membership.factories.members import create_member
 
 
 def officer(
-    database: Database, vault: Vault, post: str, unit: str, home: str = "1280", **changes: object
+    database: Database, vault: Vault, role: str, unit: str, home: str = "1280", **changes: object
 ) -> UUID:
-    """Create a member who holds a post, and return their id."""
+    """Create a member who holds a role, and return their id."""
     member_id = create_member(database, vault, unit=home, **changes).id
-    create_assignment(database, assignment_request(member_id, role=post, unit=unit))
+    create_role(database, role_request(member_id, role=role, unit=unit))
     return member_id
 
 
 def acting(
-    member_id: UUID, unit: str, *posts: str, reach: str | None = None
+    member_id: UUID, unit: str, *roles: str, reach: str | None = None
 ) -> AbstractContextManager[None]:
     """Run a block as a request of a person who has signed in."""
-    person = Person(member_id, uuid4(), posts, reach, clock.now())
-    scopes = set(scopes_of(posts).split())
+    person = Person(member_id, uuid4(), roles, reach, clock.now())
+    scopes = set(scopes_of(roles).split())
     scopes.update(*(INCLUDED_SCOPES.get(scope, ()) for scope in list(scopes)))
     return context.working_on(context.current().of(str(member_id), unit, person, scopes))
 

@@ -20,9 +20,9 @@ from services.membership.importing import background, queries, schemas, use_case
 from services.membership.importing.files import reader
 from services.membership.importing.models import Import, ImportPiece, ImportRow
 from services.membership.member_details.vault import Vault
-from services.membership.posts.assignments import (
-    AssignmentRequest,
-    start_assignment,
+from services.membership.roles.held_roles import (
+    RoleRequest,
+    start_role,
 )
 from tests.membership.factories.members import (
     JOINED,
@@ -36,8 +36,8 @@ HEADER = "Medlemsnr;Namn;Kommun;Medlem sedan;Betald till;Utträdesdatum;Orsak;Up
 OPERATOR = Caller("operator", frozenset(SCOPES), "SE", expires=0)
 
 
-def line(number: str, name: str = "Åsa Ek", paid="", left="", post="", unit="1280") -> str:
-    return f"{number};{name};{unit};{JOINED};{paid};{left};{'obetald' if left else ''};{post}"
+def line(number: str, name: str = "Åsa Ek", paid="", left="", role="", unit="1280") -> str:
+    return f"{number};{name};{unit};{JOINED};{paid};{left};{'obetald' if left else ''};{role}"
 
 
 def read_in_process(task, pieces):
@@ -149,9 +149,9 @@ class Upload:
 
 def appoint(database: Database, vault: Vault, role: str) -> tuple[Caller, object]:
     member_id = seed_member(database, vault)
-    request = AssignmentRequest(member_id=member_id, unit="1280", role=role, started_on=JOINED)
+    request = RoleRequest(member_id=member_id, unit="1280", role=role, started_on=JOINED)
     with database.transaction() as session:
-        start_assignment(session, load_tree(session), request)
+        start_role(session, load_tree(session), request)
     scopes = frozenset(SCOPES) - (set() if role == "chair" else {"membership:appoint"})
     person = Person(member_id, uuid4(), (role,), "1280", clock.now() - timedelta(hours=1))
     return Caller(str(member_id), scopes, "1280", expires=0, person=person), request.id

@@ -30,10 +30,10 @@ from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
-from services.membership.posts.assignments import (
-    end_assignment,
+from services.membership.roles.held_roles import (
+    end_role,
 )
-from services.membership.posts.models import Assignment
+from services.membership.roles.models import HeldRole
 from services.membership.privacy.erasure import erase_member
 from services.membership.register.updates import update_member
 from tests.infra.spreadsheets.spreadsheets import SAVED
@@ -64,7 +64,7 @@ def test_preview_changes_nothing_and_equals_the_result(
     before = count_members(database)
     lines = [line("1"), line("2", paid="2030-12-31"), line("3", left="2025-01-01"), line("4")]
     upload = Upload(
-        database, vault, *lines, line("5", unit="Atlantis"), line("4"), line("6", post="ordf")
+        database, vault, *lines, line("5", unit="Atlantis"), line("4"), line("6", role="ordf")
     )
     expected = ["unchanged", "changed", "ended", "created", "rejected", "rejected", "created"]
 
@@ -80,7 +80,7 @@ def test_preview_changes_nothing_and_equals_the_result(
     assert upload.apply(ended=1).statuses == expected
     assert (upload.state.status, count_members(database)) == ("applied", before + 2)
     assert upload.stored() == [0, 7]
-    again = Upload(database, vault, *lines, line("6", post="ordf")).preview()
+    again = Upload(database, vault, *lines, line("6", role="ordf")).preview()
     assert set(again.statuses) == {"unchanged"}
 
 
@@ -155,17 +155,17 @@ def test_ending_half_the_memberships_asks_first(database: Database, vault: Vault
     assert upload.apply(1).statuses == ["ended"]
 
 
-@pytest.mark.parametrize("cause", ["post", "cancel"])
+@pytest.mark.parametrize("cause", ["role", "cancel"])
 def test_stopped_import_lists_only_applied_rows(
     database: Database, vault: Vault, cause: str
 ) -> None:
-    caller, assignment_id = appoint(database, vault, "registrar")
+    caller, role_id = appoint(database, vault, "registrar")
     upload = Upload(database, vault, *(line(str(n)) for n in range(6)), caller=caller).preview()
     upload.start_applying()
     upload.jobs.apply_step()
     with upload.open() as (session, stored):
-        if cause == "post":
-            end_assignment(session, locked(session, Assignment, assignment_id), clock.today())
+        if cause == "role":
+            end_role(session, locked(session, HeldRole, role_id), clock.today())
         else:
             use_cases.cancel_import(session, stored)
     while upload.jobs.apply_step():
@@ -178,19 +178,19 @@ def test_stopped_import_lists_only_applied_rows(
     assert upload.stored() == [0, 4]
 
 
-@pytest.mark.parametrize(("role", "key"), [("registrar", "post_rights:posts"), ("chair", "posts")])
+@pytest.mark.parametrize(("role", "key"), [("registrar", "role_rights:roles"), ("chair", "roles")])
 def test_import_has_the_uploaders_rights(
     database: Database, vault: Vault, role: str, key: str
 ) -> None:
     caller, _ = appoint(database, vault, role)
-    lines = line("1", post="Kassör"), line("2", unit="Lund"), line("3", unit="")
+    lines = line("1", role="Kassör"), line("2", unit="Lund"), line("3", unit="")
     upload = Upload(database, vault, *lines, caller=caller)
     assert (
         upload.preview().statuses == upload.apply().statuses == ["created", "rejected", "created"]
     )
     assert (list(upload.findings), count_members(database)) == ([key, "other_unit"], 3)
     with database.read_only() as session:
-        assert set(session.execute(select(Access.who, Access.who_posts))) == {
+        assert set(session.execute(select(Access.who, Access.who_roles))) == {
             (caller.subject, role)
         }
 
@@ -223,33 +223,33 @@ def test_row_that_matches_a_member_is_logged(
     assert upload.statuses == [status]
 
 
-def test_imported_memberships_and_posts_are_marked_for_mail(database: Database, vault: Vault) -> None:
-    Upload(database, vault, line("1", post="medlemsansvarig")).preview().apply()
-    (_, join), (_, post) = published_events(database)
-    assert (join["imported"], post["uninvited"]) == (True, True)
+def test_imported_memberships_and_roles_are_marked_for_mail(database: Database, vault: Vault) -> None:
+    Upload(database, vault, line("1", role="medlemsansvarig")).preview().apply()
+    (_, join), (_, held_role) = published_events(database)
+    assert (join["imported"], held_role["uninvited"]) == (True, True)
 
 
 @pytest.mark.parametrize(("days", "veteran"), [(None, True), (200, True), (30, None)])
-def test_imported_post_is_new_only_with_a_recent_day(
+def test_imported_role_is_new_only_with_a_recent_day(
     database: Database, vault: Vault, days: int | None, veteran: bool | None
 ) -> None:
     since = clock.today() - timedelta(days=days) if days else ""
-    content = f"{HEADER};Uppdrag sedan\n{line('1', post='kassör')};{since}".encode()
+    content = f"{HEADER};Uppdrag sedan\n{line('1', role='kassör')};{since}".encode()
     Upload(database, vault, content=content).preview().apply()
 
     _, (_, event) = published_events(database)
     with database.read_only() as session:
-        is_known = session.scalars(select(Assignment.is_start_known)).one()
+        is_known = session.scalars(select(HeldRole.is_start_known)).one()
     assert (is_known, event.get("veteran")) == (bool(days), veteran)
 
 
-def test_old_file_does_not_restore_an_ended_post(database: Database, vault: Vault) -> None:
-    Upload(database, vault, line("1", post="registrar")).preview().apply()
-    assignment_id = published_events(database)[-1][1]["assignment_id"]
+def test_old_file_does_not_restore_an_ended_role(database: Database, vault: Vault) -> None:
+    Upload(database, vault, line("1", role="registrar")).preview().apply()
+    role_id = published_events(database)[-1][1]["role_id"]
     with database.transaction() as session:
-        end_assignment(session, locked(session, Assignment, UUID(assignment_id)), clock.today())
-    upload = Upload(database, vault, line("1", post="registrar")).preview({"more_posts": "add"})
-    assert (upload.statuses, list(upload.findings)) == (["unchanged"], ["post_ended:posts"])
+        end_role(session, locked(session, HeldRole, UUID(role_id)), clock.today())
+    upload = Upload(database, vault, line("1", role="registrar")).preview({"more_roles": "add"})
+    assert (upload.statuses, list(upload.findings)) == (["unchanged"], ["role_ended:roles"])
 
 
 def test_export_has_no_row_of_another_person(database: Database, vault: Vault) -> None:

@@ -202,7 +202,7 @@ def test_file_does_not_restore_a_payment_removed_by_hand(do: Changes) -> None:
 def test_treasurers_file_changes_only_fees_and_missing_numbers(do: Changes) -> None:
     ada, bo = add(do, 0, paid_until=None), add(do, 1, member_number=None, paid_until=None)
     cia = add(do, 2, member_number=None)
-    others = {"email": "new@example.se", "left_on": LEFT, "reason": "death", "posts": "chair"}
+    others = {"email": "new@example.se", "left_on": LEFT, "reason": "death", "roles": "chair"}
     rows = [row(0, name="Ada Berg", **others), row(1), row(2, name=None, id=cia), row(3)]
 
     upload = preview_rows(do, rows, TREASURER)

@@ -29,7 +29,7 @@ def test_preview_that_reveals_a_match_is_in_both_logs(
         form.confirm()
         joiner = form.row.id
 
-    row = {"name": ASA["name"], "email": ASA["email"], "unit": "1280", "posts": "registrar"}
+    row = {"name": ASA["name"], "email": ASA["email"], "unit": "1280", "roles": "registrar"}
     preview_rows(do, [row], TREASURER if is_treasurer else CHAIR)
 
     with database.read_only() as session:

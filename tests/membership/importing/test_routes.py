@@ -40,8 +40,8 @@ def test_sample_file_is_previewed_and_applied(membership: Client) -> None:
     assert (amir["number"], amir["values"]["name"]) == (3, "Amir Exempelsson")
     stored = membership.with_purpose(f"/imports/../members/{amir['member_id']}").json()["personal"]
     assert (stored["street"], stored["language"]) == ("Provvägen 2", "en")
-    posts, finding = membership.with_purpose(f"/imports/{import_id}/findings").json()["findings"]
-    assert (posts["answer"], finding["title"]) == ("add", "1 e-postadress är ingen adress")
+    roles, finding = membership.with_purpose(f"/imports/{import_id}/findings").json()["findings"]
+    assert (roles["answer"], finding["title"]) == ("add", "1 e-postadress är ingen adress")
 
 
 def test_import_is_hidden_from_units_above(membership: Client) -> None:

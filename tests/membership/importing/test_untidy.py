@@ -14,7 +14,7 @@ from services.membership.importing import queries, schemas
 from services.membership.importing.use_cases import export_import_rows
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.posts.models import Assignment
+from services.membership.roles.models import HeldRole
 from tests.membership.factories.members import published_events, seed_member
 from tests.membership.factories.uploads import OPERATOR, REGISTER, Upload, appoint
 
@@ -29,9 +29,9 @@ def upload(database: Database, vault: Vault):
     return read
 
 
-def posts(database: Database) -> list[str]:
+def roles(database: Database) -> list[str]:
     with database.read_only() as session:
-        tree, held = load_tree(session), session.scalars(select(Assignment))
+        tree, held = load_tree(session), session.scalars(select(HeldRole))
         return sorted(f"{tree.get(each.unit).name}: {each.title or each.role}" for each in held)
 
 
@@ -46,7 +46,7 @@ def test_real_register_gets_in_with_proposed_answers(database: Database, vault: 
     assert {key: each.rows for key, each in first.findings.items()} == {
         "new_associations": 193,
         "paid_year": 274,
-        "posts": 13,
+        "roles": 13,
         "union": 154,
         "unreadable:email": 5,
         "several:email": 1,
@@ -61,12 +61,12 @@ def test_real_register_gets_in_with_proposed_answers(database: Database, vault: 
     with database.read_only() as session:
         paid = Counter(day and day.year for day in session.scalars(select(Member.paid_until)))
     assert paid == {2025: 30, 2026: 224, 2027: 20, None: 26}
-    assert [each for each in posts(database) if each.endswith(": chair")] == [
+    assert [each for each in roles(database) if each.endswith(": chair")] == [
         "Dalby S-förening: chair",
         "Lund: chair",
         "Norra Fäladens S-förening: chair",
     ]
-    assert len(posts(database)) == 14
+    assert len(roles(database)) == 14
     again = Upload(database, vault, content=REGISTER.read_bytes()).preview()
     assert again.statuses == ["unchanged"] * 300
 
@@ -93,9 +93,9 @@ def test_real_register_gets_in_with_proposed_answers(database: Database, vault: 
         ("Revisor AK", ["Lund: Revisor AK"]),
     ],
 )
-def test_only_certain_post_gives_rights(database: Database, upload, cell: str, expected) -> None:
+def test_only_certain_role_gives_rights(database: Database, upload, cell: str, expected) -> None:
     assert upload(HEADER, f"1;Bo Ek;Lund;Dalby;{cell}").preview().apply().statuses == ["created"]
-    assert posts(database) == expected
+    assert roles(database) == expected
 
 
 def test_auditor_and_district_chair_are_outside_the_board(database: Database, upload) -> None:
@@ -103,7 +103,7 @@ def test_auditor_and_district_chair_are_outside_the_board(database: Database, up
         HEADER, "1;Bo Ek;Lund;;revisor, distriktsordförande, ledamot, kommunalråd"
     ).preview().apply()
     with database.read_only() as session:
-        spheres = dict(session.execute(select(Assignment.title, Assignment.sphere)).all())
+        spheres = dict(session.execute(select(HeldRole.title, HeldRole.sphere)).all())
     assert spheres == {
         "Revisor": "off_board",
         "Distriktsordförande": "off_board",
@@ -115,29 +115,29 @@ def test_auditor_and_district_chair_are_outside_the_board(database: Database, up
 def test_rival_chairs_are_asked_and_titles_are_numbered(database: Database, upload) -> None:
     lines = HEADER, "1;Bo Ek;Lund;;ordförande, ledamot", "2;Al Ek;Lund;;ordförande, ledamot"
     first = upload(*lines).preview()
-    assert first.findings["doubtful_posts"].rows == 2
+    assert first.findings["doubtful_roles"].rows == 2
     first.apply()
-    assert posts(database) == ["Lund: Ledamot", "Lund: Ledamot 2"]
-    upload(*lines).preview({"doubtful_posts": "add"}).apply()
-    assert posts(database)[2:] == ["Lund: chair", "Lund: chair"]
+    assert roles(database) == ["Lund: Ledamot", "Lund: Ledamot 2"]
+    upload(*lines).preview({"doubtful_roles": "add"}).apply()
+    assert roles(database)[2:] == ["Lund: chair", "Lund: chair"]
     assert (
-        upload(HEADER, "3;Cia Ek;Lund;;ordförande").preview().findings["doubtful_posts"].answer
+        upload(HEADER, "3;Cia Ek;Lund;;ordförande").preview().findings["doubtful_roles"].answer
         == "skip"
     )
 
 
-def test_post_is_left_out_with_its_association(database: Database, upload) -> None:
+def test_role_is_left_out_with_its_association(database: Database, upload) -> None:
     skipped = upload(HEADER, "1;Bo Ek;Lund;Dalby;ordförande").preview({"new_associations": "skip"})
-    assert "post_without_unit:posts" in skipped.apply().findings
-    assert (homes(database), posts(database)) == ({"Lund": 1}, [])
+    assert "role_without_unit:roles" in skipped.apply().findings
+    assert (homes(database), roles(database)) == ({"Lund": 1}, [])
 
 
-def test_holder_gets_further_post_only_when_asked(database: Database, upload) -> None:
-    upload(HEADER, "1;Bo Ek;Lund;;kassör").preview({"posts": "invite"}).apply()
+def test_holder_gets_further_role_only_when_asked(database: Database, upload) -> None:
+    upload(HEADER, "1;Bo Ek;Lund;;kassör").preview({"roles": "invite"}).apply()
     assert "imported" not in published_events(database)[-1][1]
     assert upload(HEADER, "1;Bo Ek;Lund;;ordförande").preview().statuses == ["unchanged"]
-    upload(HEADER, "1;Bo Ek;Lund;;ordförande").preview({"more_posts": "add"}).apply()
-    assert posts(database) == ["Lund: chair", "Lund: treasurer"]
+    upload(HEADER, "1;Bo Ek;Lund;;ordförande").preview({"more_roles": "add"}).apply()
+    assert roles(database) == ["Lund: chair", "Lund: treasurer"]
 
 
 def test_misspelt_units_are_asked_once_each(database: Database, upload) -> None:
@@ -242,15 +242,15 @@ def test_status_ends_membership_only_if_answered(database: Database, vault: Vaul
         assert (member.left_on, member.reason) == (clock.today(), "death")
 
 
-def test_post_in_association_is_never_one_in_branch(database: Database, upload) -> None:
+def test_role_in_association_is_never_one_in_branch(database: Database, upload) -> None:
     done = upload(HEADER, "1;Bo Ek;Lund;;Ordförande i föreningen").preview().apply()
-    assert (list(done.findings)[-1], posts(database)) == ("post_without_unit:posts", [])
+    assert (list(done.findings)[-1], roles(database)) == ("role_without_unit:roles", [])
 
 
 def test_former_member_is_no_rival_chair(database: Database, upload) -> None:
     lines = "1;Bo Ek;Lund;;ordförande;avliden", "2;Al Ek;Lund;;ordförande;"
     upload(f"{HEADER};Status", *lines).preview().apply()
-    assert posts(database) == ["Lund: chair"]
+    assert roles(database) == ["Lund: chair"]
 
 
 def test_latest_of_two_memberships_is_taken(database: Database, upload) -> None:
@@ -286,7 +286,7 @@ def test_short_name_of_new_association_is_asked(database: Database, upload, is_o
     done.preview({question.key: question.choices[1].value} if is_one else {}).apply()
 
     assert homes(database) == ({"Bräkne-Hoby": 3} if is_one else {"Bräkne-Hoby": 2, "Hoby": 1})
-    assert posts(database) == ([] if is_one else ["Hoby: chair"])
+    assert roles(database) == ([] if is_one else ["Hoby: chair"])
     assert "related_unit:Hoby, Lund" not in upload(*lines).preview().findings
 
 

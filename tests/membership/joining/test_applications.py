@@ -28,7 +28,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.posts.assignments import AssignmentRequest, start_assignment
+from services.membership.roles.held_roles import RoleRequest, start_role
 from services.membership.privacy.erasure import erase_member, erase_prospect
 from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.updates import update_member
@@ -374,10 +374,10 @@ def test_only_approval_confirms(session: Session, vault: Vault, needs_approval: 
 def test_appointment_confirms(session: Session, vault: Vault) -> None:
     form = Form(session, vault)
     form.confirm()
-    request = AssignmentRequest(
+    request = RoleRequest(
         member_id=form.row.id, unit="1280", role="registrar", started_on=clock.today()
     )
-    start_assignment(session, form.tree, request)
+    start_role(session, form.tree, request)
     assert published(session, "member_confirmed") == 1
 
 

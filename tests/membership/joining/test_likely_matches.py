@@ -29,7 +29,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.posts.assignments import AssignmentRequest, start_assignment
+from services.membership.roles.held_roles import RoleRequest, start_role
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.export import export_member
 from services.membership.register.duplicates import count_duplicates
@@ -168,14 +168,14 @@ def test_nothing_confirms_an_undecided_match(
     assert count_listed(session) == 1
 
 
-def test_undecided_match_gets_no_post(session: Session, vault: Vault) -> None:
+def test_undecided_match_gets_no_role(session: Session, vault: Vault) -> None:
     register(session, vault, birth_date=BORN)
     member = join_anew(session, vault)
-    request = AssignmentRequest(
+    request = RoleRequest(
         member_id=member.id, unit="1280", role="registrar", started_on=clock.today()
     )
     with pytest.raises(UndecidedMatch):
-        start_assignment(session, lock_tree(session), request)
+        start_role(session, lock_tree(session), request)
 
 
 def test_approval_shows_the_match_and_confirms_after_dismissal(

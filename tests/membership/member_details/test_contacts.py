@@ -20,7 +20,7 @@ def get_items(membership: Client, path: str, *, purpose: str | None) -> list[Row
 
 @pytest.fixture(scope="module")
 def tyra(membership: Client) -> Row:
-    """A new member with a lapsed fee and an assignment. She is also a prospect in another unit."""
+    """A new member with a lapsed fee and a role. She is also a prospect in another unit."""
     today = str(clock.today())
     body: dict[str, Any] = {"unit": "1280", "source": "digital", **PERSON}
     consent = {"unit": "0180", "consent_at": f"{today}T00:00:00Z"}
@@ -28,7 +28,7 @@ def tyra(membership: Client) -> Row:
     days = dict.fromkeys(("joined_on", "paid_until"), str(clock.today() - timedelta(days=1)))
     _, member = membership.post("/members", {**body, **days})
     role = {"member_id": member["id"], "unit": "1280", "role": "mentor", "started_on": today}
-    assert membership.post("/assignments", role)[0] == 201
+    assert membership.post("/roles", role)[0] == 201
     return member
 
 
@@ -38,16 +38,16 @@ def test_contact_details_are_omitted_for_member_who_moved_away(membership: Clien
     body = {"unit": "1280", "source": "digital", "joined_on": "2024-05-06", **person}
     _, member = membership.post("/members", body)
     role = {"member_id": member["id"], "unit": "1280", "role": "mentor", "started_on": today}
-    assert membership.post("/assignments", role)[0] == 201
+    assert membership.post("/roles", role)[0] == 201
     moving = {"unit": "0180", "on": today}
     assert membership.post(f"/members/{member['id']}/transfer", moving)[0] == 200
 
-    rows = get_items(membership, "/assignments?limit=500", purpose="Välkomstsamtal")
+    rows = get_items(membership, "/roles?limit=500", purpose="Välkomstsamtal")
     (row,) = [each for each in rows if each["member_id"] == member["id"]]
     assert "contact" not in row
 
 
-@pytest.mark.parametrize("path", ["/call-list?list=all", "/assignments", "/prospects"])
+@pytest.mark.parametrize("path", ["/call-list?list=all", "/roles", "/prospects"])
 def test_contact_details_are_listed_only_when_purpose_is_given(
     membership: Client, tyra: Row, path: str
 ) -> None:

@@ -26,13 +26,13 @@ from services.membership.organisation.commitments import (
 )
 from services.membership.organisation.entrypoints import OrganisationEntrypoints
 from services.membership.organisation.support import SupportAgreementRequest, create_support_agreement
-from services.membership.posts.assignments import end_assignment
-from services.membership.posts.models import Assignment
+from services.membership.roles.held_roles import end_role
+from services.membership.roles.models import HeldRole
 from services.membership.welcome.entrypoints import WelcomeEntrypoints
 from services.membership.welcome.onboarding import CompletedData
 from tests.conftest import System
 from tests.membership.concurrency import locked
-from tests.membership.factories.assignments import STARTED, assignment_request, create_assignment
+from tests.membership.factories.held_roles import STARTED, role_request, create_role
 from tests.membership.factories.members import seed_member
 from tests.support.process import eventually
 
@@ -229,14 +229,14 @@ def test_manually_fulfilled_commitment_stays_fulfilled_when_conversation_is_void
 def test_commitment_is_fulfilled_while_required_role_is_filled(
     database: Database, vault: Vault, role: str, key: str
 ) -> None:
-    requests = [assignment_request(seed_member(database, vault), role=role) for _ in "ab"]
+    requests = [role_request(seed_member(database, vault), role=role) for _ in "ab"]
     assert fulfilled_on(database, "1280", key) is None
 
-    assignments = [create_assignment(database, request)[0] for request in requests]
-    for assignment in assignments:
+    held_roles = [create_role(database, request)[0] for request in requests]
+    for held_role in held_roles:
         assert fulfilled_on(database, "1280", key) == STARTED
         with database.transaction() as session:
-            end_assignment(session, locked(session, Assignment, assignment.id), LATER)
+            end_role(session, locked(session, HeldRole, held_role.id), LATER)
 
     assert fulfilled_on(database, "1280", key) is None
     assert fulfilled_on(database, "1280", key, 2024) == STARTED

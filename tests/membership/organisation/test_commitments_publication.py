@@ -10,10 +10,10 @@ from services.membership.commitment_queue import EVER, FactChange, note_changes
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import count_facts
 from services.membership.organisation.commitments import publish_commitments
-from services.membership.posts.assignments import end_assignment, void_assignment
-from services.membership.posts.models import Assignment
+from services.membership.roles.held_roles import end_role, void_role
+from services.membership.roles.models import HeldRole
 from tests.membership.concurrency import locked
-from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.held_roles import role_request, create_role
 from tests.membership.factories.members import clear_published, published_events, seed_member
 
 EARLY, DAY, LATER = date(2025, 2, 1), date(2025, 3, 1), date(2025, 9, 1)
@@ -83,15 +83,15 @@ def test_commitment_stays_fulfilled_while_someone_holds_the_role(
 ) -> None:
     days = (EARLY, DAY)
     requests = [
-        assignment_request(seed_member(database, vault), role="programme_officer", started_on=day)
+        role_request(seed_member(database, vault), role="programme_officer", started_on=day)
         for day in days
     ]
-    first, second = (create_assignment(database, request)[0].id for request in requests)
+    first, second = (create_role(database, request)[0].id for request in requests)
     assert publish_changes(database) == [("fulfilled", OFFICER, "2025-02-01")]
 
-    def end(assignment_id: UUID, day: date) -> None:
+    def end(role_id: UUID, day: date) -> None:
         with database.transaction() as session:
-            end_assignment(session, locked(session, Assignment, assignment_id), day)
+            end_role(session, locked(session, HeldRole, role_id), day)
 
     end(first, LATER)
     assert publish_changes(database) == [
@@ -102,29 +102,29 @@ def test_commitment_stays_fulfilled_while_someone_holds_the_role(
     assert publish_changes(database) == [("reopened", OFFICER, "2025-10-01")]
 
 
-def test_voided_assignment_does_not_keep_commitment_fulfilled(
+def test_voided_role_does_not_keep_commitment_fulfilled(
     database: Database, vault: Vault
 ) -> None:
     requests = [
-        assignment_request(seed_member(database, vault), role="programme_officer", started_on=day)
+        role_request(seed_member(database, vault), role="programme_officer", started_on=day)
         for day in (EARLY, LATER)
     ]
-    real, mistake = (create_assignment(database, request)[0].id for request in requests)
+    real, mistake = (create_role(database, request)[0].id for request in requests)
     assert publish_changes(database) == [("fulfilled", OFFICER, "2025-02-01")]
 
     with database.transaction() as session:
-        void_assignment(session, locked(session, Assignment, mistake))
-        end_assignment(session, locked(session, Assignment, real), DAY)
+        void_role(session, locked(session, HeldRole, mistake))
+        end_role(session, locked(session, HeldRole, real), DAY)
 
     assert publish_changes(database) == [("reopened", OFFICER, "2025-03-01")]
 
 
-def test_existing_assignment_fulfils_commitment_after_change_is_recorded(
+def test_existing_role_fulfils_commitment_after_change_is_recorded(
     database: Database, vault: Vault
 ) -> None:
-    create_assignment(
+    create_role(
         database,
-        assignment_request(seed_member(database, vault), role="union_leader", started_on=DAY),
+        role_request(seed_member(database, vault), role="union_leader", started_on=DAY),
     )
     with database.transaction() as session:
         session.execute(delete(FactChange))

@@ -12,7 +12,7 @@ from infra.domain.organisation.units import load_tree
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.merges import merge_on_request
 from services.membership.organisation.units import lock_tree
-from services.membership.posts.models import Assignment
+from services.membership.roles.models import HeldRole
 from tests.membership.factories.members import (
     clear_outbox,
     published_events,
@@ -31,7 +31,7 @@ def merge(database: Database, code: str, into: str) -> None:
 
 def holders(database: Database) -> set[UUID]:
     with database.read_only() as session:
-        return set(session.scalars(select(Assignment.member_id).filter_by(ended_on=None)))
+        return set(session.scalars(select(HeldRole.member_id).filter_by(ended_on=None)))
 
 
 def test_merge_moves_members_prospects_and_children(small_database: Database, vault: Vault) -> None:
@@ -53,7 +53,7 @@ def test_merge_moves_members_prospects_and_children(small_database: Database, va
     assert names == ["unit_changed", "member_transferred", "unit_changed", "unit_merged"]
 
 
-def test_merge_ends_posts_that_it_leaves_behind(small_database: Database, vault: Vault) -> None:
+def test_merge_ends_roles_that_it_leaves_behind(small_database: Database, vault: Vault) -> None:
     officer(small_database, vault, "chair", "0001", home="0001-by")
     officer(small_database, vault, "chair", "norr", home="0001")
     kept = {

@@ -152,22 +152,22 @@ def test_level_can_be_removed_only_with_its_units(small_database: Database) -> N
     apply(small_database, levels=levels, units=without("0001-by"))
 
 
-def test_only_held_post_cannot_be_removed(small_database: Database, vault: Vault) -> None:
+def test_only_held_role_cannot_be_removed(small_database: Database, vault: Vault) -> None:
     officer(small_database, vault, "registrar", "0001", home="0001")
     removed = ("registrar", "study_organiser")
-    posts = {key: post for key, post in PROGRAMME.posts.items() if key not in removed}
+    roles = {key: role for key, role in PROGRAMME.roles.items() if key not in removed}
 
-    assert set(refusal(small_database, posts=posts)) == {"posts.registrar"}
+    assert set(refusal(small_database, roles=roles)) == {"roles.registrar"}
 
 
 def test_last_holder_cannot_lose_leadership(small_database: Database, vault: Vault) -> None:
     officer(small_database, vault, "chair", "SE", home="0001")
     officer(small_database, vault, "vice_chair", "norr", home="0001")
-    posts = {**PROGRAMME.posts, "chair": replace(PROGRAMME.posts["chair"], areas=["fees"])}
+    roles = {**PROGRAMME.roles, "chair": replace(PROGRAMME.roles["chair"], responsibilities=["fees"])}
 
-    assert set(refusal(small_database, posts=posts)) == {"posts.chair.areas"}
+    assert set(refusal(small_database, roles=roles)) == {"roles.chair.responsibilities"}
     officer(small_database, vault, "vice_chair", "SE", home="0001")
-    apply(small_database, posts=posts)
+    apply(small_database, roles=roles)
 
 
 @pytest.mark.parametrize(

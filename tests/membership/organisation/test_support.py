@@ -34,12 +34,12 @@ from services.membership.organisation.support import (
     list_support_needs,
 )
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree, register_unit
-from services.membership.posts.assignments import void_assignment
-from services.membership.posts.models import Assignment
+from services.membership.roles.held_roles import void_role
+from services.membership.roles.models import HeldRole
 from services.membership.privacy.pseudonymise import pseudonymise
 from tests.membership.client import Client
 from tests.membership.concurrency import locked
-from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.held_roles import role_request, create_role
 from tests.membership.factories.members import Row, create_member, leave, transfer, unit_request
 
 TODAY = clock.today()
@@ -172,24 +172,24 @@ def test_unit_is_not_silent_after_recent_activity(
     assert not needs_by_unit(small_database, "SE")["norr"]["silent"]
 
 
-def test_new_assignment_updates_last_activity_date(database: Database, vault: Vault) -> None:
-    request = assignment_request(
+def test_new_role_updates_last_activity_date(database: Database, vault: Vault) -> None:
+    request = role_request(
         create_member(database, vault, unit="1280", joined_on=LONG_AGO).id, started_on=LATELY
     )
-    create_assignment(database, request)
+    create_role(database, request)
 
     assert needs_by_unit(database, "skane")["1280"]["heard_on"] == LATELY
 
 
-def test_voided_assignment_does_not_update_last_activity_date(
+def test_voided_role_does_not_update_last_activity_date(
     database: Database, vault: Vault
 ) -> None:
-    request = assignment_request(
+    request = role_request(
         create_member(database, vault, unit="1280", joined_on=LONG_AGO).id, started_on=LATELY
     )
-    assignment, _ = create_assignment(database, request)
+    held_role, _ = create_role(database, request)
     with database.transaction() as session:
-        void_assignment(session, locked(session, Assignment, assignment.id))
+        void_role(session, locked(session, HeldRole, held_role.id))
 
     assert needs_by_unit(database, "skane")["1280"]["heard_on"] is None
 
@@ -225,7 +225,7 @@ def test_neediest_units_are_listed_first(
 def test_branch_without_a_chair_has_a_greater_need(database: Database, vault: Vault) -> None:
     member = create_member(database, vault, unit="1280", joined_on=LATELY)
     before = needs_by_unit(database, "skane")["1280"]
-    create_assignment(database, assignment_request(member.id, role="chair", started_on=LATELY))
+    create_role(database, role_request(member.id, role="chair", started_on=LATELY))
     after = needs_by_unit(database, "skane")["1280"]
 
     assert (before["lacks_chair"], after["lacks_chair"]) == (True, False)

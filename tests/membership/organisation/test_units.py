@@ -22,10 +22,10 @@ from services.membership.organisation.units import (
     lock_tree,
     register_unit,
 )
-from services.membership.posts.models import Assignment
+from services.membership.roles.models import HeldRole
 from services.membership.register.memberships import DepartureRequest, end_membership
 from tests.membership.concurrency import locked
-from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.held_roles import role_request, create_role
 from tests.membership.factories.members import (
     apply_units,
     clear_outbox,
@@ -347,22 +347,22 @@ def test_tree_cache_discards_changes_after_rollback(small_database: Database) ->
         assert exact.get(session).within("0001-x", "norr")
 
 
-def test_closing_unit_ends_its_assignments(database: Database, vault: Vault) -> None:
+def test_closing_unit_ends_its_roles(database: Database, vault: Vault) -> None:
     with database.transaction() as session:
         request = unit_request("nytt", "district", "SE", on=date(2020, 1, 1))
         register_unit(session, lock_tree(session), request)
     change(database, "1280", parent="nytt")
     holder = seed_member(database, vault, unit="1280")
-    kept, _ = create_assignment(database, assignment_request(holder, unit="1280"))
-    ended, _ = create_assignment(database, assignment_request(holder, unit="nytt"))
+    kept, _ = create_role(database, role_request(holder, unit="1280"))
+    ended, _ = create_role(database, role_request(holder, unit="nytt"))
     change(database, "1280", on=clock.today(), parent="skane")
     clear_outbox(database)
 
     change(database, "nytt", on=clock.today(), open=False)
 
     names = [name for name, _ in published_events(database)]
-    assert names == ["unit_changed", "assignment_ended"]
+    assert names == ["unit_changed", "role_ended"]
     assert published_events(database)[1][1]["ended_on"] == clock.today().isoformat()
     with database.read_only() as session:
-        assert get_row(session, Assignment, ended.id).ended_on == clock.today()
-        assert get_row(session, Assignment, kept.id).ended_on is None
+        assert get_row(session, HeldRole, ended.id).ended_on == clock.today()
+        assert get_row(session, HeldRole, kept.id).ended_on is None

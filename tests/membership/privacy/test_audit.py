@@ -23,19 +23,19 @@ from services.membership.member_details.audit_log import (
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import OfficerResponse
-from services.membership.posts.assignments import (
-    end_assignment,
-    resume_assignments,
-    void_assignment,
+from services.membership.roles.held_roles import (
+    end_role,
+    resume_roles,
+    void_role,
 )
-from services.membership.posts.models import Assignment
+from services.membership.roles.models import HeldRole
 from services.membership.privacy.audit import AuditResponse, list_audit
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.export import export_member
 from services.membership.privacy.harassment import name_contacts
 from services.membership.register.merges import merge_members, void_merge
 from tests.membership.concurrency import locked
-from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.held_roles import role_request, create_role
 from tests.membership.factories.members import create_member, leave, transfer
 from tests.membership.factories.officers import acting, officer
 
@@ -59,15 +59,15 @@ def test_branch_chair_sees_who_above_appointed_in_the_branch(
     with acting(chair, "skane", "chair"):
         member_id = officer(database, vault, "registrar", "1280", name="Rut Register")
         officer(database, vault, "registrar", "1281", home="1281")
-        create_assignment(database, assignment_request(member_id, role="mentor"))
+        create_role(database, role_request(member_id, role="mentor"))
 
     (entry,) = audit(database, vault)
 
-    assert (entry.kind, entry.post, entry.unit) == ("post_started", "registrar", "1280")
+    assert (entry.kind, entry.role, entry.unit) == ("role_started", "registrar", "1280")
     assert (entry.member_id, entry.member_name) == (member_id, "Rut Register")
     assert entry.actor is not None
     assert entry.actor == OfficerResponse(
-        name="Dora Distrikt", posts=["chair"], unit="skane", unit_name=entry.actor.unit_name
+        name="Dora Distrikt", roles=["chair"], unit="skane", unit_name=entry.actor.unit_name
     )
     assert "Skåne" in str(entry.actor.unit_name)
     assert len(audit(database, vault, "skane")) == 3
@@ -75,29 +75,29 @@ def test_branch_chair_sees_who_above_appointed_in_the_branch(
     assert (bare.member_name, bare.actor and bare.actor.name) == (None, None)
 
 
-def test_every_way_to_end_a_post_is_recorded_once(database: Database, vault: Vault) -> None:
+def test_every_way_to_end_a_role_is_recorded_once(database: Database, vault: Vault) -> None:
     ids = [create_member(database, vault).id for _ in range(4)]
-    requests = [assignment_request(each, role="registrar") for each in ids]
+    requests = [role_request(each, role="registrar") for each in ids]
     for request in requests * 2:
-        create_assignment(database, request)
+        create_role(database, request)
     for _ in range(2):
         with database.transaction() as session:
-            end_assignment(session, locked(session, Assignment, requests[0].id), LATER)
-            void_assignment(session, locked(session, Assignment, requests[1].id))
+            end_role(session, locked(session, HeldRole, requests[0].id), LATER)
+            void_role(session, locked(session, HeldRole, requests[1].id))
     transfer(database, ids[2], "0180", LATER)
     leave(database, ids[3], LATER)
     with database.transaction() as session:
-        resume_assignments(session, load_tree(session), ids[3], "1280", LATER)
+        resume_roles(session, load_tree(session), ids[3], "1280", LATER)
 
     entries = audit(database, vault)
 
     assert [(each.kind, each.member_id) for each in entries] == [
-        *(("post_started", each) for each in ids),
-        ("post_ended", ids[0]),
-        ("post_voided", ids[1]),
-        ("post_ended", ids[2]),
-        ("post_ended", ids[3]),
-        ("post_resumed", ids[3]),
+        *(("role_started", each) for each in ids),
+        ("role_ended", ids[0]),
+        ("role_voided", ids[1]),
+        ("role_ended", ids[2]),
+        ("role_ended", ids[3]),
+        ("role_resumed", ids[3]),
     ]
     assert all(each.member_name for each in entries)
 
@@ -123,7 +123,7 @@ def test_actor_is_named_through_a_merge_until_erased(database: Database, vault: 
         merge_members(session, vault, double, kept, lambda _: None)
         exported = export_member(session, vault, kept)["audit"]
     assert [each.actor.name for each in audit(database, vault) if each.actor] == ["Bo B"]
-    assert "post_started" in str(exported)
+    assert "role_started" in str(exported)
     assert str(other) not in str(exported)
 
     leave(database, kept, LATER)
@@ -136,20 +136,20 @@ def test_actor_is_named_through_a_merge_until_erased(database: Database, vault: 
     assert (erasure.kind, erasure.member_id, erasure.member_name) == ("member_erased", kept, None)
 
 
-def test_post_that_a_merge_moves_is_recorded(database: Database, vault: Vault) -> None:
+def test_role_that_a_merge_moves_is_recorded(database: Database, vault: Vault) -> None:
     holder, other = officer(database, vault, "chair", "1280"), create_member(database, vault).id
     with database.transaction() as session:
         merge_members(session, vault, holder, other, lambda _: None)
     with database.transaction() as session:
         void_merge(session, load_tree(session), vault, holder, lambda _: None)
 
-    entries = [(each.kind, each.member_id) for each in audit(database, vault) if each.post]
+    entries = [(each.kind, each.member_id) for each in audit(database, vault) if each.role]
     assert entries == [
-        ("post_started", holder),
-        ("post_ended", holder),
-        ("post_started", other),
-        ("post_ended", other),
-        ("post_started", holder),
+        ("role_started", holder),
+        ("role_ended", holder),
+        ("role_started", other),
+        ("role_ended", other),
+        ("role_started", holder),
     ]
 
 

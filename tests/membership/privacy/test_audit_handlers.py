@@ -12,7 +12,7 @@ def test_chair_finds_their_link_passkey_and_appointment(embedded: System) -> Non
 
     own = [each for each in entries if each["member_id"] == chair.member_id]
     assert [(each["kind"], each["actor"] and each["actor"]["name"]) for each in own] == [
-        ("post_started", None),
+        ("role_started", None),
         ("passkey_registered", "Olle Ord"),
         ("setup_link_issued", None),
     ]

@@ -17,7 +17,7 @@ from services.membership.member_details.access_log import log_access
 from services.membership.member_details.audit_log import AuditEntry
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.audit import check_readings
-from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.held_roles import role_request, create_role
 from tests.membership.factories.members import Row, published_events
 from tests.membership.factories.officers import acting, officer
 
@@ -58,7 +58,7 @@ def test_limit_counts_different_people_and_is_reported_once(
     with database.read_only() as session:
         query = select(AuditEntry).where(AuditEntry.kind == "reading_limit_passed")
         entry = session.scalars(query).one()
-    assert (entry.actor_id, entry.who_posts, entry.unit) == (reader, "registrar", "1280")
+    assert (entry.actor_id, entry.who_roles, entry.unit) == (reader, "registrar", "1280")
 
 
 def test_each_reader_and_day_is_counted_apart(
@@ -140,7 +140,7 @@ def test_reader_cannot_choose_a_lower_chair(database: Database, vault: Vault) ->
     officer(database, vault, "chair", "1280")
     above = officer(database, vault, "chair", "SE")
     reader = officer(database, vault, "registrar", "1280")
-    create_assignment(database, assignment_request(reader, role="chair", unit="skane"))
+    create_role(database, role_request(reader, role="chair", unit="skane"))
     with acting(reader, "1280", "registrar"):
         read(database)
     assert notified(database) == {above}

@@ -130,8 +130,8 @@ def test_export_calls_every_registered_export_function(
     def held(session: Session, vault: Vault, asked: UUID) -> list[dict[str, Any]]:
         return [{"of": asked}]
 
-    monkeypatch.setattr("services.membership.privacy.export.EXPORTS", {**EXPORTS, "posts": held})
-    assert exported(database, vault, member_id)["posts"] == [{"of": str(member_id)}]
+    monkeypatch.setattr("services.membership.privacy.export.EXPORTS", {**EXPORTS, "roles": held})
+    assert exported(database, vault, member_id)["roles"] == [{"of": str(member_id)}]
 
 
 def test_exporting_unknown_member_raises_not_found(database: Database, vault: Vault) -> None:

@@ -14,7 +14,7 @@ from infra.domain.organisation.units import load_tree
 from infra.validation.query_strings import Paging
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.posts.report_recipients import (
+from services.membership.roles.report_recipients import (
     HarassmentContacts,
     HarassmentReport,
     close_reports,

@@ -4,7 +4,7 @@ from uuid import UUID, uuid4
 
 from infra import clock
 from infra.security.caller import Person
-from services.access.posts.scopes import scopes_of
+from services.access.roles.scopes import scopes_of
 from tests.membership.client import Client, token_of
 from tests.support.process import TIMEOUT_SECONDS
 

@@ -16,7 +16,7 @@ from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.lists.named_lists import is_on_list
 from services.membership.welcome.call_lists import awaits_welcome
 from tests.membership.concurrency import locked
-from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.held_roles import role_request, create_role
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.members import published_events
 from tests.membership.factories.officers import acting, officer
@@ -43,7 +43,7 @@ def test_holder_is_pseudonymised_only_by_whoever_could_appoint(do: Changes) -> N
         new_id = code_name_for(do, holder)
 
     events = published_events(do.database)
-    assert [name for name, _ in events[-2:]] == ["assignment_ended", "member_erased"]
+    assert [name for name, _ in events[-2:]] == ["role_ended", "member_erased"]
     assert str(new_id) not in str(events)
 
 
@@ -56,8 +56,8 @@ def test_only_a_chair_above_pseudonymises_a_chair(do: Changes, is_merged: bool) 
     record = do.join() if is_merged else chair
     if is_merged:
         do.merge(chair, record)
-    for unit, post in (("1280", "registrar"), ("1280", "chair"), ("skane", "registrar")):
-        with acting(uuid4(), unit, post), pytest.raises(Forbidden):
+    for unit, role in (("1280", "registrar"), ("1280", "chair"), ("skane", "registrar")):
+        with acting(uuid4(), unit, role), pytest.raises(Forbidden):
             code_name_for(do, record)
     with acting(uuid4(), "skane", "chair"):
         code_name_for(do, record)
@@ -97,7 +97,7 @@ def test_nothing_brings_the_person_back(do: Changes) -> None:
         lambda: do.merge(other, new_id),
         lambda: do.merge(new_id, other),
         lambda: do.correct(new_id, joined_on=date(2024, 5, 6)),
-        lambda: create_assignment(do.database, assignment_request(new_id)),
+        lambda: create_role(do.database, role_request(new_id)),
         lambda: code_name_for(do, new_id),
     ):
         with pytest.raises(Conflict, match="code name"):

@@ -14,7 +14,7 @@ import requests
 from infra import clock
 from infra.config import SERVICES
 from infra.security.caller import Person
-from services.access.posts.scopes import scopes_of
+from services.access.roles.scopes import scopes_of
 from tests.conftest import System
 from tests.membership.client import PURPOSE, Client
 from tests.membership.factories.members import Row
@@ -80,7 +80,7 @@ def test_export_has_all_services_and_is_logged(site: System) -> None:
     assert titles(export["campaign"]["attendance"]) == ["Om vården"]
     assert "member_education" in [row["kind"] for row in export["training"]["obligations"]]
     assert [row["kind"] for row in export["mail"]["deliveries"]] == ["welcome"]
-    assert (export["access"]["posts"], export["metrics"]["posts"]) == ([], [])
+    assert (export["access"]["roles"], export["metrics"]["roles"]) == ([], [])
     assert export["unit_names"]["1280"].startswith("Malmö")
     assert export["access_log"][-1]["what"] == "export"
 
@@ -269,7 +269,7 @@ def test_member_sees_who_read_and_chair_who_exported(site: System) -> None:
     log = membership.get("/me/access-log", token=membership.sign_in(member))["items"]
 
     district = {"unit": "skane", "unit_name": membership.get("/units/skane")["name"]}
-    olle = {"name": "Olle Ord", "posts": ["chair"], **district}
+    olle = {"name": "Olle Ord", "roles": ["chair"], **district}
     readers = [(each["what"], each["who"], each["reader"]) for each in log]
     assert readers == [("export", chair["id"], olle), ("read", "crm", None)]
     assert [each["reader"] for each in exported["access_log"]] == [None, olle]

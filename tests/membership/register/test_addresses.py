@@ -142,13 +142,13 @@ def test_notice_that_outlived_an_erasure_is_deleted_later(do: Changes) -> None:
 
 
 @pytest.mark.parametrize(
-    ("unit", "post", "is_lower"),
+    ("unit", "role", "is_lower"),
     [("1280", "chair", True), ("SE", "registrar", True), ("skane", "chair", False)],
 )
 def test_lower_officers_changes_warn_for_90_days(
-    do: Changes, unit: str, post: str, is_lower: bool
+    do: Changes, unit: str, role: str, is_lower: bool
 ) -> None:
-    with acting(uuid4(), unit, post):
+    with acting(uuid4(), unit, role):
         duplicate = do.join()
         do.edit(duplicate, name="Nora Nominerad")
     do.merge(duplicate, member_id := do.join())

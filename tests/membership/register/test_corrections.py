@@ -13,7 +13,7 @@ from infra.errors import Conflict, Forbidden, Invalid
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.posts.assignments import lock_open_assignments
+from services.membership.roles.held_roles import lock_open_roles
 from services.membership.register.corrections import (
     CorrectionRequest,
     correct_membership,
@@ -22,12 +22,12 @@ from services.membership.register.corrections import (
 from services.membership.register.memberships import RejoinRequest, rejoin_member
 from services.membership.welcome.mentorships import lock_open_mentorships
 from tests.membership.concurrency import locked
-from tests.membership.factories.assignments import (
+from tests.membership.factories.held_roles import (
     STARTED,
-    assignment_request,
-    create_assignment,
+    role_request,
+    create_role,
     create_mentorship,
-    elected_post_request,
+    elected_office_request,
     mentorship_request,
     seed_mentor,
 )
@@ -49,7 +49,7 @@ def stay(
 ) -> dict[UUID, str]:
     """Undo a member's departure.
 
-    Returns the assignments and mentorships that could not be reopened, as {id: reason}.
+    Returns the roles and mentorships that could not be reopened, as {id: reason}.
     """
     with database.transaction() as session:
         row = get_row(session, Member, member_id, lock=True)
@@ -75,8 +75,8 @@ def event_names(database: Database) -> list[str]:
 
 def test_undoing_departure_restores_membership_and_roles(database: Database, vault: Vault) -> None:
     holder, mentee = seed_mentor(database, vault), seed_member(database, vault)
-    post = elected_post_request(holder)
-    create_assignment(database, post)
+    held_role = elected_office_request(holder)
+    create_role(database, held_role)
     create_mentorship(database, mentorship_request(holder, mentee))
     leave(database, holder, LEFT)
     clear_outbox(database)
@@ -86,12 +86,12 @@ def test_undoing_departure_restores_membership_and_roles(database: Database, vau
     with database.transaction() as session:
         row = get_row(session, Member, holder)
         assert (row.status, row.left_on, row.reason) == ("member", None, None)
-        assert post.id in {each.id for each in lock_open_assignments(session, holder)}
+        assert held_role.id in {each.id for each in lock_open_roles(session, holder)}
         assert len(lock_open_mentorships(session, mentee)) == 1
     facts = published_events(database)
     assert [name for name, _ in facts][:2] == ["membership_voided", "member_joined"]
     assert sorted(event_names(database)[2:]) == sorted(
-        ["assignment_voided", "assignment_started"] * 2
+        ["role_voided", "role_started"] * 2
         + ["mentorship_voided", "mentorship_started"]
     )
     assert (facts[0][1]["left_on"], facts[0][1]["revision"]) == (str(LEFT), 1)
@@ -100,29 +100,29 @@ def test_undoing_departure_restores_membership_and_roles(database: Database, vau
     assert published_events(database) == []
 
 
-def test_undoing_departure_does_not_restore_post_held_by_successor(
+def test_undoing_departure_does_not_restore_role_held_by_successor(
     database: Database, vault: Vault
 ) -> None:
     former, successor = seed_member(database, vault), seed_member(database, vault)
-    post, task = elected_post_request(former), assignment_request(former)
-    create_assignment(database, post)
-    create_assignment(database, task)
+    held_role, task = elected_office_request(former), role_request(former)
+    create_role(database, held_role)
+    create_role(database, task)
     leave(database, former, LEFT)
-    create_assignment(database, elected_post_request(successor, started_on=LATER))
+    create_role(database, elected_office_request(successor, started_on=LATER))
 
     refusals = stay(database, former)
 
-    assert list(refusals) == [post.id]
-    assert "Another member holds this post" in refusals[post.id]
+    assert list(refusals) == [held_role.id]
+    assert "Another member holds this role" in refusals[held_role.id]
     with database.transaction() as session:
-        assert [each.id for each in lock_open_assignments(session, former)] == [task.id]
+        assert [each.id for each in lock_open_roles(session, former)] == [task.id]
 
 
 def test_undoing_earlier_departure_combines_two_memberships(
     database: Database, vault: Vault
 ) -> None:
     holder = seed_member(database, vault)
-    create_assignment(database, assignment_request(holder))
+    create_role(database, role_request(holder))
     leave(database, holder, LEFT)
     rejoin(database, holder, "1281")
     clear_outbox(database)
@@ -168,7 +168,7 @@ def test_undoing_departure_with_wrong_date_is_rejected(database: Database, vault
 
 def test_leaving_date_and_reason_can_be_corrected(database: Database, vault: Vault) -> None:
     former = seed_member(database, vault)
-    create_assignment(database, assignment_request(former))
+    create_role(database, role_request(former))
     leave(database, former, LEFT)
     clear_outbox(database)
 
@@ -181,12 +181,12 @@ def test_leaving_date_and_reason_can_be_corrected(database: Database, vault: Vau
         str(LATER),
         "death",
     )
-    assert facts["assignment_ended"]["ended_on"] == str(LATER)
+    assert facts["role_ended"]["ended_on"] == str(LATER)
 
 
 def test_join_date_and_unit_can_be_corrected(database: Database, vault: Vault) -> None:
     newcomer = seed_member(database, vault)
-    create_assignment(database, assignment_request(newcomer, unit="skane"))
+    create_role(database, role_request(newcomer, unit="skane"))
     clear_outbox(database)
     joined_on = JOINED - timedelta(days=10)
 
@@ -197,8 +197,8 @@ def test_join_date_and_unit_can_be_corrected(database: Database, vault: Vault) -
     assert (facts["membership_voided"]["unit"], facts["member_joined"]["unit"]) == ("1280", "1281")
     assert facts["member_joined"]["revision"] == 1
     days = (STARTED - joined_on).days
-    assert facts["assignment_voided"]["days_since_joined"] == days - 10
-    assert facts["assignment_started"]["days_since_joined"] == days
+    assert facts["role_voided"]["days_since_joined"] == days - 10
+    assert facts["role_started"]["days_since_joined"] == days
     clear_outbox(database)
     correct(database, newcomer, joined_on=joined_on, unit="1281", source="union")
     assert published_events(database) == []
@@ -231,7 +231,7 @@ def test_invalid_correction_error_names_the_field(
     database: Database, vault: Vault, changes: dict[str, Any], field: str
 ) -> None:
     holder = seed_member(database, vault)
-    create_assignment(database, assignment_request(holder))
+    create_role(database, role_request(holder))
     clear_outbox(database)
 
     with pytest.raises(Invalid) as refused:
@@ -241,11 +241,11 @@ def test_invalid_correction_error_names_the_field(
     assert published_events(database) == []
 
 
-def test_unit_cannot_be_corrected_while_member_holds_elected_post(
+def test_unit_cannot_be_corrected_while_member_holds_elected_office(
     database: Database, vault: Vault
 ) -> None:
     holder = seed_member(database, vault)
-    create_assignment(database, elected_post_request(holder))
+    create_role(database, elected_office_request(holder))
 
     with pytest.raises(Conflict, match="End or void them first"):
         correct(database, holder, unit="1281")

@@ -1,23 +1,23 @@
-"""Tests that assignments and mentorships end when a member leaves or transfers."""
+"""Tests that roles and mentorships end when a member leaves or transfers."""
 
 from datetime import date
 
 from infra.database import Database
 from services.membership.member_details.vault import Vault
-from services.membership.posts.assignments import (
-    AssignmentRequest,
-    end_assignment,
-    lock_open_assignments,
+from services.membership.roles.held_roles import (
+    RoleRequest,
+    end_role,
+    lock_open_roles,
 )
-from services.membership.posts.models import Assignment
+from services.membership.roles.models import HeldRole
 from services.membership.welcome.mentorships import lock_open_mentorships
 from tests.membership.concurrency import locked
-from tests.membership.factories.assignments import (
+from tests.membership.factories.held_roles import (
     STARTED,
-    assignment_request,
-    create_assignment,
+    role_request,
+    create_role,
     create_mentorship,
-    elected_post_request,
+    elected_office_request,
     mentorship_request,
     seed_mentor,
 )
@@ -33,21 +33,21 @@ LEFT = date(2024, 9, 1)
 
 
 def ended(database: Database) -> dict[str, str]:
-    """Return the end dates of published `assignment_ended` events by assignment id."""
-    facts = [data for name, data in published_events(database) if name == "assignment_ended"]
-    return {data["assignment_id"]: data["ended_on"] for data in facts}
+    """Return the end dates of published `role_ended` events by role id."""
+    facts = [data for name, data in published_events(database) if name == "role_ended"]
+    return {data["role_id"]: data["ended_on"] for data in facts}
 
 
-def ids(*requests: AssignmentRequest) -> set[str]:
+def ids(*requests: RoleRequest) -> set[str]:
     """Return the requests' ids as strings, as they appear in events."""
     return {str(request.id) for request in requests}
 
 
-def test_leaving_ends_all_assignments_and_mentorships(database: Database, vault: Vault) -> None:
+def test_leaving_ends_all_roles_and_mentorships(database: Database, vault: Vault) -> None:
     holder = seed_mentor(database, vault)
-    post, task = elected_post_request(holder, unit="skane"), assignment_request(holder)
-    create_assignment(database, post)
-    create_assignment(database, task)
+    role, task = elected_office_request(holder, unit="skane"), role_request(holder)
+    create_role(database, role)
+    create_role(database, task)
     create_mentorship(database, mentorship_request(holder, seed_member(database, vault)))
     clear_outbox(database)
 
@@ -57,10 +57,10 @@ def test_leaving_ends_all_assignments_and_mentorships(database: Database, vault:
     facts = published_events(database)
     assert [name for name, _ in facts] == [
         "member_left",
-        *["assignment_ended"] * 3,
+        *["role_ended"] * 3,
         "mentorship_ended",
     ]
-    assert ids(post, task) < set(ended(database))
+    assert ids(role, task) < set(ended(database))
     assert {data.get("ended_on", "2024-09-01") for _, data in facts} == {"2024-09-01"}
 
 
@@ -72,27 +72,27 @@ def test_mentorship_ends_when_mentee_leaves(database: Database, vault: Vault) ->
 
     with database.transaction() as session:
         assert lock_open_mentorships(session, one) == []
-        assert len(lock_open_assignments(session, one)) == 1
+        assert len(lock_open_roles(session, one)) == 1
 
 
-def test_backdated_departure_cannot_end_assignment_before_start_date(
+def test_backdated_departure_cannot_end_role_before_start_date(
     database: Database, vault: Vault
 ) -> None:
     holder = seed_member(database, vault)
-    create_assignment(database, assignment_request(holder, started_on=date(2024, 10, 1)))
+    create_role(database, role_request(holder, started_on=date(2024, 10, 1)))
 
     leave(database, holder, LEFT)
 
     assert list(ended(database).values()) == ["2024-10-01"]
 
 
-def test_leaving_does_not_change_already_ended_assignments(
+def test_leaving_does_not_change_already_ended_roles(
     database: Database, vault: Vault
 ) -> None:
     holder = seed_member(database, vault)
-    assignment, _ = create_assignment(database, assignment_request(holder))
+    held_role, _ = create_role(database, role_request(holder))
     with database.transaction() as session:
-        end_assignment(session, locked(session, Assignment, assignment.id), STARTED)
+        end_role(session, locked(session, HeldRole, held_role.id), STARTED)
     clear_outbox(database)
 
     leave(database, holder, LEFT)
@@ -100,12 +100,12 @@ def test_leaving_does_not_change_already_ended_assignments(
     assert [name for name, _ in published_events(database)] == ["member_left"]
 
 
-def test_transfer_ends_assignments_in_former_units(database: Database, vault: Vault) -> None:
+def test_transfer_ends_roles_in_former_units(database: Database, vault: Vault) -> None:
     holder = seed_member(database, vault)
-    branch, district = elected_post_request(holder), elected_post_request(holder, unit="skane")
-    party = elected_post_request(holder, unit="SE")
+    branch, district = elected_office_request(holder), elected_office_request(holder, unit="skane")
+    party = elected_office_request(holder, unit="SE")
     for request in (branch, district, party):
-        create_assignment(database, request)
+        create_role(database, request)
     clear_outbox(database)
 
     assert transfer(database, holder, "1281", LEFT)[1]

@@ -14,8 +14,8 @@ from services.membership.member_details.queries import decrypt_member
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.posts.assignments import lock_open_assignments
-from services.membership.posts.models import Assignment
+from services.membership.roles.held_roles import lock_open_roles
+from services.membership.roles.models import HeldRole
 from services.membership.privacy.erasure import erase_member
 from services.membership.register.corrections import CorrectionRequest, correct_membership
 from services.membership.register.merges import (
@@ -28,9 +28,9 @@ from services.membership.register.merges import (
 from services.membership.register.updates import update_member
 from services.membership.welcome.mentorships import lock_open_mentorships
 from tests.membership.concurrency import locked
-from tests.membership.factories.assignments import (
-    assignment_request,
-    create_assignment,
+from tests.membership.factories.held_roles import (
+    role_request,
+    create_role,
     create_mentorship,
     mentorship_request,
     seed_mentor,
@@ -68,11 +68,11 @@ def test_target_has_a_voidable_merge_until_it_is_voided(database: Database, vaul
         assert not has_voidable_merge(session, bo)
 
 
-def test_voiding_merge_restores_details_and_assignments(database: Database, vault: Vault) -> None:
+def test_voiding_merge_restores_details_and_roles(database: Database, vault: Vault) -> None:
     anna = seed_member(database, vault, interests=["skola"], recruited_by="m-1")
     bo = seed_member(database, vault, phone=None, interests=["vård"])
-    task = assignment_request(anna)
-    create_assignment(database, task)
+    task = role_request(anna)
+    create_role(database, task)
     before = [state(database, vault, each) for each in (anna, bo)]
     merge(database, vault, anna, bo)
 
@@ -81,38 +81,38 @@ def test_voiding_merge_restores_details_and_assignments(database: Database, vaul
 
     assert [state(database, vault, each) for each in (anna, bo)] == before
     with database.transaction() as session:
-        assert [each.id for each in lock_open_assignments(session, anna)] == [task.id]
+        assert [each.id for each in lock_open_roles(session, anna)] == [task.id]
     names = [name for name, _ in published_events(database)]
     assert names[:2] == ["address_changed"] * 2
-    assert names[2:] == ["merge_voided", "member_joined", "assignment_voided", "assignment_started"]
+    assert names[2:] == ["merge_voided", "member_joined", "role_voided", "role_started"]
 
 
-def test_voiding_merge_reopens_assignments_even_if_target_has_left(
+def test_voiding_merge_reopens_roles_even_if_target_has_left(
     database: Database, vault: Vault
 ) -> None:
     anna, bo = seed_member(database, vault), seed_member(database, vault, phone=None)
-    task = assignment_request(anna)
-    create_assignment(database, task)
+    task = role_request(anna)
+    create_role(database, task)
     merge(database, vault, anna, bo)
     leave(database, bo, clock.today())
 
     void(database, vault, anna)
 
     with database.transaction() as session:
-        assert [each.id for each in lock_open_assignments(session, anna)] == [task.id]
+        assert [each.id for each in lock_open_roles(session, anna)] == [task.id]
 
 
-def test_assignment_is_marked_first_after_merge_is_voided(database: Database, vault: Vault) -> None:
+def test_role_is_marked_first_after_merge_is_voided(database: Database, vault: Vault) -> None:
     anna, bo = seed_member(database, vault), seed_member(database, vault, phone=None)
-    create_assignment(database, assignment_request(anna))
+    create_role(database, role_request(anna))
     merge(database, vault, anna, bo)
-    later, _ = create_assignment(database, assignment_request(bo, role="mentor"))
+    later, _ = create_role(database, role_request(bo, role="mentor"))
     assert not later.first
 
     void(database, vault, anna)
 
     with database.read_only() as session:
-        assert get_row(session, Assignment, later.id).first
+        assert get_row(session, HeldRole, later.id).first
 
 
 def test_voiding_merge_keeps_later_changes(database: Database, vault: Vault) -> None:
@@ -130,17 +130,17 @@ def test_voiding_merge_keeps_later_changes(database: Database, vault: Vault) -> 
 
 def test_voiding_merge_counts_days_from_own_join_date(database: Database, vault: Vault) -> None:
     anna, bo = (seed_member(database, vault, joined_on=date(2024, 5, 6)) for _ in range(2))
-    task, _ = create_assignment(database, assignment_request(anna, started_on=date(2024, 5, 16)))
+    task, _ = create_role(database, role_request(anna, started_on=date(2024, 5, 16)))
     merge(database, vault, anna, bo)
     with database.transaction() as session:
         correction = CorrectionRequest(joined_on=date(2024, 5, 1))
         correct_membership(session, lock_tree(session), locked(session, Member, bo), correction)
-        assert get_row(session, Assignment, task.id).days_since_joined == 15
+        assert get_row(session, HeldRole, task.id).days_since_joined == 15
 
     void(database, vault, anna)
 
     with database.read_only() as session:
-        assert get_row(session, Assignment, task.id).days_since_joined == 10
+        assert get_row(session, HeldRole, task.id).days_since_joined == 10
 
 
 def test_each_voided_merge_publishes_the_next_revision(database: Database, vault: Vault) -> None:
@@ -208,16 +208,16 @@ def test_merge_cannot_be_voided_after_target_is_erased(database: Database, vault
         void(database, vault, anna)
 
 
-def test_merging_into_former_member_ends_open_assignments(database: Database, vault: Vault) -> None:
+def test_merging_into_former_member_ends_open_roles(database: Database, vault: Vault) -> None:
     anna, bo = seed_member(database, vault), seed_member(database, vault, phone=None)
-    create_assignment(database, assignment_request(anna))
+    create_role(database, role_request(anna))
     create_mentorship(database, mentorship_request(seed_mentor(database, vault), anna))
     leave(database, bo, clock.today())
 
     def count_open(member_id: UUID) -> tuple[int, int]:
         with database.transaction() as session:
-            assignments = lock_open_assignments(session, member_id)
-            return len(assignments), len(lock_open_mentorships(session, member_id))
+            held_roles = lock_open_roles(session, member_id)
+            return len(held_roles), len(lock_open_mentorships(session, member_id))
 
     merge(database, vault, anna, bo)
     assert count_open(bo) == (0, 0)

@@ -17,7 +17,7 @@ from services.membership.member_details.audit_log import AuditEntry
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.harassment import name_contacts
 from services.membership.register.single_sign_on import describe_matching, find_single_sign_on_member
-from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.held_roles import role_request, create_role
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.fee_files import preview_rows
 from tests.membership.factories.officers import acting, officer
@@ -160,7 +160,7 @@ def test_voided_merge_gives_no_holder_a_planted_number_back(do: Changes) -> None
     duplicate, target = do.join(member_number="1"), do.join(member_number="666")
     do.merge(duplicate, target)
     do.edit(target, member_number="1")
-    create_assignment(do.database, assignment_request(target, role="chair"))
+    create_role(do.database, role_request(target, role="chair"))
 
     with pytest.raises(Conflict, match="another number"):
         do.void_merge(duplicate)

@@ -5,7 +5,7 @@ from infra.database.queries import get_row
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.posts.assignments import start_assignment
+from services.membership.roles.held_roles import start_role
 from services.membership.register.corrections import void_departure
 from services.membership.register.new_memberships import join
 from services.membership.register.memberships import (
@@ -15,17 +15,17 @@ from services.membership.register.memberships import (
     rejoin_member,
 )
 from tests.membership.concurrency import locked
-from tests.membership.factories.assignments import assignment_request
+from tests.membership.factories.held_roles import role_request
 from tests.membership.factories.members import clear_published, join_request, published_events
 
 
-def test_undoing_departure_does_not_affect_assignments_of_earlier_membership(
+def test_undoing_departure_does_not_affect_roles_of_earlier_membership(
     database: Database, vault: Vault
 ) -> None:
     with database.transaction() as session:
         tree = lock_tree(session)
         member_id = join(session, tree, join_request(joined_on=date(2024, 1, 1)), vault)[0].id
-        start_assignment(session, tree, assignment_request(member_id, started_on=date(2024, 9, 1)))
+        start_role(session, tree, role_request(member_id, started_on=date(2024, 9, 1)))
         end_membership(
             session,
             locked(session, Member, member_id),

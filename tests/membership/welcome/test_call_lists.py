@@ -15,7 +15,7 @@ from services.membership.welcome.call_lists import (
     list_mentors,
 )
 from services.membership.welcome.calls import MemberCall
-from tests.membership.factories.assignments import (
+from tests.membership.factories.held_roles import (
     create_mentorship,
     mentorship_request,
     seed_mentor,

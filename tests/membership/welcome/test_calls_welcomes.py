@@ -142,7 +142,7 @@ def test_latest_call_names_the_caller(database: Database, vault: Vault) -> None:
     unit, name = "skane", "Vera Ringare"
     officer = seed_member(database, vault, name=name)
     member, prospect = seed_member(database, vault), create_prospect(database, vault).id
-    person = Person(member_id=officer, session_id=uuid4(), posts=("welcome_officer",))
+    person = Person(member_id=officer, session_id=uuid4(), roles=("welcome_officer",))
     with context.working_on(context.NOTHING.of(str(officer), "1280", person)):
         call_member(database, member, "reached")
         ask_prospect(database, prospect, clock.today())

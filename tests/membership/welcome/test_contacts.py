@@ -8,7 +8,7 @@ from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.posts.tasks import TaskRequest, add_task
+from services.membership.roles.tasks import TaskRequest, add_task
 from services.membership.register.correspondence.audience import list_senders
 from services.membership.register.own_pages.tasks import list_tasks, take_task
 from services.membership.welcome.contacts import (
@@ -16,9 +16,9 @@ from services.membership.welcome.contacts import (
     list_contacts,
     set_visibility,
 )
-from tests.membership.factories.assignments import (
-    assignment_request,
-    create_assignment,
+from tests.membership.factories.held_roles import (
+    role_request,
+    create_role,
     create_mentorship,
     mentorship_request,
 )
@@ -29,7 +29,7 @@ PHONE, OTHER_PHONE = "+46701740605", "+46701740606"
 
 def appoint(database: Database, vault: Vault, role: str, unit: str, **details: Any) -> UUID:
     member_id = seed_member(database, vault, **details)
-    create_assignment(database, assignment_request(member_id, role=role, unit=unit))
+    create_role(database, role_request(member_id, role=role, unit=unit))
     return member_id
 
 
@@ -43,7 +43,7 @@ def contacts_of(database: Database, vault: Vault, member_id: UUID) -> list[tuple
     with database.read_only() as session:
         member = session.get_one(Member, member_id)
         contacts = list_contacts(session, vault, load_tree(session), member)
-    return [(each.post or each.relation, each.name, each.phone, each.email) for each in contacts]
+    return [(each.role or each.relation, each.name, each.phone, each.email) for each in contacts]
 
 
 def test_officer_shows_only_the_chosen_details(database: Database, vault: Vault) -> None:

@@ -25,10 +25,10 @@ from services.membership.welcome.mentorships import (
     reassign_mentorships,
 )
 from tests.membership.concurrency import locked
-from tests.membership.factories.assignments import (
+from tests.membership.factories.held_roles import (
     STARTED,
-    assignment_request,
-    create_assignment,
+    role_request,
+    create_role,
     create_mentorship,
     mentorship_request,
     seed_mentor,
@@ -121,13 +121,13 @@ def test_former_member_cannot_be_mentor_or_mentee(database: Database, vault: Vau
 
 def test_mentor_needs_mentor_role_in_same_or_higher_unit(database: Database, vault: Vault) -> None:
     mentee, plain = seed_member(database, vault), seed_member(database, vault)
-    create_assignment(database, assignment_request(plain, role="activity_leader"))
+    create_role(database, role_request(plain, role="activity_leader"))
     late, above = (
         seed_mentor(database, vault, started_on=LATER),
         seed_mentor(database, vault, unit="skane"),
     )
     elsewhere = seed_member(database, vault, unit="1281")
-    create_assignment(database, assignment_request(elsewhere, role="mentor", unit="1281"))
+    create_role(database, role_request(elsewhere, role="mentor", unit="1281"))
     clear_outbox(database)
 
     for candidate in (plain, late, elsewhere):
@@ -181,7 +181,7 @@ def test_end_date_must_be_between_start_date_and_today(
     assert set(refused.value.errors) == {"ended_on"}
 
 
-def test_unknown_assignment_cannot_be_ended(database: Database) -> None:
+def test_unknown_role_cannot_be_ended(database: Database) -> None:
     with pytest.raises(NotFound), database.transaction() as session:
         end_mentorship(session, locked(session, Mentorship, uuid4()), LATER)
 

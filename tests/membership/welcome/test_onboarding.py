@@ -24,7 +24,7 @@ from services.membership.welcome.onboarding import (
     journey_steps,
     merge_journeys,
 )
-from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.held_roles import role_request, create_role
 from tests.membership.factories.journeys import (
     course_completed,
     handle_completions,
@@ -71,7 +71,7 @@ def test_journey_shows_dates_of_each_step(database: Database, vault: Vault) -> N
     )
     handle_obligations(database, obligation_met(introduction, OFFERED))
     handle_completions(database, course_completed(new, DONE))
-    create_assignment(database, assignment_request(new))
+    create_role(database, role_request(new))
 
     with database.read_only() as session:
         result = asdict(describe_journey(session, get_row(session, Member, new)))

@@ -16,13 +16,13 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import reaches_all
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.posts.models import Assignment
+from services.membership.roles.models import HeldRole
 from services.membership.register.memberships import RejoinRequest, rejoin_member
 from services.membership.welcome.calls import MemberCall
 from services.membership.welcome.prospect_to_active import PathResponse, describe_path
 from services.membership.welcome.onboarding import CompletedTraining
 from tests.membership.concurrency import locked
-from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.held_roles import role_request, create_role
 from tests.membership.factories.members import create_member, join_request, leave, transfer
 from tests.membership.factories.prospects import create_prospect
 
@@ -48,9 +48,9 @@ def steps(database: Database, year: int = 2024, unit: str = "SE") -> list[int]:
 def take_steps(
     database: Database, member_id: UUID, day: date, *, answer: str = "reached", undone: bool = False
 ) -> None:
-    task, _ = create_assignment(database, assignment_request(member_id, started_on=day))
+    task, _ = create_role(database, role_request(member_id, started_on=day))
     with database.transaction() as session:
-        get_row(session, Assignment, task.id).voided = undone
+        get_row(session, HeldRole, task.id).voided = undone
         call = {"called_on": day, "answer": answer, "recorded_at": clock.now(), "voided": undone}
         session.add(MemberCall(id=uuid4(), member_id=member_id, who="test", **call))
         for kind in ("member_education", "activity"):

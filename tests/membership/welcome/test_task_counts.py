@@ -4,7 +4,7 @@ from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.posts.willingness import (
+from services.membership.roles.willingness import (
     WillingnessRequest,
     WillingQuery,
     list_willing,
@@ -13,7 +13,7 @@ from services.membership.posts.willingness import (
 from services.membership.welcome.mentorships import count_mentees
 from services.membership.welcome.task_counts import count_lists
 from tests.membership.concurrency import locked
-from tests.membership.factories.assignments import (
+from tests.membership.factories.held_roles import (
     CONSENT,
     create_mentorship,
     mentorship_request,
@@ -25,7 +25,7 @@ from tests.membership.factories.members import seed_member
 def test_counts_agree_with_pages(any_database: Database, vault: Vault) -> None:
     mentor, mentee = seed_mentor(any_database, vault), seed_member(any_database, vault)
     create_mentorship(any_database, mentorship_request(mentor, mentee))
-    consent = WillingnessRequest(tasks=True, posts=False, consent_at=CONSENT)
+    consent = WillingnessRequest(tasks=True, offices=False, consent_at=CONSENT)
     with any_database.transaction() as session:
         for member_id in (mentor, mentee):
             set_consent(session, locked(session, Member, member_id), consent)
@@ -37,6 +37,6 @@ def test_counts_agree_with_pages(any_database: Database, vault: Vault) -> None:
         counts = count_lists(session, tree, "skane")
         mentees = count_mentees(session, tree, "skane", {mentor})
 
-    held = {each.member_id: each.assignments for each in (*first.items, *rest.items)}
+    held = {each.member_id: each.held_roles for each in (*first.items, *rest.items)}
     assert (held, mentees) == ({mentor: 1, mentee: 0}, {mentor: 1})
     assert (counts.willing, counts.candidates, counts.mentorships) == (2, 0, 1)

@@ -58,10 +58,10 @@ def asked(key: str, unit: str, day: date) -> SampleEvent:
 
 
 def first_task(unit: str, day: date, days: int, *, first: bool = True) -> SampleEvent:
-    """Return an `assignment_started` event. `days` is the time since the member joined."""
-    assignment = {"assignment_id": str(UUID(int=days)), "member_id": IDS[0], "unit": unit}
+    """Return a `role_started` event. `days` is the time since the member joined."""
+    held_role = {"role_id": str(UUID(int=days)), "member_id": IDS[0], "unit": unit}
     task = {"role": "activity_leader", "started_on": str(day)}
-    return "assignment_started", {**assignment, **task, "first": first, "days_since_joined": days}
+    return "role_started", {**held_role, **task, "first": first, "days_since_joined": days}
 
 
 def segment(unit: str, on: str, name: str, count: int) -> SampleEvent:
@@ -328,7 +328,7 @@ def test_goal_board_reflects_prospects_and_tasks_created_through_api(system: Sys
     member = system.call("POST", "membership", "/members", joining)
     assert member.status_code == 201, member.text
     task = {"member_id": member.json()["id"], "unit": unit, "role": "activity_leader"}
-    begun = system.call("POST", "membership", "/assignments", {**task, "started_on": today})
+    begun = system.call("POST", "membership", "/roles", {**task, "started_on": today})
     assert begun.status_code == 201, begun.text
     system.settle()
 

@@ -19,11 +19,11 @@ from tests.metrics.factories import (
     BO,
     CLAES,
     DAYS,
-    POSTS,
+    ROLE_IDS,
     TODAY,
     UNITS,
     SampleEvent,
-    assignment_started,
+    role_started,
     board,
     counted,
     create_empty_metrics,
@@ -64,8 +64,8 @@ def test_education_percentage_includes_only_current_elected_officers(metrics: Me
     assert board(metrics, "SE")[GOAL].value is None
     assert board(metrics, "SE")[GOAL].status == "no_target"
 
-    deliver(metrics, elected(POSTS[0], ANNA, "1001", DAYS[0]), leader_obligation(ANNA, 1, None))
-    deliver(metrics, elected(POSTS[1], BO, "1002", DAYS[0]), leader_obligation(BO, 1, None))
+    deliver(metrics, elected(ROLE_IDS[0], ANNA, "1001", DAYS[0]), leader_obligation(ANNA, 1, None))
+    deliver(metrics, elected(ROLE_IDS[1], BO, "1002", DAYS[0]), leader_obligation(BO, 1, None))
     assert (board(metrics, "SE")[GOAL].value, board(metrics, "SE")[GOAL].status) == (
         0,
         "behind",
@@ -75,26 +75,26 @@ def test_education_percentage_includes_only_current_elected_officers(metrics: Me
 
     deliver(
         metrics,
-        resigned(POSTS[1], BO, "1002", DAYS[7]),
+        resigned(ROLE_IDS[1], BO, "1002", DAYS[7]),
         leader_obligation(BO, 2, None, "cancelled"),
     )
     result = board(metrics, "SE")[GOAL]
     assert (result.value, result.status) == (1, "met")
-    deliver(metrics, resigned(POSTS[0], ANNA, "1001", DAYS[8]))
+    deliver(metrics, resigned(ROLE_IDS[0], ANNA, "1001", DAYS[8]))
     assert board(metrics, "SE")[GOAL].value is None
 
 
 def test_officer_is_counted_only_in_unit_served_longest(
     metrics: Metrics,
 ) -> None:
-    deliver(metrics, elected(POSTS[0], ANNA, "1001", DAYS[0]))
-    deliver(metrics, elected(POSTS[1], ANNA, "1002", DAYS[1]))
+    deliver(metrics, elected(ROLE_IDS[0], ANNA, "1001", DAYS[0]))
+    deliver(metrics, elected(ROLE_IDS[1], ANNA, "1002", DAYS[1]))
     assert [leader_split(metrics, unit) for unit in ("SE", "1001", "1002")] == [
         {"due": 1},
         {"due": 1},
         {},
     ]
-    deliver(metrics, resigned(POSTS[0], ANNA, "1001", DAYS[3]))
+    deliver(metrics, resigned(ROLE_IDS[0], ANNA, "1001", DAYS[3]))
     assert [leader_split(metrics, unit) for unit in ("SE", "1001", "1002")] == [
         {"due": 1},
         {},
@@ -103,7 +103,7 @@ def test_officer_is_counted_only_in_unit_served_longest(
 
 
 def test_withdrawn_training_offer_is_not_counted(metrics: Metrics) -> None:
-    deliver(metrics, elected(POSTS[0], ANNA, "1001", DAYS[0]))
+    deliver(metrics, elected(ROLE_IDS[0], ANNA, "1001", DAYS[0]))
     deliver(
         metrics,
         leader_obligation(ANNA, 3, None, "reopened"),
@@ -116,7 +116,7 @@ def test_withdrawn_training_offer_is_not_counted(metrics: Metrics) -> None:
 
 def test_taking_part_is_counted_until_it_is_voided(metrics: Metrics) -> None:
     name, data = leader_obligation(ANNA, 3, DAYS[2], "met")
-    deliver(metrics, elected(POSTS[0], ANNA, "1001", DAYS[0]))
+    deliver(metrics, elected(ROLE_IDS[0], ANNA, "1001", DAYS[0]))
     deliver(metrics, (name, {**data, "completed_on": str(DAYS[3])}))
     assert leader_split(metrics, "SE") == {"due": 1, "on_time": 1, "took_part": 1}
     deliver(metrics, leader_obligation(ANNA, 4, DAYS[2], "met"))
@@ -125,22 +125,22 @@ def test_taking_part_is_counted_until_it_is_voided(metrics: Metrics) -> None:
 
 def test_obligations_other_than_leader_education_are_ignored(metrics: Metrics) -> None:
     name, data = leader_obligation(ANNA, 1, DAYS[2], "met")
-    deliver(metrics, elected(POSTS[0], ANNA, "1001", DAYS[0]), (name, {**data, "kind": "academy"}))
+    deliver(metrics, elected(ROLE_IDS[0], ANNA, "1001", DAYS[0]), (name, {**data, "kind": "academy"}))
     assert leader_split(metrics, "SE") == {"due": 1}
 
 
 def test_nominating_committee_is_not_counted_for_leader_education(metrics: Metrics) -> None:
-    deliver(metrics, assignment_started(POSTS[0], "1001", "nominating_committee", DAYS[0]))
+    deliver(metrics, role_started(ROLE_IDS[0], "1001", "nominating_committee", DAYS[0]))
     assert leader_split(metrics, "SE") == {}
 
 
 def test_merged_officers_count_as_one_member(metrics: Metrics) -> None:
     deliver(
         metrics,
-        elected(POSTS[0], ANNA, "1001", DAYS[0]),
+        elected(ROLE_IDS[0], ANNA, "1001", DAYS[0]),
         leader_obligation(ANNA, 2, DAYS[2], "met"),
     )
-    deliver(metrics, elected(POSTS[1], BO, "1002", DAYS[1]))
+    deliver(metrics, elected(ROLE_IDS[1], BO, "1002", DAYS[1]))
     assert leader_split(metrics, "SE") == {"due": 2, "on_time": 1}
 
     deliver(metrics, merged(ANNA, BO), leader_obligation(ANNA, 3, DAYS[2], "cancelled"))
@@ -154,8 +154,8 @@ def test_merged_officers_count_as_one_member(metrics: Metrics) -> None:
 
 
 def test_series_shows_share_at_end_of_each_month(metrics: Metrics) -> None:
-    deliver(metrics, elected(POSTS[0], ANNA, "1001", date(2025, 12, 1)))
-    deliver(metrics, elected(POSTS[1], BO, "1001", date(2026, 2, 10)))
+    deliver(metrics, elected(ROLE_IDS[0], ANNA, "1001", date(2025, 12, 1)))
+    deliver(metrics, elected(ROLE_IDS[1], BO, "1001", date(2026, 2, 10)))
     deliver(metrics, leader_obligation(ANNA, 2, date(2026, 1, 20), "met"))
     with metrics.database.read_only() as session:
         tree = units.load_tree(session)
@@ -178,7 +178,7 @@ def histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[SampleEvent], li
     """
     events = draw(organisations(closing=False))
     members = sorted(OBLIGATIONS)
-    for key in POSTS:
+    for key in ROLE_IDS:
         place = draw(st.sampled_from(members)), draw(st.sampled_from(sorted(UNITS)))
         events.append(elected(key, *place, draw(st.sampled_from(DAYS))))
         if draw(st.booleans()):
@@ -198,23 +198,23 @@ def histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[SampleEvent], li
 def recount(events: list[SampleEvent], day: date) -> dict[tuple[str, str], int]:
     """Return the expected numbers of elected officers and training offers on `day`."""
     into = {data["member_id"]: data["into_id"] for name, data in events if "into_id" in data}
-    ends = {d["assignment_id"]: d["ended_on"] for name, d in events if "ended_on" in d}
+    ends = {d["role_id"]: d["ended_on"] for name, d in events if "ended_on" in d}
     offers = {}
     for name, data in sorted((e for e in events if "version" in e[1]), key=version):
         if "obligation_id" in data:
             offers[data["member_id"]] = None if "cancelled" in name else data["offered_on"]
     held: dict[str, list[tuple[str, str, str]]] = {}
     for _, data in events:
-        end = ends.get(data.get("assignment_id"), "9999")
+        end = ends.get(data.get("role_id"), "9999")
         if "started_on" in data and data["started_on"] <= str(day) < end:
             person = data["member_id"]
             while person in into:
                 person = into[person]
-            post = data["started_on"], data["assignment_id"], data["unit"]
-            held.setdefault(person, []).append(post)
+            role = data["started_on"], data["role_id"], data["unit"]
+            held.setdefault(person, []).append(role)
     own: Counter[tuple[str, str]] = Counter()
-    for person, posts in held.items():
-        unit = min(posts)[2]
+    for person, roles in held.items():
+        unit = min(roles)[2]
         own[unit, "leader_education.due"] += 1
         own[unit, "leader_education.on_time"] += (offers.get(person) or "9999") <= str(day)
     return expected_totals(events, own, day)
@@ -240,9 +240,9 @@ def test_percentages_are_correct_despite_shuffled_and_duplicate_events(
 
 def test_rebuild_reproduces_leader_education_shares(metrics: Metrics) -> None:
     deliver(
-        metrics, resigned(POSTS[0], BO, "1001", DAYS[9]), elected(POSTS[0], ANNA, "1001", DAYS[0])
+        metrics, resigned(ROLE_IDS[0], BO, "1001", DAYS[9]), elected(ROLE_IDS[0], ANNA, "1001", DAYS[0])
     )
-    deliver(metrics, elected(POSTS[1], ANNA, "north", DAYS[1]), merged(ANNA, BO))
+    deliver(metrics, elected(ROLE_IDS[1], ANNA, "north", DAYS[1]), merged(ANNA, BO))
     deliver(metrics, leader_obligation(BO, 1, None), leader_obligation(BO, 2, DAYS[5], "met"))
     before = counted(metrics, ("",), DAYS[8]), counted(metrics, ("",), DAYS[9])
     rebuilds = Rebuilds(metrics.database, metrics.plan, lambda work: work())
@@ -255,22 +255,22 @@ def test_rebuild_reproduces_leader_education_shares(metrics: Metrics) -> None:
 
 def test_members_merged_into_each_other_count_as_one(metrics: Metrics) -> None:
     deliver(metrics, merged(ANNA, BO), merged(BO, ANNA), merged(CLAES, CLAES))
-    for key, member in zip(POSTS, (ANNA, BO, CLAES), strict=False):
+    for key, member in zip(ROLE_IDS, (ANNA, BO, CLAES), strict=False):
         deliver(metrics, elected(key, member, "1001", DAYS[0]))
     assert leader_split(metrics, "SE") == {"due": 2}
 
 
-def test_officer_is_counted_once_despite_concurrent_assignments(
+def test_officer_is_counted_once_despite_concurrent_roles(
     databases: PostgresServer,
 ) -> None:
     with on_postgresql(databases) as metrics:
         first, second = (
-            handler_call(metrics, elected(key, ANNA, "1001", DAYS[0])) for key in POSTS[:2]
+            handler_call(metrics, elected(key, ANNA, "1001", DAYS[0])) for key in ROLE_IDS[:2]
         )
         during(metrics.database, first, second).result()
         assert leader_split(metrics, "SE") == {"due": 1}
         offer = handler_call(metrics, leader_obligation(ANNA, 2, DAYS[1], "met"))
-        end = handler_call(metrics, resigned(POSTS[0], ANNA, "1001", DAYS[2]))
+        end = handler_call(metrics, resigned(ROLE_IDS[0], ANNA, "1001", DAYS[2]))
         during(metrics.database, offer, end).result()
         assert leader_split(metrics, "SE") == {"due": 1, "on_time": 1}
 
@@ -280,9 +280,9 @@ def test_goal_is_met_once_officer_is_offered_training(system: System) -> None:
     day = str(clock.today() - timedelta(days=1))
     person = people.somebody() | {"unit": unit, "joined_on": "2025-01-01", "source": "digital"}
     member = system.call("POST", "membership", "/members", person).json()["id"]
-    post = {"role": "elected_post", "title": "Ordförande", "sphere": "party"}
-    request = {"member_id": member, "unit": unit, "started_on": day, **post}
-    response = system.call("POST", "membership", "/assignments", request)
+    role = {"role": "elected_office", "title": "Ordförande", "sphere": "party"}
+    request = {"member_id": member, "unit": unit, "started_on": day, **role}
+    response = system.call("POST", "membership", "/roles", request)
     assert response.status_code == 201, response.text
     system.settle()
     assert fetch_goal(system, GOAL, unit, year)["value"] == 0
@@ -297,9 +297,9 @@ def test_goal_is_met_once_officer_is_offered_training(system: System) -> None:
 
 
 def test_imported_veteran_is_not_counted(metrics: Metrics) -> None:
-    name, data = elected(POSTS[0], ANNA, "1001", DAYS[0])
+    name, data = elected(ROLE_IDS[0], ANNA, "1001", DAYS[0])
     deliver(metrics, (name, {**data, "veteran": True}))
     assert board(metrics, "SE")[GOAL].value is None
 
-    deliver(metrics, resigned(POSTS[0], ANNA, "1001", DAYS[1]))
+    deliver(metrics, resigned(ROLE_IDS[0], ANNA, "1001", DAYS[1]))
     assert leader_split(metrics, "SE") == {}

@@ -18,7 +18,7 @@ from tests.metrics.feeds import Metrics
 from tests.support.process import PROJECT
 
 GOALS = [
-    new_goal(each, levels=["branch"] if each.startswith("posts.") else [])
+    new_goal(each, levels=["branch"] if each.startswith("roles.") else [])
     for each in available_counts(PROGRAMME)
 ]
 

@@ -18,8 +18,8 @@ from tests.metrics.factories import (
     UNITS,
     SampleEvent,
     added_goals,
-    assignment_ended,
-    assignment_started,
+    role_ended,
+    role_started,
     board,
     counted,
     create_empty_metrics,
@@ -51,15 +51,15 @@ def test_unit_with_several_officers_is_counted_once(metrics: Metrics) -> None:
     one_, other = IDS[:2]
     deliver(
         metrics,
-        assignment_started(one_, "1001", role, DAYS[0]),
-        assignment_started(other, "1001", role, DAYS[2]),
+        role_started(one_, "1001", role, DAYS[0]),
+        role_started(other, "1001", role, DAYS[2]),
     )
     assert board(metrics, "SE")["welcome_officers"].value == 1
 
-    deliver(metrics, assignment_ended(one_, "1001", role, DAYS[3]))
+    deliver(metrics, role_ended(one_, "1001", role, DAYS[3]))
     assert board(metrics, "SE")["welcome_officers"].value == 1
 
-    deliver(metrics, assignment_ended(other, "1001", role, DAYS[4]))
+    deliver(metrics, role_ended(other, "1001", role, DAYS[4]))
     result = {unit: board(metrics, unit)["welcome_officers"].value for unit in ("1001", "SE")}
     assert result == {"1001": 0, "SE": 0}
 
@@ -88,7 +88,7 @@ def test_target_equals_number_of_units_requiring_officer(metrics: Metrics) -> No
 def test_officer_is_counted_only_where_role_is_required(metrics: Metrics) -> None:
     start_units(metrics)
     for number, (unit, role) in enumerate([(unit, role) for unit in UNITS for role in ROLES], 10):
-        deliver(metrics, assignment_started(UUID(int=number), unit, role, DAYS[0]))
+        deliver(metrics, role_started(UUID(int=number), unit, role, DAYS[0]))
     shown = board(metrics, "SE")
     result = {key: (shown[key].value, shown[key].status) for key, _ in ROLES.values()}
     assert result == {
@@ -99,34 +99,34 @@ def test_officer_is_counted_only_where_role_is_required(metrics: Metrics) -> Non
     assert board(metrics, "1001-c")["welcome_officers"].value == 0
 
 
-def test_assignment_events_are_handled_correctly_in_reverse_order(metrics: Metrics) -> None:
+def test_role_events_are_handled_correctly_in_reverse_order(metrics: Metrics) -> None:
     key, place = IDS[0], ("1001", "union_leader")
-    deliver(metrics, assignment_ended(key, *place, DAYS[10]))
+    deliver(metrics, role_ended(key, *place, DAYS[10]))
     assert board(metrics, "SE")["union_leaders"].value == 0
-    deliver(metrics, assignment_started(key, *place, DAYS[1]))
+    deliver(metrics, role_started(key, *place, DAYS[1]))
 
     assert board(metrics, "SE")["union_leaders"].value == 0
     past = board(metrics, "SE", 2025, date(2026, 1, 1))["union_leaders"]
     assert past.value == 1
 
 
-def test_future_assignment_is_counted_from_its_start_date(metrics: Metrics) -> None:
-    deliver(metrics, assignment_started(IDS[0], "1001", "union_leader", TODAY + timedelta(days=1)))
+def test_future_role_is_counted_from_its_start_date(metrics: Metrics) -> None:
+    deliver(metrics, role_started(IDS[0], "1001", "union_leader", TODAY + timedelta(days=1)))
     assert board(metrics, "SE")["union_leaders"].value == 0
     tomorrow = TODAY + timedelta(days=1)
     assert board(metrics, "SE", today=tomorrow)["union_leaders"].value == 1
 
 
 def test_other_roles_do_not_count_as_officers(metrics: Metrics) -> None:
-    deliver(metrics, assignment_started(IDS[0], "1001", "mentor", DAYS[0]))
-    deliver(metrics, assignment_started(IDS[1], "1001", "a_role_of_tomorrow", DAYS[0]))
+    deliver(metrics, role_started(IDS[0], "1001", "mentor", DAYS[0]))
+    deliver(metrics, role_started(IDS[1], "1001", "a_role_of_tomorrow", DAYS[0]))
     assert {board(metrics, "SE")[key].value for key, _ in ROLES.values()} == {0}
 
 
 def test_officer_is_not_counted_until_unit_is_registered(tmp_path: Path) -> None:
     metrics = create_empty_metrics(tmp_path)
     deliver(
-        metrics, registered("SE"), assignment_started(IDS[0], "1001", "programme_officer", DAYS[0])
+        metrics, registered("SE"), role_started(IDS[0], "1001", "programme_officer", DAYS[0])
     )
     assert board(metrics, "SE")["programme_officers"].value == 0
 
@@ -146,9 +146,9 @@ def histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[SampleEvent], li
     events = draw(organisations())
     for key in IDS:
         place = draw(st.sampled_from(sorted(UNITS))), draw(st.sampled_from(sorted(ROLES)))
-        events.append(assignment_started(key, *place, draw(st.sampled_from(DAYS))))
+        events.append(role_started(key, *place, draw(st.sampled_from(DAYS))))
         if draw(st.booleans()):
-            events.append(assignment_ended(key, *place, draw(st.sampled_from(DAYS))))
+            events.append(role_ended(key, *place, draw(st.sampled_from(DAYS))))
     order = draw(st.permutations(events))
     duplicates = draw(st.lists(st.integers(0, len(order) - 1), max_size=4))
     return events, order, duplicates
@@ -160,12 +160,12 @@ def recount(events: list[SampleEvent], day: date) -> dict[tuple[str, str], int]:
     The result is keyed by (unit, measure). Each count includes the unit's sub-units.
     """
     payloads = [data for _, data in events]
-    ends = {data["assignment_id"]: data["ended_on"] for data in payloads if "ended_on" in data}
+    ends = {data["role_id"]: data["ended_on"] for data in payloads if "ended_on" in data}
     having = {
-        (data["unit"], f"posts.{data['role']}.{UNITS[data['unit']][0]}")
+        (data["unit"], f"roles.{data['role']}.{UNITS[data['unit']][0]}")
         for data in payloads
         if "started_on" in data
-        and data["started_on"] <= str(day) < ends.get(data["assignment_id"], "9999")
+        and data["started_on"] <= str(day) < ends.get(data["role_id"], "9999")
     }
     return expected_totals(events, dict.fromkeys(having, 1), day)
 
@@ -176,19 +176,19 @@ def test_officers_are_counted_correctly_despite_shuffled_and_duplicate_events(
     history: tuple[list[SampleEvent], list[SampleEvent], list[int]], batch: int, day: date
 ) -> None:
     events, order, duplicates = history
-    goals = [new_goal(f"posts.{post}", levels=list(LEVELS)) for post in ROLES]
+    goals = [new_goal(f"roles.{role}", levels=list(LEVELS)) for role in ROLES]
     with TemporaryDirectory() as folder, added_goals(*goals):
         metrics = create_empty_metrics(folder)
         deliver_in_batches(metrics, order, duplicates, batch)
-        assert counted(metrics, ("posts.",), day) == recount(events, day)
+        assert counted(metrics, ("roles.",), day) == recount(events, day)
         metrics.database.close()
 
 
 def test_rebuild_reproduces_officer_counts(metrics: Metrics) -> None:
     key, other = IDS[:2]
-    deliver(metrics, assignment_ended(key, "1001", "union_leader", DAYS[5]))
-    deliver(metrics, assignment_started(key, "1001", "union_leader", DAYS[1]))
-    deliver(metrics, assignment_started(other, "north", "welcome_officer", DAYS[2]))
+    deliver(metrics, role_ended(key, "1001", "union_leader", DAYS[5]))
+    deliver(metrics, role_started(key, "1001", "union_leader", DAYS[1]))
+    deliver(metrics, role_started(other, "north", "welcome_officer", DAYS[2]))
     before = rows(metrics.database)
     rebuilds = Rebuilds(metrics.database, metrics.plan, lambda work: work())
     rebuilds.begin(uuid4())
@@ -198,8 +198,8 @@ def test_rebuild_reproduces_officer_counts(metrics: Metrics) -> None:
     assert board(metrics, "SE")["welcome_officers"].value == 1
 
 
-def test_invalid_assignment_events_do_not_block_valid_ones(metrics: Metrics) -> None:
-    name, data = assignment_started(IDS[0], "1001", "union_leader", DAYS[0])
+def test_invalid_role_events_do_not_block_valid_ones(metrics: Metrics) -> None:
+    name, data = role_started(IDS[0], "1001", "union_leader", DAYS[0])
     bad = ({**data, "unit": None}, {**data, "started_on": "1.1.2026"}, {**data, "role": 5})
     for each in bad:
         deliver(metrics, (name, each))
@@ -211,7 +211,7 @@ def test_unit_is_counted_once_when_officers_are_assigned_concurrently(
     postgresql: Metrics,
 ) -> None:
     first, second = (
-        handler_call(postgresql, assignment_started(key, "1001", "union_leader", DAYS[0]))
+        handler_call(postgresql, role_started(key, "1001", "union_leader", DAYS[0]))
         for key in IDS[:2]
     )
     during(postgresql.database, first, second).result()
@@ -222,25 +222,25 @@ def test_officer_is_counted_once_when_unit_is_registered_concurrently(
     postgresql: Metrics,
 ) -> None:
     unit = {**registered("1002")[1], "code": "1009"}
-    first = handler_call(postgresql, assignment_started(IDS[0], "1009", "union_leader", DAYS[0]))
+    first = handler_call(postgresql, role_started(IDS[0], "1009", "union_leader", DAYS[0]))
     second = handler_call(postgresql, ("unit_registered", unit))
     during(postgresql.database, first, second).result()
     assert board(postgresql, "1009")["union_leaders"].value == 1
     assert board(postgresql, "SE")["union_leaders"].value == 1
 
 
-def test_officer_is_counted_on_goal_board_until_assignment_ends(system: System) -> None:
+def test_officer_is_counted_on_goal_board_until_role_ends(system: System) -> None:
     unit, role = "1272", "programme_officer"
     person = people.somebody() | {"unit": unit, "joined_on": "2025-01-01", "source": "digital"}
     member = system.call("POST", "membership", "/members", person).json()["id"]
     request = {"member_id": member, "unit": unit, "role": role, "started_on": "2025-02-01"}
-    response = system.call("POST", "membership", "/assignments", request)
+    response = system.call("POST", "membership", "/roles", request)
     assert response.status_code == 201, response.text
     system.settle()
     result = fetch_goal(system, "programme_officers", unit, TODAY.year)
     assert (result["value"], result["target"], result["status"]) == (1, 1, "met")
 
-    path = f"/assignments/{response.json()['id']}/end"
+    path = f"/roles/{response.json()['id']}/end"
     assert system.call("POST", "membership", path, {"ended_on": "2025-05-01"}).ok
     system.settle()
     result = fetch_goal(system, "programme_officers", unit, TODAY.year)

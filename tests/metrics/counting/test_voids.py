@@ -9,10 +9,10 @@ from tests.metrics.factories import (
     ANNA,
     BO,
     DAYS,
-    POSTS,
+    ROLE_IDS,
     SampleEvent,
-    assignment_ended,
-    assignment_started,
+    role_ended,
+    role_started,
     counted,
     deliver,
     elected,
@@ -32,38 +32,38 @@ def revised(event: SampleEvent, revision: int, name: str | None = None) -> Sampl
 @pytest.mark.parametrize("order", range(0, 120, 17))
 def test_corrected_end_date_replaces_voided_one(metrics: Metrics, order: int) -> None:
     start, end = (
-        assignment_started(POSTS[0], *PLACE, DAYS[0]),
-        assignment_ended(POSTS[0], *PLACE, DAYS[1]),
+        role_started(ROLE_IDS[0], *PLACE, DAYS[0]),
+        role_ended(ROLE_IDS[0], *PLACE, DAYS[1]),
     )
     facts = [
         start,
         end,
-        revised(start, 1, "assignment_voided"),
+        revised(start, 1, "role_voided"),
         revised(start, 1),
-        revised(assignment_ended(POSTS[0], *PLACE, DAYS[3]), 1),
+        revised(role_ended(ROLE_IDS[0], *PLACE, DAYS[3]), 1),
     ]
     deliver(metrics, *list(permutations(facts))[order])
 
-    days = [counted(metrics, ("posts.welcome_officer.",), day) for day in (DAYS[2], DAYS[3])]
+    days = [counted(metrics, ("roles.welcome_officer.",), day) for day in (DAYS[2], DAYS[3])]
     assert [bool(each) for each in days] == [True, False]
 
 
-def test_voided_assignment_does_not_count_as_first_task(metrics: Metrics) -> None:
-    start = assignment_started(POSTS[0], *PLACE, DAYS[0])
+def test_voided_role_does_not_count_as_first_task(metrics: Metrics) -> None:
+    start = role_started(ROLE_IDS[0], *PLACE, DAYS[0])
     start[1].update(first=True, days_since_joined=5)
-    deliver(metrics, revised(start, 1, "assignment_voided"), start)
+    deliver(metrics, revised(start, 1, "role_voided"), start)
 
-    assert counted(metrics, ("posts.", "first_task"), DAYS[5]) == {}
+    assert counted(metrics, ("roles.", "first_task"), DAYS[5]) == {}
 
 
 @pytest.mark.parametrize("order", range(6))
 def test_officers_are_counted_separately_after_merge_is_voided(
     metrics: Metrics, order: int
 ) -> None:
-    deliver(metrics, elected(POSTS[0], ANNA, "1001", DAYS[0]))
+    deliver(metrics, elected(ROLE_IDS[0], ANNA, "1001", DAYS[0]))
     merge = merged(ANNA, BO)
     void = {"member_id": str(ANNA), "into_id": str(BO), "revision": 1}
-    facts = [merge, ("merge_voided", void), elected(POSTS[1], BO, "1002", DAYS[0])]
+    facts = [merge, ("merge_voided", void), elected(ROLE_IDS[1], BO, "1002", DAYS[0])]
     deliver(metrics, *list(permutations(facts))[order])
 
     assert [leader_split(metrics, unit) for unit in ("SE", "1001")] == [{"due": 2}, {"due": 1}]

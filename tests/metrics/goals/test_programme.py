@@ -25,7 +25,7 @@ from services.metrics.trends.series import goal_series
 from tests.metrics.factories import (
     TODAY,
     added_goals,
-    assignment_started,
+    role_started,
     board,
     deliver,
     increment,
@@ -80,7 +80,7 @@ def test_added_goals_show_history_from_existing_counters(metrics: Metrics) -> No
     count(metrics, {"conversations.workplace": 5, "conversations.door": 7, "recruited.digital": 2})
     count(metrics, {"activities.annual_meeting": 1, "courses.academy": 3, "guests.social": 4})
     for unit in ("1001", "1001-c"):
-        deliver(metrics, assignment_started(uuid4(), unit, "union_committee", LAST_YEAR))
+        deliver(metrics, role_started(uuid4(), unit, "union_committee", LAST_YEAR))
     expected = {
         "conversations.workplace": 5,
         "recruited.digital": 2,
@@ -88,7 +88,7 @@ def test_added_goals_show_history_from_existing_counters(metrics: Metrics) -> No
         "courses.academy": 3,
         "guests": 4,
     }
-    clubs = new_goal("posts.union_committee", "clubs", levels=["club"])
+    clubs = new_goal("roles.union_committee", "clubs", levels=["club"])
     with added_goals(clubs, new_goal("conversations", "twin"), *map(new_goal, expected)):
         goals = board(metrics, "north", 2025)
     assert {key: goals[key].value for key in expected} == expected
@@ -99,7 +99,7 @@ def test_added_goals_show_history_from_existing_counters(metrics: Metrics) -> No
 def test_every_counter_has_board_series_and_report(metrics: Metrics) -> None:
     count(metrics, {"members": 3}, TODAY)
     goals = [
-        new_goal(each, main=True, levels=["branch"] if each.startswith("posts.") else [])
+        new_goal(each, main=True, levels=["branch"] if each.startswith("roles.") else [])
         for each in available_counts(PROGRAMME)
     ]
     with added_goals(*goals), metrics.database.read_only() as session:
@@ -134,7 +134,7 @@ def test_goal_is_on_board_only_in_its_years(metrics: Metrics) -> None:
         ("left", {"baseline": 100}, "SE", 80),
         ("obligations.welcome_call", {"target": 0.9}, "1001", 0.9),
         ("panel.voice_matters", {}, "SE", 0.25),
-        ("posts.treasurer", {"levels": ["district", "branch"]}, "north", 2),
+        ("roles.treasurer", {"levels": ["district", "branch"]}, "north", 2),
     ],
 )
 def test_default_target_is_absent_in_year_without_target(

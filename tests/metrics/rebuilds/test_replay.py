@@ -94,12 +94,12 @@ def publish_facts(metrics: Metrics, count: int, seed: int) -> None:
 def publish_tasks(metrics: Metrics, rng: random.Random) -> None:
     """Publish random events about officer roles, training offers and commitments."""
     feed, member = metrics.feeds["membership"], str(UUID(int=rng.randrange(20)))
-    for role in ("union_leader", "elected_post"):
-        task = {"assignment_id": str(uuid4()), "member_id": member, "role": role}
+    for role in ("union_leader", "elected_office"):
+        task = {"role_id": str(uuid4()), "member_id": member, "role": role}
         task["unit"] = rng.choice(UNITS)
-        feed.publish("assignment_started", {**task, "started_on": day(rng)})
+        feed.publish("role_started", {**task, "started_on": day(rng)})
         if rng.random() < 0.5:
-            feed.publish("assignment_ended", {**task, "ended_on": day(rng)})
+            feed.publish("role_ended", {**task, "ended_on": day(rng)})
     done = {"unit": rng.choice(UNITS), "key": "campaign.run", "fulfilled_on": day(rng)}
     feed.publish("commitment_fulfilled", done)
     base = {"obligation_id": str(uuid4()), "member_id": member, "unit": "1001", "version": 2}

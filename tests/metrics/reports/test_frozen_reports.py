@@ -54,7 +54,7 @@ def test_frozen_report_is_unaffected_by_later_events(system: System) -> None:
     assert first["checksum"] == checksum_of(first["content"])
     draft = system.call("GET", "metrics", "/annual-report?unit=1280&year=2023").json()
     party = system.call("GET", "metrics", "/annual-report").json()["name"]
-    draft["frozen_by"] = {"posts": [], "unit_name": party}
+    draft["frozen_by"] = {"roles": [], "unit_name": party}
     assert first["content"] == {**draft, "lagging": first["content"]["lagging"]}
     after = log_conversations(system)
     assert post_frozen_report(system, 200, id=first["id"]) == first

@@ -93,7 +93,7 @@ def test_no_branch_is_behind_on_2_january() -> None:
     assert board(NEW_YEAR).value("local_activities", "SE", 2027) == 1
 
 
-def test_results_follow_from_posts_and_doors() -> None:
+def test_results_follow_from_roles_and_doors() -> None:
     def per_member(key: str, profile: profiles.Profile) -> float:
         branches = [each for each in plan_of(CHRISTMAS).branches if each.profile == profile]
         total = sum(board(CHRISTMAS).value(key, each.code, 2026) or 0 for each in branches)
@@ -124,10 +124,10 @@ def test_demo_branch_has_things_to_do(today: date) -> None:
     assert all("email" in each for each in own if (today - each["joined_on"]).days > 180)
 
 
-def test_posts_to_try_are_filled_in_first_stages() -> None:
+def test_roles_to_try_are_filled_in_first_stages() -> None:
     first = [fact for stage in story.stages(plan_of(SUMMER, 0.0005))[:3] for fact in stage.facts]
-    posts = {(r.body["role"], r.body["unit"]) for r in requests_of(first) if "role" in r.body}
-    assert {role for role, _ in set(DEMO_ROLES) - posts} == {"member", "volunteer"}
+    roles = {(r.body["role"], r.body["unit"]) for r in requests_of(first) if "role" in r.body}
+    assert {role for role, _ in set(DEMO_ROLES) - roles} == {"member", "volunteer"}
 
 
 def test_later_run_adds_facts_and_changes_none() -> None:
@@ -157,7 +157,7 @@ def test_every_text_has_english() -> None:
     def texts() -> Iterator[Any]:
         yield PARTY_NAME
         for request in requests_of(first_run(CHRISTMAS)):
-            fields = {"post", "reason"} if request.path == "/me/nominees" else TEXT_FIELDS
+            fields = {"role", "reason"} if request.path == "/me/nominees" else TEXT_FIELDS
             goals: Any = request.body.get("goals", ())
             yield from (goal["baseline"]["source"] for goal in goals)
             for field in fields & request.body.keys() if request.path not in PEOPLE else ():

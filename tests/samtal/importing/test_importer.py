@@ -243,18 +243,18 @@ def test_unreadable_file_names_the_option_that_helps(running: Running) -> None:
 
 @pytest.mark.long
 def test_untidy_register_gets_in_with_printed_answers(running: Running) -> None:
-    refused = run_import(running, "members", REGISTER, "--answer", "posts=all", ok=False)
+    refused = run_import(running, "members", REGISTER, "--answer", "roles=all", ok=False)
     assert "Choose one of: add, invite, skip." in refused[-1]
 
     lines = run_import(running, "members", REGISTER)
 
-    assert "  Add, but do not invite yet. Otherwise: --answer 'posts=invite|skip'" in lines
+    assert "  Add, but do not invite yet. Otherwise: --answer 'roles=invite|skip'" in lines
     assert "register.xlsx: 300 created, 0 changed, 0 ended, 0 rejected, 0 unchanged" in lines
-    posts = running.call("GET", "membership", "/assignments?unit=1281&own=true&role=chair")
-    assert len(posts.json()["items"]) == 1
+    roles = running.call("GET", "membership", "/roles?unit=1281&own=true&role=chair")
+    assert len(roles.json()["items"]) == 1
 
 
-def test_script_ends_no_membership_and_opens_no_post_unasked(
+def test_script_ends_no_membership_and_opens_no_role_unasked(
     running: Running, tmp_path: Path
 ) -> None:
     path, header = tmp_path / "month.csv", "Medlemsnr;Namn;Kommun;Status;Uppdrag"
@@ -265,7 +265,7 @@ def test_script_ends_no_membership_and_opens_no_post_unasked(
     with patch("samtal.importing.cli.has_single_sign_on", return_value=True):
         lines = run_import(running, "members", path, ok=False)
         assert "month.csv: 1 created, 0 changed, 0 ended, 0 rejected, 2 unchanged" in lines
-        lines = run_import(running, "members", path, "--ended", 1, "--answer", "posts=add")
+        lines = run_import(running, "members", path, "--ended", 1, "--answer", "roles=add")
     assert "month.csv: 0 created, 1 changed, 1 ended, 0 rejected, 1 unchanged" in lines
 
 

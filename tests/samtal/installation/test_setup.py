@@ -41,8 +41,8 @@ def token_in(output: str) -> str:
     return output.strip().partition("/start#i=")[2]
 
 
-def posts_of(system: System, member: Member) -> list[str]:
-    path = f"/assignments?unit=SE&member_id={member.member_id}"
+def roles_of(system: System, member: Member) -> list[str]:
+    path = f"/roles?unit=SE&member_id={member.member_id}"
     return [each["role"] for each in ok(system.call("GET", "membership", path))["items"]]
 
 
@@ -83,8 +83,8 @@ def test_later_import_recognises_the_first_chair(embedded: System, tmp_path: Pat
     assert (member["id"], member["joined_on"]) == (member_id, "1998-05-04")
     eventually(lambda: count("members_total", "2463", year) == 1, "the correction is counted")
     assert count("members_total", "2039", year) == count("members_recruited", "2463", year) == 0
-    posts = ok(browser.post("/access/me/token", {}))["posts"]
-    assert [(each["role"], each["unit"], each["is_open"]) for each in posts] == [
+    roles = ok(browser.post("/access/me/token", {}))["roles"]
+    assert [(each["role"], each["unit"], each["is_open"]) for each in roles] == [
         ("chair", "SE", True)
     ]
 
@@ -101,7 +101,7 @@ def test_second_run_asks_then_ends_passkeys_and_sessions(embedded: System) -> No
     assert chair.post("/access/me/token", {}).status_code == 401
     assert chair.use_passkey().status_code == 404
     ok(chair.accept(token))
-    assert posts_of(embedded, chair) == ["chair"]
+    assert roles_of(embedded, chair) == ["chair"]
     (annual_plan,) = ok(embedded.call("GET", "campaign", "/annual-plans?unit=1280"))["items"]
     assert annual_plan["published_at"]
 
@@ -117,19 +117,19 @@ def test_address_that_may_be_somebody_elses_is_refused(embedded: System, reason:
     result = answer(embedded, "Kim Öst", member.email, "y")
     assert (result.exit_code, token_in(result.stdout)) == (1, "")
     assert reason in result.stderr
-    assert posts_of(embedded, member) == []
+    assert roles_of(embedded, member) == []
 
 
 @pytest.mark.long
 def test_namesake_with_another_address_is_chair_only_if_confirmed(embedded: System) -> None:
     member = Member(embedded, name="Tyra Namnlik")
     assert answer(embedded, member.name, f"a{member.email}", "Malmö", "n").exit_code == 0
-    assert posts_of(embedded, member) == []
+    assert roles_of(embedded, member) == []
     member = Member(embedded, name="Tuva Namnlik")
     result = answer(embedded, member.name, f"a{member.email}", "Malmö", "y")
     ok(member.accept(token_in(result.stdout)))
     assert ok(member.call("GET", "membership", "/me"))["email"] == f"a{member.email}"
-    assert posts_of(embedded, member) == ["chair"]
+    assert roles_of(embedded, member) == ["chair"]
 
 
 @pytest.fixture

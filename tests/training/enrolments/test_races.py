@@ -151,9 +151,9 @@ def test_concurrent_merge_and_enrolment_keep_only_one_seat(race_database: Databa
     assert stored_states(race_database, session_id) == {BO: "enrolled", None: "withdrawn"}
 
 
-@pytest.mark.parametrize("post_first", [True, False])
+@pytest.mark.parametrize("office_first", [True, False])
 def test_leader_education_is_fulfilled_if_completion_races_with_election(
-    race_database: Database, post_first: bool
+    race_database: Database, office_first: bool
 ) -> None:
     with race_database.transaction() as session:
         tree = units.load_tree(session)
@@ -170,7 +170,7 @@ def test_leader_education_is_fulfilled_if_completion_races_with_election(
     def elect(session: Session) -> None:
         deliver(session, [elected(NOW.date(), uuid4(), ANNA)])
 
-    during(race_database, *((elect, complete) if post_first else (complete, elect))).result()
+    during(race_database, *((elect, complete) if office_first else (complete, elect))).result()
 
     with race_database.read_only() as session:
         assert get_obligation(session, "leader_education", ANNA).status == "met"

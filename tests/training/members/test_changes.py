@@ -27,8 +27,8 @@ from tests.training.factories import (
 )
 
 JOINED = date(2026, 1, 31)
-POST = UUID("33333333-3333-4333-8333-333333333333")
-ANOTHER_POST = UUID("44444444-4444-4444-8444-444444444444")
+OFFICE = UUID("33333333-3333-4333-8333-333333333333")
+ANOTHER_OFFICE = UUID("44444444-4444-4444-8444-444444444444")
 LEADERS = "leader_education"
 
 
@@ -83,7 +83,7 @@ def test_same_day_transfers_are_ordered_by_event_id(session: Session) -> None:
 def test_member_elected_twice_gets_one_leader_education_obligation(
     session: Session,
 ) -> None:
-    deliver(session, [elected(date(2026, 2, 1), POST), elected(date(2026, 3, 1), ANOTHER_POST)])
+    deliver(session, [elected(date(2026, 2, 1), OFFICE), elected(date(2026, 3, 1), ANOTHER_OFFICE)])
 
     owed = get_obligation(session, LEADERS)
     assert (owed.opened_on, owed.due_on, owed.status) == (date(2026, 2, 1), None, "open")
@@ -92,14 +92,14 @@ def test_member_elected_twice_gets_one_leader_education_obligation(
 
 
 def test_imported_veteran_is_owed_no_leader_education(session: Session) -> None:
-    event = elected(date(2026, 2, 1), POST)
+    event = elected(date(2026, 2, 1), OFFICE)
     deliver(session, [event._replace(data=replace(event.data, veteran=True))])
 
     assert obligation_statuses(session) == {}
 
 
 def test_non_elected_role_needs_no_leader_education(session: Session) -> None:
-    deliver(session, [elected(date(2026, 2, 1), POST, role="welcome_officer")])
+    deliver(session, [elected(date(2026, 2, 1), OFFICE, role="welcome_officer")])
 
     assert obligation_statuses(session) == {}
 
@@ -107,10 +107,10 @@ def test_non_elected_role_needs_no_leader_education(session: Session) -> None:
 def test_leader_education_stays_open_only_while_member_holds_office(
     session: Session,
 ) -> None:
-    deliver(session, [elected(date(2026, 2, 1), POST), elected(date(2026, 2, 1), ANOTHER_POST)])
-    deliver(session, [resigned(date(2026, 4, 1), POST)])
+    deliver(session, [elected(date(2026, 2, 1), OFFICE), elected(date(2026, 2, 1), ANOTHER_OFFICE)])
+    deliver(session, [resigned(date(2026, 4, 1), OFFICE)])
     assert obligation_statuses(session) == {LEADERS: "open"}
-    deliver(session, [resigned(date(2026, 5, 1), ANOTHER_POST)])
+    deliver(session, [resigned(date(2026, 5, 1), ANOTHER_OFFICE)])
     assert obligation_statuses(session) == {LEADERS: "cancelled"}
     third = UUID("55555555-5555-4555-8555-555555555555")
     deliver(session, [elected(date(2026, 9, 1), third, unit="skane")])
@@ -121,32 +121,32 @@ def test_leader_education_stays_open_only_while_member_holds_office(
 
 
 def test_out_of_order_resignation_still_cancels_leader_education(session: Session) -> None:
-    deliver(session, [resigned(date(2026, 4, 1), POST)])
+    deliver(session, [resigned(date(2026, 4, 1), OFFICE)])
     assert obligation_statuses(session) == {}
-    deliver(session, [elected(date(2026, 2, 1), POST)])
+    deliver(session, [elected(date(2026, 2, 1), OFFICE)])
 
     assert obligation_statuses(session) == {LEADERS: "cancelled"}
 
 
 def test_fulfilled_leader_education_is_not_reopened_on_reelection(session: Session) -> None:
-    deliver(session, [elected(date(2026, 2, 1), POST)])
+    deliver(session, [elected(date(2026, 2, 1), OFFICE)])
     offer_training(session, date(2026, 3, 1), LEADERS)
-    deliver(session, [resigned(date(2026, 4, 1), POST), elected(date(2026, 5, 1), ANOTHER_POST)])
+    deliver(session, [resigned(date(2026, 4, 1), OFFICE), elected(date(2026, 5, 1), ANOTHER_OFFICE)])
 
     assert obligation_statuses(session) == {LEADERS: "met"}
 
 
 def test_leaving_party_does_not_cancel_leader_education(session: Session) -> None:
-    deliver(session, [left(date(2026, 6, 1)), elected(date(2026, 2, 1), POST)])
+    deliver(session, [left(date(2026, 6, 1)), elected(date(2026, 2, 1), OFFICE)])
 
     assert obligation_statuses(session) == {LEADERS: "open"}
 
 
 def test_merge_moves_leader_education_to_surviving_member(session: Session) -> None:
-    deliver(session, [elected(date(2026, 2, 1), POST)])
+    deliver(session, [elected(date(2026, 2, 1), OFFICE)])
     deliver(session, [merged()])
 
     assert obligation_statuses(session) == {LEADERS: "cancelled"}
     assert obligation_statuses(session, OTHER) == {LEADERS: "open"}
-    deliver(session, [resigned(date(2026, 7, 1), POST)])
+    deliver(session, [resigned(date(2026, 7, 1), OFFICE)])
     assert obligation_statuses(session, OTHER) == {LEADERS: "cancelled"}

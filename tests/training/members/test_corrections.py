@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.events.event import Event
-from infra.domain.organisation.assignments import AssignmentData
+from infra.domain.organisation.held_roles import RoleData
 from infra.domain.organisation.merges import MergeData
 from infra.domain.tree import Tree
 from infra.validation.schema import from_attributes
@@ -35,7 +35,7 @@ from tests.training.factories import (
 )
 
 JOINED, LEFT = date(2026, 1, 31), date(2026, 2, 20)
-POST = UUID("33333333-3333-4333-8333-333333333333")
+OFFICE = UUID("33333333-3333-4333-8333-333333333333")
 OPEN = {INTRODUCTION: "open", EDUCATION: "open"}
 
 
@@ -117,7 +117,7 @@ def test_correcting_departure_date_does_not_restore_enrolment(session: Session, 
 
 
 def test_obligations_are_restored_when_merge_is_voided(session: Session, tree: Tree) -> None:
-    deliver(session, [joined(JOINED), joined(JOINED, OTHER), elected(JOINED, POST)])
+    deliver(session, [joined(JOINED), joined(JOINED, OTHER), elected(JOINED, OFFICE)])
     offer_training(session, date(2026, 2, 1))
     course = factories.course(session, tree)
     course_session = factories.plan_day(session, tree, course, clock.today() + timedelta(days=20))
@@ -135,11 +135,11 @@ def test_obligations_are_restored_when_merge_is_voided(session: Session, tree: T
 
 
 def test_voiding_elected_role_cancels_leader_education(session: Session) -> None:
-    post = elected(JOINED, POST)
-    deliver(session, [post, resigned(LEFT, POST)])
-    void = from_attributes(AssignmentData, post.data, revision=1)
+    office = elected(JOINED, OFFICE)
+    deliver(session, [office, resigned(LEFT, OFFICE)])
+    void = from_attributes(RoleData, office.data, revision=1)
 
-    deliver(session, [membership_event("assignment_voided", void)])
+    deliver(session, [membership_event("role_voided", void)])
     assert obligation_statuses(session) == {"leader_education": "cancelled"}
-    deliver(session, [revised(post)])
+    deliver(session, [revised(office)])
     assert obligation_statuses(session) == {"leader_education": "open"}

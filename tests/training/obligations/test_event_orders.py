@@ -12,7 +12,7 @@ from infra.database import Database
 from infra.events.event import Event
 from infra.events.outbox import OutboxRow
 from services.training.known_members import KnownMember, MembershipEnd, MergedMember, Transfer
-from services.training.obligations.elected_posts import ElectedPost
+from services.training.obligations.elected_offices import ElectedOffice
 from services.training.obligations.models import Obligation
 from services.training.obligations.records import Offer
 from tests.support.example_counts import tried
@@ -121,11 +121,11 @@ def member_histories(draw: st.DrawFn) -> list[Event[object]]:
                 unit = draw(st.sampled_from(["1281", "0180"]))
                 events.append(transferred(day, unit, member, number=10 * place + move))
             for number in range(draw(st.integers(0, 2))):
-                post = uuid5(member, f"{place}/{number}")
+                office = uuid5(member, f"{place}/{number}")
                 unit = draw(st.sampled_from(["1280", "skane"]))
-                events.append(elected(day, post, member, unit=unit))
+                events.append(elected(day, office, member, unit=unit))
                 if draw(st.booleans()):
-                    events.append(resigned(day + timedelta(days=9), post, member, unit=unit))
+                    events.append(resigned(day + timedelta(days=9), office, member, unit=unit))
             if draw(st.booleans()):
                 break
             day += timedelta(days=draw(st.integers(10, 50)))
@@ -172,7 +172,7 @@ def final_state(
             KnownMember,
             MergedMember,
             Transfer,
-            ElectedPost,
+            ElectedOffice,
             Offer,
             OutboxRow,
         ):

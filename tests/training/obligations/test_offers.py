@@ -164,10 +164,10 @@ def test_former_member_cannot_be_offered_training(session: Session, met_before: 
 
 
 def test_leader_education_cannot_be_offered_after_resignation(session: Session) -> None:
-    post = uuid4()
-    deliver(session, [joined(JOINED), elected(JOINED, post)])
+    office = uuid4()
+    deliver(session, [joined(JOINED), elected(JOINED, office)])
     record_offer(session, everywhere, offer_request(DUE, "leader_education"))
-    deliver(session, [resigned(LATE, post), left(LATE)])
+    deliver(session, [resigned(LATE, office), left(LATE)])
     with pytest.raises(Conflict):
         record_offer(session, everywhere, offer_request(LATE, "leader_education"))
     assert obligation_statuses(session)["leader_education"] == "met"

@@ -24,7 +24,7 @@ const programme = {
   guides: [],
   obligations: {},
   levels: { branch: { the: { sv: "arbetarekommunen", en: "the branch" } } },
-  posts: {
+  roles: {
     chair: { name: { sv: "ordförande" }, areas: ["leadership", "fees"] },
     treasurer: { name: { sv: "kassör" }, areas: ["fees"] },
   },

@@ -44,6 +44,6 @@ test("compareTexts sorts Swedish letters and numbers", () => {
 });
 
 test("translator inserts the programme's names, but not into values", () => {
-  const named = translator({ ask: "{Branch.the} och {post.fees}: {name}" });
+  const named = translator({ ask: "{Branch.the} och {role.fees}: {name}" });
   assert.equal(named("ask", { name: "{branch.the}" }), "Arbetarekommunen och kassör: {branch.the}");
 });

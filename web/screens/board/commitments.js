@@ -1,4 +1,4 @@
-/** `/posts/commitments`: a unit's commitments in one year: those that are left, then those that are done. */
+/** `/roles/commitments`: a unit's commitments in one year: those that are left, then those that are done. */
 
 /** @import { Screen } from "../../types.js" */
 import { get, post } from "../../api/client.js";
@@ -73,7 +73,7 @@ function progress(all) {
 /** Starts to load this year's commitments, and returns the function that sums them up. @param {string} unit */
 export function commitmentsCard(unit) {
   const own = load(async () => (programme.has_commitments ? readOwn(unit, thisYear()) : []));
-  const actions = button(t("plan.see_commitments"), addressOf("/posts/commitments"));
+  const actions = button(t("plan.see_commitments"), addressOf("/roles/commitments"));
   const title = `${t("plan.commitments")} ${thisYear()}`;
   return () => (own.error || own.value?.length ? card({ title, actions }, part(own, progress)) : nothing);
 }
@@ -89,7 +89,7 @@ export default function commitments({ session, unit: { code: unit }, query }) {
     isCurrent: each === year,
   }));
   const back = session.scopes.includes("membership:appoint")
-    ? { label: t("place.board"), address: addressOf("/posts") }
+    ? { label: t("place.board"), address: addressOf("/roles") }
     : { label: t("plan.title"), address: addressOf("/plan") };
 
   /**

@@ -1,4 +1,4 @@
-/** `/guides`: what each post, task and campaign method involves. Head office writes them. */
+/** `/guides`: what each role, task and campaign method involves. Head office writes them. */
 
 /** @import { Context, Screen } from "../../types.js" */
 import { getAll, put } from "../../api/client.js";
@@ -13,7 +13,7 @@ import { t } from "../../texts/app/index.js";
 import { compareTexts, formatDay } from "../../texts/formats.js";
 import { translate } from "../../texts/language.js";
 import { byLanguage, inLanguage } from "../../texts/names.js";
-import { areasOf, POSTS } from "../../texts/posts.js";
+import { responsibilitiesOf, ROLES } from "../../texts/roles.js";
 import { programme } from "../../texts/programme.js";
 
 /** @typedef {Campaign["GuideResponse"]} Guide */
@@ -67,12 +67,12 @@ function guidePage({ session }, guide) {
 }
 
 /**
- * The guides of the reader's own posts come first.
+ * The guides of the reader's own roles come first.
  * @param {Context} context
  * @param {Guide[]} guides
  */
 function guideLists({ session }, guides) {
-  const isOwn = (/** @type {Guide} */ guide) => session.posts.some((post) => post.role === guide.word);
+  const isOwn = (/** @type {Guide} */ guide) => session.roles.some((each) => each.role === guide.word);
   const sorted = [...guides].sort(
     (a, b) => Number(isOwn(b)) - Number(isOwn(a)) || compareTexts(titleOf(a), titleOf(b)),
   );
@@ -82,16 +82,16 @@ function guideLists({ session }, guides) {
     end: isOwn(guide) && tag(t("guides.own"), "info"),
   });
   const methods = sorted.filter(({ word }) => METHODS.includes(word));
-  const posts = sorted.filter((guide) => !methods.includes(guide));
+  const roles = sorted.filter((guide) => !methods.includes(guide));
   return html`<div class="split">
-    ${posts.length ? card({ title: t("guides.posts", { count: posts.length }) }, rows(posts.map(row))) : nothing}
+    ${roles.length ? card({ title: t("guides.roles", { count: roles.length }) }, rows(roles.map(row))) : nothing}
     ${methods.length ? card({ title: t("guides.methods", { count: methods.length }) }, rows(methods.map(row))) : nothing}</div>`;
 }
 
-/** An area has the guide of the post that does least besides. @param {string} name An area, or a guide's key. */
+/** A responsibility has the guide of the role that does least besides. @param {string} name A responsibility, or a guide's key. */
 const guideFor = (name) =>
-  POSTS.filter((post) => programme.posts[post]?.areas.includes(name)).sort(
-    (a, b) => areasOf(a).length - areasOf(b).length,
+  ROLES.filter((role) => programme.roles[role]?.responsibilities.includes(name)).sort(
+    (a, b) => responsibilitiesOf(a).length - responsibilitiesOf(b).length,
   )[0] ?? name;
 
 /** @type {Screen} */

@@ -1,4 +1,4 @@
-/** `/posts/log`: what was done with posts, passkeys and personal data in a unit and below. */
+/** `/roles/log`: what was done with roles, passkeys and personal data in a unit and below. */
 
 /** @import { Screen } from "../../types.js" */
 import { get } from "../../api/client.js";
@@ -7,19 +7,19 @@ import { html, nothing } from "../../parts/html.js";
 import { card, empty, page, tag } from "../../parts/layout.js";
 import { loadPages, part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
-import { placeName } from "../../subjects/posts/holders.js";
+import { placeName } from "../../subjects/roles/holders.js";
 import { t } from "../../texts/app/index.js";
 import { capitalise, formatInstant } from "../../texts/formats.js";
-import { postName } from "../../texts/posts.js";
+import { roleInSentence } from "../../texts/roles.js";
 
 /** @typedef {Membership["AuditResponse"]} Entry */
 
 /** @param {Entry} entry */
-function sentence({ kind, unit, unit_name, post, connection, member_name, actor }) {
+function sentence({ kind, unit, unit_name, role, connection, member_name, actor }) {
   const isLargeRead = kind === "reading_limit_passed";
   const text = t(`log.kind.${kind}`, {
     name: (isLargeRead ? actor?.name : member_name) ?? t(isLargeRead ? "log.somebody" : "log.member"),
-    post: postName(post ?? ""),
+    role: roleInSentence(role ?? ""),
     connection: connection ?? "",
     unit: placeName({ code: unit, name: unit_name ?? unit }),
   });
@@ -30,7 +30,7 @@ function sentence({ kind, unit, unit_name, post, connection, member_name, actor 
 function actorCell({ actor, who }) {
   if (!actor && who.startsWith("service:")) return "Samtal";
   if (!actor) return html`${t("log.system")}<small class="detail">${who}</small>`;
-  const details = [...actor.posts.map(postName), actor.unit_name].filter(Boolean).join(", ");
+  const details = [...actor.roles.map(roleInSentence), actor.unit_name].filter(Boolean).join(", ");
   return html`${actor.name ?? capitalise(t("log.member"))}<small class="detail">${capitalise(details)}</small>`;
 }
 
@@ -48,7 +48,7 @@ export default function log({ unit }) {
       { label: t("log.when"), cell: ({ at }) => formatInstant(at) },
     ],
   });
-  const back = { label: t("place.board"), address: addressOf("/posts") };
+  const back = { label: t("place.board"), address: addressOf("/roles") };
   return () =>
     page(
       { title: t("log.title"), subtitle: t("log.about", { unit: placeName(unit) }), back },

@@ -3,17 +3,17 @@
 /** @import { ApiError } from "../../api/requests.js" */
 /** @import { listsScreen } from "./sections.js" */
 /** @import { Column } from "../../parts/table.js" */
-/** @import { Place } from "../../subjects/posts/holders.js" */
+/** @import { Place } from "../../subjects/roles/holders.js" */
 import { get, post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
 import { button, tag } from "../../parts/layout.js";
 import { moreMenu } from "../../parts/menus.js";
 import { act, askAndAct } from "../../parts/notice.js";
 import { pickMember } from "../../parts/pickers.js";
-import { dayCell, PURPOSES, personLink, shown, withUnit } from "../../subjects/posts/cells.js";
+import { dayCell, PURPOSES, personLink, shown, withUnit } from "../../subjects/roles/cells.js";
 import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
-import { addTo, endMenu } from "./assignments.js";
+import { addTo, endMenu } from "./held_roles.js";
 import { pagedList } from "./sections.js";
 
 /** @typedef {Membership["ListedMentor"]} Mentor */
@@ -62,7 +62,7 @@ const menteeColumns = (unit) => [
   { label: t("tasks.since"), cell: (each) => dayCell(each.started_on) },
   {
     cell: (each) =>
-      moreMenu([button(t("posts.end"), () => askToEnd(each), { isDestructive: true })], shown(each.mentee_name)),
+      moreMenu([button(t("roles.end"), () => askToEnd(each), { isDestructive: true })], shown(each.mentee_name)),
   },
 ];
 
@@ -84,7 +84,7 @@ const end = (mentorship_id, ended_on) =>
 /** @param {ApiError} error */
 function explainRefusal({ errors }) {
   if (errors.mentor_id) return t("mentors.refused.mentor");
-  return errors.mentee_id ? t("posts.refused.not_member") : undefined;
+  return errors.mentee_id ? t("roles.refused.not_member") : undefined;
 }
 
 /** @param {Mentor} mentor */
@@ -107,7 +107,7 @@ function askToEnd({ id, mentor_name, mentee_name }) {
   const question = {
     title: t("mentors.end_title"),
     consequence: t("mentors.end_about", words),
-    action: t("posts.end"),
+    action: t("roles.end"),
   };
   return askAndAct(question, async () => {
     await end(id, today());

@@ -1,9 +1,9 @@
-/** `/posts/nominations`: who is nominated, mandates that end, who will stand, and who is elected today. */
+/** `/roles/nominations`: who is nominated, mandates that end, who will stand, and who is elected today. */
 
 /** @import { Screen } from "../../types.js" */
 /** @import { Resource } from "../../parts/loading.js" */
 /** @import { Column } from "../../parts/table.js" */
-/** @import { Place, Seat } from "../../subjects/posts/holders.js" */
+/** @import { Place, Seat } from "../../subjects/roles/holders.js" */
 /** @import { ListView } from "./sections.js" */
 import { get } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
@@ -12,18 +12,18 @@ import { openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card, countLink, facts, rows, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
-import { dayCell, labelsOf, PURPOSES, personLink, readWords, shown, withUnit } from "../../subjects/posts/cells.js";
-import { isOnBoard, readOwnSeats, seatTitle } from "../../subjects/posts/holders.js";
+import { dayCell, labelsOf, PURPOSES, personLink, readWords, shown, withUnit } from "../../subjects/roles/cells.js";
+import { isOnBoard, readOwnSeats, seatTitle } from "../../subjects/roles/holders.js";
 import { t } from "../../texts/app/index.js";
 import { firstDay, formatNumber, formatShare, today } from "../../texts/formats.js";
 import { isInUse } from "../../texts/programme.js";
-import { chooseMember, endMenu, start } from "./assignments.js";
+import { chooseMember, endMenu, start } from "./held_roles.js";
 import { contactCell, nominees } from "./nominees.js";
 import { listsScreen, pagedList } from "./sections.js";
 import { addWilling, willingColumns } from "./willing.js";
 
 /** @typedef {Membership["NominationsResponse"]} Summary */
-/** @typedef {Membership["Mandate"] | Membership["ListedAssignment"]} Mandate */
+/** @typedef {Membership["Mandate"] | Membership["ListedRole"]} Mandate */
 
 const purpose = PURPOSES.nominations;
 const SPHERES = /** @type {const} */ (["party", "off_board", "public"]);
@@ -38,7 +38,7 @@ export default function nominations(context) {
   const summary = load(() => get("/membership/nominations", { query: { unit: unit.code, limit: 1 } }));
   const look = /** @type {const} */ ({ variant: "primary", icon: "plus" });
   const elect = canAppoint && button(t("nominations.elect"), () => recordElection(unit), look);
-  const propose = canAppoint && button(t("tasks.add.posts"), () => addWilling(unit, "posts", purpose), look);
+  const propose = canAppoint && button(t("tasks.add.offices"), () => addWilling(unit, "offices", purpose), look);
   return listsScreen(
     context,
     t("nominations.title"),
@@ -50,7 +50,7 @@ export default function nominations(context) {
         actions: propose,
       },
       { name: "ending_mandates", open: () => endingMandates(unit, canAppoint), actions: elect },
-      { name: "elected_posts", open: () => electedPosts(unit, canAppoint), actions: elect },
+      { name: "elected_offices", open: () => electedOffices(unit, canAppoint), actions: elect },
     ],
     () => html`${board()}${card({ title: t("nominations.holders") }, part(summary, holderFacts))}`,
   );
@@ -62,11 +62,11 @@ function boardCard(unit) {
   /** @param {Seat} seat */
   const row = (seat) => ({
     title: seatTitle(seat),
-    end: seat.holder ? shown(seat.holder.contact?.name) : tag(t("posts.vacant")),
+    end: seat.holder ? shown(seat.holder.contact?.name) : tag(t("roles.vacant")),
   });
   return () =>
     card(
-      { title: t("posts.own") },
+      { title: t("roles.own") },
       part(seats, (all) => rows(all.map(row))),
     );
 }
@@ -94,11 +94,11 @@ const nameOf = (mandate) => ("role" in mandate ? mandate.contact?.name : mandate
 
 /** @type {(unit: Place, canEnd: boolean) => Column<Mandate>[]} */
 const mandateColumns = (unit, canEnd) => [
-  { label: t("posts.who"), cell: (each) => personLink(each.member_id, nameOf(each)) },
-  { label: t("posts.post"), cell: (each) => withUnit(each.title, each.unit, unit) },
+  { label: t("roles.who"), cell: (each) => personLink(each.member_id, nameOf(each)) },
+  { label: t("roles.role"), cell: (each) => withUnit(each.title, each.unit, unit) },
   { label: t("nominations.sphere"), cell: ({ sphere }) => sphere && t(`nominations.sphere.${sphere}`) },
   { label: t("nominations.until"), cell: (each) => dayCell(each.mandate_until) },
-  { cell: (each) => canEnd && endMenu({ ...each, role: "elected_post" }, nameOf(each)) },
+  { cell: (each) => canEnd && endMenu({ ...each, role: "elected_office" }, nameOf(each)) },
 ];
 
 /** @type {(unit: Place, canEnd: boolean) => ListView} */
@@ -110,11 +110,11 @@ const endingMandates = (unit, canEnd) =>
   );
 
 /** @type {(unit: Place, canEnd: boolean) => ListView} */
-function electedPosts(unit, canEnd) {
-  const filter = /** @type {const} */ ({ unit: unit.code, role: "elected_post", open: true });
+function electedOffices(unit, canEnd) {
+  const filter = /** @type {const} */ ({ unit: unit.code, role: "elected_office", open: true });
   return pagedList(
-    "elected_posts",
-    (paging) => get("/membership/assignments", { query: { ...filter, ...paging }, purpose }),
+    "elected_offices",
+    (paging) => get("/membership/roles", { query: { ...filter, ...paging }, purpose }),
     mandateColumns(unit, canEnd),
   );
 }
@@ -130,7 +130,7 @@ function candidates(unit, competence, summary, canChange) {
   const columns = willingColumns(unit);
   const contact = { label: t("nominees.contact"), cell: contactCell };
   const words = load(() => readWords("competence"));
-  const filter = { unit: unit.code, posts: true, competence: competence ?? undefined };
+  const filter = { unit: unit.code, offices: true, competence: competence ?? undefined };
   const list = pagedList(
     "candidates",
     (paging) => get("/membership/willing-members", { query: { ...filter, ...paging }, purpose }),
@@ -158,13 +158,13 @@ async function recordElection(unit) {
   const member = await chooseMember(t("nominations.elect"), unit, purpose);
   if (!member) return;
   const { name } = member.contact;
-  const seat = /** @type {const} */ ({ id: newId(), member_id: member.id, unit: unit.code, role: "elected_post" });
+  const seat = /** @type {const} */ ({ id: newId(), member_id: member.id, unit: unit.code, role: "elected_office" });
   const spheres = SPHERES.map((value) => ({ value, label: t(`nominations.sphere.${value}`) }));
   const title = { maxLength: 80, hint: t("nominations.title_hint"), invalid: t("tasks.no_contact") };
   await openForm({
     title: t("nominations.elect_title", { name: shown(name) }),
     fields: (f) => html`
-      ${f.input("title", t("posts.post"), title)}
+      ${f.input("title", t("roles.role"), title)}
       ${f.choices("sphere", t("nominations.sphere"), spheres, {})}
       ${f.input("started_on", t("nominations.from"), { type: "date", value: today(), min: firstDay(member.joined_on), max: today() })}
       ${f.input("mandate_until", t("nominations.until"), { type: "date", isOptional: true, invalid: t("nominations.until_invalid") })}

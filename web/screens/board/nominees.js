@@ -7,7 +7,7 @@ import { button, phoneLink } from "../../parts/layout.js";
 import { moreMenu } from "../../parts/menus.js";
 import { askAndAct } from "../../parts/notice.js";
 import { pickByName } from "../../parts/pickers.js";
-import { PURPOSES, personLink, shown } from "../../subjects/posts/cells.js";
+import { PURPOSES, personLink, shown } from "../../subjects/roles/cells.js";
 import { t } from "../../texts/app/index.js";
 import { formatDay } from "../../texts/formats.js";
 import { pagedList } from "./sections.js";
@@ -59,7 +59,7 @@ const nameCell = ({ name, nominee_id, contact }) =>
   nominee_id && contact ? personLink(nominee_id, contact.name) : name;
 
 /** @param {Nomination} each */
-const postCell = (each) => html`${each.post}
+const roleCell = (each) => html`${each.role}
   ${each.reason ? html`<small class="detail anywhere">${each.reason}</small>` : nothing}`;
 
 /** @param {Nomination} each */
@@ -80,8 +80,8 @@ export function nominees({ session, unit }) {
     "nominees",
     (paging) => get("/membership/nominees", { query: { unit: unit.code, ...paging }, purpose }),
     [
-      { label: t("posts.who"), cell: nameCell },
-      { label: t("posts.post"), cell: postCell },
+      { label: t("roles.who"), cell: nameCell },
+      { label: t("roles.role"), cell: roleCell },
       { label: t("nominees.by"), cell: nominatorCell },
       { label: t("nominees.contact"), cell: contactOrMatch },
       {

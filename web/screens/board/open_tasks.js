@@ -2,8 +2,8 @@
 
 /** @import { ApiError } from "../../api/requests.js" */
 /** @import { Outcome } from "../../parts/notice.js" */
-/** @import { Name } from "../../subjects/posts/cells.js" */
-/** @import { Place } from "../../subjects/posts/holders.js" */
+/** @import { Name } from "../../subjects/roles/cells.js" */
+/** @import { Place } from "../../subjects/roles/holders.js" */
 /** @import { Willing } from "./willing.js" */
 import { get, getAll, patch, post } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
@@ -13,9 +13,9 @@ import { html } from "../../parts/html.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { askAndAct } from "../../parts/notice.js";
 import { personQuery, pick } from "../../parts/pickers.js";
-import { PURPOSES, readWords, shown } from "../../subjects/posts/cells.js";
+import { PURPOSES, readWords, shown } from "../../subjects/roles/cells.js";
 import { t } from "../../texts/app/index.js";
-import { give } from "./assignments.js";
+import { give } from "./held_roles.js";
 
 /** @typedef {Membership["OpenTaskResponse"]} Task */
 /** @typedef {{title: string, description: string | null, interests: string[]}} Details */

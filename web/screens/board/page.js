@@ -1,9 +1,9 @@
-/** `/posts`: who holds the posts of a unit, and who chairs the units directly below. */
+/** `/roles`: who holds the roles of a unit, and who chairs the units directly below. */
 
 /** @import { Screen, Session } from "../../types.js" */
 /** @import { Resource } from "../../parts/loading.js" */
 /** @import { Column } from "../../parts/table.js" */
-/** @import { Seat } from "../../subjects/posts/holders.js" */
+/** @import { Seat } from "../../subjects/roles/holders.js" */
 import { get } from "../../api/client.js";
 import { IS_DEMO } from "../../api/session.js";
 import { addressOf } from "../../parts/address.js";
@@ -12,8 +12,8 @@ import { button, card, page, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { moreMenu } from "../../parts/menus.js";
 import { Table } from "../../parts/table.js";
-import { appoint } from "../../subjects/posts/appoint.js";
-import { personLink } from "../../subjects/posts/cells.js";
+import { appoint } from "../../subjects/roles/appoint.js";
+import { personLink } from "../../subjects/roles/cells.js";
 import {
   isOnBoard,
   nameOf,
@@ -21,13 +21,13 @@ import {
   readOwnSeats,
   readStates,
   seatTitle,
-} from "../../subjects/posts/holders.js";
+} from "../../subjects/roles/holders.js";
 import { t } from "../../texts/app/index.js";
 import { formatDay, formatInstant } from "../../texts/formats.js";
-import { areasOf, FIRST_LEADER, postTitle } from "../../texts/posts.js";
+import { responsibilitiesOf, FIRST_LEADER, roleTitle } from "../../texts/roles.js";
 import { programme } from "../../texts/programme.js";
-import { endMenu } from "./assignments.js";
-import { endPost, inviteAgain } from "./changes.js";
+import { endMenu } from "./held_roles.js";
+import { endRole, inviteAgain } from "./changes.js";
 import { commitmentsCard } from "./commitments.js";
 import { contactCard } from "./contact.js";
 
@@ -44,7 +44,7 @@ const COLOURS = /** @type {const} */ ({
 });
 
 /** @param {Seat} seat */
-const givesRights = ({ role }) => areasOf(role).length > 0;
+const givesRights = ({ role }) => responsibilitiesOf(role).length > 0;
 
 /** @type {Screen} */
 export default function officers({ session, unit, query }) {
@@ -56,19 +56,19 @@ export default function officers({ session, unit, query }) {
   const commitments = commitmentsCard(unit.code);
   const [isContactFirst, areChairsFirst] = ["contact", "chairs"].map((each) => query.get("first") === each);
   const columns = holderColumns(session, states);
-  const ownColumns = [{ label: t("posts.post"), cell: seatTitle }, ...columns];
-  const [boardTable, otherTable] = [seatTable(t("posts.own"), ownColumns), seatTable(t("posts.others"), ownColumns)];
-  const chairTable = seatTable(t("posts.below"), [{ label: t("posts.unit"), cell: unitLink }, ...columns]);
+  const ownColumns = [{ label: t("roles.role"), cell: seatTitle }, ...columns];
+  const [boardTable, otherTable] = [seatTable(t("roles.own"), ownColumns), seatTable(t("roles.others"), ownColumns)];
+  const chairTable = seatTable(t("roles.below"), [{ label: t("roles.unit"), cell: unitLink }, ...columns]);
   setInterval(() => {
     const seats = [...(own.value ?? []), ...(chairs.value ?? [])];
     const isWaiting = seats.some((seat) => stateOf(seat, states)?.state === "waiting");
     if (isWaiting && !document.hidden) states.reload();
   }, REFRESH_MS);
 
-  const actions = button(t("posts.appoint_somebody"), () => appoint(unit), { variant: "primary", icon: "plus" });
+  const actions = button(t("roles.appoint_somebody"), () => appoint(unit), { variant: "primary", icon: "plus" });
   const more = [
-    programme.has_commitments && button(t("plan.commitments"), addressOf("/posts/commitments")),
-    button(t("log.title"), addressOf("/posts/log")),
+    programme.has_commitments && button(t("plan.commitments"), addressOf("/roles/commitments")),
+    button(t("log.title"), addressOf("/roles/log")),
   ];
   const below = () => (chairs.error || chairs.value?.length ? chairCard(chairs, chairTable) : nothing);
   return () =>
@@ -79,7 +79,7 @@ export default function officers({ session, unit, query }) {
         ${states.error ? part(states, () => nothing) : nothing}
         ${areChairsFirst ? below() : nothing}
         ${card(
-          { title: t("posts.own") },
+          { title: t("roles.own") },
           part(own, (seats) => boardTable.view(seats.filter(isOnBoard))),
         )}
         ${othersCard(
@@ -93,12 +93,12 @@ export default function officers({ session, unit, query }) {
 }
 
 /** @type {(seats: Seat[] | undefined, table: Table<Seat>) => unknown} */
-const othersCard = (seats, table) => (seats?.length ? card({ title: t("posts.others") }, table.view(seats)) : nothing);
+const othersCard = (seats, table) => (seats?.length ? card({ title: t("roles.others") }, table.view(seats)) : nothing);
 
 function mailboxNotice() {
   const text = IS_DEMO
-    ? html`${t("posts.mailbox_demo")} <a href=${addressOf("/mailbox")}>${t("mailbox.title")}</a>.`
-    : html`${t("posts.mailbox")} <code class="nowrap">samtal mailbox</code>.`;
+    ? html`${t("roles.mailbox_demo")} <a href=${addressOf("/mailbox")}>${t("mailbox.title")}</a>.`
+    : html`${t("roles.mailbox")} <code class="nowrap">samtal mailbox</code>.`;
   return html`<p class="ds-alert" data-color="info">${text}</p>`;
 }
 
@@ -109,14 +109,14 @@ function mailboxNotice() {
 function chairCard(chairs, table) {
   const count = chairs.value?.filter((seat) => !seat.holder).length;
   return card(
-    { title: t("posts.below"), actions: count ? tag(t("posts.vacancies", { count }), "warning") : null },
+    { title: t("roles.below"), actions: count ? tag(t("roles.vacancies", { count }), "warning") : null },
     part(chairs, (seats) => table.view(seats)),
   );
 }
 
 /** @param {Seat} seat */
-const unitLink = ({ role, unit }) => html`<a href=${addressOf("/posts", { unit: unit.code })}>${unit.name}</a>
-  ${role === FIRST_LEADER ? nothing : html`<small class="detail">${postTitle(role)}</small>`}`;
+const unitLink = ({ role, unit }) => html`<a href=${addressOf("/roles", { unit: unit.code })}>${unit.name}</a>
+  ${role === FIRST_LEADER ? nothing : html`<small class="detail">${roleTitle(role)}</small>`}`;
 
 /**
  * @param {string} label
@@ -144,27 +144,27 @@ function stateOf(seat, { value }) {
 function holderColumns(session, states) {
   /** @param {Seat} seat */
   function nameCell({ holder }) {
-    if (!holder) return html`<span class="soft">${t("posts.vacant")}</span>`;
-    return html`${personLink(holder.member_id, holder.contact?.name)} ${holder.member_id === session.subject ? tag(t("posts.you")) : nothing}
-      ${holder.is_start_known ? html`<small class="detail">${t("posts.since", { day: formatDay(holder.started_on) })}</small>` : nothing}`;
+    if (!holder) return html`<span class="soft">${t("roles.vacant")}</span>`;
+    return html`${personLink(holder.member_id, holder.contact?.name)} ${holder.member_id === session.subject ? tag(t("roles.you")) : nothing}
+      ${holder.is_start_known ? html`<small class="detail">${t("roles.since", { day: formatDay(holder.started_on) })}</small>` : nothing}`;
   }
   /** @param {Seat} seat */
   function stateCell(seat) {
-    if (seat.holder && !givesRights(seat)) return html`<span class="soft">${t("posts.no_rights")}</span>`;
+    if (seat.holder && !givesRights(seat)) return html`<span class="soft">${t("roles.no_rights")}</span>`;
     const { state, invited_until } = stateOf(seat, states) ?? {};
     if (!state) return nothing;
     const shown = seat.holder?.shares_address && state !== "passkey" ? "shared" : state;
-    const until = invited_until && t("posts.invited_until", { time: formatInstant(invited_until) });
+    const until = invited_until && t("roles.invited_until", { time: formatInstant(invited_until) });
     const needsAddress = shown === "no_address" || shown === "shared";
-    const details = needsAddress ? [t("posts.needs_address"), t("posts.enter_address")] : [until];
-    return html`${tag(t(`posts.state.${shown}`), COLOURS[shown])}
+    const details = needsAddress ? [t("roles.needs_address"), t("roles.enter_address")] : [until];
+    return html`${tag(t(`roles.state.${shown}`), COLOURS[shown])}
       ${details.filter(Boolean).map((each) => html`<small class="detail">${each}</small>`)}`;
   }
   /** @param {Seat} row */
   function buttons(row) {
     const { role, unit, holder } = row;
     const seat = `${seatTitle(row)}, ${unit.name}`;
-    if (!holder) return button(t("posts.appoint"), () => appoint(unit, role), { variant: "tertiary", about: seat });
+    if (!holder) return button(t("roles.appoint"), () => appoint(unit, role), { variant: "tertiary", about: seat });
     if (!givesRights(row)) return endMenu(holder, holder.contact?.name);
     const isOwn = holder.member_id === session.subject;
     const about = `${nameOf(holder)}, ${seat}`;
@@ -172,17 +172,17 @@ function holderColumns(session, states) {
     const state = stateOf(row, states)?.state;
     const isUninvited = !isOwn && (state === "uninvited" || state === "no_address");
     const rare = [
-      !isOwn && !isUninvited && button(t("posts.invite"), invite),
-      button(t("posts.end"), () => endPost(holder, unit, isOwn), { isDestructive: true }),
+      !isOwn && !isUninvited && button(t("roles.invite"), invite),
+      button(t("roles.end"), () => endRole(holder, unit, isOwn), { isDestructive: true }),
     ];
     return [
-      isUninvited ? button(t("posts.invite_first"), invite, { variant: "tertiary", about }) : nothing,
+      isUninvited ? button(t("roles.invite_first"), invite, { variant: "tertiary", about }) : nothing,
       moreMenu(rare, about),
     ];
   }
   return [
-    { label: t("posts.who"), cell: nameCell, onPhone: "unlabelled" },
-    { label: t("posts.state"), cell: stateCell },
+    { label: t("roles.who"), cell: nameCell, onPhone: "unlabelled" },
+    { label: t("roles.state"), cell: stateCell },
     { cell: buttons },
   ];
 }

@@ -1,4 +1,4 @@
-/** The named lists within a tab of `/posts`. */
+/** The named lists within a tab of `/roles`. */
 
 /** @import { Content, Context } from "../../types.js" */
 /** @import { Column } from "../../parts/table.js" */
@@ -15,7 +15,7 @@ import { t } from "../../texts/app/index.js";
 /** @typedef {keyof Membership["TaskCounts"]} ListName */
 /** @typedef {(total: number | undefined) => Content} ListView */
 
-await loadStyles(new URL("posts.css", import.meta.url));
+await loadStyles(new URL("roles.css", import.meta.url));
 
 /**
  * Starts to load a list, page by page.

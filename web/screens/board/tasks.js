@@ -1,17 +1,17 @@
-/** `/posts/tasks`: open tasks, who has one, who wants one, and the mentors. */
+/** `/roles/tasks`: open tasks, who has one, who wants one, and the mentors. */
 
 /** @import { Screen } from "../../types.js" */
-/** @import { Assignment } from "./assignments.js" */
-/** @import { Place } from "../../subjects/posts/holders.js" */
+/** @import { HeldRole } from "./held_roles.js" */
+/** @import { Place } from "../../subjects/roles/holders.js" */
 /** @import { Task } from "./open_tasks.js" */
 import { get } from "../../api/client.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, tag } from "../../parts/layout.js";
 import { load } from "../../parts/loading.js";
 import { moreMenu } from "../../parts/menus.js";
-import { dayCell, labelsOf, PURPOSES, personLink, readWords, shown, withUnit } from "../../subjects/posts/cells.js";
+import { dayCell, labelsOf, PURPOSES, personLink, readWords, shown, withUnit } from "../../subjects/roles/cells.js";
 import { t } from "../../texts/app/index.js";
-import { endMenu, evaluate, titleOf } from "./assignments.js";
+import { endMenu, evaluate, titleOf } from "./held_roles.js";
 import { mentorLists } from "./mentors.js";
 import { changeTask, chooseHolder, chooseTask, createTask, withdrawTask } from "./open_tasks.js";
 import { listsScreen, pagedList } from "./sections.js";
@@ -28,8 +28,8 @@ export default function tasks(context) {
   return listsScreen(context, t("tab.tasks"), [
     { name: "open_tasks", open: () => openTasks(unit), actions: create },
     { name: "willing", open: () => willing(unit), actions: add },
-    { name: "held_tasks", open: () => assignments(unit, true), actions: create },
-    { name: "ended_tasks", open: () => assignments(unit, false), actions: create },
+    { name: "held_tasks", open: () => heldTasks(unit, true), actions: create },
+    { name: "ended_tasks", open: () => heldTasks(unit, false), actions: create },
     ...mentorLists(unit),
   ]);
 }
@@ -79,18 +79,18 @@ const willing = (unit) =>
     ),
   );
 
-/** @param {Assignment} assignment */
+/** @param {HeldRole} heldRole */
 const evaluationCell = ({ grade, experience }) =>
   grade &&
   html`${t("activities.grade_of", { grade })}${experience ? html`<small class="detail anywhere">${experience}</small>` : nothing}`;
 
-/** @param {Assignment} assignment */
-function assignmentButtons(assignment) {
-  const name = assignment.contact?.name;
-  const about = `${titleOf(assignment)}, ${shown(name)}`;
+/** @param {HeldRole} heldRole */
+function roleButtons(heldRole) {
+  const name = heldRole.contact?.name;
+  const about = `${titleOf(heldRole)}, ${shown(name)}`;
   return [
-    button(t("tasks.evaluate"), () => evaluate(assignment), { variant: "tertiary", about }),
-    assignment.ended_on ? nothing : endMenu(assignment, name),
+    button(t("tasks.evaluate"), () => evaluate(heldRole), { variant: "tertiary", about }),
+    heldRole.ended_on ? nothing : endMenu(heldRole, name),
   ];
 }
 
@@ -98,15 +98,15 @@ function assignmentButtons(assignment) {
  * @param {Place} unit
  * @param {boolean} open
  */
-const assignments = (unit, open) =>
+const heldTasks = (unit, open) =>
   pagedList(
     open ? "held_tasks" : "ended_tasks",
-    (paging) => get("/membership/assignments", { query: { unit: unit.code, tasks: true, open, ...paging }, purpose }),
+    (paging) => get("/membership/roles", { query: { unit: unit.code, tasks: true, open, ...paging }, purpose }),
     [
-      { label: t("posts.who"), cell: (each) => personLink(each.member_id, each.contact?.name) },
+      { label: t("roles.who"), cell: (each) => personLink(each.member_id, each.contact?.name) },
       { label: t("tasks.task"), cell: (each) => withUnit(titleOf(each), each.unit, unit) },
       { label: t(open ? "tasks.since" : "tasks.ended_on"), cell: (each) => dayCell(each.ended_on ?? each.started_on) },
       { label: t("tasks.evaluation"), cell: evaluationCell },
-      { cell: assignmentButtons },
+      { cell: roleButtons },
     ],
   );

@@ -1,22 +1,22 @@
 /** Members who have said that they want a task, or will stand for election. */
 
 /** @import { Column } from "../../parts/table.js" */
-/** @import { Name } from "../../subjects/posts/cells.js" */
-/** @import { Place } from "../../subjects/posts/holders.js" */
+/** @import { Name } from "../../subjects/roles/cells.js" */
+/** @import { Place } from "../../subjects/roles/holders.js" */
 import { get, put } from "../../api/client.js";
 import { Invalid } from "../../parts/errors.js";
 import { openForm } from "../../parts/form.js";
 import { button } from "../../parts/layout.js";
 import { load, loadOnce, part } from "../../parts/loading.js";
-import { dayCell, labelsOf, personLink, readWords, shown, withUnit } from "../../subjects/posts/cells.js";
+import { dayCell, labelsOf, personLink, readWords, shown, withUnit } from "../../subjects/roles/cells.js";
 import { t } from "../../texts/app/index.js";
 import { instantOf, today } from "../../texts/formats.js";
-import { chooseMember } from "./assignments.js";
+import { chooseMember } from "./held_roles.js";
 
 /** @typedef {Membership["WillingMember"]} Willing */
-/** @typedef {"tasks" | "posts"} Wish */
+/** @typedef {"tasks" | "offices"} Wish */
 
-const WISHES = /** @type {const} */ (["tasks", "posts"]);
+const WISHES = /** @type {const} */ (["tasks", "offices"]);
 
 /**
  * @param {Place} unit
@@ -32,10 +32,10 @@ export function willingColumns(unit, firstButton) {
       about: shown(member.name),
     });
   return [
-    { label: t("posts.who"), cell: (each) => withUnit(personLink(each.member_id, each.name), each.unit, unit) },
+    { label: t("roles.who"), cell: (each) => withUnit(personLink(each.member_id, each.name), each.unit, unit) },
     { label: t("tasks.interests"), cell: (each) => labelsOf(each.interests, interests.value) },
     { label: t("tasks.competences"), cell: (each) => labelsOf(each.competences, competences.value) },
-    { label: t("tasks.holds"), cell: ({ assignments: count }) => (count ? t("tasks.held", { count }) : null) },
+    { label: t("tasks.holds"), cell: ({ held_roles: count }) => (count ? t("tasks.held", { count }) : null) },
     { label: t("tasks.agreed_on"), cell: (each) => dayCell(each.consent_at) },
     { cell: (each) => [firstButton?.(each), change(each)] },
   ];
@@ -63,7 +63,7 @@ function openWishes({ member_id, unit }, name, added) {
     const [member] = (await get("/membership/willing-members", { query: { unit, member_id } })).items;
     return {
       tasks: member?.tasks ?? false,
-      posts: member?.posts ?? false,
+      offices: member?.offices ?? false,
       consent_at: member?.consent_at ?? consent_at,
     };
   });
@@ -81,7 +81,7 @@ function openWishes({ member_id, unit }, name, added) {
       const before = stored.value;
       if (!before) throw new Invalid({ wishes: t("error.not_saved") });
       const wishes = values.all("wishes");
-      await save({ tasks: wishes.includes("tasks"), posts: wishes.includes("posts"), consent_at });
+      await save({ tasks: wishes.includes("tasks"), offices: wishes.includes("offices"), consent_at });
       return { done: t("tasks.wishes_saved", { name: shown(name) }), undo: () => save(before) };
     },
   });

@@ -15,10 +15,10 @@ import {
   describeAudience,
   describeLetters,
   listChoices,
-  postField,
+  roleField,
   selectionOf,
 } from "../../subjects/mail/selection.js";
-import { readWords } from "../../subjects/posts/cells.js";
+import { readWords } from "../../subjects/roles/cells.js";
 import { t } from "../../texts/app/index.js";
 
 /** @param {Activity} activity */
@@ -40,9 +40,9 @@ export function inviteMembers({ id: about_id, unit, unit_name, board_only, open 
   /** @param {import("../../parts/fields.js").Fields} fields */
   const listFields = (fields) => html`
     ${fields.select("member_list", t("mailings.to", { unit: unit_name }), listChoices(open), {
-      onChange: (value) => select({ member_list: "all", post: null, ...selectionOf(value) }),
+      onChange: (value) => select({ member_list: "all", role: null, ...selectionOf(value) }),
     })}
-    ${postField(fields, selection, select)}
+    ${roleField(fields, selection, select)}
     ${part(interests, (words) =>
       fields.select("interest", t("members.filter.interest"), [{ value: "", label: "–" }, ...words], {
         isOptional: true,

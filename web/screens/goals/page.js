@@ -38,7 +38,7 @@ function groupOf(goal) {
   if (counter === "panel") return "panel";
   if (counter === "courses" || isOffer(goal)) return "learning";
   if (["members", "recruited", "left", "prospects", "mentorships", "obligations"].includes(counter)) return "members";
-  return counter === "posts" ? "officers" : "local";
+  return counter === "roles" ? "officers" : "local";
 }
 
 /** @param {Board} board */

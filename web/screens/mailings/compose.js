@@ -23,7 +23,7 @@ import {
   describeSelection,
   draftKey,
   listChoices,
-  postField,
+  roleField,
   readWords,
   selectionOf,
 } from "../../subjects/mail/selection.js";
@@ -100,7 +100,7 @@ class Composer {
             invalid: t("invite.not_members"),
             onChange: (value) => this.#select(selectionOf(value) ?? this.brought ?? {}),
           })}
-          ${postField(fields, selection, (holders) => this.#select(holders))}
+          ${roleField(fields, selection, (holders) => this.#select(holders))}
         </div>
         <div class="audience" aria-live="polite">${part(this.audience, (audience) => summary(audience, selection))}
           ${isToAll ? html`<p class="soft">${t("mailings.on_own_pages")}</p>` : nothing}</div>

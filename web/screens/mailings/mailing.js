@@ -80,7 +80,7 @@ function explain(mailing, state) {
 
 /** @param {Mailing} mailing */
 function cards(mailing) {
-  const { member_list, post, interest, competence } = mailing;
+  const { member_list, role, interest, competence } = mailing;
   const entries = STATES.filter((state) => state === "sent" || countOf(mailing, state)).map((state) => ({
     count: countOf(mailing, state),
     label: t(`mailings.state.${state}`),
@@ -89,7 +89,7 @@ function cards(mailing) {
   const details = facts([
     [t("mailings.kind"), t(`mail.kind.${mailing.kind}`)],
     [t("mailings.unit"), mailing.unit_name],
-    [t("mailings.list"), member_list && describeSelection({ member_list, post, interest, competence })],
+    [t("mailings.list"), member_list && describeSelection({ member_list, role, interest, competence })],
     [t("mailings.when"), formatInstant(startOf(mailing))],
     [t("mailings.files"), mailing.files.map(describeFile).join(", ")],
   ]);

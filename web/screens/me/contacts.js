@@ -9,7 +9,7 @@ import { act } from "../../parts/notice.js";
 import { switches } from "../../parts/switches.js";
 import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { t } from "../../texts/app/index.js";
-import { postTitle } from "../../texts/posts.js";
+import { roleTitle } from "../../texts/roles.js";
 
 /** @typedef {Membership["OwnContact"]} Contact */
 
@@ -18,13 +18,13 @@ const DETAILS = /** @type {const} */ (["shows_name", "shows_phone", "shows_email
 const loadVisibility = () => load(() => get("/membership/me/visibility", {}));
 
 /** @param {Contact} contact */
-function personRow({ relation, post, unit_name, name, phone, email }) {
-  const role = relation === "officer" ? `${postTitle(post ?? "")}, ${unit_name}` : t(`me.contacts.${relation}`);
+function personRow({ relation, role, unit_name, name, phone, email }) {
+  const label = relation === "officer" ? `${roleTitle(role ?? "")}, ${unit_name}` : t(`me.contacts.${relation}`);
   const ways = [phone && phoneLink(phone), email && mailLink(email)].filter(Boolean);
   return {
     lead: icon("circle-user"),
-    title: name ?? role,
-    about: html`${name ? role : t("me.unnamed")}${ways.map((way) => html`<span class="way">${way}</span>`)}`,
+    title: name ?? label,
+    about: html`${name ? label : t("me.unnamed")}${ways.map((way) => html`<span class="way">${way}</span>`)}`,
   };
 }
 

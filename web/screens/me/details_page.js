@@ -1,9 +1,9 @@
-/** A member's details and posts, how they sign in, and who has read their data. */
+/** A member's details and roles, how they sign in, and who has read their data. */
 
 import { html, nothing } from "../../parts/html.js";
 import { card, page, rows, tag } from "../../parts/layout.js";
 /** @import { Screen, Session } from "../../types.js" */
-import { lockedPosts, roleName } from "../../subjects/posts/own_posts.js";
+import { lockedRoles, roleName } from "../../subjects/roles/own_roles.js";
 import { t } from "../../texts/app/index.js";
 import { programme } from "../../texts/programme.js";
 import { columns } from "./cards.js";
@@ -17,13 +17,13 @@ import { passkeysCard, sessionsCard } from "./sign_ins.js";
 import { unionCard } from "./union.js";
 
 /** @param {Session} session */
-function postsCard({ posts }) {
-  const entries = posts.map((post) => ({
-    title: roleName(post.role),
-    about: post.unit_name,
-    end: post.is_open ? null : tag(t("me.locked"), "warning"),
+function rolesCard({ roles }) {
+  const entries = roles.map((each) => ({
+    title: roleName(each.role),
+    about: each.unit_name,
+    end: each.is_open ? null : tag(t("me.locked"), "warning"),
   }));
-  return posts.length ? card({ title: t("me.posts") }, rows(entries)) : nothing;
+  return roles.length ? card({ title: t("me.roles") }, rows(entries)) : nothing;
 }
 
 /** @type {Screen} */
@@ -31,8 +31,8 @@ export default function ownDetails({ session }) {
   const first = [
     detailsCard(session),
     visibilityCard(),
-    () => postsCard(session),
-    choicesCard(session.posts.length > 0),
+    () => rolesCard(session),
+    choicesCard(session.roles.length > 0),
   ];
   const second = [
     ...(programme.features.trade_unions ? [unionCard()] : []),
@@ -42,5 +42,5 @@ export default function ownDetails({ session }) {
     membershipCard(session),
   ];
   const readers = readersCard();
-  return () => page({ title: t("me.details") }, html`${lockedPosts(session)}${columns(first, second)}${readers()}`);
+  return () => page({ title: t("me.details") }, html`${lockedRoles(session)}${columns(first, second)}${readers()}`);
 }

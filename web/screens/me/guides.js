@@ -1,4 +1,4 @@
-/** The guides to a member's own tasks and posts. */
+/** The guides to a member's own tasks and roles. */
 
 /** @import { Card } from "./cards.js" */
 import { getAll } from "../../api/client.js";

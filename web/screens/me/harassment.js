@@ -15,7 +15,7 @@ const PURPOSE = storedText("purpose.report_recipients");
 /** @param {Membership["OwnContacts"]} contacts */
 function choiceOf({ unit, unit_name, names }) {
   if (!names.length) return { value: unit, label: unit_name };
-  const [first = t("posts.hidden_name"), second = t("posts.hidden_name")] = names;
+  const [first = t("roles.hidden_name"), second = t("roles.hidden_name")] = names;
   return { value: unit, label: t("harassment.two", { first, second }), hint: unit_name };
 }
 
@@ -37,7 +37,7 @@ function report() {
   return openDialog(t("harassment.report"), (close) => part(contacts, () => form.view(close)));
 }
 
-/** Reminds a recipient of the post. It never says whether a report waits. */
+/** Reminds a recipient of the role. It never says whether a report waits. */
 export function recipientCard() {
   const contacts = load(() => get("/membership/me/harassment-contacts", {}));
   const read = html`<div class="buttons">${button(t("harassment.read"), "/harassment", { icon: "inbox" })}</div>`;

@@ -10,8 +10,8 @@ import { t } from "../../texts/app/index.js";
 import { addresses } from "../../texts/programme.js";
 
 /** @param {Session} session */
-function leaveParty({ posts }) {
-  const consequence = `${t("me.leave_consequence")} ${posts.length ? t("me.leave_posts") : ""}`;
+function leaveParty({ roles }) {
+  const consequence = `${t("me.leave_consequence")} ${roles.length ? t("me.leave_roles") : ""}`;
   const leave = async () => {
     await post("/membership/me/leave", { body: {} });
     // The membership has ended, and with it every session, whether or not access answers.

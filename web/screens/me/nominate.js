@@ -22,12 +22,12 @@ function nominate() {
     submit: t("nominate.send"),
     fields: (f) => html`
       ${f.input("name", t("nominate.name"), { maxLength: 100, hint: t("nominate.name_hint") })}
-      ${f.input("post", t("posts.post"), { maxLength: 80, hint: t("nominate.post_hint") })}
-      ${part(units, (choices) => f.select("unit", t("posts.unit"), choices, { value: choices[0]?.value }))}
+      ${f.input("role", t("roles.role"), { maxLength: 80, hint: t("nominate.role_hint") })}
+      ${part(units, (choices) => f.select("unit", t("roles.unit"), choices, { value: choices[0]?.value }))}
       ${f.textarea("reason", t("nominate.reason"), { maxLength: 1000, isOptional: true })}
       <p class="soft">${t("nominate.who_sees")}</p>`,
     save: async (values) => {
-      const texts = { name: values.text("name"), post: values.text("post"), reason: values.text("reason") || null };
+      const texts = { name: values.text("name"), role: values.text("role"), reason: values.text("reason") || null };
       await post("/membership/me/nominees", { body: { id, unit: values.text("unit"), ...texts } });
       return { done: t("nominate.sent") };
     },

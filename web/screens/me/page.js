@@ -6,7 +6,7 @@ import { get } from "../../api/client.js";
 import { html, nothing } from "../../parts/html.js";
 import { page } from "../../parts/layout.js";
 import { load } from "../../parts/loading.js";
-import { lockedPosts } from "../../subjects/posts/own_posts.js";
+import { lockedRoles } from "../../subjects/roles/own_roles.js";
 import { t } from "../../texts/app/index.js";
 import { bounceNotice } from "./bounce.js";
 import { columns } from "./cards.js";
@@ -35,7 +35,7 @@ export default function home({ session }) {
       own.value?.confirmed_at === null ? [unconfirmedNotice(), own.value.paid_until ? nothing : payment()] : nothing;
     return page(
       { title: name ? t("me.hello", { name }) : t("me.title"), tabTitle: t("me.title") },
-      html`${lockedPosts(session)}${bounceNotice(own.value, session)}${notice}${columns(first, second)}`,
+      html`${lockedRoles(session)}${bounceNotice(own.value, session)}${notice}${columns(first, second)}`,
     );
   };
 }

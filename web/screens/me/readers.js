@@ -5,7 +5,7 @@ import { html } from "../../parts/html.js";
 import { card, empty } from "../../parts/layout.js";
 import { loadPages, part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
-import { roleName } from "../../subjects/posts/own_posts.js";
+import { roleName } from "../../subjects/roles/own_roles.js";
 import { t } from "../../texts/app/index.js";
 import { formatInstant } from "../../texts/formats.js";
 import { loadTranslation } from "../../texts/stored/index.js";
@@ -18,7 +18,7 @@ const translatePurpose = await loadTranslation();
 function readerOf({ reader, who }) {
   if (!reader)
     return who.startsWith("service:") ? "Samtal" : html`${t("me.system")}<small class="detail">${who}</small>`;
-  const about = [...reader.posts.map(roleName), reader.unit_name].filter(Boolean).join(", ");
+  const about = [...reader.roles.map(roleName), reader.unit_name].filter(Boolean).join(", ");
   return html`${reader.name ?? t("me.unnamed")}<small class="detail">${about}</small>`;
 }
 

@@ -33,7 +33,7 @@ function removePasskey({ id }, isLast) {
   return askAndAct({ title: t("me.remove_title"), consequence, action: t("me.remove") }, remove);
 }
 
-/** Passkeys are for posts. Only a session that opens one can change them. @param {Session} session */
+/** Passkeys are for roles. Only a session that opens one can change them. @param {Session} session */
 export function passkeysCard(session) {
   if (!session.unit.code) return () => nothing;
   const passkeys = load(() => get("/access/me/passkeys", {}));

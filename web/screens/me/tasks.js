@@ -14,7 +14,7 @@ import { formatDay } from "../../texts/formats.js";
 export const loadTasks = () => load(() => get("/membership/me/tasks", {}));
 
 /** @param {string} id */
-const end = (id) => post("/membership/me/tasks/{assignment_id}/end", { path: { assignment_id: id }, body: {} });
+const end = (id) => post("/membership/me/tasks/{role_id}/end", { path: { role_id: id }, body: {} });
 
 /** @param {Membership["OfferedTask"]} task */
 function take({ id, title }) {
@@ -88,7 +88,7 @@ export function willingnessCard() {
   /** @param {Membership["OwnWillingness"]} stored */
   const view = (stored) =>
     switches(
-      /** @type {const} */ (["tasks", "posts"]).map((name) => ({
+      /** @type {const} */ (["tasks", "offices"]).map((name) => ({
         id: `willing-${name}`,
         label: t(`me.willing.${name}`),
         about: t(`me.willing_about.${name}`),

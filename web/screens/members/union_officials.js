@@ -7,7 +7,7 @@ import { html } from "../../parts/html.js";
 import { card, empty, page } from "../../parts/layout.js";
 import { loadPages, part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
-import { personLink, withUnit } from "../../subjects/posts/cells.js";
+import { personLink, withUnit } from "../../subjects/roles/cells.js";
 import { t } from "../../texts/app/index.js";
 import { storedText } from "../../texts/stored/index.js";
 

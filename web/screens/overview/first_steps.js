@@ -6,7 +6,7 @@ import { addressOf } from "../../parts/address.js";
 import { organisation } from "../../parts/organisation.js";
 import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { addDays, thisYear, today } from "../../texts/formats.js";
-import { postName } from "../../texts/posts.js";
+import { roleInSentence } from "../../texts/roles.js";
 import { programme } from "../../texts/programme.js";
 
 /**
@@ -37,7 +37,7 @@ async function hasRegister(chair) {
 /** An inherited address does not count, since its replies reach another unit. @type {(unit: string) => Promise<Step>} */
 async function readContactStep(unit) {
   const isDone = (await readContactAddress(unit)).unit === unit;
-  return { key: "contact", isDone, address: addressOf("/posts", { first: "contact" }) };
+  return { key: "contact", isDone, address: addressOf("/roles", { first: "contact" }) };
 }
 
 /** @param {string} unit */
@@ -46,7 +46,7 @@ const isEstablished = (unit) =>
     get("/campaign/activities", { query: { unit, status: "held", to: addDays(today(), -NEW_UNIT_DAYS), limit: 1 } }),
   );
 
-/** A post that came with a file has no invitation. @param {Access["Holder"]} holder */
+/** A role that came with a file has no invitation. @param {Access["Holder"]} holder */
 const isUninvited = ({ state }) => state === "uninvited";
 
 /** @type {(unit: string) => Promise<Step>} */
@@ -55,7 +55,7 @@ async function readChairsStep(unit) {
   return {
     key: "branch_chairs",
     isDone: !chairs.every(isUninvited),
-    address: addressOf("/posts", { first: "chairs" }),
+    address: addressOf("/roles", { first: "chairs" }),
   };
 }
 
@@ -72,7 +72,7 @@ export async function readPartySteps(chair) {
     hasRegister(chair),
     get("/membership/joining/rule", {}),
     getAll("/membership/harassment-contacts", {}),
-    hasAny(get("/membership/assignments", { query: { unit: PARTY, children: true, leaders: true, limit: 1 } })),
+    hasAny(get("/membership/roles", { query: { unit: PARTY, children: true, leaders: true, limit: 1 } })),
     hasTargets(),
     readContactStep(PARTY),
   ]);
@@ -83,7 +83,7 @@ export async function readPartySteps(chair) {
     { key: "fee", isDone: Boolean(joining.fee_text), address: "/settings?tab=joining" },
     contact,
     { key: "recipients", isDone: hasRecipients, address: "/settings?tab=recipients" },
-    { key: "chairs", isDone: chairs, address: addressOf("/posts", { first: "chairs" }) },
+    { key: "chairs", isDone: chairs, address: addressOf("/roles", { first: "chairs" }) },
     { key: "targets", isDone: targets, address: "/goals/targets" },
   ];
 }
@@ -104,7 +104,7 @@ async function hasCourse(unit) {
 
 /** @param {Step} step */
 function isInProgramme({ key }) {
-  if (key === "officers") return Object.values(programme.posts).some((post) => post.expected_in.includes("branch"));
+  if (key === "officers") return Object.values(programme.roles).some((role) => role.expected_in.includes("branch"));
   return key !== "course" || "member_education" in programme.obligations;
 }
 
@@ -119,21 +119,21 @@ export async function readBranchSteps(unit) {
     readContactStep(unit),
     getAll("/access/holders", { query: { unit, own: true } }),
   ]);
-  const posts = need.vacancies.map(postName).join(", ");
+  const roles = need.vacancies.map(roleInSentence).join(", ");
   // Mentors are among the held tasks.
   const tasks = counts.open_tasks + counts.held_tasks - counts.mentors + counts.ended_tasks;
   /** @type {Step[]} */
   const steps = [
     // The chair is the first member.
     { key: "members", isDone: need.members > 1, address: addressOf("/members/import") },
-    { key: "officers", isDone: !posts, address: addressOf("/posts"), words: { posts } },
+    { key: "officers", isDone: !roles, address: addressOf("/roles"), words: { roles } },
     contact,
     { key: "activity", isDone: activities.some((each) => each.status !== "cancelled"), address: addressOf("/activities") },
     { key: "course", isDone: course, address: addressOf("/courses/sessions") },
-    { key: "mentor", isDone: counts.mentors > 0, address: addressOf("/posts/tasks", { list: "mentors" }) },
-    { key: "task", isDone: tasks > 0, address: addressOf("/posts/tasks") },
+    { key: "mentor", isDone: counts.mentors > 0, address: addressOf("/roles/tasks", { list: "mentors" }) },
+    { key: "task", isDone: tasks > 0, address: addressOf("/roles/tasks") },
   ];
   if (holders.some(isUninvited))
-    steps.splice(2, 0, { key: "invitations", isDone: false, address: addressOf("/posts") });
+    steps.splice(2, 0, { key: "invitations", isDone: false, address: addressOf("/roles") });
   return steps.filter(isInProgramme);
 }

@@ -210,7 +210,7 @@ export function connectionCards(party) {
   const connections = load(() => Promise.all([getAll("/access/connections", {}), get("/access/webhooks", {})]));
   const add = button(t("connections.connect"), () => connect(party), { variant: "primary", icon: "plus" });
   const about = html`<p class="soft">${t("connections.about")}
-    <a href=${addressOf("/posts/log")}>${t("connections.log")}</a></p>`;
+    <a href=${addressOf("/roles/log")}>${t("connections.log")}</a></p>`;
   /** @param {[Connection[], Access["WebhookList"]]} loaded */
   const view = ([all, webhooks]) => html`
     ${card({ title: t("connections.title"), actions: add }, html`${about}${all.length ? nothing : empty(t("connections.none"))}`)}

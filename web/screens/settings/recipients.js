@@ -12,7 +12,7 @@ import { load, part } from "../../parts/loading.js";
 import { askAndAct } from "../../parts/notice.js";
 import { pickMember } from "../../parts/pickers.js";
 import { Table } from "../../parts/table.js";
-import { addressFacts, readAddress } from "../../subjects/posts/address.js";
+import { addressFacts, readAddress } from "../../subjects/roles/address.js";
 import { t } from "../../texts/app/index.js";
 import { compareTexts } from "../../texts/formats.js";
 import { storedText } from "../../texts/stored/index.js";
@@ -29,7 +29,7 @@ async function readRecipient(id) {
       if (!hasCode(error, "forbidden", "not_found")) throw error;
     },
   );
-  return { id, name: member?.personal?.name ?? t("posts.hidden_name") };
+  return { id, name: member?.personal?.name ?? t("roles.hidden_name") };
 }
 
 /** @returns {Promise<Place[]>} */
@@ -65,7 +65,7 @@ function nameRecipients({ code, name, recipients }) {
   /** @param {number} index */
   async function choose(index) {
     const member = await pickMember(t("recipients.number", { number: index + 1 }), { unit: PARTY, purpose: PURPOSE });
-    if (member) chosen[index] = { id: member.id, name: member.contact.name ?? t("posts.hidden_name") };
+    if (member) chosen[index] = { id: member.id, name: member.contact.name ?? t("roles.hidden_name") };
     if (member) addresses[index] = readAddress(member.id);
     redraw();
   }
@@ -112,7 +112,7 @@ export function recipientsCard() {
     recipients.map((each) => each.name).join(", ") || html`<span class="soft">${t("recipients.none")}</span>`;
   /** @param {Place} place */
   const change = (place) =>
-    button(t(place.recipients.length ? "recipients.change" : "posts.appoint"), () => nameRecipients(place), {
+    button(t(place.recipients.length ? "recipients.change" : "roles.appoint"), () => nameRecipients(place), {
       variant: "tertiary",
       about: place.name,
     });
@@ -121,7 +121,7 @@ export function recipientsCard() {
     label: t("recipients.title"),
     key: (place) => place.code,
     columns: [
-      { label: t("posts.unit"), cell: (place) => place.name },
+      { label: t("roles.unit"), cell: (place) => place.name },
       { label: t("recipients.who"), cell: names },
       { cell: change },
     ],

@@ -15,7 +15,7 @@ import { PURPOSES, withNames } from "../../subjects/courses/names.js";
 import { offerButtons } from "../../subjects/courses/offers.js";
 import { planSession } from "../../subjects/courses/session_form.js";
 import { besideDate, nearestFirst } from "../../subjects/courses/words.js";
-import { dayCell, personLink, withUnit } from "../../subjects/posts/cells.js";
+import { dayCell, personLink, withUnit } from "../../subjects/roles/cells.js";
 import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
 import { courseKindName } from "../../texts/names.js";

@@ -12,7 +12,7 @@ import { PURPOSES, withNames } from "../../subjects/courses/names.js";
 /** @import { Session } from "../../subjects/courses/session_form.js" */
 /** @import { Column } from "../../parts/table.js" */
 import { explainEnrolment } from "../../subjects/courses/offers.js";
-import { dayCell, personLink } from "../../subjects/posts/cells.js";
+import { dayCell, personLink } from "../../subjects/roles/cells.js";
 import { t } from "../../texts/app/index.js";
 import { dayOf, today } from "../../texts/formats.js";
 

@@ -11,7 +11,7 @@ import { listMenu } from "../../parts/menus.js";
 import { Table } from "../../parts/table.js";
 import { planSession } from "../../subjects/courses/session_form.js";
 import { whenOf } from "../../subjects/courses/words.js";
-import { withUnit } from "../../subjects/posts/cells.js";
+import { withUnit } from "../../subjects/roles/cells.js";
 import { t } from "../../texts/app/index.js";
 
 /** @typedef {Training["SessionResponse"]} Session */

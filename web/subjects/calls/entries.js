@@ -91,8 +91,8 @@ async function waitForJourney(member_id, step, isOffered) {
  */
 export const taskEntry = (person, { unit, title, started_on }) => ({
   add: (id) =>
-    post("/membership/assignments", { body: { id, member_id: person.id, unit, role: "local", title, started_on } }),
-  remove: (id) => post("/membership/assignments/{assignment_id}/void", { path: { assignment_id: id }, body: {} }),
+    post("/membership/roles", { body: { id, member_id: person.id, unit, role: "local", title, started_on } }),
+  remove: (id) => post("/membership/roles/{role_id}/void", { path: { role_id: id }, body: {} }),
 });
 
 /**

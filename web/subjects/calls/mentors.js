@@ -50,7 +50,7 @@ export class MentorField {
   /** @param {Fields} fields */
   view(fields) {
     // A new tab keeps what is typed into the call's form.
-    const add = html`<a href=${addressOf("/posts/tasks", { list: "mentors" })} target="_blank">${t("calls.mentor_add")}</a>`;
+    const add = html`<a href=${addressOf("/roles/tasks", { list: "mentors" })} target="_blank">${t("calls.mentor_add")}</a>`;
     const hint = this.chosen ? t("mentors.tell") : this.#hasNone ? html`${t("calls.mentor_none")} ${add}` : null;
     const field = fields.declare("mentor_id", t("calls.mentor"), {
       isOptional: true,

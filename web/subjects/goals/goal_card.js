@@ -50,7 +50,7 @@ export const notMeasured = () => card({}, empty(t("goals.not_measured")));
  * @type {(goal: Goal, result?: Result) => boolean}
  */
 export const appliesTo = (goal, { value, status } = goal) =>
-  !["posts", "conference", "commitments"].includes(counterOf(goal) ?? "") || Boolean(value) || status !== "no_target";
+  !["roles", "conference", "commitments"].includes(counterOf(goal) ?? "") || Boolean(value) || status !== "no_target";
 
 /** The name of a figure without a target, or of an arena, a source or a reason for leaving. @param {string} key */
 export function labelOf(key) {
@@ -71,7 +71,7 @@ export function definitionOf(key) {
  */
 export function partName(goal, key) {
   const counter = counterOf(goal) ?? "";
-  if (counter === "posts") return capitalise(translate(programme.levels[key]?.other));
+  if (counter === "roles") return capitalise(translate(programme.levels[key]?.other));
   if (!["courses", "activities", "participants", "guests"].includes(counter)) return labelOf(key);
   const name = counter === "courses" ? programme.course_kinds[key] : programme.activity_kinds[key]?.name;
   return translate(name) || key.replaceAll("_", " ");

@@ -6,14 +6,14 @@ import { addressOf } from "../../parts/address.js";
 import { html, nothing } from "../../parts/html.js";
 import { t } from "../../texts/app/index.js";
 import { withLabels } from "../../texts/names.js";
-import { FIRST_LEADER, POSTS, postName, postTitle } from "../../texts/posts.js";
+import { FIRST_LEADER, ROLES, roleInSentence, roleTitle } from "../../texts/roles.js";
 
 /** @typedef {Omit<Mail["Addressees"], "unit">} Selection */
 
 export const MAIL_LISTS = /** @type {const} */ (["all", "new", "never_came", "unpaid", "wants_task", "has_task"]);
 export const WORD_KINDS = /** @type {const} */ (["interest", "competence"]);
 
-/** The lists of a form. `holders` stands for a selection with a `post`. */
+/** The lists of a form. `holders` stands for a selection with a `role`. */
 export const listChoices = (withProspects = true) =>
   [...MAIL_LISTS, .../** @type {const} */ (["board", "holders", "prospects"])]
     .filter((value) => withProspects || value !== "prospects")
@@ -21,27 +21,27 @@ export const listChoices = (withProspects = true) =>
 
 /** @type {(choice: string) => Selection | undefined} */
 export function selectionOf(choice) {
-  if (choice === "holders") return { post: /** @type {Selection["post"]} */ (FIRST_LEADER) };
+  if (choice === "holders") return { role: /** @type {Selection["role"]} */ (FIRST_LEADER) };
   const member_list =
     choice === "board" || choice === "prospects" ? choice : MAIL_LISTS.find((list) => list === choice);
   return member_list && { member_list };
 }
 
 /** @param {Selection} selection */
-export const choiceOf = ({ post, member_list }) => (post ? "holders" : (member_list ?? "all"));
+export const choiceOf = ({ role, member_list }) => (role ? "holders" : (member_list ?? "all"));
 
 /**
- * Asks which post, if the selection is of a post's holders.
+ * Asks which role, if the selection is of a role's holders.
  * @param {import("../../parts/fields.js").Fields} fields
  * @param {Selection} selection
  * @param {(selection: Selection) => void} onChange
  */
-export function postField(fields, { post }, onChange) {
-  if (!post) return nothing;
-  const posts = POSTS.map((value) => ({ value, label: postTitle(value) }));
-  return fields.select("post", t("mailings.post"), posts, {
-    value: post,
-    onChange: (value) => onChange({ post: /** @type {Selection["post"]} */ (value) }),
+export function roleField(fields, { role }, onChange) {
+  if (!role) return nothing;
+  const roles = ROLES.map((value) => ({ value, label: roleTitle(value) }));
+  return fields.select("role", t("mailings.role"), roles, {
+    value: role,
+    onChange: (value) => onChange({ role: /** @type {Selection["role"]} */ (value) }),
   });
 }
 
@@ -85,8 +85,8 @@ export function describeSelection(selection, words = []) {
     const known = words.find((each) => each.kind === kind && each.word === selection[kind]);
     return `${t(`members.filter.${kind}`)}: ${known?.label ?? selection[kind]}`;
   });
-  const list = selection.post
-    ? t("mailings.holders_of", { post: postName(selection.post) })
+  const list = selection.role
+    ? t("mailings.holders_of", { role: roleInSentence(selection.role) })
     : t(`mailings.list.${selection.member_list ?? "all"}`);
   return [list, ...filters].join(" · ");
 }

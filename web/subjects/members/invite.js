@@ -20,7 +20,7 @@ import { Extras } from "../mail/message_fields.js";
 const MAX_RADIO_BUTTONS = 6;
 
 /**
- * Returns the unit's own activities, and the open ones around it. Not every post may read the former.
+ * Returns the unit's own activities, and the open ones around it. Not every role may read the former.
  * @param {string} unit
  * @returns {Promise<Occasion[]>}
  */

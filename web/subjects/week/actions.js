@@ -9,13 +9,13 @@ import { button, empty, rows } from "../../parts/layout.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
 import { t } from "../../texts/app/index.js";
-import { POSTS, postName } from "../../texts/posts.js";
+import { ROLES, roleInSentence } from "../../texts/roles.js";
 import { PURPOSES, withNames } from "../courses/names.js";
 import { openOffer } from "../courses/offers.js";
 import { nearestFirst } from "../courses/words.js";
-import { openAppointment } from "../posts/appoint.js";
-import { shown } from "../posts/cells.js";
-import { PURPOSE, placeName } from "../posts/holders.js";
+import { openAppointment } from "../roles/appoint.js";
+import { shown } from "../roles/cells.js";
+import { PURPOSE, placeName } from "../roles/holders.js";
 
 export { planSession } from "../courses/session_form.js";
 export { planActivity } from "../activities/activity_form.js";
@@ -41,22 +41,22 @@ export async function inviteOwed({ code: unit }) {
 /**
  * Lists the members who want a task, each with a button that appoints them.
  * @param {Unit} unit
- * @param {string | null | undefined} post
+ * @param {string | null | undefined} vacancy
  */
-export async function chooseWilling(unit, post) {
-  const role = POSTS.find((each) => each === post);
+export async function chooseWilling(unit, vacancy) {
+  const role = ROLES.find((each) => each === vacancy);
   const query = { unit: unit.code, tasks: true, limit: MAX_WILLING };
   const willing = loadOnce(() => get("/membership/willing-members", { query, purpose: PURPOSE }));
-  const all = html`<p><a href=${addressOf("/posts/tasks", { list: "willing" })}>${t("week.all_willing")}</a></p>`;
+  const all = html`<p><a href=${addressOf("/roles/tasks", { list: "willing" })}>${t("week.all_willing")}</a></p>`;
   /** @type {Membership["WillingMember"] | undefined} */
   const member = await openDialog(
-    t("posts.appoint_to", { post: postName(role ?? ""), unit: placeName(unit) }),
+    t("roles.appoint_to", { role: roleInSentence(role ?? ""), unit: placeName(unit) }),
     (close) =>
       part(willing, ({ items, next }) => {
         const entries = items.map((each) => ({
           title: shown(each.name),
-          about: each.assignments ? t("tasks.held", { count: each.assignments }) : undefined,
-          end: button(t("posts.appoint"), () => close(each), { about: shown(each.name) }),
+          about: each.held_roles ? t("tasks.held", { count: each.held_roles }) : undefined,
+          end: button(t("roles.appoint"), () => close(each), { about: shown(each.name) }),
         }));
         return entries.length ? html`${rows(entries)}${next ? all : nothing}` : empty(t("tasks.empty.willing"));
       }),

@@ -10,7 +10,7 @@ import { button, card, countLink, empty, rows } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { formatDate, formatDay, formatNumber, thisYear, today } from "../../texts/formats.js";
-import { postName } from "../../texts/posts.js";
+import { roleInSentence } from "../../texts/roles.js";
 import { nameOf } from "../goals/goal_card.js";
 
 /** @typedef {Mail["Thing"]} Thing */
@@ -23,7 +23,7 @@ const ICONS = {
   invite_to_course: "graduation-cap",
   plan_course: "graduation-cap",
   offer_course: "graduation-cap",
-  fill_post: "key-round",
+  fill_role: "key-round",
   plan_activity: "calendar-days",
   support_branches: "network",
   catch_up: "target",
@@ -38,9 +38,9 @@ const dayText = (day) =>
 
 /** @param {Thing} thing */
 export function titleOf(thing) {
-  const { kind, count = 0, post, remedy } = thing;
+  const { kind, count = 0, role, remedy } = thing;
   if (kind === "catch_up") return t(`week.do.${remedy ?? "plan"}`);
-  if (kind === "fill_post") return t("week.fill_post", { post: postName(post ?? "") });
+  if (kind === "fill_role") return t("week.fill_role", { role: roleInSentence(role ?? "") });
   return t(`week.${kind}`, { count });
 }
 
@@ -59,7 +59,7 @@ function reasonOf(thing) {
     const [value, target] = [formatNumber(goal.value), formatNumber(goal.target)];
     return t("week.why.behind", { goal: nameOf(goal.key), value, target, count });
   }
-  if (kind === "fill_post") return t("week.why.willing", { count });
+  if (kind === "fill_role") return t("week.why.willing", { count });
   if (kind === "support_branches") return t("week.why.quiet");
   if (kind === "plan_activity") return day ? t("week.why.last", { day: dayText(day) }) : t("week.why.unplanned");
   if (kind !== "call_newcomers" && kind !== "call_prospects") return courseReason(thing);
@@ -75,13 +75,13 @@ function listOf({ kind }) {
 }
 
 /** The address or the form where the other things are done. @type {(thing: Thing, unit: Unit) => string | (() => unknown)} */
-function actionOf({ kind, remedy, post }, unit) {
+function actionOf({ kind, remedy, role }, unit) {
   if (remedy === "call") return addressOf("/calls", { list: "prospects" });
   if (remedy === "knock") return addressOf("/doors");
   if (remedy === "talk") return addressOf("/doors/reports");
   if (remedy === "teach" || kind === "plan_course") return async () => (await actions()).planSession(unit);
   if (kind === "invite_to_course") return async () => (await actions()).inviteOwed(unit);
-  if (kind === "fill_post") return async () => (await actions()).chooseWilling(unit, post);
+  if (kind === "fill_role") return async () => (await actions()).chooseWilling(unit, role);
   return async () => (await actions()).planActivity(unit);
 }
 

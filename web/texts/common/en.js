@@ -54,7 +54,7 @@ export default {
   "choices.complaint":
     "If you report one of our messages as spam, we turn off mailings and that kind of message. You can turn them on again here.",
   "choices.about.reminders": "The day before something that you have signed up for.",
-  "choices.about.week": "On Mondays, if you hold a post in {branch.a}.",
+  "choices.about.week": "On Mondays, if you hold a role in {branch.a}.",
   "choices.always":
     "We always send the welcome, confirmations, and notice that your activity or course is moved or cancelled.",
   "choices.label.calls": "Do not call me",
@@ -123,8 +123,8 @@ export default {
   "form.required": "Fill in this field.",
   "form.too_long": "Enter at most {limit} characters.",
 
-  "frame.choose_post": "Choose",
-  "frame.current_post": "Chosen now",
+  "frame.choose_role": "Choose",
+  "frame.current_role": "Chosen now",
   "frame.help": "Help",
   "frame.home": "Go to the start page",
   "frame.list": "List",
@@ -140,7 +140,7 @@ export default {
   "frame.shortcuts": "Shortcuts",
   "frame.sign_out": "Sign out",
   "frame.skip": "Skip to the content",
-  "frame.switch_post": "Switch post",
+  "frame.switch_role": "Switch role",
   "frame.switch_unit": "Switch unit",
 
   "goals.title": "Goals",
@@ -170,12 +170,12 @@ export default {
   "mailed_code.wrong": "The code is wrong, used, too old or tried too often. Check it, or ask for a new one.",
 
   "locked.by_code":
-    "A mailed code opens only your own page. If you have no passkey yet, open the invitation in your mail, or ask your {post.leadership} for a new one. If you share your e-mail address with another member, give them an address of your own.",
+    "A mailed code opens only your own page. If you have no passkey yet, open the invitation in your mail, or ask your {role.leadership} for a new one. If you share your e-mail address with another member, give them an address of your own.",
   "locked.by_reach":
     "The passkey that you signed in with does not apply there. Open the new invitation in your mail, or ask the person who appointed you for another.",
-  "locked.count": { one: "{count} locked post", other: "{count} locked posts" },
-  "locked.sign_in": "Sign in for your post",
-  "locked.title": { one: "One post is locked: {posts}", other: "{count} posts are locked: {posts}" },
+  "locked.count": { one: "{count} locked role", other: "{count} locked roles" },
+  "locked.sign_in": "Sign in for your role",
+  "locked.title": { one: "One role is locked: {roles}", other: "{count} roles are locked: {roles}" },
 
   "log.title": "Log",
 
@@ -288,7 +288,7 @@ export default {
   "refusal.doors_in_use": "Floors and doors can change only while nobody has the area and nobody has been there.",
   "refusal.email_address_shared": "Another member has that address. Enter one that is theirs alone.",
   "refusal.email_address_unreachable":
-    "Mail cannot reach your address in the register. Ask the {post.register} to correct it.",
+    "Mail cannot reach your address in the register. Ask the {role.register} to correct it.",
   "refusal.support_agreement_voided": "The support agreement was voided. Record a new one.",
   "refusal.forbidden": "You do not have access to this.",
   "refusal.higher_passkey_needed":
@@ -304,19 +304,19 @@ export default {
   "refusal.internal_error": "Something went wrong in Samtal. Try again, and tell the operator if it happens again.",
   "refusal.invalid": "Something in the request is not valid. Correct it, or reload the page.",
   "refusal.last_chair":
-    "{Party.the} cannot be without its {post.leadership}. Appoint a successor first, and then end this role.",
+    "{Party.the} cannot be without its {role.leadership}. Appoint a successor first, and then end this role.",
   "refusal.later_merge_exists": "The remaining record has since been merged with another. Undo that merge first.",
   "refusal.malformed": "Samtal could not read the request. Reload the page and try again.",
   "refusal.match_outdated": "The match has already been decided, or the new member has left. Reload the page.",
   "refusal.member_erased_or_merged": "The member has been erased, or merged with another record.",
   "refusal.member_has_roles_in_unit": "The member has roles in the unit that was wrong. End or void them first.",
   "refusal.member_holds_role":
-    "The person holds or held a role. Ask the {post.leadership} who can appoint to that role.",
+    "The person holds or held a role. Ask the {role.leadership} who can appoint to that role.",
   "refusal.member_merged":
     "The member has been merged with another record. Reload the page, and use the record that remains.",
   "refusal.member_moved": "The member now belongs to another unit.",
   "refusal.member_pseudonymised": "The member has a code name. Everything about the person is kept outside Samtal.",
-  "refusal.member_was_officer": "The person has held a role in the last year. Ask the {post.leadership} above them.",
+  "refusal.member_was_officer": "The person has held a role in the last year. Ask the {role.leadership} above them.",
   "refusal.membership_ended": "You are no longer a member. Contact your {branch.one} if you want to join again.",
   "refusal.membership_pending": "Your membership is still being registered. Try again in a minute.",
   "refusal.membership_unconfirmed": "Your membership is not confirmed yet. Ask your {branch.one} to confirm it.",
@@ -325,7 +325,7 @@ export default {
     "The merge would let another number sign in as somebody with a role. Remove the numbers from both records first, and enter the right one afterwards.",
   "refusal.merge_too_old": "The merge is too old to undo. Register the person as a new member.",
   "refusal.method_not_allowed": "The page is out of date. Reload it and try again.",
-  "refusal.no_elected_role": "The member no longer holds an elected role.",
+  "refusal.no_elected_office": "The member no longer holds an elected office.",
   "refusal.no_free_area": "No area is free.",
   "refusal.no_target": "The unit has no target for that year. Set one first.",
   "refusal.no_units_below": "The unit has no units below it to share the target.",
@@ -385,7 +385,7 @@ export default {
   "refusal.unauthorized": "You are no longer signed in. Reload the page and sign in.",
   "refusal.unavailable": "Samtal is not available right now. Try again in a moment.",
   "refusal.undecided_match":
-    "The person may already be in the register. The {post.register} must decide that first, under Applications. If they are not listed there, ask the {post.register} of the level above.",
+    "The person may already be in the register. The {role.register} must decide that first, under Applications. If they are not listed there, ask the {role.register} of the level above.",
   "refusal.unit_closed":
     "The unit has been closed down. Use a unit that is open. A former member can rejoin in another unit.",
   "refusal.unit_code_in_use": "Another unit has the same code. Choose another name.",
@@ -407,7 +407,7 @@ export default {
 
   "reports.title": "All reports",
 
-  "role.elected_post": "Elected post",
+  "role.elected_office": "Elected office",
   "role.local": "Local task",
   "role.volunteer": "Volunteer",
   "role.activity_leader": "Activity leader",

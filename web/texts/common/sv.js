@@ -123,8 +123,8 @@ export default {
   "form.required": "Fyll i det här fältet.",
   "form.too_long": "Skriv högst {limit} tecken.",
 
-  "frame.choose_post": "Välj",
-  "frame.current_post": "Valt nu",
+  "frame.choose_role": "Välj",
+  "frame.current_role": "Valt nu",
   "frame.help": "Hjälp",
   "frame.home": "Till startsidan",
   "frame.list": "Lista",
@@ -140,7 +140,7 @@ export default {
   "frame.shortcuts": "Genvägar",
   "frame.sign_out": "Logga ut",
   "frame.skip": "Till innehållet",
-  "frame.switch_post": "Byt uppdrag",
+  "frame.switch_role": "Byt uppdrag",
   "frame.switch_unit": "Byt enhet",
 
   "goals.title": "Mål",
@@ -171,12 +171,12 @@ export default {
     "Koden stämmer inte, eller så är den använd, för gammal eller provad för många gånger. Kontrollera den, eller be om en ny.",
 
   "locked.by_code":
-    "En kod från e-posten öppnar bara din egen sida. Har du ingen nyckel än? Öppna inbjudan i din e-post, eller be din {post.leadership} om en ny. Delar du e-postadress med en annan medlem behöver du också uppge en egen adress.",
+    "En kod från e-posten öppnar bara din egen sida. Har du ingen nyckel än? Öppna inbjudan i din e-post, eller be din {role.leadership} om en ny. Delar du e-postadress med en annan medlem behöver du också uppge en egen adress.",
   "locked.by_reach":
     "Nyckeln som du loggade in med gäller inte där. Öppna den nya inbjudan i din e-post, eller be den som utsåg dig om en ny.",
   "locked.count": { one: "{count} låst uppdrag", other: "{count} låsta uppdrag" },
   "locked.sign_in": "Logga in för ditt uppdrag",
-  "locked.title": { one: "Ett uppdrag är låst: {posts}", other: "{count} uppdrag är låsta: {posts}" },
+  "locked.title": { one: "Ett uppdrag är låst: {roles}", other: "{count} uppdrag är låsta: {roles}" },
 
   "log.title": "Logg",
 
@@ -292,7 +292,7 @@ export default {
   "refusal.doors_in_use": "Våningar och dörrar kan bara ändras när ingen har området och ingen har varit där.",
   "refusal.email_address_shared": "En annan medlem har den adressen. Ange en som bara är hens.",
   "refusal.email_address_unreachable":
-    "Det går inte att mejla till din adress i registret. Be {post.register} att rätta den.",
+    "Det går inte att mejla till din adress i registret. Be {role.register} att rätta den.",
   "refusal.support_agreement_voided": "Uppföljningen är struken. Registrera en ny.",
   "refusal.forbidden": "Du har inte behörighet till det här.",
   "refusal.higher_passkey_needed":
@@ -308,7 +308,7 @@ export default {
   "refusal.internal_error": "Något gick fel i Samtal. Försök igen, och kontakta driften om det upprepas.",
   "refusal.invalid": "Någon uppgift är ogiltig. Rätta den, eller ladda om sidan.",
   "refusal.last_chair":
-    "{Party.the} måste ha en {post.leadership}. Utse en efterträdare först, och avsluta sedan det här uppdraget.",
+    "{Party.the} måste ha en {role.leadership}. Utse en efterträdare först, och avsluta sedan det här uppdraget.",
   "refusal.later_merge_exists":
     "Den kvarvarande posten har sedan slagits ihop med en annan. Ångra den sammanslagningen först.",
   "refusal.malformed": "Samtal kunde inte läsa det som skickades. Ladda om sidan och försök igen.",
@@ -316,13 +316,13 @@ export default {
   "refusal.member_erased_or_merged": "Medlemmen har raderats, eller slagits ihop med en annan post.",
   "refusal.member_has_roles_in_unit": "Medlemmen har uppdrag i den felaktiga enheten. Avsluta eller stryk dem först.",
   "refusal.member_holds_role":
-    "Personen har eller hade ett uppdrag med behörighet. Be en {post.leadership} som kan utse till det uppdraget.",
+    "Personen har eller hade ett uppdrag med behörighet. Be en {role.leadership} som kan utse till det uppdraget.",
   "refusal.member_merged":
     "Medlemmen har slagits ihop med en annan post. Ladda om sidan och använd posten som finns kvar.",
   "refusal.member_moved": "Medlemmen hör nu till en annan enhet.",
   "refusal.member_pseudonymised": "Medlemmen har ett kodnamn. Allt om personen förvaras utanför Samtal.",
   "refusal.member_was_officer":
-    "Personen har haft ett uppdrag det senaste året. Be den som är {post.leadership} närmast över personen.",
+    "Personen har haft ett uppdrag det senaste året. Be den som är {role.leadership} närmast över personen.",
   "refusal.membership_ended": "Du är inte längre medlem. Kontakta {branch.the} om du vill gå med igen.",
   "refusal.membership_pending": "Ditt medlemskap håller på att registreras. Försök igen om en minut.",
   "refusal.membership_unconfirmed": "Ditt medlemskap är inte bekräftat än. Be {branch.the} att bekräfta det.",
@@ -331,7 +331,7 @@ export default {
     "Efter sammanslagningen skulle ett annat nummer kunna logga in som någon med uppdrag. Ta först bort numren från båda posterna, och lägg sedan in det rätta.",
   "refusal.merge_too_old": "Sammanslagningen är för gammal för att ångras. Registrera personen som ny medlem.",
   "refusal.method_not_allowed": "Sidan är inaktuell. Ladda om den och försök igen.",
-  "refusal.no_elected_role": "Medlemmen har inte längre något förtroendeuppdrag.",
+  "refusal.no_elected_office": "Medlemmen har inte längre något förtroendeuppdrag.",
   "refusal.no_free_area": "Inget område är ledigt.",
   "refusal.no_target": "Enheten har inget mål för det året. Sätt ett först.",
   "refusal.no_units_below": "Enheten har inga enheter under sig att fördela målet på.",
@@ -390,7 +390,7 @@ export default {
   "refusal.unauthorized": "Du är inte längre inloggad. Ladda om sidan och logga in.",
   "refusal.unavailable": "Samtal går inte att nå just nu. Försök igen om en stund.",
   "refusal.undecided_match":
-    "Personen kan redan finnas i registret. En {post.register} måste först avgöra det, under Ansökningar. Står personen inte där får du fråga en {post.register} på nivån ovanför.",
+    "Personen kan redan finnas i registret. En {role.register} måste först avgöra det, under Ansökningar. Står personen inte där får du fråga en {role.register} på nivån ovanför.",
   "refusal.unit_closed":
     "Enheten är nedlagd. Använd en som finns kvar. En tidigare medlem kan gå med igen i en annan enhet.",
   "refusal.unit_code_in_use": "En annan enhet har samma kod. Välj ett annat namn.",
@@ -412,7 +412,7 @@ export default {
 
   "reports.title": "Alla rapporter",
 
-  "role.elected_post": "Förtroendeuppdrag",
+  "role.elected_office": "Förtroendeuppdrag",
   "role.local": "Syssla",
   "role.volunteer": "Volontär",
   "role.activity_leader": "Aktivitetsledare",

@@ -23,10 +23,10 @@ export const titleFor = (section, language) => CATALOGUES[language]?.[`title.${s
 export const labelFor = (field, language) => CATALOGUES[language]?.[`label.${field}`] ?? field.replaceAll("_", " ");
 
 /** @type {(role: string, language: Language) => string | undefined} */
-function postOf(role, language) {
-  const name = programme.posts[role]?.name[language];
+function roleOf(role, language) {
+  const name = programme.roles[role]?.name[language];
   return name && capitalise(name);
 }
 
 /** @type {(value: string, language: Language) => string | undefined} */
-export const wordFor = (value, language) => CATALOGUES[language]?.[`word.${value}`] ?? postOf(value, language);
+export const wordFor = (value, language) => CATALOGUES[language]?.[`word.${value}`] ?? roleOf(value, language);

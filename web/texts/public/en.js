@@ -80,7 +80,7 @@ export default {
   "join.waiting": "Thank you for applying!",
   "join.waiting_about": "It has gone to {organisation}.",
   "join.waiting_next":
-    "The {post.register} will look at it, and you get the answer by mail. You are welcome at our open activities already.",
+    "The {role.register} will look at it, and you get the answer by mail. You are welcome at our open activities already.",
 
   "mailbox.about": "The demo sends nothing out. All messages end up here instead, each in its recipient’s language.",
   "mailbox.calendar": "Has a calendar file",
@@ -144,10 +144,10 @@ export default {
   "meet.signed_up": "Signed up",
   "meet.somebody_else": "No, somebody forwarded it",
   "meet.thanks": {
-    one: "Thank you! The {post.welcome} in {place} will be in touch within a day.",
-    other: "Thank you! The {post.welcome} in {place} will be in touch within {count} days.",
+    one: "Thank you! The {role.welcome} in {place} will be in touch within a day.",
+    other: "Thank you! The {role.welcome} in {place} will be in touch within {count} days.",
   },
-  "meet.thanks_soon": "Thank you! The {post.welcome} in {place} will be in touch soon.",
+  "meet.thanks_soon": "Thank you! The {role.welcome} in {place} will be in touch soon.",
   "meet.to_activities": "See open activities",
   "meet.unknown_unit": "We cannot find that {branch.place}. Choose it here.",
   "meet.wants_mail": "Also e-mail me invitations and news.",

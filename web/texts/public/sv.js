@@ -80,7 +80,7 @@ export default {
   "join.waiting": "Tack för din ansökan!",
   "join.waiting_about": "Den har gått till {organisation}.",
   "join.waiting_next":
-    "En {post.register} går igenom den, och du får besked med e-post. Du är välkommen på våra öppna möten redan nu.",
+    "En {role.register} går igenom den, och du får besked med e-post. Du är välkommen på våra öppna möten redan nu.",
 
   "mailbox.about": "Demon skickar ingenting. Alla mejl hamnar här i stället.",
   "mailbox.calendar": "Har en kalenderfil",
@@ -144,10 +144,10 @@ export default {
   "meet.signed_up": "Anmäld",
   "meet.somebody_else": "Nej, jag fick den av någon annan",
   "meet.thanks": {
-    one: "Tack! {Post.welcome} i {place} hör av sig inom en dag.",
-    other: "Tack! {Post.welcome} i {place} hör av sig inom {count} dagar.",
+    one: "Tack! {Role.welcome} i {place} hör av sig inom en dag.",
+    other: "Tack! {Role.welcome} i {place} hör av sig inom {count} dagar.",
   },
-  "meet.thanks_soon": "Tack! {Post.welcome} i {place} hör av sig snart.",
+  "meet.thanks_soon": "Tack! {Role.welcome} i {place} hör av sig snart.",
   "meet.to_activities": "Se öppna möten",
   "meet.unknown_unit": "Vi hittar inte platsen. Välj {branch.place} här.",
   "meet.wants_mail": "Mejla mig också inbjudningar och nyheter.",

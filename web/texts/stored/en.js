@@ -27,7 +27,7 @@ export default {
   "purpose.participants": "Participants in a course",
   "purpose.person": "The person's page",
   "purpose.petition": "List of names for a petition",
-  "purpose.posts": "Posts",
+  "purpose.roles": "Roles",
   "purpose.prospects": "Calls to prospects",
   "purpose.report_recipients": "Recipients of reports",
   "purpose.request": "Export on the person's request",

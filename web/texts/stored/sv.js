@@ -27,7 +27,7 @@ export default {
   "purpose.participants": "Deltagare i kurs",
   "purpose.person": "Personens sida",
   "purpose.petition": "Namnlista till ett upprop",
-  "purpose.posts": "Uppdrag",
+  "purpose.roles": "Uppdrag",
   "purpose.prospects": "Ringa intresserade",
   "purpose.report_recipients": "Mottagare av anmälningar",
   "purpose.request": "Registerutdrag på begäran",

@@ -76,8 +76,8 @@ def upgrade() -> None:
         sa.Column("report", sa.JSON, nullable=False),
     )
     op.create_table(
-        "post",
-        sa.Column("assignment_id", sa.Uuid, primary_key=True),
+        "known_role",
+        sa.Column("role_id", sa.Uuid, primary_key=True),
         sa.Column("member_id", sa.Uuid, nullable=False),
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("role", sa.String(40), nullable=False),
@@ -86,7 +86,7 @@ def upgrade() -> None:
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
         sa.Column("changed_at", INSTANT, nullable=False),
     )
-    op.create_index("post_by_member", "post", ["member_id"])
+    op.create_index("known_role_by_member", "known_role", ["member_id"])
     op.create_table(
         "sign_in",
         sa.Column("digest", sa.LargeBinary, primary_key=True),

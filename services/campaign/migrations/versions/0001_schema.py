@@ -158,7 +158,7 @@ def upgrade() -> None:
     op.create_index("calendar_token_by_unit", "calendar_token", ["unit", "made_at", "id"])
     op.create_table(
         "board_seat",
-        sa.Column("assignment_id", sa.Uuid, primary_key=True),
+        sa.Column("role_id", sa.Uuid, primary_key=True),
         sa.Column("member_id", sa.Uuid, nullable=False),
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("role", sa.String(40), nullable=False),

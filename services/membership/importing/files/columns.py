@@ -27,7 +27,7 @@ HEADERS: dict[str, list[str]] = {
 }
 """Alternative column headers for each field. The field's own name always matches."""
 
-REPEATABLE = ("email", "phone", "paid_until", "posts", "reason")
+REPEATABLE = ("email", "phone", "paid_until", "roles", "reason")
 """Several columns can have these fields. The first address or number counts, and the latest day."""
 
 MIN_LIKENESS = 85
@@ -83,7 +83,7 @@ def _guess(header: str, known: Mapping[str, str]) -> tuple[int, str] | None:
     bare = _normalise(re.sub(r"\(.*\)|\d+", "", header))
     if match := process.extractOne(bare, list(known), scorer=fuzz.ratio, score_cutoff=MIN_LIKENESS):
         field = known[match[0]]
-        is_vague = field == "posts" and (match[0] != bare or not bare[4:])
+        is_vague = field == "roles" and (match[0] != bare or not bare[4:])
         return None if is_vague else (102 - round(match[1]), field)
     guess = (len(text) >= MIN_ABBREVIATION and expand(header, known)) or _field_in(header, known)
     return (100, guess) if guess else None

@@ -17,7 +17,7 @@ from services.membership.importing.files.days import Days
 from services.membership.importing.files.findings import Finding, Rejected
 from services.membership.importing.files.member_cells import Cells
 from services.membership.importing.files.places import Place, Places
-from services.membership.importing.files.posts import read_posts
+from services.membership.importing.files.roles import read_roles
 from services.membership.importing.files.protected_rows import DROPPED
 from services.membership.importing.files.spellings import WORDS
 from services.membership.importing.rows.schemas import (
@@ -25,21 +25,21 @@ from services.membership.importing.rows.schemas import (
     DEPARTURE_FIELDS,
     MEMBER_KEYS,
     RegisterRow,
-    RowPost,
+    RowRole,
     is_for_one,
 )
 from services.membership.member_details.formats import fold_name
 from services.membership.member_details.schemas import UnionRequest
 
 DATE_FIELDS = [name for name, kind in FIELD_TYPES.items() if kind == "date"]
-PLACE_FIELDS = ("unit", "association", "posts", "post_unit")
+PLACE_FIELDS = ("unit", "association", "roles", "role_unit")
 
 PARSERS: dict[str, Callable[[Any], Any]] = {
     **dict.fromkeys(DATE_FIELDS, lambda text: date.fromisoformat(text) if text[7:] else text),
     "id": UUID,
     "prospect_id": UUID,
     "union": partial(load, UnionRequest),
-    "posts": lambda posts: [RowPost(**post) for post in posts],
+    "roles": lambda roles: [RowRole(**role) for role in roles],
 }
 """Restores the values that JSON has no type for."""
 
@@ -112,7 +112,7 @@ class MemberRows:
                     self._last_rows[number] = row.number, self._text(row, "joined_on")
                 pairs[self._unit_cells(row)] += 1
                 days.update(row.cells[header] for header in dated)
-                if self._text(row, "posts"):
+                if self._text(row, "roles"):
                     holders.append(row)
         self._places.plan(pairs)
         return Days(sorted(days), self._answers), holders
@@ -127,8 +127,8 @@ class MemberRows:
             except Rejected:
                 continue
             name = fold_name(values.get("name", str(row.number)))
-            for post in self._read_posts(row, place, []):
-                self._claims[self._claim(post, place)].add(name)
+            for role in self._read_roles(row, place, []):
+                self._claims[self._claim(role, place)].add(name)
 
     def _text(self, row: Row, field: str) -> str:
         return ", ".join(filter(None, (row.cells[header] for header in self._headers[field])))
@@ -175,33 +175,33 @@ class MemberRows:
         cells.findings += place.findings
         if place.unit:
             values["unit"] = place.unit
-        if posts := self._read_posts(row, place, cells.findings):
-            for post in posts:
-                role, unit = claim = self._claim(post, place)
+        if roles := self._read_roles(row, place, cells.findings):
+            for each in roles:
+                role, unit = claim = self._claim(each, place)
                 if unit and is_for_one(role, unit) and len(self._claims[claim]) > 1:
-                    post["is_doubtful"] = True
-            values["posts"] = posts
+                    each["is_doubtful"] = True
+            values["roles"] = roles
         return cells
 
-    def _read_posts(self, row: Row, place: Place, findings: list[Finding]) -> list[dict[str, Any]]:
-        if not (text := self._text(row, "posts")):
+    def _read_roles(self, row: Row, place: Place, findings: list[Finding]) -> list[dict[str, Any]]:
+        if not (text := self._text(row, "roles")):
             return []
-        posts = read_posts(text, place, self._places, self._answers, findings)
+        roles = read_roles(text, place, self._places, self._answers, findings)
         is_lost = place.is_lost
-        if unit := self._text(row, "post_unit"):
+        if unit := self._text(row, "role_unit"):
             try:
                 code = self._places.names.code_of(restore_unit_code(unit))
-                return [post | {"unit": code} for post in posts]
+                return [role | {"unit": code} for role in roles]
             except ValueError:
                 is_lost = True
-        if posts and is_lost:
-            findings.append(Finding("post_without_unit", "posts", text))
+        if roles and is_lost:
+            findings.append(Finding("role_without_unit", "roles", text))
             return []
-        return posts
+        return roles
 
-    def _claim(self, post: Mapping[str, Any], place: Place) -> tuple[str, str | None]:
-        home = self._places.branch_of(place.unit) if post.get("level") == "branch" else place.unit
-        return post["role"], post.get("unit", home)
+    def _claim(self, role: Mapping[str, Any], place: Place) -> tuple[str, str | None]:
+        home = self._places.branch_of(place.unit) if role.get("level") == "branch" else place.unit
+        return role["role"], role.get("unit", home)
 
 
 class Person(NamedTuple):

@@ -49,8 +49,8 @@ REASONS = _by_spelling(
         for reason in TEXTS["departure_reasons"]
     }
 )
-POSTS = _by_spelling(
-    {key: [*post.name.values(), *post.spellings] for key, post in PROGRAMME.posts.items()}
+ROLES = _by_spelling(
+    {key: [*role.name.values(), *role.spellings] for key, role in PROGRAMME.roles.items()}
 )
 LANGUAGES = _by_spelling({code: [texts["spellings"]] for code, texts in CATALOGUES.items()})
 VOCABULARY = _by_spelling(

@@ -15,7 +15,7 @@ from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.member import SIDE_ORGANISATIONS
 from services.membership.member_details.schemas import MemberPatch, MemberRequest
 
-OWN_FIELDS = ("posts", "post_started_on", "is_name_partial", "has_left")
+OWN_FIELDS = ("roles", "role_started_on", "is_name_partial", "has_left")
 """A row's fields that are no fields of a member."""
 
 DEPARTURE_FIELDS = ("left_on", "reason", "has_left")
@@ -29,7 +29,7 @@ KEY_COLUMNS = (*MEMBER_KEYS, "name", "last_name")
 
 
 @dataclass(frozen=True, kw_only=True)
-class RowPost:
+class RowRole:
     """A post in the member's own unit, unless the row names a `unit` or a `level`."""
 
     role: str
@@ -41,8 +41,8 @@ class RowPost:
 
 def is_for_one(role: str, unit: str) -> bool:
     """Return whether a second holder of the post is likely to be a mistake."""
-    post = PROGRAMME.posts.get(role)
-    return bool(post and post.areas and (post.board or post.single)) and unit != ROOT
+    definition = PROGRAMME.roles.get(role)
+    return bool(definition and definition.responsibilities and (definition.board or definition.single)) and unit != ROOT
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -60,8 +60,8 @@ class RegisterRow(MemberPatch):
     prospect_id: UUID | None = None
     left_on: date | None = None
     reason: Annotated[str | None, Word(*DEPARTURE_REASONS)] = None
-    posts: list[RowPost] | None = None
-    post_started_on: date | None = None
+    roles: list[RowRole] | None = None
+    role_started_on: date | None = None
     is_name_partial: bool = False
     has_left: bool = False
 
@@ -99,7 +99,7 @@ IS_USED = {
     "has_left": False,
     "language": len(PROGRAMME.languages) > 1,
 }
-OTHER_COLUMNS = dict.fromkeys(("association", "care_of", "post_unit"), "string")
+OTHER_COLUMNS = dict.fromkeys(("association", "care_of", "role_unit"), "string")
 FIELD_TYPES = {
     name: kind
     for name, kind in (types_of(schema_of(RegisterRow)) | OTHER_COLUMNS).items()

@@ -30,7 +30,7 @@ from services.membership.importing.rows.matching import (
     find_namesakes,
 )
 from services.membership.importing.rows.new_members import NewMembers
-from services.membership.importing.rows.posts import RowPosts
+from services.membership.importing.rows.roles import RowRoles
 from services.membership.importing.rows.schemas import DEPARTURE_FIELDS, RegisterRow
 from services.membership.importing.rows.stale_cells import StaleCells
 from services.membership.member_details.identities import (
@@ -105,7 +105,7 @@ class RegisterImport:
                 if not (n in outcomes and outcomes[n].created):
                     self.findings.pop(n, None)
                     outcomes[n] = self._reconcile(n, member, row)
-                if row.posts and outcomes[n].problem is None and not member.has_code_name:
+                if row.roles and outcomes[n].problem is None and not member.has_code_name:
                     outcomes[n] = self._appoint(n, outcomes[n], row)
         return [outcomes[n] for n in range(len(rows))]
 
@@ -136,7 +136,7 @@ class RegisterImport:
         if not requests:
             return outcomes
         newcomers = NewMembers(self.session, self.tree, self.vault, self.reaches, lookup)
-        holders = {n for n, row in rows.items() if row.posts}
+        holders = {n for n, row in rows.items() if row.roles}
         results = newcomers.preview(requests, holders) if self.preview else newcomers.store(requests)
         again = {}
         for n, outcome in results.items():
@@ -214,12 +214,12 @@ class RegisterImport:
 
     def _appoint(self, n: int, outcome: Outcome[Member], row: RegisterRow) -> Outcome[Member]:
         member = self.session.get_one(Member, outcome.id)
-        posts = RowPosts(self.session, self.tree, self.reaches, self.answers, self.revealed)
-        findings = list(posts.start(member, row))
+        roles = RowRoles(self.session, self.tree, self.reaches, self.answers, self.revealed)
+        findings = list(roles.start(member, row))
         self.findings[n] += findings
         if outcome.created or all(each.answer in (None, SKIP) for each in findings):
             return outcome
-        self.changed_fields.setdefault(member.id, []).append("posts")
+        self.changed_fields.setdefault(member.id, []).append("roles")
         return replace(outcome, changed=True)
 
     def _is_own_branch(self, member: Member, row: RegisterRow) -> bool:

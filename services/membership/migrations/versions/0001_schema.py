@@ -21,7 +21,7 @@ def upgrade() -> None:
         sa.Column("member_id", sa.Uuid, nullable=False),
         sa.Column("at", INSTANT, nullable=False),
         sa.Column("who", sa.Text, nullable=False),
-        sa.Column("who_posts", sa.Text),
+        sa.Column("who_roles", sa.Text),
         sa.Column("who_unit", sa.String(64)),
         sa.Column("purpose", sa.String(200), nullable=False),
         sa.Column("what", sa.String(10), nullable=False),
@@ -48,10 +48,10 @@ def upgrade() -> None:
         sa.Column("kind", sa.String(30), nullable=False),
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("member_id", sa.Uuid),
-        sa.Column("post", sa.String(40)),
+        sa.Column("role", sa.String(40)),
         sa.Column("connection", sa.String(64)),
         sa.Column("who", sa.Text, nullable=False),
-        sa.Column("who_posts", sa.Text),
+        sa.Column("who_roles", sa.Text),
         sa.Column("who_unit", sa.String(64)),
     )
     op.create_index("audit_entry_by_time", "audit_entry", ["at", "id"])
@@ -202,7 +202,7 @@ def upgrade() -> None:
     )
     op.create_index("address_request_by_member", "address_request", ["member_id"])
     op.create_table(
-        "assignment",
+        "held_role",
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), nullable=False),
         sa.Column("unit", sa.String(64), nullable=False),
@@ -212,7 +212,7 @@ def upgrade() -> None:
         sa.Column("area", sa.String(80)),
         sa.Column("question", sa.String(80)),
         sa.Column("task_id", sa.Uuid),
-        sa.Column("post", sa.String(255)),
+        sa.Column("single_role", sa.String(255)),
         sa.Column("started_on", sa.Date, nullable=False),
         sa.Column("mandate_until", sa.Date),
         sa.Column("ended_on", sa.Date),
@@ -227,15 +227,15 @@ def upgrade() -> None:
         sa.Column("is_start_known", sa.Boolean, nullable=False, server_default=sa.true()),
         sa.Column("veteran", sa.Boolean),
     )
-    op.create_index("assignment_by_member", "assignment", ["member_id"])
-    op.create_index("assignment_by_day", "assignment", ["started_on", "id"])
-    op.create_index("assignment_by_unit", "assignment", ["unit", "role", "ended_on"])
-    op.create_index("assignment_by_task", "assignment", ["task_id"])
-    op.create_index("assignment_by_mandate", "assignment", ["mandate_until", "id"])
+    op.create_index("held_role_by_member", "held_role", ["member_id"])
+    op.create_index("held_role_by_day", "held_role", ["started_on", "id"])
+    op.create_index("held_role_by_unit", "held_role", ["unit", "role", "ended_on"])
+    op.create_index("held_role_by_task", "held_role", ["task_id"])
+    op.create_index("held_role_by_mandate", "held_role", ["mandate_until", "id"])
     op.create_index(
-        "assignment_of_post",
-        "assignment",
-        ["unit", "post"],
+        "held_role_by_single_role",
+        "held_role",
+        ["unit", "single_role"],
         unique=True,
         **where("ended_on IS NULL"),
     )
@@ -296,7 +296,7 @@ def upgrade() -> None:
         sa.Column("call_again_on", sa.Date),
         sa.Column("within_days", sa.Integer),
         sa.Column("who", sa.Text, nullable=False),
-        sa.Column("who_posts", sa.Text),
+        sa.Column("who_roles", sa.Text),
         sa.Column("who_unit", sa.String(64)),
         sa.Column("recorded_at", sa.DateTime(timezone=True), nullable=False),
         sa.Column("voided", sa.Boolean, nullable=False, server_default=sa.false()),
@@ -609,7 +609,7 @@ def upgrade() -> None:
         sa.Column("by", sa.String(64), nullable=False),
         sa.Column("answer", sa.String(10)),
         sa.Column("who", sa.Text, nullable=False),
-        sa.Column("who_posts", sa.Text),
+        sa.Column("who_roles", sa.Text),
         sa.Column("who_unit", sa.String(64)),
         sa.Column("recorded_at", sa.DateTime(timezone=True), nullable=False),
         sa.Column("voided", sa.Boolean, nullable=False, server_default=sa.false()),
@@ -644,7 +644,7 @@ def upgrade() -> None:
         sa.Column("sender", sa.LargeBinary),
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("who", sa.Text, nullable=False),
-        sa.Column("who_posts", sa.Text),
+        sa.Column("who_roles", sa.Text),
         sa.Column("who_unit", sa.String(64)),
         sa.Column("rights", sa.JSON, nullable=False),
         sa.Column("size", sa.Integer, nullable=False),
@@ -717,7 +717,7 @@ def upgrade() -> None:
         "applied_programme",
         sa.Column("id", sa.Integer, primary_key=True),
         sa.Column("units", sa.JSON, nullable=False),
-        sa.Column("posts", sa.JSON, nullable=False),
+        sa.Column("roles", sa.JSON, nullable=False),
         sa.Column("country", sa.JSON, nullable=False),
         sa.Column("commitments", sa.JSON, nullable=False),
     )
@@ -800,6 +800,6 @@ def upgrade() -> None:
         "willingness",
         sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), primary_key=True),
         sa.Column("tasks", sa.Boolean, nullable=False),
-        sa.Column("posts", sa.Boolean, nullable=False),
+        sa.Column("offices", sa.Boolean, nullable=False),
         sa.Column("consent_at", INSTANT, nullable=False),
     )

@@ -14,15 +14,15 @@ from infra.domain.correspondence.recipients import (
     AudienceRequest,
     Senders,
 )
-from infra.domain.organisation.posts import BOARD_POSTS
+from infra.domain.organisation.roles import BOARD_ROLES
 from infra.domain.tree import ROOT, Tree
-from infra.domain.programme.vocabulary import ELECTED_POST
+from infra.domain.programme.vocabulary import ELECTED_OFFICE
 from services.membership.joining.prospects.mail_list import is_on_mail_list
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.contact_flags import has_bounced
 from services.membership.member_details.member import Member
 from services.membership.panel.models import Drawn
-from services.membership.posts.models import Assignment
+from services.membership.roles.models import HeldRole
 from services.membership.register.lists.named_lists import has_words, lists_of_current_members
 
 MAX_INDEXED_UNITS = 50
@@ -89,13 +89,13 @@ def _member_conditions(
     lists = lists_of_current_members() | {"board": _is_on_board(request.units)}
     conditions = [
         Member.is_current(),
-        true() if request.is_by_post else _is_in_units(tree, request.units),
+        true() if request.is_by_role else _is_in_units(tree, request.units),
         lists[request.member_list],
         has_words(session, request.interest, request.competence),
     ]
-    if request.post is not None:
+    if request.role is not None:
         below = {code for unit in request.units for code in tree.subtree(unit)} - {*request.units}
-        conditions.append(_holds(Assignment.role == request.post, below))
+        conditions.append(_holds(HeldRole.role == request.role, below))
     if request.only_confirmed:
         conditions.append(Member.confirmed_at.is_not(None))
     if request.confirmed_by is not None:
@@ -107,14 +107,14 @@ def _member_conditions(
 
 
 def _is_on_board(units: list[str]) -> ColumnElement[bool]:
-    is_title = (Assignment.role == ELECTED_POST) & (Assignment.sphere == "party")
-    return _holds(Assignment.role.in_(BOARD_POSTS) | is_title, units)
+    is_title = (HeldRole.role == ELECTED_OFFICE) & (HeldRole.sphere == "party")
+    return _holds(HeldRole.role.in_(BOARD_ROLES) | is_title, units)
 
 
-def _holds(is_post: ColumnElement[bool], units: Collection[str]) -> ColumnElement[bool]:
-    is_held = Assignment.ended_on.is_(None) & (Assignment.started_on <= clock.today())
-    holders = select(Assignment.member_id).where(is_post, is_held, ~Assignment.voided)
-    return Member.id.in_(holders.where(Assignment.unit.in_(units)))
+def _holds(is_role: ColumnElement[bool], units: Collection[str]) -> ColumnElement[bool]:
+    is_held = HeldRole.ended_on.is_(None) & (HeldRole.started_on <= clock.today())
+    holders = select(HeldRole.member_id).where(is_role, is_held, ~HeldRole.voided)
+    return Member.id.in_(holders.where(HeldRole.unit.in_(units)))
 
 
 def _is_in_units(tree: Tree, units: list[str]) -> ColumnElement[bool]:

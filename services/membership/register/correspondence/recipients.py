@@ -46,7 +46,7 @@ from services.membership.member_details.contact_flags import (
 from services.membership.member_details.formats import normalise_email
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.posts.holders import find_sharing
+from services.membership.roles.holders import find_sharing
 from services.membership.register.addresses import AddressChange, FormerAddressData
 from services.membership.welcome.trials.random_assignments import arms_of
 

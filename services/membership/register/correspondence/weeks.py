@@ -18,16 +18,16 @@ from infra.domain.correspondence.weeks import (
     WeekRequest,
 )
 from infra.database.queries import is_within
-from infra.domain.organisation.posts import POSTS
+from infra.domain.organisation.roles import OFFICER_ROLES
 from infra.domain.tree import Tree
 from infra.domain.organisation.units import Unit
 from infra.domain.programme.current import PROGRAMME
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.member import Member
 from services.membership.member_details.started_units import has_members
-from services.membership.posts.models import OFFICER_ROLES, Assignment
-from services.membership.posts.vacancies import vacancies_of_units
-from services.membership.posts.willingness import TaskConsent
+from services.membership.roles.models import REQUIRED_ROLES, HeldRole
+from services.membership.roles.vacancies import vacancies_of_units
+from services.membership.roles.willingness import TaskConsent
 from services.membership.welcome.call_lists import ListName, list_statement
 from services.membership.welcome.onboarding import OwedTraining
 
@@ -36,10 +36,10 @@ def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOf
     units = request.units(tree)
     groups = {name: _by_unit(session, each) for name, each in _statements(tree, request).items()}
     vacancies = vacancies_of_units(session, units)
-    ends = select(Assignment.unit, Assignment.role, func.max(Assignment.ended_on)).where(
-        Assignment.unit.in_(vacancies), Assignment.role.in_(OFFICER_ROLES), ~Assignment.voided
+    ends = select(HeldRole.unit, HeldRole.role, func.max(HeldRole.ended_on)).where(
+        HeldRole.unit.in_(vacancies), HeldRole.role.in_(REQUIRED_ROLES), ~HeldRole.voided
     )
-    rows = session.execute(ends.group_by(Assignment.unit, Assignment.role))
+    rows = session.execute(ends.group_by(HeldRole.unit, HeldRole.role))
     ended_on = {(unit, role): day for unit, role, day in rows}
     started = _units_with_members(session, tree, request.unit)
     not_new = _units_with_members(session, tree, request.unit, clock.today() - timedelta(days=7))
@@ -70,14 +70,14 @@ def _units_with_members(
 
 def list_officers(session: Session, tree: Tree, unit: str) -> Officers:
     query = (
-        select(Assignment.unit, Assignment.member_id, Assignment.role)
-        .join(Unit, Unit.code == Assignment.unit)
+        select(HeldRole.unit, HeldRole.member_id, HeldRole.role)
+        .join(Unit, Unit.code == HeldRole.unit)
         .where(is_within(Unit.code, tree, unit), Unit.kind == "branch", Unit.open)
-        .where(Assignment.role.in_(POSTS), Assignment.ended_on.is_(None), ~Assignment.voided)
+        .where(HeldRole.role.in_(OFFICER_ROLES), HeldRole.ended_on.is_(None), ~HeldRole.voided)
     )
     rows = session.execute(query)
     return Officers(
-        items=[Officer(unit=code, member_id=holder, post=role) for code, holder, role in rows]
+        items=[Officer(unit=code, member_id=holder, role=role) for code, holder, role in rows]
     )
 
 

@@ -10,7 +10,7 @@ from infra.domain.correspondence.recipients import PaperRequest, PaperResponse
 from infra.database.paging import Page
 from infra.errors import NotFound, Unavailable, invalid
 from infra.http import Raw, exports, route
-from infra.domain.organisation.posts import boards_of_caller
+from infra.domain.organisation.roles import boards_of_caller
 from infra.domain.tree import Tree
 from infra.domain.privacy.schemas import Seats, SeatsRequest
 from infra.validation.query_strings import UnitQuery
@@ -29,7 +29,7 @@ from services.membership.member_details.permissions import (
 )
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import contact_of
-from services.membership.posts.oversight import report_export
+from services.membership.roles.oversight import report_export
 from services.membership.register.correspondence import letters
 from services.membership.register.fee_system import outgoing
 from services.membership.register.fee_system.outgoing import FeeSystemQuery

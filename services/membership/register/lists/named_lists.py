@@ -31,8 +31,8 @@ from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.member import HOME_KINDS, Member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import InterestQuery, VocabularyText, has_word
-from services.membership.posts.models import Assignment
-from services.membership.posts.willingness import TaskConsent
+from services.membership.roles.models import HeldRole
+from services.membership.roles.willingness import TaskConsent
 from services.membership.welcome.calls import has_talked
 from services.membership.welcome.onboarding import (
     NEW_MEMBER_MONTHS,
@@ -159,7 +159,7 @@ def lists_of_current_members() -> dict[str, ColumnElement[bool]]:
         "unpaid": Member.has_lapsed_fee(),
         "wants_task": Member.id.in_(select(TaskConsent.member_id).where(TaskConsent.tasks)),
         "has_task": Member.id.in_(
-            select(Assignment.member_id).where(Assignment.ended_on.is_(None), ~Assignment.voided)
+            select(HeldRole.member_id).where(HeldRole.ended_on.is_(None), ~HeldRole.voided)
         ),
         "unconfirmed": Member.confirmed_at.is_(None),
         "no_email": Member.email_index.is_(None) & ~Member.has_code_name,
@@ -295,7 +295,7 @@ def _next_step() -> Case[str | None]:
         (Member.joined_on < clock.add_months(clock.today(), -OWED_MONTHS), null()),
         *(step for obligation, step in owed.items() if obligation in PROGRAMME.obligations),
         (Journey.first_activity_on.is_(None), "first_activity"),
-        (exists().where(Assignment.member_id == Member.id, ~Assignment.voided), "done"),
+        (exists().where(HeldRole.member_id == Member.id, ~HeldRole.voided), "done"),
         else_="first_task",
     )
 

@@ -27,8 +27,8 @@ from services.membership.member_details.queries import decrypt_member
 from services.membership.member_details.schemas import revision_of
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView, PersonalResponse
-from services.membership.posts.events import Role
-from services.membership.posts.models import Assignment
+from services.membership.roles.events import Role
+from services.membership.roles.models import HeldRole
 from services.membership.welcome.call_lists import PersonToCall, describe_people
 from services.membership.welcome.mentorships import Mentorship
 
@@ -63,7 +63,7 @@ class NamesResponse:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ProfileAssignment:
+class ProfileRole:
     id: UUID
     unit: UnitCode
     role: Role
@@ -84,7 +84,7 @@ class MemberProfile:
     """A member, as far as the caller's scopes allow. The other fields are null.
 
     `reason`, `paid_until` and `to_call` need `membership:contacts`, and `personal` needs
-    `membership:personal`. `assignments`, `mentor` and `recruiter` are limited to the caller's
+    `membership:personal`. `held_roles`, `mentor` and `recruiter` are limited to the caller's
     units.
     """
 
@@ -102,7 +102,7 @@ class MemberProfile:
     left_on: date | None
     interests: list[str]
     competences: list[str]
-    assignments: list[ProfileAssignment]
+    held_roles: list[ProfileRole]
     mentor: RelatedMember | None
     recruiter: RelatedMember | None
     reason: Annotated[str | None, Word(*DEPARTURE_REASONS)]
@@ -131,9 +131,9 @@ def describe_member_profile(
     details = decrypt_member(vault, member)
     has_contacts = CONTACTS_SCOPE in caller.scopes
     mentor = select(Mentorship.mentor_id).filter_by(mentee_id=member.id, ended_on=None)
-    assignments = [
-        from_attributes(ProfileAssignment, each)
-        for each in _assignments(view.session, member.id)
+    held_roles = [
+        from_attributes(ProfileRole, each)
+        for each in _held_roles(view.session, member.id)
         if caller.reaches(tree, each.unit)
     ]
     return from_attributes(
@@ -142,7 +142,7 @@ def describe_member_profile(
         revision=revision_of(member),
         joined_on=member.joined,
         name=details["name"],
-        assignments=assignments,
+        held_roles=held_roles,
         mentor=_named(view, tree, caller, view.session.scalar(mentor)),
         recruiter=_named(view, tree, caller, recruiter_of(view.session, member)),
         reason=member.reason if has_contacts else None,
@@ -181,9 +181,9 @@ def _read_contacts(
     return next((each for each in people if (each.member is not None) == is_member), None)
 
 
-def _assignments(session: Session, member_id: UUID) -> Sequence[Assignment]:
-    query = select(Assignment).where(Assignment.member_id == member_id, ~Assignment.voided)
-    order = (Assignment.ended_on.is_not(None), Assignment.started_on.desc(), Assignment.id)
+def _held_roles(session: Session, member_id: UUID) -> Sequence[HeldRole]:
+    query = select(HeldRole).where(HeldRole.member_id == member_id, ~HeldRole.voided)
+    order = (HeldRole.ended_on.is_not(None), HeldRole.started_on.desc(), HeldRole.id)
     return session.scalars(query.order_by(*order)).all()
 
 

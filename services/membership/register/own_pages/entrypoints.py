@@ -36,7 +36,7 @@ from services.membership.member_details.vocabulary import (
     WordResponse,
     list_words,
 )
-from services.membership.posts.willingness import TaskConsent, WillingnessRequest, set_consent
+from services.membership.roles.willingness import TaskConsent, WillingnessRequest, set_consent
 from services.membership.register.memberships import DepartureRequest, end_membership
 from services.membership.register.own_pages import details, leaders, new_address, tasks
 from services.membership.register.own_pages.details import acting_for_self, describe_self
@@ -122,8 +122,8 @@ class OwnPageEntrypoints(EntrypointsBase):
         """Read what the member who has signed in agreed to be asked about."""
         consent = session.get(TaskConsent, get_own_member(session).id)
         if consent is None:
-            return tasks.OwnWillingness(tasks=False, posts=False)
-        return tasks.OwnWillingness(tasks=consent.tasks, posts=consent.posts)
+            return tasks.OwnWillingness(tasks=False, offices=False)
+        return tasks.OwnWillingness(tasks=consent.tasks, offices=consent.offices)
 
     @route("PUT", "/me/willingness", "me")
     def set_my_willingness(
@@ -132,7 +132,7 @@ class OwnPageEntrypoints(EntrypointsBase):
         """Agree to be asked about tasks and elected posts, or take that back."""
         with acting_for_self(session) as member:
             stored = session.get(TaskConsent, member.id)
-            if stored is None or (stored.tasks, stored.posts) != (body.tasks, body.posts):
+            if stored is None or (stored.tasks, stored.offices) != (body.tasks, body.offices):
                 request = WillingnessRequest(**vars(body), consent_at=clock.now())
                 set_consent(session, member, request)
         return body
@@ -151,13 +151,13 @@ class OwnPageEntrypoints(EntrypointsBase):
             tasks.take_task(session, tree, member, body.task_id)
             return tasks.list_tasks(session, vault, tree, member)
 
-    @route("POST", "/me/tasks/<uuid:assignment_id>/end", "me", checks_itself=("assignment_id",))
+    @route("POST", "/me/tasks/<uuid:role_id>/end", "me", checks_itself=("role_id",))
     def end_my_task(
-        self, session: Session, vault: Vault, assignment_id: UUID, body: details.EmptyRequest
+        self, session: Session, vault: Vault, role_id: UUID, body: details.EmptyRequest
     ) -> tasks.OwnTasks:
         """Hand a task back, so that it is open again."""
         with acting_for_self(session) as member:
-            tasks.hand_back(session, member, assignment_id)
+            tasks.hand_back(session, member, role_id)
             return tasks.list_tasks(session, vault, self.unit_tree(session), member)
 
     @route("POST", "/me/leave", "me")

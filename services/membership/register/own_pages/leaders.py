@@ -13,7 +13,7 @@ from infra.database.paging import Page, page
 from infra.database.queries import is_within
 from infra.domain.tree import ROOT, Tree
 from infra.domain.privacy.leaders import Byline, Leader, Offer, Sheet, SheetEntry
-from infra.domain.programme.vocabulary import ELECTED_POST
+from infra.domain.programme.vocabulary import ELECTED_OFFICE
 from infra.domain.texts import TEXTS
 from infra.validation.fields import UnitCode
 from infra.validation.query_strings import Paging
@@ -24,7 +24,7 @@ from services.membership.member_details.permissions import Reaches, reaches_all
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView
 from services.membership.member_details.vocabulary import VocabularyText
-from services.membership.posts.models import Assignment
+from services.membership.roles.models import HeldRole
 from services.membership.register.lists.profiles import NamesRequest, read_names
 from services.membership.welcome.contacts import visible_details
 
@@ -83,12 +83,12 @@ class NamedSheet:
 
 
 def _is_public_office() -> ColumnElement[bool]:
-    is_public = (Assignment.role == ELECTED_POST) & (Assignment.sphere == "public")
-    return is_public & Assignment.ended_on.is_(None)
+    is_public = (HeldRole.role == ELECTED_OFFICE) & (HeldRole.sphere == "public")
+    return is_public & HeldRole.ended_on.is_(None)
 
 
 def _titles(session: Session, member_id: UUID) -> list[str]:
-    query = select(Assignment.title).filter_by(member_id=member_id).where(_is_public_office())
+    query = select(HeldRole.title).filter_by(member_id=member_id).where(_is_public_office())
     return sorted({title for title in session.scalars(query) if title})
 
 
@@ -134,7 +134,7 @@ def name_offers(
     session, by_member = view.session, {offer.member_id: offer for offer in offers}
     statement = select(Member).where(
         Member.id.in_(by_member),
-        Member.id.in_(select(Assignment.member_id).where(_is_public_office())),
+        Member.id.in_(select(HeldRole.member_id).where(_is_public_office())),
         Member.is_current(),
         is_within(Member.unit, tree, query.district),
     )

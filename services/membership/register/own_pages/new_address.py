@@ -23,7 +23,7 @@ from services.membership.member_details.formats import PastedEmail
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import EmailData, Vault
-from services.membership.posts.holders import check_may_change
+from services.membership.roles.holders import check_may_change
 from services.membership.register.addresses import (
     REQUEST_RETENTION,
     AddressRequest,

@@ -14,14 +14,14 @@ from infra.domain.tree import ROOT, Tree
 from infra.validation.schema import from_attributes
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.posts.assignments import (
-    AssignmentRequest,
-    end_assignment,
-    start_assignment,
-    void_assignment,
+from services.membership.roles.held_roles import (
+    RoleRequest,
+    end_role,
+    start_role,
+    void_role,
 )
-from services.membership.posts.models import Assignment
-from services.membership.posts.tasks import Description, LocalTask, select_open_tasks
+from services.membership.roles.models import HeldRole
+from services.membership.roles.tasks import Description, LocalTask, select_open_tasks
 from services.membership.welcome.contacts import OwnContact, officers_to_ask
 
 ROLE = "local"
@@ -32,7 +32,7 @@ class OwnWillingness:
     """Whether the member may be asked to take tasks, and to stand for elected posts."""
 
     tasks: bool
-    posts: bool
+    offices: bool
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -93,14 +93,14 @@ def list_tasks(session: Session, vault: Vault, tree: Tree, member: Member) -> Ow
             key=lambda task: (units.index(task.unit), task.title, task.id),
         )
     ]
-    assignments = _held(member).outerjoin(LocalTask, LocalTask.id == Assignment.task_id)
-    rows = assignments.add_columns(LocalTask.description)
+    held_roles = _held(member).outerjoin(LocalTask, LocalTask.id == HeldRole.task_id)
+    rows = held_roles.add_columns(LocalTask.description)
     held = [
         from_attributes(OwnTask, each, description=text, unit_name=tree.check_known(each.unit).name)
-        for each, text in session.execute(rows.order_by(Assignment.started_on, Assignment.id))
+        for each, text in session.execute(rows.order_by(HeldRole.started_on, HeldRole.id))
     ]
     asked = {each.unit for each in offered} | {each.unit for each in held if each.unit in units}
-    roles = select(Assignment.role).filter_by(member_id=member.id, ended_on=None)
+    roles = select(HeldRole.role).filter_by(member_id=member.id, ended_on=None)
     return OwnTasks(
         held=held,
         roles=sorted(set(session.scalars(roles))),
@@ -115,30 +115,30 @@ def take_task(session: Session, tree: Tree, member: Member, task_id: UUID) -> No
     if task is None or task.withdrawn or task.unit not in _units_of(tree, member):
         raise NotFound("`task_id` is no task of your units. Choose one of your open tasks.")
     if session.scalar(_held(member).filter_by(task_id=task_id)) is None:
-        request = AssignmentRequest(
+        request = RoleRequest(
             member_id=member.id,
             unit=task.unit,
             role=ROLE,
             task_id=task_id,
             started_on=clock.today(),
         )
-        start_assignment(session, tree, request)
+        start_role(session, tree, request)
 
 
-def hand_back(session: Session, member: Member, assignment_id: UUID) -> None:
+def hand_back(session: Session, member: Member, role_id: UUID) -> None:
     """End the member's task. One that began today is voided, so that it counts as no first task."""
-    query = select(Assignment).filter_by(id=assignment_id, member_id=member.id, role=ROLE)
-    assignment = session.scalar(query.with_for_update())
-    if assignment is None:
+    query = select(HeldRole).filter_by(id=role_id, member_id=member.id, role=ROLE)
+    held_role = session.scalar(query.with_for_update())
+    if held_role is None:
         raise NotFound("You hold no such task.")
-    if assignment.ended_on is None and assignment.started_on == clock.today():
-        void_assignment(session, assignment)
-    elif assignment.ended_on is None:
-        end_assignment(session, assignment, clock.today())
+    if held_role.ended_on is None and held_role.started_on == clock.today():
+        void_role(session, held_role)
+    elif held_role.ended_on is None:
+        end_role(session, held_role, clock.today())
 
 
-def _held(member: Member) -> Select[Assignment]:
-    return select(Assignment).filter_by(member_id=member.id, role=ROLE, ended_on=None)
+def _held(member: Member) -> Select[HeldRole]:
+    return select(HeldRole).filter_by(member_id=member.id, role=ROLE, ended_on=None)
 
 
 def _units_of(tree: Tree, member: Member) -> list[str]:

@@ -15,7 +15,7 @@ from infra.domain.privacy.cell_suppression import Numbers
 from services.membership.member_details.formats import is_younger
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
-from services.membership.posts.models import Assignment
+from services.membership.roles.models import HeldRole
 from services.membership.register.segments.published_numbers import (
     Cell,
     NumbersByCell,
@@ -144,10 +144,10 @@ def next_members(session: Session, last_id: UUID, limit: int) -> Sequence[Member
     return session.execute(query.order_by(Member.id).limit(limit)).all()
 
 
-def holders_of_posts(session: Session) -> set[UUID]:
+def holders_of_offices(session: Session) -> set[UUID]:
     """Return the ids of members who currently hold an elected post."""
-    is_held = (Assignment.role == "elected_post", Assignment.ended_on.is_(None))
-    return set(session.scalars(select(Assignment.member_id).where(*is_held)))
+    is_held = (HeldRole.role == "elected_office", HeldRole.ended_on.is_(None))
+    return set(session.scalars(select(HeldRole.member_id).where(*is_held)))
 
 
 def begin_run(session: Session, today: date, now: datetime) -> int | None:

@@ -14,7 +14,7 @@ from services.membership.register.segments.counting import (
     abandon_run,
     begin_run,
     finish_run,
-    holders_of_posts,
+    holders_of_offices,
     members_to_count,
     next_members,
 )
@@ -65,7 +65,7 @@ class SegmentEntrypoints(EntrypointsBase):
             run = begin_run(session, clock.today(), clock.now())
         if run is not None:
             with self.database.read_only() as session:
-                holders = holders_of_posts(session)
+                holders = holders_of_offices(session)
             for _ in self._run_count(run, Tally(clock.today(), self.settings.young_age, holders)):
                 if self.stopping():
                     with self.database.transaction() as session:

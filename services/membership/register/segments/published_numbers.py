@@ -17,8 +17,8 @@ from infra.domain.tree import ROOT, Tree
 from infra.domain.privacy.cell_suppression import MIN_PEOPLE, Numbers, subtract, total
 from infra.validation.fields import Count, UnitCode, Word
 from services.membership.events import MembershipFact
-from services.membership.posts.models import Assignment
-from services.membership.posts.nominations import Holders, select_elected
+from services.membership.roles.models import HeldRole
+from services.membership.roles.nominations import Holders, select_elected
 
 CATEGORIES = {
     "young": ("young", 0),
@@ -278,7 +278,7 @@ def office_holders(session: Session, tree: Tree, unit: str) -> Holders:
     come from the latest published segment counts. They group officials by the unit of their
     membership, not by the unit of their post.
     """
-    query = select_elected(tree, unit).with_only_columns(func.count(distinct(Assignment.member_id)))
+    query = select_elected(tree, unit).with_only_columns(func.count(distinct(HeldRole.member_id)))
     return Holders(
         members=session.scalar(query) or 0,
         young=share_of_holders(session, unit, "young"),

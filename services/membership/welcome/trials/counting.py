@@ -11,7 +11,7 @@ from infra import clock
 from infra.chunks import in_chunks
 from services.membership.member_details.contact_flags import has_bounced
 from services.membership.member_details.member import Member, PastMembership
-from services.membership.posts.models import Assignment
+from services.membership.roles.models import HeldRole
 from services.membership.welcome.calls import TALKED_ANSWERS, MemberCall
 from services.membership.welcome.onboarding import CompletedTraining
 from services.membership.welcome.trials.random_assignments import select_assignments
@@ -111,7 +111,7 @@ def _has_outcome(outcome: str) -> ColumnElement[bool]:
     return {
         "did_introduction": _in_time(*completion, done.kind == "digital_introduction"),
         "attended": _in_time(*completion, is_later_activity),
-        "took_task": _in_time(Assignment.member_id, Assignment.started_on, ~Assignment.voided),
+        "took_task": _in_time(HeldRole.member_id, HeldRole.started_on, ~HeldRole.voided),
         "paid": or_(is_paid & is_running, RandomAssignment.has_outcome & (is_paid | has_rejoined)),
         "stayed": _covers(Member) | was_member,
     }[outcome]

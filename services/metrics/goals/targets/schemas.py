@@ -152,7 +152,7 @@ class BreakDownResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class ChangeResponse(UnitResponse):
-    """A change. `changed_by` is `officer:<unit of the post>:<session>`, or a system's name."""
+    """A change. `changed_by` is `officer:<unit of the role>:<session>`, or a system's name."""
 
     number: int
     goal: str

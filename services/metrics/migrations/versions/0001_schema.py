@@ -41,7 +41,7 @@ def upgrade() -> None:
         sa.Column("asks", sa.JSON().with_variant(JSONB(), "postgresql"), nullable=False),
     )
     op.create_table(
-        "counted_assignment",
+        "counted_role",
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("member_id", sa.Uuid),
         sa.Column("unit", sa.String(64), nullable=False),
@@ -51,8 +51,8 @@ def upgrade() -> None:
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
         sa.Column("holder_id", sa.Uuid),
     )
-    op.create_index("ix_counted_assignment_unit_role", "counted_assignment", ["unit", "role"])
-    op.create_index("ix_counted_assignment_member_id", "counted_assignment", ["member_id"])
+    op.create_index("ix_counted_role_unit_role", "counted_role", ["unit", "role"])
+    op.create_index("ix_counted_role_member_id", "counted_role", ["member_id"])
     op.create_table(
         "counted_commitment",
         sa.Column("unit", sa.String(64), primary_key=True),

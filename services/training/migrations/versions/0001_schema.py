@@ -192,8 +192,8 @@ def upgrade() -> None:
         sa.Column("sessions", sa.Integer, nullable=False),
     )
     op.create_table(
-        "post_seen",
-        sa.Column("assignment_id", sa.Uuid, primary_key=True),
+        "elected_office",
+        sa.Column("role_id", sa.Uuid, primary_key=True),
         sa.Column("member_id", sa.Uuid, nullable=False),
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("started_on", sa.Date),
@@ -201,7 +201,7 @@ def upgrade() -> None:
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
         sa.Column("holder_id", sa.Uuid),
     )
-    op.create_index("post_seen_by_member", "post_seen", ["member_id"])
+    op.create_index("elected_office_by_member", "elected_office", ["member_id"])
     op.create_table(
         "released_place",
         sa.Column("enrolment_id", sa.Uuid, primary_key=True),

@@ -32,8 +32,8 @@ from infra.domain.programme.loader import OPTIONAL_FILES, find_folder, load_prog
         ),
         (
             "programme.toml",
-            'fact = "post.union_leader"',
-            'fact = "post.union_leader"\nyearly = true',
+            'fact = "role.union_leader"',
+            'fact = "role.union_leader"\nyearly = true',
             "commitments.union.appoint_leaders.yearly",
         ),
     ],

@@ -22,9 +22,9 @@ def faulty_keys(**goals: Goal) -> list[str]:
     [
         ("conversations.street", {}, "counts"),
         ("activities.board_meeting", {}, "counts"),
-        ("posts.treasurer", {}, "levels"),
+        ("roles.treasurer", {}, "levels"),
         ("members", {"levels": ["branch"]}, "levels"),
-        ("posts.treasurer", {"levels": ["branch"], "target": 0}, "target"),
+        ("roles.treasurer", {"levels": ["branch"], "target": 0}, "target"),
         ("commitments", {"must_exceed": True}, "must_exceed"),
         ("left", {"must_exceed": True}, "must_exceed"),
         ("left", {"must_grow": True}, "must_grow"),

@@ -3,7 +3,7 @@ from infra.domain.programme.names import fill_names
 
 
 def test_placeholders_become_names_and_variables_stay() -> None:
-    text = "{Branch.the}, {branch.place}, {district.place}, {post.fees}: {{ unit }} {count}"
+    text = "{Branch.the}, {branch.place}, {district.place}, {role.fees}: {{ unit }} {count}"
 
     filled = fill_names(text, load_programme(find_folder("ireland")), "en")
 

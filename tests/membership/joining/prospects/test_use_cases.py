@@ -347,7 +347,7 @@ def test_recruitment_contact_stores_only_expected_columns(database: Database, va
     assert named == {
         "voided": False,
         "who": "",
-        "who_posts": None,
+        "who_roles": None,
         "who_unit": None,
         "prospect_id": prospect.id,
         "unit": "1280",

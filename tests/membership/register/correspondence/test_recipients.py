@@ -12,15 +12,15 @@ from services.membership.joining.prospects.retention import delete_old_prospects
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.posts.models import Assignment
+from services.membership.roles.models import HeldRole
 from services.membership.privacy.erasure import erase_member
 from services.membership.register.merges import merge_members
 from tests.membership.concurrency import locked
-from tests.membership.factories.assignments import (
+from tests.membership.factories.held_roles import (
     STARTED,
-    assignment_request,
-    create_assignment,
-    elected_post_request,
+    role_request,
+    create_role,
+    elected_office_request,
 )
 from tests.membership.factories.mail import audience, recipients
 from tests.membership.factories.members import create_member, leave, seed_member
@@ -111,10 +111,10 @@ def test_prospect_who_joined_is_reached_as_member(database: Database, vault: Vau
     assert (recipient.person_id, recipient.email) == (prospect.id, "ny@example.se")
 
 
-def test_board_and_holders_are_selected_by_post(database: Database, vault: Vault) -> None:
+def test_board_and_holders_are_selected_by_role(database: Database, vault: Vault) -> None:
     def holder(role: str, unit: str, home: str = "1280") -> UUID:
         member_id = seed_member(database, vault, unit=home)
-        create_assignment(database, assignment_request(member_id, role=role, unit=unit))
+        create_role(database, role_request(member_id, role=role, unit=unit))
         return member_id
 
     chair, guest = holder("chair", "1280"), holder("treasurer", "1280")
@@ -123,15 +123,15 @@ def test_board_and_holders_are_selected_by_post(database: Database, vault: Vault
     holder("chair", "0180", "0180")
     elected, councillor = seed_member(database, vault), seed_member(database, vault)
     for member_id, sphere in ((elected, "party"), (councillor, "public")):
-        create_assignment(database, elected_post_request(member_id, unit="1280", sphere=sphere))
+        create_role(database, elected_office_request(member_id, unit="1280", sphere=sphere))
     with database.transaction() as session:
-        session.execute(update(Assignment).filter_by(member_id=former).values(ended_on=STARTED))
+        session.execute(update(HeldRole).filter_by(member_id=former).values(ended_on=STARTED))
         session.execute(update(Member).filter_by(id=guest).values(unit="1281"))
 
     board = audience(database, units=["1280"], member_list="board")
     assert board.reachable == sorted([chair, guest, elected])
     assert audience(database, units=["skane"], member_list="board").reachable == [district_chair]
-    assert audience(database, units=["skane"], post="chair").reachable == [chair]
+    assert audience(database, units=["skane"], role="chair").reachable == [chair]
 
 
 def test_housemates_are_current_members_at_the_address(database: Database, vault: Vault) -> None:

@@ -17,8 +17,8 @@ from infra.domain.organisation.units import load_tree
 from infra.domain.texts.sorting import name_key
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.posts.models import Assignment
-from services.membership.posts.willingness import TaskConsent
+from services.membership.roles.models import HeldRole
+from services.membership.roles.willingness import TaskConsent
 from services.membership.register.correspondence.audience import count_audience, list_audience
 from services.membership.register.lists.named_lists import (
     MemberFilters,
@@ -41,9 +41,9 @@ def listed(database: Database, vault: Vault, **changes: Any) -> Page[UUID]:
         return list_ids(session, load_tree(session), vault, query)
 
 
-def task_of(member_id: UUID, **changes: Any) -> Assignment:
+def task_of(member_id: UUID, **changes: Any) -> HeldRole:
     held = {"unit": BRANCH, "role": "mentor", "first": True, "days_since_joined": 0}
-    return Assignment(id=uuid4(), member_id=member_id, started_on=clock.today(), **held, **changes)
+    return HeldRole(id=uuid4(), member_id=member_id, started_on=clock.today(), **held, **changes)
 
 
 def test_imported_veteran_is_not_listed_as_never_came(any_database: Database, vault: Vault) -> None:
@@ -70,8 +70,8 @@ def test_lists_counts_and_audiences_agree(any_database: Database, vault: Vault) 
     leave(database, former, today)
     with database.transaction() as session:
         session.add_all([Journey(member_id=came, first_activity_on=today), Journey(member_id=new)])
-        session.add(TaskConsent(member_id=willing, tasks=True, posts=False, consent_at=clock.now()))
-        session.add(TaskConsent(member_id=came, tasks=False, posts=True, consent_at=clock.now()))
+        session.add(TaskConsent(member_id=willing, tasks=True, offices=False, consent_at=clock.now()))
+        session.add(TaskConsent(member_id=came, tasks=False, offices=True, consent_at=clock.now()))
         session.add_all([task_of(busy), task_of(came, ended_on=today)])
     expected = {
         "all": {new, unpaid, came, willing, busy},

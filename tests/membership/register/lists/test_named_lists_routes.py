@@ -144,7 +144,7 @@ def test_export_has_addresses_in_order_of_name(membership: Client) -> None:
 def test_export_needs_the_passkey_again(membership: Client) -> None:
     registrar = membership.post_member(unit="1281")["id"]
     held = {"member_id": registrar, "unit": "1281", "role": "registrar", "started_on": "2025-01-02"}
-    assert membership.post("/assignments", held)[0] == 201
+    assert membership.post("/roles", held)[0] == 201
     long_ago = clock.now() - timedelta(minutes=6)
     person = Person(UUID(registrar), uuid4(), ("registrar",), "1281", long_ago)
     token = membership.token("membership:export", "1281", subject=registrar, person=person)

@@ -1,4 +1,4 @@
-"""What each post reads of a person, and changes to a prospect."""
+"""What each role reads of a person, and changes to a prospect."""
 
 from typing import Any
 from uuid import uuid4
@@ -6,7 +6,7 @@ from uuid import uuid4
 import pytest
 import requests
 
-from services.access.posts.scopes import scopes_of
+from services.access.roles.scopes import scopes_of
 from tests.membership.client import PURPOSE, Client, token_of, token_of_role
 from tests.membership.factories.members import Row
 from tests.membership.joining.prospects.test_routes import post_prospect
@@ -65,15 +65,15 @@ def test_older_routes_show_no_more_than_the_profile(
 
 def test_profile_shows_roles_and_mentor(membership: Client) -> None:
     mentee, mentor = membership.post_member(), membership.post_member(name="Moa Persson")
-    term = {"unit": "1280", "started_on": "2025-01-02"}
-    role = {**term, "member_id": mentor["id"], "role": "mentor"}
-    assert membership.post("/assignments", role)[0] == 201
-    pair = {**term, "mentor_id": mentor["id"], "mentee_id": mentee["id"]}
+    period = {"unit": "1280", "started_on": "2025-01-02"}
+    role = {**period, "member_id": mentor["id"], "role": "mentor"}
+    assert membership.post("/roles", role)[0] == 201
+    pair = {**period, "mentor_id": mentor["id"], "mentee_id": mentee["id"]}
     assert membership.post("/mentorships", pair)[0] == 201
     of_mentor, of_mentee = (f"/members/{each['id']}/profile" for each in (mentor, mentee))
 
     assert (
-        membership.get(of_mentor, token_of_role("union_leader"), PURPOSE)["assignments"][0]["role"]
+        membership.get(of_mentor, token_of_role("union_leader"), PURPOSE)["held_roles"][0]["role"]
         == "mentor"
     )
     assert (

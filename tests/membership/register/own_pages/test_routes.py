@@ -72,20 +72,20 @@ def test_task_goes_to_one_member_until_handed_back(membership: Client) -> None:
     assert loser.call("POST", f"/tasks/{held['id']}/end", {})[0] == 404
     assert winner.call("POST", f"/tasks/{held['id']}/end", {})[1]["held"] == []
     assert (
-        membership.get(f"/assignments?unit={BRANCH}&member_id={winner.member['id']}")["items"] == []
+        membership.get(f"/roles?unit={BRANCH}&member_id={winner.member['id']}")["items"] == []
     )
     assert loser.take(task)[0] == 200
 
 
-def test_member_ends_no_post_as_a_task(membership: Client) -> None:
+def test_member_ends_no_role_as_a_task(membership: Client) -> None:
     own = Own(membership)
     body = {"member_id": own.member["id"], "unit": BRANCH, "started_on": "2024-06-01"}
-    mentor = membership.post("/assignments", {**body, "role": "mentor"})[1]
-    task = membership.post("/assignments", {**body, "role": "local", "title": "Kassa"})[1]
+    mentor = membership.post("/roles", {**body, "role": "mentor"})[1]
+    task = membership.post("/roles", {**body, "role": "local", "title": "Kassa"})[1]
 
     assert own.call("POST", f"/tasks/{mentor['id']}/end", {})[0] == 404
     assert own.call("POST", f"/tasks/{task['id']}/end", {})[0] == 200
-    listed = membership.get(f"/assignments?unit={BRANCH}&member_id={own.member['id']}")["items"]
+    listed = membership.get(f"/roles?unit={BRANCH}&member_id={own.member['id']}")["items"]
     assert {each["role"]: each["ended_on"] for each in listed} == {
         "mentor": None,
         "local": str(clock.today()),
@@ -94,11 +94,11 @@ def test_member_ends_no_post_as_a_task(membership: Client) -> None:
 
 def test_willingness_reaches_the_officers_list(membership: Client) -> None:
     own = Own(membership)
-    assert own.call("GET", "/willingness")[1] == {"tasks": False, "posts": False}
-    own.call("PUT", "/willingness", {"tasks": False, "posts": True})
+    assert own.call("GET", "/willingness")[1] == {"tasks": False, "offices": False}
+    own.call("PUT", "/willingness", {"tasks": False, "offices": True})
 
     path = f"/willing-members?unit={BRANCH}&member_id={own.member['id']}"
-    assert [(each["tasks"], each["posts"]) for each in membership.get(path)["items"]] == [
+    assert [(each["tasks"], each["offices"]) for each in membership.get(path)["items"]] == [
         (False, True)
     ]
 
@@ -120,10 +120,10 @@ def test_second_leave_on_one_day_is_not_silently_ignored(membership: Client) -> 
     assert own.call("POST", "/leave", {})[0] == 409
 
 
-def test_post_holder_cannot_leave_with_a_code(membership: Client) -> None:
+def test_role_holder_cannot_leave_with_a_code(membership: Client) -> None:
     own = Own(membership)
     body = {"member_id": own.member["id"], "unit": BRANCH, "started_on": "2024-06-01"}
-    assert membership.post("/assignments", {**body, "role": "study_organiser"})[0] == 201
+    assert membership.post("/roles", {**body, "role": "study_organiser"})[0] == 201
 
     status, problem = own.call("POST", "/leave", {})
-    assert (status, "holds a post" in problem["detail"]) == (403, True)
+    assert (status, "holds a role" in problem["detail"]) == (403, True)

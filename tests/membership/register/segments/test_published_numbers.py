@@ -9,7 +9,7 @@ from infra import clock
 from infra.events import outbox
 from infra.domain.organisation.units import load_tree
 from infra.domain.privacy.cell_suppression import Numbers
-from services.membership.posts.nominations import Holders
+from services.membership.roles.nominations import Holders
 from services.membership.register.segments.published_numbers import (
     Cell,
     Publication,
@@ -124,7 +124,7 @@ def test_segment_counted_has_its_unit_as_subject() -> None:
 
 
 def test_office_holders_are_counted_live_with_published_shares(session: Session) -> None:
-    """Nobody holds a post any longer, but the shares stay until the next count."""
+    """Nobody holds an elected office any longer, but the shares stay until the next count."""
     for segment, count in {"young": 10, "union_active": 20, "women": 30}.items():
         session.add(party_row("holders", segment, count, 50 - count))
     session.add(party_row("holders", "gender_unknown", 3))

@@ -29,7 +29,7 @@ from services.membership.register.segments.counting import (
     Tally,
     begin_run,
     finish_run,
-    holders_of_posts,
+    holders_of_offices,
     next_members,
 )
 from services.membership.register.segments.published_numbers import Cell
@@ -67,7 +67,7 @@ def create_alike(database: Database, vault: Vault, times: int, **changes: Any) -
 def tallied(database: Database, vault: Vault, today: date = TODAY, limit: int = 7) -> Tally:
     """Return a Tally of all members. `limit` is the page size for members."""
     with database.read_only() as session:
-        tally, after = Tally(today, 30, holders_of_posts(session)), UUID(int=0)
+        tally, after = Tally(today, 30, holders_of_offices(session)), UUID(int=0)
         while result := next_members(session, after, limit):
             tally.count(result, vault)
             after = result[-1].id

@@ -33,7 +33,7 @@ from services.membership.welcome.trials.comparison import compare_shares
 from services.membership.welcome.trials.models import RandomAssignment, Trial
 from services.membership.welcome.trials.schemas import TrialRequest, TrialResponse, TrialArm
 from tests.membership.concurrency import locked
-from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.held_roles import role_request, create_role
 from tests.membership.factories.journeys import (
     course_completed,
     handle_completions,
@@ -241,8 +241,8 @@ def test_introduction_and_task_count_within_the_days(party: Party) -> None:
     party.today = day(31)
     for first, second in (ids[:2], ids[12:14]):
         handle_completions(party.database, course_completed(second, day(31)))
-        create_assignment(party.database, assignment_request(second, started_on=day(31)))
-        create_assignment(party.database, assignment_request(first, started_on=day(30)))
+        create_role(party.database, role_request(second, started_on=day(31)))
+        create_role(party.database, role_request(first, started_on=day(30)))
     handle_completions(party.database, course_completed(ids[3], day(30)))
 
     assert party.result() == [(0, 6), (1, 6)]

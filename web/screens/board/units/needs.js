@@ -8,7 +8,7 @@ import { load } from "../../../parts/loading.js";
 import { Table } from "../../../parts/table.js";
 import { t } from "../../../texts/app/index.js";
 import { compareTexts, formatDay, formatNumber, today } from "../../../texts/formats.js";
-import { FIRST_LEADER, postName } from "../../../texts/posts.js";
+import { FIRST_LEADER, roleInSentence } from "../../../texts/roles.js";
 import { associationButtons } from "./associations.js";
 import { undoneLines } from "./undone.js";
 
@@ -45,9 +45,9 @@ export function reasons(need, kind) {
   const [vacancy, ...more] = need.vacancies;
   const vacancies = more.length
     ? t("units.vacancies", { count: need.vacancies.length })
-    : vacancy && t("units.vacancy", { post: postName(vacancy) });
+    : vacancy && t("units.vacancy", { role: roleInSentence(vacancy) });
   const tags = [
-    need.lacks_chair && tag(t("units.vacancy", { post: postName(FIRST_LEADER) }), "danger"),
+    need.lacks_chair && tag(t("units.vacancy", { role: roleInSentence(FIRST_LEADER) }), "danger"),
     need.silent && tag(t("units.silent"), "danger"),
     vacancies && tag(vacancies, "warning"),
     changeOf(need) < 0 && tag(t("units.shrinking"), "warning"),

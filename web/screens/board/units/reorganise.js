@@ -122,7 +122,7 @@ async function move({ code, name, ancestors: [parent] }) {
 
 /**
  * @param {Placed} unit
- * @param {string} top The unit of the user's post.
+ * @param {string} top The unit of the user's role.
  */
 async function merge({ code, kind, name }, top) {
   const query = top === programme.root ? { kind } : { kind, parent: top };
@@ -156,9 +156,9 @@ export function addButton({ code, kind }, variant) {
 }
 
 /**
- * What the user can do with a district or a branch. A move or a merge needs a post above both units.
+ * What the user can do with a district or a branch. A move or a merge needs a role above both units.
  * @param {Placed} unit
- * @param {string} top The unit of the user's post.
+ * @param {string} top The unit of the user's role.
  */
 export function reorganiseButtons(unit, top) {
   if (unit.kind !== "district" && unit.kind !== "branch") return [];

@@ -12,7 +12,7 @@ import { isMeasured, mainGoals, notMeasured } from "../../../subjects/goals/goal
 import { breakDownButton } from "../../../subjects/goals/target_links.js";
 import { t } from "../../../texts/app/index.js";
 import { formatNumber } from "../../../texts/formats.js";
-import { FIRST_LEADER, POSTS, postTitle } from "../../../texts/posts.js";
+import { FIRST_LEADER, ROLES, roleTitle } from "../../../texts/roles.js";
 import { storedText } from "../../../texts/stored/index.js";
 import { addAgreement, agreementList } from "./agreements.js";
 import { formatChange, lastActive, needTable, reasons, unitAddress } from "./needs.js";
@@ -21,31 +21,31 @@ import { loadUndone, undoneCard } from "./undone.js";
 
 const PURPOSE = storedText("purpose.support");
 
-/** Returns the holders of the unit's own posts, with their contact details. @param {string} unit */
+/** Returns the holders of the unit's own roles, with their contact details. @param {string} unit */
 async function getOfficers(unit) {
-  const query = { unit, posts: true, own: true, open: true };
-  const holders = await getAll("/membership/assignments", { query, purpose: PURPOSE });
-  return holders.sort((a, b) => POSTS.indexOf(a.role) - POSTS.indexOf(b.role));
+  const query = { unit, officers: true, own: true, open: true };
+  const holders = await getAll("/membership/roles", { query, purpose: PURPOSE });
+  return holders.sort((a, b) => ROLES.indexOf(a.role) - ROLES.indexOf(b.role));
 }
 
 /**
  * @param {Awaited<ReturnType<typeof getOfficers>>} officers
  * @param {string[]} vacancies
  */
-function posts(officers, vacancies) {
+function roles(officers, vacancies) {
   const entries = [
     ...officers.map(({ role, contact }) => ({
       title: contact?.name ?? "–",
-      about: postTitle(role),
+      about: roleTitle(role),
       end: contact?.phone ? phoneLink(contact.phone) : html`<span class="soft">${t("units.no_number")}</span>`,
     })),
-    ...vacancies.map((role) => ({ title: postTitle(role), end: tag(t("units.vacant"), "warning") })),
+    ...vacancies.map((role) => ({ title: roleTitle(role), end: tag(t("units.vacant"), "warning") })),
   ];
   return entries.length ? rows(entries) : empty(t("units.no_officers"));
 }
 
 /** @param {Membership["NeedResponse"]} need */
-const vacantPosts = ({ lacks_chair, vacancies }) => (lacks_chair ? [FIRST_LEADER, ...vacancies] : vacancies);
+const vacantRoles = ({ lacks_chair, vacancies }) => (lacks_chair ? [FIRST_LEADER, ...vacancies] : vacancies);
 
 /** @type {(need: Membership["NeedResponse"], kind: string) => unknown} */
 const state = (need, kind) => html`
@@ -98,7 +98,7 @@ function details(code, session) {
   const officerCard = () =>
     card(
       { title: t("units.officers") },
-      part(officers, (all) => posts(all, need.value ? vacantPosts(need.value) : [])),
+      part(officers, (all) => roles(all, need.value ? vacantRoles(need.value) : [])),
     );
   const agreementCard = () => card({ title: t("units.list.agreements") }, agreements());
   /** @param {Access["PlacedUnit"]} shown */

@@ -18,7 +18,7 @@ export default function plan(context) {
   const label = t(unit.kind === "party" ? "annual_plan.edit" : "annual_plan.edit_own");
   const actions = canOwnAnnualPlan(unit) && button(label, addressInYear("/plan/edit", year), { icon: "pencil" });
   const commitments = programme.has_commitments
-    ? html`<p><a href=${addressInYear("/posts/commitments", year)}>${t("plan.see_commitments")}</a></p>`
+    ? html`<p><a href=${addressInYear("/roles/commitments", year)}>${t("plan.see_commitments")}</a></p>`
     : null;
   return () =>
     page(

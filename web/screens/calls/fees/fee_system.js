@@ -41,7 +41,7 @@ export const feeSystemButtons = (unit, count, hasDetails) => [
 ];
 
 /**
- * Ends one membership after another. One that is refused, such as a post holder's, stops no other.
+ * Ends one membership after another. One that is refused, such as a role holder's, stops no other.
  * @param {{id: string, name: string}[]} members
  * @param {Membership["DepartureRequest"]} body
  */

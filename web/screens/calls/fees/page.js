@@ -13,7 +13,7 @@ import { listMenu } from "../../../parts/menus.js";
 import { act } from "../../../parts/notice.js";
 import { pickByName } from "../../../parts/pickers.js";
 import { Table } from "../../../parts/table.js";
-import { dayCell, withUnit } from "../../../subjects/posts/cells.js";
+import { dayCell, withUnit } from "../../../subjects/roles/cells.js";
 import { t } from "../../../texts/app/index.js";
 import { addDays, firstDay, formatDay, today } from "../../../texts/formats.js";
 import { storedText } from "../../../texts/stored/index.js";
@@ -104,7 +104,7 @@ function columnsOf(name, unit, mayEnd) {
       ? button(t("tasks.change"), () => openFee(each, each.paid_until), { variant: "tertiary", about: each.name })
       : button(t("fees.mark_paid"), () => recordPayment(each), { about: each.name });
   return [
-    { label: t("posts.who"), cell: nameCell },
+    { label: t("roles.who"), cell: nameCell },
     name === "unknown" || name === "never_paid"
       ? { label: t("fees.joined"), cell: (each) => dayCell(each.joined_on) ?? t("person.unknown") }
       : { label: t("fees.paid_until"), cell: (each) => dayCell(each.paid_until) },

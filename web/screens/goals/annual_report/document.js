@@ -8,7 +8,7 @@ import { logoImage, organisation } from "../../../parts/organisation.js";
 import { formatValue } from "../../../subjects/goals/goal_card.js";
 import { t } from "../../../texts/app/index.js";
 import { capitalise, compareTexts, formatDate, formatDay, formatInstant } from "../../../texts/formats.js";
-import { postName } from "../../../texts/posts.js";
+import { roleInSentence } from "../../../texts/roles.js";
 import { lessonSections } from "./lessons.js";
 import { wholePeriod, yearsOf } from "./period.js";
 import {
@@ -165,7 +165,7 @@ const body = (report) => html`
 
 /** @param {Metrics["FrozenReportResponse"]} frozen */
 function describeFreezing({ frozen_at, content: { frozen_by } }) {
-  const who = frozen_by?.posts.map(postName).join(", ") || t("annual_report.other_system");
+  const who = frozen_by?.roles.map(roleInSentence).join(", ") || t("annual_report.other_system");
   return t("annual_report.frozen_at", { time: formatInstant(frozen_at), who, unit: frozen_by?.unit_name ?? "" });
 }
 

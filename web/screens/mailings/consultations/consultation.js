@@ -163,7 +163,7 @@ function unitTable({ options, results }) {
     key: (unit) => unit.unit,
     empty: nothing,
     columns: [
-      { label: t("posts.unit"), cell: (unit) => unit.name, sortBy: (unit) => unit.name },
+      { label: t("roles.unit"), cell: (unit) => unit.name, sortBy: (unit) => unit.name },
       {
         label: t("consultations.answers"),
         cell: (unit) => formatNumber(unit.answers ?? 0),

@@ -22,7 +22,7 @@ import { loadRows, nameOf, rowsTable } from "./rows.js";
 const ICONS = {
   unit: "network",
   association: "network",
-  posts: "circle-user",
+  roles: "circle-user",
   email: "mail",
   phone: "phone",
   paid_until: "calendar-days",
@@ -52,16 +52,16 @@ function examplesOf({ examples, more_examples, field }) {
 }
 
 /**
- * Returns the function that draws the line below a question. Posts name their unit and holder.
+ * Returns the function that draws the line below a question. Roles name their unit and holder.
  * @param {Import} upload
  * @param {Finding} finding
  */
 function aboutQuestion(upload, finding) {
   const link = html`<button type="button" class="import-link" aria-label="${t("import.show_rows")}: ${finding.title}"
     @click=${() => showRows(upload, finding)}>${t("import.show_rows")}</button>`;
-  if (finding.field === "posts" && finding.examples.length) {
+  if (finding.field === "roles" && finding.examples.length) {
     const first = loadRows(upload, { finding: finding.id }, NAMED_HOLDERS);
-    const holders = () => first.value?.items.map((row) => `${row.posts.join("; ")}: ${nameOf(row)}. `);
+    const holders = () => first.value?.items.map((row) => `${row.roles.join("; ")}: ${nameOf(row)}. `);
     return () => html`${finding.about} ${holders()}${link}`;
   }
   const sentences = [examplesOf(finding), t("import.row_count", { count: finding.rows })].filter(Boolean);
@@ -117,13 +117,13 @@ export function findingCards(upload, changes) {
     const options = { ...pathOf(upload), query: { language } };
     const { findings } = await get("/membership/imports/{import_id}/findings", options);
     const asked = findings.filter((each) => changes && each.kind === "question");
-    const addsPosts = asked.some((each) => each.field === "posts" && each.answer !== "skip");
-    const opensPosts = addsPosts && (await get("/access/sign-in", {})).has_single_sign_on;
+    const addsRoles = asked.some((each) => each.field === "roles" && each.answer !== "skip");
+    const opensRoles = addsRoles && (await get("/access/sign-in", {})).has_single_sign_on;
     const questions = asked.map((finding) => ({ finding, about: aboutQuestion(upload, finding) }));
-    return { findings, questions, opensPosts };
+    return { findings, questions, opensRoles };
   });
   return () =>
-    part(loaded, ({ findings, questions, opensPosts }) => {
+    part(loaded, ({ findings, questions, opensRoles }) => {
       const lists = html`${listCard(upload, findings, "rejection")}${listCard(upload, findings, "warning")}`;
       if (!changes) return html`<div class="import-findings">${lists}</div>`;
       const entries = questions.map(({ finding, about }) => ({
@@ -139,7 +139,7 @@ export function findingCards(upload, changes) {
       const title = t("import.questions", { count: entries.length });
       return html`<div class="import-findings">
         ${wrong.length ? alert : nothing}
-        ${opensPosts ? html`<p class="ds-alert" data-color="warning">${t("import.opens_posts")}</p>` : nothing}
+        ${opensRoles ? html`<p class="ds-alert" data-color="warning">${t("import.opens_roles")}</p>` : nothing}
         ${entries.length ? card({ title }, rows(entries)) : nothing}${lists}</div>`;
     });
 }

@@ -16,7 +16,7 @@ import { fieldName, PURPOSE, pathOf } from "./imports.js";
 
 const STATUSES = /** @type {const} */ (["created", "changed", "ended", "rejected", "unchanged"]);
 const PAGE_ROWS = 50;
-const MAIN_FIELDS = ["unit", "association", "joined_on", "left_on", "posts"];
+const MAIN_FIELDS = ["unit", "association", "joined_on", "left_on", "roles"];
 
 /** @param {Row} row */
 export const nameOf = ({ values }) => values.name || values.member_number || values.email || t("import.nameless");
@@ -26,13 +26,13 @@ const personCell = (row) =>
   row.member_id ? html`<a href=${addressOf(`/members/${row.member_id}`)}>${nameOf(row)}</a>` : nameOf(row);
 
 /**
- * Shows the cell of `field`, or else the cells that matter. A post is shown with its unit.
+ * Shows the cell of `field`, or else the cells that matter. A role is shown with its unit.
  * @param {Row} row
  * @param {string | null} field
  */
-function detailsCell({ status, values, fields, posts, advice }, field) {
+function detailsCell({ status, values, fields, roles, advice }, field) {
   /** @type {Record<string, string>} */
-  const cells = { ...values, posts: posts.join("; ") || (field === "posts" ? (values.posts ?? "") : "") };
+  const cells = { ...values, roles: roles.join("; ") || (field === "roles" ? (values.roles ?? "") : "") };
   const usual = status === "created" || status === "unchanged" ? MAIN_FIELDS.filter((each) => cells[each]) : fields;
   const shown = field ? [field] : usual.filter((each) => each !== "body");
   const pairs = shown.map((each) => `${fieldName(each)}: ${cells[each] || "–"}`);

@@ -6,7 +6,7 @@ import { html } from "../../../parts/html.js";
 import { loadOnce, part } from "../../../parts/loading.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { t } from "../../../texts/app/index.js";
-import { postTitle } from "../../../texts/posts.js";
+import { roleTitle } from "../../../texts/roles.js";
 import { storedText } from "../../../texts/stored/index.js";
 import { nameOf } from "./layout.js";
 
@@ -22,7 +22,7 @@ export function askForMove(member, home) {
   const [subject, body] = [t("person.move_mail_subject", words), t("person.move_mail", words)].map(encodeURIComponent);
   /** @param {Membership["Mover"]} mover */
   const row = ({ name, email, role, unit }) => html`<p><b>${name}</b>
-    <small class="detail">${postTitle(role)}, ${unitName(unit)}</small>
+    <small class="detail">${roleTitle(role)}, ${unitName(unit)}</small>
     ${email ? html`<a class="anywhere" href="mailto:${encodeURIComponent(email)}?subject=${subject}&body=${body}">${email}</a>` : t("person.mover_no_address")}</p>`;
   return openDialog(t("person.move_to", { name: nameOf(member), unit: home.name }), () =>
     part(

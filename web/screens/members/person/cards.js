@@ -1,4 +1,4 @@
-/** A member's journey, assignments and courses. */
+/** A member's journey, roles and courses. */
 
 /** @import { Content, Unit } from "../../../types.js" */
 /** @import { Step } from "./layout.js" */
@@ -10,7 +10,7 @@ import { button, card, rows } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { inviteToCourse, inviteToActivity } from "../../../subjects/members/invite.js";
-import { roleName } from "../../../subjects/posts/own_posts.js";
+import { roleName } from "../../../subjects/roles/own_roles.js";
 import { t } from "../../../texts/app/index.js";
 import { addDays, firstDay, formatDay, today } from "../../../texts/formats.js";
 import { programme } from "../../../texts/programme.js";
@@ -70,29 +70,29 @@ export function journeySteps(journey, member, scopes, unit) {
   return stepList(shown, isUnderWay);
 }
 
-/** @param {Member["assignments"][number]} assignment */
-export const assignmentName = ({ title, role }) => title ?? roleName(role);
+/** @param {Member["held_roles"][number]} heldRole */
+export const heldRoleName = ({ title, role }) => title ?? roleName(role);
 
 /** @type {(member: Member, scopes: string[], unit: Unit) => Content} */
-export function assignmentsCard(member, scopes, unit) {
-  const { assignments, left_on: leftOn } = member;
-  if (leftOn && !assignments.length) return nothing;
-  const entries = assignments.map((each) => {
+export function heldRolesCard(member, scopes, unit) {
+  const { held_roles, left_on: leftOn } = member;
+  if (leftOn && !held_roles.length) return nothing;
+  const entries = held_roles.map((each) => {
     const from = each.is_start_known ? formatDay(each.started_on) : "";
     const since = from && t("person.since", { day: from });
     const period = each.ended_on ? `${from || "?"} – ${formatDay(each.ended_on)}` : since;
-    return { title: assignmentName(each), about: [unitName(each.unit), period].filter(Boolean).join(", ") };
+    return { title: heldRoleName(each), about: [unitName(each.unit), period].filter(Boolean).join(", ") };
   });
   const canAppoint = !leftOn && scopes.includes("membership:appoint");
   const appoint = async () =>
-    (await import("../../../subjects/posts/appoint.js")).openAppointment(
+    (await import("../../../subjects/roles/appoint.js")).openAppointment(
       { ...member, contact: member },
       unit,
       undefined,
     );
   const actions = canAppoint && button(t("person.appoint"), appoint, { variant: "tertiary" });
-  const none = html`<p class="soft">${t("person.no_assignments")}</p>`;
-  return card({ title: t("person.assignments"), actions }, entries.length ? rows(entries) : none);
+  const none = html`<p class="soft">${t("person.no_held_roles")}</p>`;
+  return card({ title: t("person.held_roles"), actions }, entries.length ? rows(entries) : none);
 }
 
 /** Starts to load a member's courses, and returns the function that draws them. @param {string} id */

@@ -16,7 +16,7 @@ import { firstDay, formatDay, today } from "../../../texts/formats.js";
 import { isInUse } from "../../../texts/programme.js";
 import { pickHome } from "../pick_home.js";
 import { askForMove } from "./ask_for_move.js";
-import { assignmentName } from "./cards.js";
+import { heldRoleName } from "./cards.js";
 import { saveChanges } from "./changes.js";
 import { banner, nameOf } from "./layout.js";
 
@@ -28,7 +28,7 @@ const SOURCES = /** @type {const} */ (["digital", "recruiter", "conversation", "
 /** @param {Member} member */
 const pathOf = ({ id }) => ({ member_id: id });
 /** @param {Member} member */
-const openAssignments = ({ assignments }) => assignments.filter((each) => !each.ended_on);
+const openRoles = ({ held_roles }) => held_roles.filter((each) => !each.ended_on);
 /** @param {Values} values */
 const reasonIn = (values) => /** @type {(typeof REASONS)[number]} */ (values.text("reason"));
 /** @param {Values} values */
@@ -50,18 +50,18 @@ function sourceField(fields, value) {
   return fields.select("source", t("person.source"), choices, { value });
 }
 
-/** @param {Member["assignments"]} assignments */
-const endingBanner = (assignments) =>
-  assignments.length
-    ? banner("warning", t("person.ending", { list: assignments.map(assignmentName).join(", ") }))
+/** @param {Member["held_roles"]} roles */
+const endingBanner = (roles) =>
+  roles.length
+    ? banner("warning", t("person.ending", { list: roles.map(heldRoleName).join(", ") }))
     : nothing;
 
 /** @type {(member: Member, session: Session) => Promise<unknown>} */
 export async function move(member, session) {
-  const home = await pickHome(t("person.move"), session, member.unit, { code: PARTY, name: t("posts.party") });
+  const home = await pickHome(t("person.move"), session, member.unit, { code: PARTY, name: t("roles.party") });
   if (!home) return;
   if (![home.code, ...home.ancestors].includes(session.unit.code)) return askForMove(member, home);
-  const ending = openAssignments(member).filter(({ unit }) => unit !== home.code && !home.ancestors.includes(unit));
+  const ending = openRoles(member).filter(({ unit }) => unit !== home.code && !home.ancestors.includes(unit));
   /** @param {Membership["TransferRequest"]} body */
   const send = async (body) => {
     const moved = await post("/membership/members/{member_id}/transfer", { path: pathOf(member), body });
@@ -95,7 +95,7 @@ export const end = (member) =>
     submit: t("person.end"),
     fields: (fields) => html`${reasonField(fields)}
       ${dayField(fields, "left_on", t("person.left_on"), today(), member.moved_on ?? firstDay(member.joined_on))}
-      <p>${t("person.end_consequence")}</p>${endingBanner(openAssignments(member))}`,
+      <p>${t("person.end_consequence")}</p>${endingBanner(openRoles(member))}`,
     save: async (values) => {
       const body = { left_on: values.text("left_on"), reason: reasonIn(values), revision: member.revision };
       const { revision } = await post("/membership/members/{member_id}/leave", { path: pathOf(member), body });

@@ -1,4 +1,4 @@
-/** A member's page. The service leaves out what the officer's posts may not see. */
+/** A member's page. The service leaves out what the officer's roles may not see. */
 
 /** @import { Content, Screen, Session } from "../../../types.js" */
 /** @import { Member } from "./membership.js" */
@@ -14,7 +14,7 @@ import { formatDay } from "../../../texts/formats.js";
 import { historyCard } from "../history.js";
 import { memberActions, voidMerge } from "./actions.js";
 import { bounceBanner } from "./bounce.js";
-import { assignmentsCard, coursesCard, journeySteps } from "./cards.js";
+import { heldRolesCard, coursesCard, journeySteps } from "./cards.js";
 import { detailsCard } from "./details.js";
 import { banner, columns, headingButtons, nameOf, PURPOSES, personPage } from "./layout.js";
 import { confirmMember, restore } from "./membership.js";
@@ -79,7 +79,7 @@ export default function memberScreen({ path: { id = "" }, session, unit }) {
       return page({ ...heading({ ...member, to_call: null }, session), subtitle }, banners(member, canWrite));
     }
     const steps = part(journey, (value) => journeySteps(value, member, scopes, unit));
-    const cards = [detailsCard(member, vocabulary, scopes), assignmentsCard(member, scopes, unit), courses()];
+    const cards = [detailsCard(member, vocabulary, scopes), heldRolesCard(member, scopes, unit), courses()];
     const unconfirmed = unconfirmedBanner(member, scopes.includes("membership:welcome"));
     const bounce = member.left_on ? nothing : bounceBanner(member.to_call, scopes, removeBounce);
     return page(

@@ -1,9 +1,9 @@
-/** An invitation to a post: it creates the passkey, and signs in. */
+/** An invitation to a role: it creates the passkey, and signs in. */
 
 import { createPasskey, PasskeyError } from "../../../api/passkeys.js";
 import { ApiError, send } from "../../../api/requests.js";
 import { html } from "../../../lib/lit-html/lit-html.js";
-import { areasOf, postTitle } from "../../../texts/posts.js";
+import { responsibilitiesOf, roleTitle } from "../../../texts/roles.js";
 import { t } from "../../../texts/sign_in/index.js";
 import { deadEnd, notice, placeOf, show } from "../shell.js";
 import { goOn, isOwnDevice, ownDeviceBox, passkeyButton, run, wayToSite } from "./steps.js";
@@ -43,15 +43,15 @@ export async function showInvitation(token) {
   /** @type {[Access["SignInOptions"], Access["InvitationPreview"] | null]} */
   const [{ address }, invitation] = await Promise.all([send("/access/sign-in"), preview(token)]);
   if (!invitation) return;
-  const [area] = areasOf(invitation.role);
-  const title = area
-    ? t("invitation.post", { post: postTitle(invitation.role), unit: placeOf(invitation) })
+  const [responsibility] = responsibilitiesOf(invitation.role);
+  const title = responsibility
+    ? t("invitation.role", { role: roleTitle(invitation.role), unit: placeOf(invitation) })
     : t("role.harassment_recipient");
   const create = () => html`${passkeyButton(t("invitation.create"), () => run(() => accept(token)))}${ownDeviceBox()}`;
   show({
     view: () => html`<section class="card">
       <h1>${t("invitation.title", { name: invitation.name })}</h1>
-      <p class="post"><strong>${title}</strong><small>${t(`task.${area ?? "harassment_recipient"}`)}</small></p>
+      <p class="role"><strong>${title}</strong><small>${t(`task.${responsibility ?? "harassment_recipient"}`)}</small></p>
       <p>${t("invitation.about")}</p>
       ${notice()}${wayToSite(address) ?? create()}
     </section>`,

@@ -1,0 +1,71 @@
+"""Maintains local copies of the membership service's role assignments.
+
+Events can arrive in any order.
+"""
+
+from dataclasses import dataclass
+from datetime import date
+from typing import Annotated
+from uuid import UUID
+
+from sqlalchemy.orm import Mapped, mapped_column
+
+from infra.events.event import Event
+from infra.domain.programme.vocabulary import ELECTED_OFFICE
+from infra.validation.fields import Text, UnitCode
+
+VOIDED_EVENT = "membership.role_voided.v1"
+
+
+@dataclass(frozen=True, kw_only=True)
+class RoleData:
+    role_id: UUID
+    member_id: UUID
+    unit: UnitCode
+    role: Annotated[str, Text(1, 40)]
+    revision: int = 0
+
+
+@dataclass(frozen=True, kw_only=True)
+class StartedData(RoleData):
+    started_on: date
+    veteran: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class EndedData(RoleData):
+    ended_on: date
+
+
+def may_owe_training(data: RoleData) -> bool:
+    """True for an elected post, except for the start of one whose holder's training is unknown."""
+    return data.role == ELECTED_OFFICE and not (isinstance(data, StartedData) and data.veteran)
+
+
+class RolePeriod:
+    """Mixin that adds the start and end dates of a role assignment.
+
+    `started_on` is None until the start event arrives. Voiding the assignment clears both dates and
+    increases `revision`.
+    """
+
+    started_on: Mapped[date | None]
+    ended_on: Mapped[date | None]
+    revision: Mapped[int] = mapped_column(server_default="0")
+
+    def apply(self, event: Event[RoleData]) -> bool:
+        """Apply a start, end or void event. Events with an outdated revision are ignored.
+
+        Returns True if the event set the start date.
+        """
+        revision = event.data.revision
+        if revision > self.revision:
+            self.started_on = self.ended_on = None
+            self.revision = revision
+        if revision < self.revision or event.type == VOIDED_EVENT:
+            return False
+        if isinstance(event.data, StartedData):
+            self.started_on = event.data.started_on
+        if isinstance(event.data, EndedData):
+            self.ended_on = event.data.ended_on
+        return isinstance(event.data, StartedData)

@@ -1,0 +1,144 @@
+"""Who holds which post or task, and who mentors whom."""
+
+from collections.abc import Iterator
+from datetime import date, timedelta
+from typing import NamedTuple
+
+from infra.domain.tree import ROOT
+from samtal.demo.facts import Count, Fact, Request
+from samtal.demo.members import ASSOCIATIONS, Member
+from samtal.demo.people import INTERESTS
+from samtal.demo.plan import Branch, Path, Plan
+from samtal.demo.profiles import CHAIR, THRIVING
+
+ELECTED = "elected_office"
+FIRST_TASKS = ("volunteer_campaign", "volunteer_organisation", "activity_leader")
+MORE_IN_DEMO = (
+    *("study_organiser", "registrar", "mentor", "mentor", "mentor", "activity_leader"),
+    *("secretary", "treasurer", "nominating_committee"),
+)
+ELECTED_IN_DEMO = {"Revisor": "off_board", "Ledamot i fullmäktige": "public"}
+COUNTS_OF_ROLE = {
+    "welcome_officer": ("welcome_officers",),
+    "programme_officer": ("programme_officers", "planning.programme_officer"),
+    "union_leader": ("union_leaders", "union.appoint_leaders"),
+    ELECTED: ("leader_education.due",),
+    **dict.fromkeys(("mentor", *FIRST_TASKS), ("organise.delegate_roles",)),
+}
+OPEN_TASKS = (
+    ("Samordna dörrknackningen", "Välj område och samla gänget en kväll i månaden."),
+    ("Sköta kommunens sida", "Lägg ut våra möten och en bild då och då. En halvtimme i veckan."),
+    (
+        "Leda en studiecirkel",
+        "Fem kvällar i vår. Du får material, och hjälp första gången.",
+    ),
+)
+WILLING, UNION_CONTACTS = 3, 6
+
+
+class HeldRole(NamedTuple):
+    """A role in the unit `path[0]`. Its holder never leaves."""
+
+    member: Member
+    role: str
+    path: Path
+    started_on: date
+    title: str = ""
+
+
+def generate(plan: Plan, members: dict[Branch, list[Member]]) -> list[HeldRole]:
+    roles: list[HeldRole] = []
+    for branch, own in members.items():
+        roles += _of_active(plan, branch, [member for member in own if member.is_active])
+        rng = plan.random("first tasks", branch.code)
+        share = (0.25 if branch.is_demo else 0.07) * branch.profile.welcomes
+        for member in own:
+            if member.is_recruit and not member.left_on and rng.random() < share:
+                day = member.joined_on + timedelta(days=rng.randint(14, 120))
+                roles.append(HeldRole(member, rng.choice(FIRST_TASKS), member.path, day))
+    return roles
+
+
+def _of_active(plan: Plan, branch: Branch, active: list[Member]) -> Iterator[HeldRole]:
+    """Yield the branch's posts. A district's first branch also fills the posts of the district."""
+    annual_meeting = date(plan.years[0] - 1, 3, 15)
+    roles: list[tuple[str, Path]] = [(role, branch.path) for role in branch.profile.roles]
+    if branch is plan.districts[branch.district][0]:
+        roles.append((CHAIR, branch.path[1:]))
+        if branch.is_demo or branch.profile is THRIVING:
+            roles.append(("welcome_officer", branch.path[1:]))
+    if branch.is_demo:
+        roles += [(role, branch.path) for role in MORE_IN_DEMO]
+        roles += [(CHAIR, (ROOT,)), ("registrar", (ROOT,))]
+    for member, (role, path) in zip(active, roles, strict=False):
+        is_recent = (role, path) == ("welcome_officer", branch.path) and branch not in plan.featured
+        yield HeldRole(member, role, path, plan.welcomes_from(branch) if is_recent else annual_meeting)
+    if branch in plan.featured:
+        yield HeldRole(active[0], ELECTED, branch.path, annual_meeting, "Ordförande")
+    if branch.is_demo:
+        for title in ELECTED_IN_DEMO:
+            yield HeldRole(active.pop(), ELECTED, branch.path, annual_meeting, title)
+        # One post is so new that its invitation is still open.
+        yield HeldRole(active.pop(), "study_organiser", branch.path, plan.day(-2))
+        # The other association has no welcome officer, and so needs support.
+        local = [member for member in active if member.path[0] == next(iter(ASSOCIATIONS))]
+        for member in local[-1:]:
+            yield HeldRole(member, "welcome_officer", member.path, annual_meeting)
+
+
+def appointment(plan: Plan, held_role: HeldRole) -> Fact:
+    member, role, path, day, title = held_role
+    body = {
+        "id": plan.id("role", member.id, role, path[0]),
+        "member_id": member.id,
+        "unit": path[0],
+        "role": role,
+        "started_on": day,
+    }
+    if title:
+        mandate = {"mandate_until": date(plan.started_on.year + 1, 3, 31)}
+        body |= {"title": title, "sphere": ELECTED_IN_DEMO.get(title, "party"), **mandate}
+    counts = [Count(name, day, path) for name in COUNTS_OF_ROLE.get(role, ())]
+    if role == "welcome_officer" and path[0] in ASSOCIATIONS:
+        counts = []  # The goal leaves associations out.
+    return Fact(day, [Request("membership", "/roles", body)], counts)
+
+
+def mentorships(plan: Plan, members: list[Member], roles: list[HeldRole]) -> Iterator[Fact]:
+    """Give some of the demo branch's new members a mentor."""
+    mentors = [held_role for held_role in roles if held_role.role == "mentor" and held_role.path == plan.demo.path]
+    rng = plan.random("mentorships")
+    for mentee in members:
+        if mentee.is_recruit and not mentee.left_on and rng.random() < 0.15:
+            day = mentee.joined_on + timedelta(days=rng.randint(8, 30))
+            body = {
+                "id": plan.id("mentorship", mentee.id),
+                "mentor_id": rng.choice(mentors).member.id,
+                "mentee_id": mentee.id,
+                "unit": mentee.path[0],
+                "started_on": day,
+            }
+            request = Request("membership", "/mentorships", body)
+            yield Fact(day, [request], [Count("mentorships", day, mentee.path)])
+
+
+def tasks(plan: Plan, members: dict[Branch, list[Member]]) -> Iterator[Fact]:
+    """Yield open tasks, and members who agree to take one or to be contacted about union work."""
+    requests = []
+    for branch in plan.featured:
+        for (title, description), interest in zip(
+            OPEN_TASKS[: 3 if branch.is_demo else 1], INTERESTS, strict=False
+        ):
+            task = {"id": plan.id("task", branch.code, title), "unit": branch.code, "title": title}
+            details = {"description": description, "interests": [interest]}
+            requests.append(Request("membership", "/tasks", {**task, **details}))
+        staying = [each for each in members[branch] if not each.is_recruit and not each.left_on]
+        consent = {"tasks": True, "offices": True, "consent_at": f"{plan.day(-20)}T08:00:00Z"}
+        for member in staying[-WILLING:] if branch.is_demo else staying[-1:]:
+            path = f"/members/{member.id}/willingness"
+            requests.append(Request("membership", path, consent, "PUT"))
+        in_unions = [each for each in staying if each.person["union"] and branch.is_demo]
+        for member in in_unions[:UNION_CONTACTS]:
+            path = f"/members/{member.id}/union-contact"
+            requests.append(Request("membership", path, {"agreed": True}, "PUT"))
+    return (Fact(plan.started_on, [request]) for request in requests)

@@ -1,0 +1,86 @@
+"""A copy of the register's posts and their holders."""
+
+from collections.abc import Collection, Iterable, Sequence
+from datetime import datetime
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, String, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base, Instant
+from infra.events.event import Event
+from infra.domain.organisation.held_roles import RoleData, RolePeriod
+from infra.domain.organisation.roles import OFFICER_ROLES
+from infra.domain.tree import Tree
+from infra.domain.programme.vocabulary import BUILT_IN_ROLES
+
+RECIPIENT = "harassment_recipient"
+"""Counts as a post in the party for invitations and passkeys. It has no scopes."""
+
+
+class KnownRole(RolePeriod, Base):
+    """A member's post, copied from the register. `changed_at` is when that copy last changed."""
+
+    __tablename__ = "known_role"
+
+    role_id: Mapped[UUID] = mapped_column(primary_key=True)
+    member_id: Mapped[UUID]
+    unit: Mapped[str] = mapped_column(String(64))
+    role: Mapped[str] = mapped_column(String(40))
+    changed_at: Mapped[datetime] = mapped_column(Instant)
+
+    @classmethod
+    def is_held(cls) -> ColumnElement[bool]:
+        """A post that has no areas in today's programme opens nothing."""
+        is_current = cls.started_on.is_not(None) & cls.ended_on.is_(None)
+        return is_current & cls.role.in_((*OFFICER_ROLES, RECIPIENT))
+
+
+def held_roles(session: Session, tree: Tree, member_id: UUID) -> list[KnownRole]:
+    """Return a member's posts, the highest unit first."""
+    roles = session.scalars(select(KnownRole).where(KnownRole.member_id == member_id, KnownRole.is_held()))
+    return sorted(roles, key=lambda held_role: (len(tree.path(held_role.unit)), held_role.unit, held_role.role))
+
+
+def opens(tree: Tree, reach: str | None, unit: str) -> bool:
+    """Whether a passkey, invitation or session with this reach opens a post in the unit."""
+    return reach is not None and tree.within(unit, reach)
+
+
+def holder_ids(session: Session, roles: Collection[str], unit: str) -> Sequence[UUID]:
+    query = select(KnownRole.member_id).where(KnownRole.role.in_(roles), KnownRole.unit == unit, KnownRole.is_held())
+    return session.scalars(query.order_by(KnownRole.started_on, KnownRole.role_id)).all()
+
+
+def sync_roles(session: Session, events: Sequence[Event[RoleData]]) -> set[UUID]:
+    """Create or update posts from assignment events. Returns the members who lost one.
+
+    Posts without areas are stored too, since a later programme can give them some.
+    """
+    events = [event for event in events if event.data.role not in BUILT_IN_ROLES]
+    ids = {event.data.role_id for event in events}
+    query = select(KnownRole).where(KnownRole.role_id.in_(ids)).order_by(KnownRole.role_id)
+    roles = {held_role.role_id: held_role for held_role in session.scalars(query.with_for_update())}
+    before = _holdings(roles.values())
+    for event in events:
+        data = event.data
+        key = data.role_id
+        if key not in roles:
+            roles[key] = KnownRole(
+                role_id=key,
+                member_id=data.member_id,
+                unit=data.unit,
+                role=data.role,
+                revision=0,
+            )
+            session.add(roles[key])
+        roles[key].changed_at = clock.now()
+        if roles[key].apply(event):
+            roles[key].member_id = data.member_id
+    return {member_id for member_id, _ in before - _holdings(roles.values())}
+
+
+def _holdings(roles: Iterable[KnownRole]) -> set[tuple[UUID, UUID]]:
+    held = (held_role for held_role in roles if held_role.started_on and not held_role.ended_on)
+    return {(held_role.member_id, held_role.role_id) for held_role in held if held_role.role in OFFICER_ROLES}

@@ -1,0 +1,43 @@
+"""The scopes that each area of responsibility grants, and so each post."""
+
+from collections.abc import Iterable
+
+from infra.domain.organisation.roles import OFFICER_ROLES
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.vocabulary import LEADERSHIP
+
+MEMBER = "me"
+VOLUNTEER = "campaign:report"
+RESPONDENT = "campaign:answer"
+
+_EVERY_ROLE = "membership:read membership:names metrics:read history:read"
+# The menu follows the scopes that a token names, so an area also names those that it includes.
+_ACTIVITIES = "campaign:calendar campaign:activities"
+_DOORS = f"campaign:read campaign:write access:invite {_ACTIVITIES}"
+
+SCOPES_OF_RESPONSIBILITIES = {
+    LEADERSHIP: "membership:appoint metrics:targets access:settings mail:templates",
+    "activities": f"{_ACTIVITIES} mail:invite",
+    "mailings": "mail:send membership:letters campaign:calendar",
+    "fees": "membership:fees",
+    "welcome": "membership:contacts membership:welcome training:offer campaign:read "
+    "campaign:calendar mail:invite",
+    "campaigns": f"{_DOORS} membership:organise",
+    "training": "training:read training:write mail:invite",
+    "union": f"{_DOORS} membership:union",
+    "register": "membership:write membership:personal membership:erase membership:export "
+    "membership:fees",
+    "nominations": "membership:nominations",
+}
+
+SCOPES_OF_ROLES = {
+    role: frozenset(_EVERY_ROLE.split()).union(
+        *(SCOPES_OF_RESPONSIBILITIES[responsibility].split() for responsibility in PROGRAMME.responsibilities_of(role))
+    )
+    for role in OFFICER_ROLES
+}
+
+
+def scopes_of(roles: Iterable[str]) -> str:
+    """Return the space-separated scopes of a member who holds these posts."""
+    return " ".join(sorted({MEMBER}.union(*(SCOPES_OF_ROLES[role] for role in roles))))

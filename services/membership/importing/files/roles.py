@@ -1,0 +1,107 @@
+"""Reads a cell of posts. Only a post's own name or spelling gives its rights unasked."""
+
+import re
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import Any
+
+from rapidfuzz import fuzz, process
+
+from infra.domain.programme.current import PROGRAMME
+from services.membership.importing.files.findings import SKIP, Finding, ask
+from services.membership.importing.files.places import Place, Places
+from services.membership.importing.files.spellings import ROLES, WORDS, fold_words
+from services.membership.importing.files.unit_names import is_misspelling
+
+TITLE = "elected_office"
+"""The role of a title, which is shown and gives no right."""
+
+MAX_TITLE_CHARACTERS = 60
+MAX_ROLES = 10
+MIN_LIKENESS = 80
+
+LEVELS = {
+    fold_words(name): kind
+    for kind, level in PROGRAMME.levels.items()
+    if kind in ("branch", "association", "club")
+    for name in (*level.one.values(), *level.the.values())
+}
+
+
+def read_roles(
+    text: str, place: Place, places: Places, answers: Mapping[str, str], findings: list[Finding]
+) -> list[dict[str, Any]]:
+    """Return the values of a RowRole for each present post."""
+    roles: list[dict[str, Any]] = []
+    is_former = False
+    parts = [part.strip() for part in WORDS["between_roles"].split(text)[:MAX_ROLES]]
+    qualifiers = set()
+    for part in parts:
+        if WORDS["nothing"].fullmatch(part) or WORDS["member"].fullmatch(part):
+            continue
+        if WORDS["former_role"].search(part):
+            findings.append(Finding("former_role", "roles", part))
+            # In "chair, former" it is the post before that has ended.
+            if not fold_words(re.sub(r"\d", "", WORDS["former_role"].sub("", part))):
+                roles = roles[:-1]
+            is_former = True
+        elif len(part) > MAX_TITLE_CHARACTERS or not re.search(r"[^\W\d]{2}", part):
+            findings.append(Finding("unreadable", "roles", part))
+        elif roles and (where := _read_where(fold_words(part), place, places)):
+            roles[-1] |= where
+        elif held_role := _read_role(part, place, places, answers, findings):
+            # In "former chair and treasurer", both may have ended.
+            roles.append(held_role | {"is_doubtful": is_former or place.is_guess or "?" in part})
+            if not held_role.keys() & {"unit", "level"} and _is_qualifier(part, places):
+                qualifiers.add(len(roles) - 1)
+    # In "chair, nominating committee", the chair may be that of the committee.
+    for index, held_role in enumerate(roles):
+        held_role["is_doubtful"] |= bool(qualifiers - {index})
+    return roles
+
+
+def _is_qualifier(text: str, places: Places) -> bool:
+    with suppress(ValueError):
+        return bool(places.names.code_of(text))
+    return bool(WORDS["qualifier"].search(text))
+
+
+def _read_role(
+    text: str, place: Place, places: Places, answers: Mapping[str, str], findings: list[Finding]
+) -> dict[str, Any] | None:
+    words = fold_words(text).split()
+    if role := ROLES.get(" ".join(words)):
+        return {"role": role}
+    for cut in range(len(words) - 1, 0, -1):
+        start, end = " ".join(words[:cut]), " ".join(words[cut:])
+        for name, rest in ((start, end), (end, start)):
+            if name in ROLES and (where := _read_where(rest, place, places)):
+                return {"role": ROLES[name], **where}
+    title = {"role": TITLE, "title": text[0].upper() + text[1:]}
+    if WORDS["branch"].fullmatch(words[-1]):
+        title["level"] = "branch"
+    likeness = process.extractOne(" ".join(words), list(ROLES), scorer=fuzz.ratio)
+    if likeness is None or likeness[1] < MIN_LIKENESS:
+        return title
+    choices = [TITLE, ROLES[likeness[0]], SKIP]
+    question = ask(answers, Finding("similar_role", "roles", "", text.casefold(), choices))
+    findings.append(question)
+    if question.answer == SKIP:
+        return None
+    return title if question.answer == TITLE else {"role": question.answer}
+
+
+def _read_where(words: str, place: Place, places: Places) -> dict[str, str] | None:
+    """Return the level or unit that the words name, if it is in the row's branch."""
+    words = WORDS["before_unit"].sub("", words)
+    if words in LEVELS:
+        return {"level": LEVELS[words]}
+    for kind in ("branch", "association"):
+        if WORDS[kind].fullmatch(words):
+            return {"level": kind}
+    if branch := places.branch_of(place.unit):
+        with suppress(ValueError):
+            return {"unit": places.names.code_of(words, branch)}
+        if place.unit in places.new and is_misspelling(words, places.new[place.unit]["name"], 0):
+            return {"unit": place.unit}
+    return None

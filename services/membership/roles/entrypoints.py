@@ -1,0 +1,298 @@
+from functools import partial
+from uuid import UUID
+
+from sqlalchemy.orm import Session
+
+from infra.database import Database
+from infra.database.paging import Page
+from infra.http import Created, route
+from infra.domain.tree import Tree
+from infra.domain.programme.vocabulary import TASK_ROLES
+from infra.security.caller import Caller
+from infra.service.job import job
+from infra.service.token_revocations import TokenRevocations
+from infra.validation.query_strings import UnitPageQuery, UnitQuery
+from infra.validation.schema import UNSET, from_attributes
+from services.membership.dependencies import EntrypointsBase
+from services.membership.member_details.member import Member
+from services.membership.member_details.permissions import (
+    CONTACTS_SCOPE,
+    NAMES_SCOPE,
+    OptionalPurpose,
+    RequiredPurpose,
+)
+from services.membership.member_details.queries import get_own_member
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import ContactResponse
+from services.membership.roles import (
+    held_roles,
+    nominations,
+    nominees,
+    tasks,
+    willingness,
+)
+from services.membership.roles.holders import APPOINT_SCOPE, check_still_holder, find_sharing
+from services.membership.roles.models import HeldRole
+from services.membership.roles.nominees import NOMINATIONS_SCOPE, Nomination, NominationResponse
+from services.membership.roles.tasks import LocalTask, list_open_tasks
+from services.membership.roles.willingness import TaskConsent, list_willing, set_consent
+from services.membership.register.segments import published_numbers
+from services.membership.welcome.task_counts import TaskCounts, count_lists
+
+
+class RoleEntrypoints(EntrypointsBase, TokenRevocations):
+    @classmethod
+    def check_caller(cls, database: Database, caller: Caller) -> None:
+        """On every route of the service, check that a person still holds the token's posts."""
+        if caller.person is not None and caller.person.roles:
+            with database.read_only() as session:
+                check_still_holder(session, caller.person, caller.unit)
+        super().check_caller(database, caller)
+
+    @route("POST", "/roles", "membership:welcome", response=held_roles.RoleResponse)
+    def start_role(
+        self, session: Session, tree: Tree, body: held_roles.RoleRequest
+    ) -> Created[HeldRole]:
+        """Start an assignment: a member takes a role or a task in a unit.
+
+        A member who shares their e-mail address gets the post, but no invitation. A person who
+        appoints must have just confirmed who they are.
+        """
+        self._check_appointer(body.role)
+        return Created(*held_roles.start_role(session, tree, body))
+
+    @route(
+        "POST",
+        "/roles/<uuid:role_id>/end",
+        "membership:welcome",
+        response=held_roles.RoleResponse,
+    )
+    def end_role(
+        self, session: Session, held_role: HeldRole, body: held_roles.EndRequest
+    ) -> HeldRole:
+        """End an assignment."""
+        self._check_appointer(held_role.role)
+        held_roles.end_role(session, held_role, body.ended_on)
+        return held_role
+
+    @route(
+        "PUT",
+        "/roles/<uuid:role_id>/evaluation",
+        "membership:welcome",
+        response=held_roles.RoleResponse,
+    )
+    def evaluate_role(
+        self,
+        session: Session,
+        held_role: HeldRole,
+        body: held_roles.RoleEvaluationRequest,
+    ) -> HeldRole:
+        """Set the evaluation of a role or a task."""
+        self._check_role(held_role.role)
+        held_role.grade, held_role.experience = body.grade, body.experience
+        return held_role
+
+    @route(
+        "POST",
+        "/roles/<uuid:role_id>/void",
+        "membership:welcome",
+        response=held_roles.RoleResponse,
+    )
+    def void_role(
+        self, session: Session, held_role: HeldRole, body: held_roles.VoidRequest
+    ) -> HeldRole:
+        """Void an assignment that was a mistake, as if it had never started."""
+        self._check_appointer(held_role.role)
+        held_roles.void_role(session, held_role)
+        return held_role
+
+    @route("GET", "/roles", "membership:read", public=True)
+    def list_roles(
+        self,
+        session: Session,
+        tree: Tree,
+        query: held_roles.RolesQuery,
+        headers: OptionalPurpose,
+    ) -> Page[held_roles.ListedRole]:
+        """List the assignments of a unit and its descendants, latest start first."""
+        view = self.member_view(session, headers.purpose, NAMES_SCOPE)
+        page = held_roles.list_roles(session, tree, query)
+        contacts = view.contacts(
+            [each.member_id for each in page.items], partial(self.caller.reaches, tree)
+        )
+        if CONTACTS_SCOPE not in self.caller.scopes:
+            contacts = {
+                key: each and ContactResponse(name=each.name, phone=None, email=None)
+                for key, each in contacts.items()
+            }
+        shares: dict[UUID, bool] = {}
+        if headers.purpose and APPOINT_SCOPE in self.caller.scopes:
+            named = [member_id for member_id, contact in contacts.items() if contact]
+            sharing = find_sharing(session, named, self.caller.unit)
+            shares = {member_id: member_id in sharing for member_id in named}
+        items = [
+            from_attributes(
+                held_roles.ListedRole,
+                each,
+                contact=contacts[each.member_id],
+                shares_address=shares.get(each.member_id, UNSET),
+            )
+            for each in page.items
+        ]
+        return Page(items, page.next)
+
+    @route("POST", "/tasks", "membership:welcome", response=tasks.TaskRequest)
+    def add_task(self, session: Session, tree: Tree, body: tasks.TaskRequest) -> Created[LocalTask]:
+        """Define a task for a unit."""
+        return Created(*tasks.add_task(session, tree, body))
+
+    @route("PATCH", "/tasks/<uuid:task_id>", "membership:welcome", response=tasks.TaskRequest)
+    def change_task(self, session: Session, task: LocalTask, body: tasks.TaskPatch) -> LocalTask:
+        """Change an unassigned task."""
+        tasks.change_task(session, task, body)
+        return task
+
+    @route(
+        "POST", "/tasks/<uuid:task_id>/withdraw", "membership:welcome", response=tasks.TaskRequest
+    )
+    def withdraw_task(
+        self, session: Session, task: LocalTask, body: tasks.WithdrawTaskRequest
+    ) -> LocalTask:
+        """Withdraw an unassigned task."""
+        tasks.withdraw_task(session, task)
+        return task
+
+    @route("GET", "/open-tasks", "membership:read")
+    def list_open_tasks(
+        self, session: Session, tree: Tree, query: tasks.OpenTasksQuery
+    ) -> Page[tasks.OpenTaskResponse]:
+        """List unassigned tasks, with members whose interests match."""
+        return list_open_tasks(session, tree, query)
+
+    @route("GET", "/tasks/counts", "membership:read")
+    def get_task_counts(self, session: Session, tree: Tree, query: UnitQuery) -> TaskCounts:
+        """Count tasks, mentors and nominations. This reads no personal data."""
+        return count_lists(session, tree, query.unit)
+
+    @route("GET", "/willing-members", "membership:read")
+    def list_willing_members(
+        self,
+        session: Session,
+        tree: Tree,
+        query: willingness.WillingQuery,
+        headers: OptionalPurpose,
+    ) -> Page[willingness.WillingMember]:
+        """List the members who agreed to tasks or elected posts, most recently joined first."""
+        view = self.member_view(session, headers.purpose, NAMES_SCOPE)
+        page = list_willing(session, tree, query)
+        ids = [each.member_id for each in page.items]
+        contacts = view.contacts(ids, partial(self.caller.reaches, tree))
+        items = []
+        for each in page.items:
+            contact = contacts[each.member_id]
+            is_shown = each.offices and NOMINATIONS_SCOPE in self.caller.scopes
+            details = {"name": contact and contact.name, "contact": contact if is_shown else UNSET}
+            items.append(from_attributes(willingness.WillingMember, each, **details))
+        return Page(items, page.next)
+
+    @route(
+        "PUT",
+        "/members/<uuid:member_id>/willingness",
+        "membership:welcome",
+        response=willingness.WillingnessResponse,
+    )
+    def set_willingness(
+        self, session: Session, member: Member, body: willingness.WillingnessRequest
+    ) -> TaskConsent:
+        """Set whether a member is willing to be considered for tasks and elected posts."""
+        return set_consent(session, member, body)
+
+    @route("GET", "/nominations", "membership:read")
+    def get_nominations(
+        self,
+        session: Session,
+        tree: Tree,
+        query: nominations.NominationsQuery,
+        headers: OptionalPurpose,
+    ) -> nominations.NominationsResponse:
+        """List ending mandates, candidates and office holders for a nominating committee."""
+        view = self.member_view(session, headers.purpose, NAMES_SCOPE)
+        page = nominations.ending_mandates(session, tree, query)
+        ids = {each.member_id for each in page.items}
+        names = view.names(ids, partial(self.caller.reaches, tree))
+        return nominations.NominationsResponse(
+            items=[
+                from_attributes(nominations.Mandate, each, name=names[each.member_id])
+                for each in page.items
+            ],
+            next=page.next,
+            candidates=nominations.candidates_by_competence(session, tree, query.unit),
+            holders=published_numbers.office_holders(session, tree, query.unit),
+        )
+
+    @route("GET", "/me/units", "me")
+    def list_my_units(self, session: Session, tree: Tree) -> Page[nominees.OwnUnit]:
+        """List the units in which the caller can nominate: their own, and those above it."""
+        units = map(tree.check_known, tree.path(get_own_member(session).unit))
+        return Page([from_attributes(nominees.OwnUnit, unit) for unit in units], None)
+
+    @route("POST", "/me/nominees", "me", response=NominationResponse, checks_itself=("unit",))
+    def nominate(
+        self, session: Session, tree: Tree, vault: Vault, body: nominees.NominationRequest
+    ) -> Created[Nomination]:
+        """Nominate somebody by name. The response never tells whether they are a member."""
+        member = get_own_member(session, lock=True)
+        return Created(*nominees.nominate(session, tree, vault, member, body))
+
+    @route("GET", "/nominees", NOMINATIONS_SCOPE)
+    def list_nominees(
+        self,
+        session: Session,
+        tree: Tree,
+        vault: Vault,
+        query: UnitPageQuery,
+        headers: RequiredPurpose,
+    ) -> Page[nominees.ListedNomination]:
+        """List the nominations for a unit's own elections, newest first. They last a year."""
+        view = self.member_view(session, headers.purpose, NOMINATIONS_SCOPE)
+        return nominees.list_nominations(view, tree, vault, query)
+
+    @route(
+        "POST",
+        "/nominees/<uuid:nomination_id>/match",
+        NOMINATIONS_SCOPE,
+        response=NominationResponse,
+    )
+    def match_nominee(
+        self, session: Session, tree: Tree, nomination: Nomination, body: nominees.MatchRequest
+    ) -> Nomination:
+        """Say which member somebody else's nomination names. That is final."""
+        nominees.match_nomination(session, tree, self.caller, nomination, body.member_id)
+        return nomination
+
+    @route("POST", "/nominees/<uuid:nomination_id>/discard", NOMINATIONS_SCOPE)
+    def discard_nominee(
+        self, session: Session, nomination: Nomination, body: nominees.DiscardNominationRequest
+    ) -> NominationResponse:
+        """Delete a nomination."""
+        session.delete(nomination)
+        return NominationResponse(id=nomination.id)
+
+    @job(3600)
+    def delete_old_nominations(self) -> bool:
+        with self.database.transaction() as session:
+            nominees.delete_old_nominations(session)
+        return False
+
+    def _check_appointer(self, role: str) -> None:
+        self._check_role(role)
+        if role not in TASK_ROLES:
+            self.caller.require_confirmation()
+
+    def _check_role(self, role: str) -> None:
+        """Require the scope `membership:appoint` unless the role is a volunteer task.
+
+        Officer roles need the extra scope because they grant access to the web pages.
+        """
+        if role not in TASK_ROLES:
+            self.caller.require(APPOINT_SCOPE)

@@ -1,0 +1,84 @@
+from dataclasses import dataclass
+from datetime import date
+from typing import Annotated
+from uuid import UUID
+
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.vocabulary import ELECTED_OFFICE, TASK_ROLES
+from infra.validation.fields import Text, UnitCode, Word
+from services.membership.events import MembershipFact
+from services.membership.member_details.events import Revision
+
+ROLES = (ELECTED_OFFICE, *PROGRAMME.roles, *TASK_ROLES)
+"""The roles that a member can be given."""
+
+SPHERES = ("party", "off_board", "public")
+"""A title in the party is on its unit's board, unless it is `off_board`, like an auditor's."""
+
+Role = Annotated[str, Text(1, 40, metadata={"examples": [ELECTED_OFFICE, "mentor"]})]
+"""A role as stored, which can be a post of an earlier programme."""
+
+Sphere = Annotated[str, Word(*SPHERES)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class RoleStarted(MembershipFact, subject="role/{role_id}"):
+    """A member started an assignment (a role or a task) in a unit.
+
+    `first` is true for the member's first assignment. `days_since_joined` counts from the member's
+    latest join date, and is omitted for an imported member or an unknown day. `uninvited` is true
+    if the holder gets no invitation now: the assignment came from a file, or their address is not
+    theirs alone. `veteran` is true for an imported assignment that is not known to have begun in
+    the last six months. Its holder's training is unknown.
+    """
+
+    role_id: UUID
+    member_id: UUID
+    unit: UnitCode
+    role: Role
+    sphere: Sphere | None = None
+    started_on: date
+    first: bool
+    days_since_joined: int | None = None
+    revision: Revision | None = None
+    uninvited: bool | None = None
+    veteran: bool | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class RoleEnded(MembershipFact, subject="role/{role_id}"):
+    """An assignment ended.
+
+    `first` and `days_since_joined` have the same values as in the start event.
+    """
+
+    role_id: UUID
+    member_id: UUID
+    unit: UnitCode
+    role: Role
+    sphere: Sphere | None = None
+    ended_on: date
+    first: bool
+    days_since_joined: int | None = None
+    revision: Revision | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class RoleVoided(MembershipFact, subject="role/{role_id}"):
+    """The earlier events about an assignment were wrong.
+
+    Subscribers should undo its start and end events. If the assignment was corrected rather than
+    removed, new events with this `revision` follow. `veteran` is as in the start event.
+    """
+
+    role_id: UUID
+    member_id: UUID
+    unit: UnitCode
+    role: Role
+    sphere: Sphere | None = None
+    started_on: date
+    first: bool
+    days_since_joined: int | None = None
+    revision: Revision
+    ended_on: date | None = None
+    veteran: bool | None = None

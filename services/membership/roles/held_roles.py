@@ -1,0 +1,473 @@
+"""Starts, ends, lists and corrects the roles and tasks that members hold in units."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
+from datetime import date
+from typing import Annotated
+from uuid import UUID
+
+from sqlalchemy import Select, delete, exists, func, or_, select, update
+from sqlalchemy.orm import Session
+
+from infra import context
+from infra.database.idempotent_create import create_one, matches_request
+from infra.database.paging import Page, page
+from infra.database.queries import agrees, is_within, matches
+from infra.errors import Conflict, Invalid, Problem
+from infra.events import outbox
+from infra.ids import new_id
+from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
+from infra.domain.tree import ROOT, Tree, check_open_unit
+from infra.domain.organisation.units import Unit
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.vocabulary import TASK_ROLES
+from infra.domain.date_checks import check_not_before
+from infra.validation.fields import Count, NewId, QueryFlag, UnitCode, Word
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import UNSET, from_attributes
+from infra.validation.text_fields import Label
+from services.membership.commitment_queue import EVER, note_changes
+from services.membership.member_details.audit_log import record_roles
+from services.membership.member_details.confirmation import check_matches_decided, confirm_member
+from services.membership.member_details.member import Member
+from services.membership.member_details.queries import lock_eligible_member
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import ContactResponse
+from services.membership.roles.events import (
+    ROLES,
+    SPHERES,
+    RoleEnded,
+    RoleStarted,
+    RoleVoided,
+    Role,
+)
+from services.membership.roles.holders import check_chair_remains, is_shared
+from services.membership.roles.models import HeldRole
+from services.membership.roles.tasks import lock_task_of_unit
+
+FIELDS_OF_ROLES = {
+    "title": ("elected_office", "local"),
+    "sphere": ("elected_office",),
+    "mandate_until": ("elected_office",),
+    "task_id": ("local",),
+}
+"""Fields that only some roles have."""
+
+
+REQUIRED_FIELDS = ("title", "sphere")
+"""Fields that are mandatory for every role that has them (see FIELDS_OF_ROLES)."""
+
+
+Refusals = dict[UUID, str]
+"""Maps an assignment or mentorship id to the reason why it could not be reopened."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class RoleRequest:
+    """A new assignment. With a `task_id`, `title` defaults to the task's title."""
+
+    id: NewId = field(default_factory=new_id)
+    member_id: UUID
+    unit: UnitCode
+    role: Annotated[str, Word(*ROLES)]
+    """The post, position or kind of task."""
+    title: Annotated[str | None, Label()] = None
+    """The name of an elected post or a local task."""
+    sphere: Annotated[str | None, Word(*SPHERES)] = None
+    """Whether an elected post is on the unit's board (`party`), outside it, or a public office."""
+    area: Annotated[str | None, Label()] = None
+    """The area that the assignment concerns."""
+    question: Annotated[str | None, Label()] = None
+    """The political issue that the assignment concerns."""
+    task_id: UUID | None = None
+    started_on: date
+    """The assignment's first day."""
+    mandate_until: date | None = None
+    """The last day of an elected post's mandate."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class RoleResponse(RoleRequest):
+    """A member's role or task in a unit."""
+
+    role: Role
+    """The post, position or kind of task. An ended post can be one of an earlier programme."""
+    is_start_known: bool
+    """False if `started_on` is only the day on which a file brought the assignment."""
+    ended_on: date | None
+    """The day on which the assignment ended, or null while it lasts."""
+    grade: int | None
+    """An evaluation of the role, from 1 to 5."""
+    experience: str | None
+    """An evaluation of the role, in words."""
+    voided: bool
+    """Whether the assignment was entered by mistake. Lists omit those."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ListedRole(RoleResponse):
+    contact: ContactResponse = UNSET
+    """Needs `X-Purpose`. Without the scope `membership:contacts`, it has only the name."""
+    shares_address: bool = UNSET
+    """Whether the e-mail address is shared. Needs `X-Purpose` and `membership:appoint`."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class EndRequest:
+    ended_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class RoleEvaluationRequest:
+    """An evaluation of a role. Write about the role, not about the person."""
+
+    grade: Annotated[int, Count(1, 5)]
+    experience: Annotated[str | None, Label(high=1000)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class VoidRequest:
+    """An empty object."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class RolesQuery(UnitPageQuery):
+    own: QueryFlag | None = None
+    """Whether the assignment is in the unit itself, and not in a descendant."""
+    children: QueryFlag | None = None
+    """Whether the assignment is in a unit directly below."""
+    officers: QueryFlag | None = None
+    """Whether the role is a post, which gives rights."""
+    leaders: QueryFlag | None = None
+    """Whether the role is a post that appoints."""
+    tasks: QueryFlag | None = None
+    """Whether the role is a volunteer task."""
+    role: Annotated[str | None, Word(*ROLES)] = None
+    """Only assignments with this role."""
+    member_id: UUID | None = None
+    """Only this member's assignments."""
+    open: QueryFlag | None = None
+    """Whether the assignment has not ended."""
+
+
+def check_role(request: RoleRequest) -> None:
+    """Raise Invalid if a field is missing or not allowed for the role."""
+    errors = {}
+    for name, roles in FIELDS_OF_ROLES.items():
+        value = getattr(request, name)
+        if value is not None and request.role not in roles:
+            errors[name] = ["This role does not have the field. Leave it out."]
+        elif (
+            value is None
+            and name in REQUIRED_FIELDS
+            and request.role in roles
+            and request.task_id is None
+        ):
+            errors[name] = ["This role requires the field."]
+    if errors:
+        raise Invalid("Some fields do not fit the role.", errors)
+
+
+def single_role_of(request: RoleRequest) -> str | None:
+    """Return a key for a position that only one member can hold, or None for other roles.
+
+    An elected position is identified by its title, ignoring case and spacing. Only head office
+    has several holders of a `single` post.
+    """
+    role = PROGRAMME.roles.get(request.role)
+    if role and role.single and request.unit != ROOT:
+        return request.role
+    if request.role == "elected_office" and request.title is not None:
+        return f"{request.sphere}/{' '.join(request.title.casefold().split())}"
+    return None if request.task_id is None else f"task/{request.task_id}"
+
+
+def lock_open_roles(session: Session, member_id: UUID) -> Sequence[HeldRole]:
+    """The member's open assignments, locked until the commit."""
+    query = select(HeldRole).where(
+        HeldRole.member_id == member_id, HeldRole.ended_on.is_(None)
+    )
+    return session.scalars(query.order_by(HeldRole.id).with_for_update()).all()
+
+
+def first_role_day(session: Session, member_id: UUID) -> date | None:
+    query = select(func.min(HeldRole.started_on))
+    return session.scalar(query.where(HeldRole.member_id == member_id, ~HeldRole.voided))
+
+
+def list_roles(session: Session, tree: Tree, query: RolesQuery) -> Page[HeldRole]:
+    """Return the assignments of a unit and its descendants, latest start first."""
+    statement = select_roles(tree, query)
+    return page(session, statement, (HeldRole.started_on, HeldRole.id), query)
+
+
+def select_roles(tree: Tree, query: RolesQuery) -> Select[HeldRole]:
+    children = select(Unit.code).where(Unit.parent == query.unit)
+    return select(HeldRole).where(
+        is_within(HeldRole.unit, tree, query.unit),
+        ~HeldRole.voided,
+        agrees(HeldRole.ended_on.is_(None), query.open),
+        agrees(HeldRole.unit == query.unit, query.own),
+        agrees(HeldRole.unit.in_(children), query.children),
+        agrees(HeldRole.role.in_(OFFICER_ROLES), query.officers),
+        agrees(HeldRole.role.in_(LEADERS), query.leaders),
+        agrees(HeldRole.role.in_(TASK_ROLES), query.tasks),
+        *matches(HeldRole, query, "role", "member_id"),
+    )
+
+
+def start_role(
+    session: Session,
+    tree: Tree,
+    request: RoleRequest,
+    *,
+    imported: bool = False,
+    is_start_known: bool = True,
+    veteran: bool = False,
+) -> tuple[HeldRole, bool]:
+    requested = HeldRole(**vars(request), single_role=single_role_of(request), voided=False)
+    requested.is_start_known, requested.veteran = is_start_known, veteran or None
+    try:
+        held_role, new = create_one(
+            session,
+            requested,
+            check=lambda: _check_start(session, tree, request, requested),
+            is_replay=lambda stored: matches_request(stored, _with_title_of_task(request, stored)),
+        )
+    except Conflict as conflict:
+        # A concurrent transaction may have given the position to another member. If so, raise that
+        # more specific error.
+        if conflict.code == "id_in_use":
+            check_role_is_free(session, requested)
+        raise
+    if new:
+        uninvited = imported or (request.role in OFFICER_ROLES and is_shared(session, request.member_id))
+        event = from_attributes(
+            RoleStarted, held_role, role_id=held_role.id, uninvited=uninvited or None
+        )
+        outbox.append(session, event)
+        record_roles(session, "role_started", held_role)
+        confirm_member(session, session.get_one(Member, held_role.member_id))
+        note_changes(session, [(held_role.unit, EVER)])
+    return held_role, new
+
+
+def end_role(
+    session: Session, held_role: HeldRole, ended_on: date
+) -> tuple[HeldRole, bool]:
+    """End an assignment. Return (assignment, changed).
+
+    `changed` is False if the assignment had already ended on that day.
+
+    The assignment must be locked.
+    """
+    check_chair_remains(session, [held_role])
+    new = held_role.end(ended_on)
+    if new:
+        outbox.append(session, _ended(held_role))
+        record_roles(session, "role_ended", held_role)
+        note_changes(session, [(held_role.unit, EVER)])
+    return held_role, new
+
+
+def end_roles(session: Session, held_roles: Sequence[HeldRole], on: date) -> None:
+    """End open assignments on the given day.
+
+    An assignment that starts after that day is ended on its start date.
+    """
+    check_chair_remains(session, held_roles)
+    for held_role in held_roles:
+        held_role.ended_on = max(on, held_role.started_on)
+    outbox.append(session, *map(_ended, held_roles))
+    record_roles(session, "role_ended", *held_roles)
+    note_changes(session, {(held_role.unit, EVER) for held_role in held_roles})
+
+
+def end_roles_of_unit(session: Session, unit: str, on: date) -> None:
+    query = select(HeldRole).where(HeldRole.unit == unit, HeldRole.ended_on.is_(None))
+    held_roles = session.scalars(query.order_by(HeldRole.id).with_for_update()).all()
+    person = context.current().person
+    if person and any(each.role not in TASK_ROLES for each in held_roles):
+        person.require_confirmation()
+    end_roles(session, held_roles, on)
+
+
+def export_roles(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
+    query = select(HeldRole).where(HeldRole.member_id == member_id)
+    rows: list[Mapping[str, object]] = []
+    for held_role in session.scalars(query.order_by(HeldRole.started_on, HeldRole.id)):
+        row = dict(vars(from_attributes(RoleResponse, held_role)))
+        del row["member_id"]
+        rows.append(row)
+    return rows
+
+
+def erase_roles(session: Session, member_id: UUID) -> None:
+    session.execute(delete(HeldRole).where(HeldRole.member_id == member_id))
+
+
+def _check_start(
+    session: Session, tree: Tree, request: RoleRequest, held_role: HeldRole
+) -> None:
+    """Validate a new assignment, and fill in the fields derived from its member and task."""
+    check_role(request)
+    check_open_unit(tree, request.unit)
+    member = lock_eligible_member(
+        session, tree, request.member_id, request.unit, "member_id", request.started_on
+    )
+    check_not_before(
+        "mandate_until", request.mandate_until, request.started_on, "the role starts"
+    )
+    if request.task_id is not None:
+        task = lock_task_of_unit(session, request.task_id, request.unit)
+        held_role.title = request.title or task.title
+    check_role_is_free(session, held_role)
+    check_matches_decided(session, member)
+    earlier = exists().where(HeldRole.member_id == member.id, ~HeldRole.voided)
+    held_role.first = not session.scalar(select(earlier))
+    held_role.days_since_joined = member.days_since_joined(request.started_on)
+
+
+def _with_title_of_task(request: RoleRequest, stored: HeldRole) -> RoleRequest:
+    """Fill in the request's default title, so that a replay can be recognised.
+
+    The default is the task's title, but the task may have been renamed since the first request. The
+    title is therefore copied from the stored assignment.
+    """
+    has_title = request.title is not None or request.task_id is None
+    return request if has_title else replace(request, title=stored.title)
+
+
+def check_role_is_free(session: Session, held_role: HeldRole) -> None:
+    overlapping = exists().where(
+        HeldRole.id != held_role.id,
+        HeldRole.unit == held_role.unit,
+        or_(HeldRole.ended_on.is_(None), HeldRole.ended_on > held_role.started_on),
+    )
+    own = overlapping.where(
+        HeldRole.member_id == held_role.member_id,
+        HeldRole.role == held_role.role,
+        ~HeldRole.voided,
+    )
+    if held_role.role in PROGRAMME.roles and session.scalar(select(own)):
+        raise Conflict(
+            "role_already_held", "The member already holds this role in the unit at that time."
+        )
+    # A post can have become `single` after its holder was appointed.
+    is_rival = (HeldRole.single_role == held_role.single_role) | (HeldRole.role == held_role.single_role)
+    rival = overlapping.where(is_rival, ~HeldRole.voided)
+    if held_role.single_role is not None and session.scalar(select(rival)):
+        raise Conflict(
+            "role_taken", "Another member holds this role at that time. End that role first."
+        )
+
+
+def _ended(held_role: HeldRole) -> RoleEnded:
+    return from_attributes(RoleEnded, held_role, role_id=held_role.id)
+
+
+def void_role(session: Session, held_role: HeldRole) -> tuple[HeldRole, bool]:
+    """Void an assignment. Return (assignment, changed).
+
+    `changed` is False if the assignment was already voided. If the voided assignment was marked as
+    the member's first, the earliest remaining assignment is marked instead.
+
+    The assignment must be locked.
+    """
+    if held_role.voided:
+        return held_role, False
+    check_chair_remains(session, [held_role])
+    with corrected_role(session, held_role):
+        # Clear `single_role` and give the assignment zero length, so that lists and conflict checks ignore
+        # it.
+        held_role.voided, held_role.first, held_role.single_role = True, False, None
+        held_role.ended_on = held_role.started_on
+    record_roles(session, "role_voided", held_role)
+    mark_first(session, held_role.member_id)
+    return held_role, True
+
+
+def resume_roles(
+    session: Session, tree: Tree, member_id: UUID, home: str, left_on: date
+) -> Refusals:
+    """Reopen the assignments that ended when the member left the party on `left_on`.
+
+    `home` is the code of the member's unit. Returns an error message, by assignment id, for each
+    assignment that could not be reopened.
+    """
+    refusals = {}
+    query = select(HeldRole).where(
+        HeldRole.member_id == member_id,
+        HeldRole.ended_by_departure == left_on,
+        ~HeldRole.voided,
+    )
+    for held_role in session.scalars(query.order_by(HeldRole.id).with_for_update()).all():
+        try:
+            if not tree.within(home, held_role.unit):
+                raise Conflict("member_moved", "The member no longer belongs to the unit.")
+            check_open_unit(tree, held_role.unit)
+            if held_role.task_id is not None:
+                lock_task_of_unit(session, held_role.task_id, held_role.unit)
+            check_role_is_free(session, held_role)
+        except Problem as problem:
+            refusals[held_role.id] = problem.detail
+        else:
+            with corrected_role(session, held_role):
+                held_role.ended_on = held_role.ended_by_departure = None
+            record_roles(session, "role_resumed", held_role)
+    return refusals
+
+
+def reassign_roles(session: Session, from_id: UUID, into_id: UUID) -> None:
+    """Move one member's assignments to another, leaving the `first` flags unchanged."""
+    moved, own = (lock_open_roles(session, each) for each in (from_id, into_id))
+    # Passkeys stay with the record, so a chair who is merged away cannot sign in.
+    check_chair_remains(session, moved)
+    own_roles = {(each.unit, each.role) for each in own if each.role in OFFICER_ROLES}
+    if any((each.unit, each.role) in own_roles for each in moved):
+        raise Conflict(
+            "role_held_by_both",
+            "Both members hold the same role. End or void one of the two first.",
+        )
+    record_roles(session, "role_ended", *moved)
+    for held_role in (each for each in moved if each.role in OFFICER_ROLES):
+        # With a new revision, access finds the holder in whatever order the events arrive.
+        with corrected_role(session, held_role):
+            held_role.member_id = into_id
+    held_roles = update(HeldRole).where(HeldRole.member_id == from_id)
+    session.execute(held_roles.values(member_id=into_id))
+    record_roles(session, "role_started", *moved)
+
+
+@contextmanager
+def corrected_role(session: Session, held_role: HeldRole) -> Iterator[None]:
+    """Publish the events for a correction made to an assignment in the `with` block.
+
+    RoleVoided is published before the block. The start and end events are published again
+    after the block, unless the assignment is now voided.
+
+    The caller must hold the row lock on the assignment.
+    """
+    held_role.revision = (held_role.revision or 0) + 1
+    about = {"role_id": held_role.id}
+    outbox.append(session, from_attributes(RoleVoided, held_role, **about))
+    yield
+    session.flush()
+    if not held_role.voided:
+        outbox.append(
+            session, from_attributes(RoleStarted, held_role, uninvited=None, **about)
+        )
+        if held_role.ended_on is not None:
+            outbox.append(session, from_attributes(RoleEnded, held_role, **about))
+    note_changes(session, [(held_role.unit, EVER)])
+
+
+def mark_first(session: Session, member_id: UUID) -> None:
+    """Mark the member's earliest assignment as their first, unless one is already marked."""
+    query = select(HeldRole).where(HeldRole.member_id == member_id, ~HeldRole.voided)
+    ordered = query.order_by(HeldRole.started_on, HeldRole.id)
+    held_roles = session.scalars(ordered.with_for_update()).all()
+    if held_roles and not any(held_role.first for held_role in held_roles):
+        with corrected_role(session, held_roles[0]):
+            held_roles[0].first = True

@@ -1,0 +1,144 @@
+"""Keeps anybody from taking over or removing a post by changing its holder's record.
+
+Every use case that changes who a member is, or their address, membership or unit, calls
+`check_may_change` first. Jobs have no caller, and pass every check here.
+
+A holder who shares an address gets no invitation, since the other member could use it.
+"""
+
+from collections.abc import Collection
+from datetime import date
+from uuid import UUID
+
+from sqlalchemy import exists, literal, or_, select, union
+from sqlalchemy.orm import Session, aliased
+
+from infra import context
+from infra.database import AdvisoryLock, advisory_lock
+from infra.errors import Conflict, Forbidden
+from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
+from infra.domain.tree import ROOT
+from infra.domain.organisation.units import load_tree
+from infra.security.caller import Person
+from services.membership.member_details.member import Member
+from services.membership.roles.models import HeldRole
+from services.membership.roles.report_recipients import receives_reports
+
+APPOINT_SCOPE = "membership:appoint"
+
+IS_HELD = HeldRole.role.in_(OFFICER_ROLES) & HeldRole.ended_on.is_(None)
+
+IS_HOLDER = exists().where(IS_HELD, HeldRole.member_id == Member.id) | receives_reports(Member.id)
+"""A filter for the members who hold a post or receive harassment reports."""
+
+
+def check_may_change(
+    session: Session, member: Member, *, moves_roles: bool = False, left_on: date | None = None
+) -> None:
+    """Raise Forbidden unless the caller could appoint all the member's posts, or is the holder.
+
+    The holder needs a passkey that opens all the posts. That is not enough for a change that
+    `moves_roles` to another record or reopens them, because nobody appoints themselves.
+    A person must have just confirmed who they are, since the change can hand over a chair's post.
+
+    The posts that ended with the member's leave, or with the one on `left_on`, count too, since
+    voiding the leave reopens them. The caller must hold the row lock on the member.
+    """
+    about = context.current()
+    if about.unit is None or not (units := _role_units(session, member, left_on)):
+        return
+    person = about.person
+    is_holder = person is not None and person.member_id == member.id and member.status == "member"
+    is_own = person and is_holder and not moves_roles and _covers(session, person.reach, units)
+    if not is_own and not (APPOINT_SCOPE in about.scopes and _covers(session, about.unit, units)):
+        raise Forbidden(
+            "The member holds a role, or did on leaving. Ask a chair who could appoint all their "
+            f"roles, or use a token with the scope {APPOINT_SCOPE} that reaches them.",
+            code="member_holds_role",
+        )
+    if person is not None:
+        person.require_confirmation()
+
+
+def check_still_holder(session: Session, person: Person, unit: str) -> None:
+    """Raise Forbidden if one of a token's posts has ended. A token outlives its post a little."""
+    held = select(HeldRole.role).filter_by(member_id=person.member_id, unit=unit).where(IS_HELD)
+    if not set(person.roles) <= set(session.scalars(held)):
+        raise Forbidden(
+            "You no longer hold this role. Reload the page, or ask your chair.",
+            code="access_ended",
+        )
+
+
+def check_chair_remains(session: Session, removed: Collection[HeldRole]) -> None:
+    """Raise Conflict if a person is about to remove the party's last chair. The operator may."""
+    ids = [
+        each.id
+        for each in removed
+        if each.role in LEADERS and each.unit == ROOT and not each.ended_on
+    ]
+    if ids and context.current().person is not None:
+        # Otherwise two chairs who step down at once would each see the other remain.
+        advisory_lock(session, AdvisoryLock.PARTY_CHAIRS)
+        others = exists().where(
+            IS_HELD,
+            HeldRole.role.in_(LEADERS),
+            HeldRole.unit == ROOT,
+            HeldRole.id.not_in(ids),
+        )
+        if not session.scalar(select(others)):
+            raise Conflict(
+                "last_chair", "This is the party's last chair. Appoint another chair first."
+            )
+
+
+def has_roles(session: Session, member: Member) -> bool:
+    """Whether the member holds a post, or would if their leave were voided."""
+    return bool(_role_units(session, member, None))
+
+
+def _role_units(session: Session, member: Member, left_on: date | None) -> set[str]:
+    days = [day for day in (member.left_on, left_on) if day is not None]
+    roles = select(HeldRole.unit).where(
+        HeldRole.member_id == member.id,
+        HeldRole.role.in_(OFFICER_ROLES),
+        ~HeldRole.voided,
+        or_(HeldRole.ended_on.is_(None), HeldRole.ended_by_departure.in_(days)),
+    )
+    # The party names the recipients of harassment reports, also those of a district.
+    named = select(literal(ROOT)).where(receives_reports(member.id))
+    return set(session.scalars(union(roles, named)))
+
+
+def _covers(session: Session, top: str | None, units: Collection[str]) -> bool:
+    if top is None or top == ROOT:
+        return top == ROOT
+    tree = load_tree(session)
+    return all(tree.within(unit, top) for unit in units)
+
+
+def find_sharing(session: Session, member_ids: Collection[UUID], unit: str | None) -> set[UUID]:
+    """Return those of the members who share their e-mail address with a current member in `unit`.
+
+    Pass the caller's unit. Otherwise the result would reveal whether an address is a member's.
+    A record that an unrelated unit entered could be invented, so it does not count.
+    """
+    other = aliased(Member)
+    query = (
+        select(Member.id, Member.unit, Member.identified_by, other.unit, other.identified_by)
+        .join(other, (other.email_index == Member.email_index) & (other.id != Member.id))
+        .where(Member.id.in_(member_ids), other.is_current())
+    )
+    if not (pairs := session.execute(query).all()):
+        return set()
+    tree = load_tree(session)
+    return {
+        member_id
+        for member_id, home, author, other_home, other_author in pairs
+        if tree.within(other_home, unit or ROOT)
+        and (other_author in (None, author) or tree.within(home, other_author))
+    }
+
+
+def is_shared(session: Session, member_id: UUID) -> bool:
+    return bool(find_sharing(session, [member_id], context.current().unit))

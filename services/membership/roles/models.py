@@ -1,0 +1,80 @@
+from datetime import date
+from uuid import UUID
+
+from sqlalchemy import ForeignKey, String, false, true
+from sqlalchemy.orm import Mapped, mapped_column
+
+from infra.database.idempotent_create import Replayable
+from infra.errors import Conflict
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.date_checks import check_not_before, check_not_future
+
+UNIT_KINDS_OF_ROLE = {
+    key: role.expected_in for key, role in PROGRAMME.roles.items() if role.expected_in
+}
+"""Maps each required role to the kinds of unit that should fill it."""
+
+
+REQUIRED_ROLES = tuple(UNIT_KINDS_OF_ROLE)
+"""The roles that the programme asks for. A unit that lacks one needs support."""
+
+
+class Period:
+    """Mixin for rows with a start date and an optional end date.
+
+    If the row ended because the member left the party, `ended_by_departure` is the date they left.
+    """
+
+    started_on: Mapped[date]
+    ended_on: Mapped[date | None]
+    ended_by_departure: Mapped[date | None]
+
+    def end(self, on: date) -> bool:
+        """End the term on the given day. Returns False if it already ended on that day."""
+        if self.ended_on == on:
+            return False
+        if self.ended_on is not None:
+            raise Conflict(
+                "already_ended", "It has already ended, on another day. The first day stays."
+            )
+        check_not_future("ended_on", on)
+        check_not_before("ended_on", on, self.started_on, "it started")
+        self.ended_on = on
+        return True
+
+
+class HeldRole(Period, Replayable):
+    """A role or a task that a member holds in a unit.
+
+    `single_role` names a position that only one member can hold at a time, and is None for other roles.
+    `first` marks the member's first assignment. `days_since_joined` is the number of days from the
+    member's join date to `started_on`.
+
+    `grade` and `experience` are an evaluation of the role. `voided` marks an assignment that was
+    entered by mistake. `revision` increases with each correction.
+
+    Unless `is_start_known`, `started_on` is the day of an import. `veteran` marks an imported
+    assignment that is not known to have begun in the six months before its import.
+    """
+
+    __tablename__ = "held_role"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    member_id: Mapped[UUID] = mapped_column(ForeignKey("member.id"))
+    unit: Mapped[str] = mapped_column(String(64))
+    role: Mapped[str] = mapped_column(String(40))
+    title: Mapped[str | None] = mapped_column(String(80))
+    sphere: Mapped[str | None] = mapped_column(String(10))
+    area: Mapped[str | None] = mapped_column(String(80))
+    question: Mapped[str | None] = mapped_column(String(80))
+    task_id: Mapped[UUID | None]
+    single_role: Mapped[str | None] = mapped_column(String(255))
+    mandate_until: Mapped[date | None]
+    first: Mapped[bool]
+    days_since_joined: Mapped[int | None]
+    grade: Mapped[int | None]
+    experience: Mapped[str | None] = mapped_column(String(1000))
+    voided: Mapped[bool] = mapped_column(server_default=false())
+    revision: Mapped[int | None]
+    is_start_known: Mapped[bool] = mapped_column(server_default=true())
+    veteran: Mapped[bool | None]

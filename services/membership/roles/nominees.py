@@ -1,0 +1,279 @@
+"""Members' nominations of each other.
+
+The nominator writes a name, and the nominating committee matches it to a member. So a nominator
+never learns who is a member. A match shows the committee contact details, so it is final, and
+nobody matches their own nomination. Otherwise one nomination would open the whole register.
+"""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import date, timedelta
+from typing import Annotated, TypedDict
+from uuid import UUID
+
+from sqlalchemy import (
+    ColumnElement,
+    ForeignKey,
+    LargeBinary,
+    Select,
+    String,
+    delete,
+    select,
+    update,
+)
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base
+from infra.database.idempotent_create import create_one
+from infra.database.paging import Page, page
+from infra.database.queries import is_within
+from infra.errors import Conflict, Forbidden, TooManyRequests, invalid
+from infra.ids import new_id
+from infra.domain.tree import Tree
+from infra.domain.organisation.units import load_tree
+from infra.security.caller import Caller
+from infra.validation.fields import NewId, Text, UnitCode
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import UNSET, from_attributes
+from services.membership.member_details.attempts import use_attempt
+from services.membership.member_details.formats import typed_words, words_of_name
+from services.membership.member_details.identities import (
+    NameWord,
+    is_trusted_in,
+    blind_index_of_first_name,
+)
+from services.membership.member_details.member import Member
+from services.membership.member_details.permissions import CONTACTS_SCOPE
+from services.membership.member_details.queries import lock_eligible_member
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import ContactResponse, MemberView
+
+NOMINATIONS_SCOPE = "membership:nominations"
+MAX_DAILY_NOMINATIONS = 20
+RETENTION = timedelta(days=365)
+
+
+class NominationContent(TypedDict):
+    """What the nominator wrote, stored as encrypted JSON."""
+
+    name: str
+    role: str
+    reason: str | None
+
+
+class Nomination(Base):
+    """`content` has the name, post and reason, encrypted. `nominee_id` is None until the match.
+
+    The marks are blind indexes of the first and the last name, by which an erasure finds the row.
+    """
+
+    __tablename__ = "nomination"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    unit: Mapped[str] = mapped_column(String(64))
+    made_on: Mapped[date]
+    nominator_id: Mapped[UUID] = mapped_column(ForeignKey("member.id"))
+    nominee_id: Mapped[UUID | None] = mapped_column(ForeignKey("member.id"))
+    content: Mapped[bytes] = mapped_column(LargeBinary)
+    digest: Mapped[bytes] = mapped_column(LargeBinary)
+    first_name_index: Mapped[bytes] = mapped_column(LargeBinary)
+    last_name_index: Mapped[bytes] = mapped_column(LargeBinary)
+
+
+@dataclass(frozen=True, kw_only=True)
+class NominationRequest:
+    """`unit` holds the election. It is the nominator's own unit, or one above it."""
+
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+    name: Annotated[str, Text(2, 100)]
+    role: Annotated[str, Text(1, 80)]
+    reason: Annotated[str | None, Text(1, 1000)] = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnUnit:
+    code: UnitCode
+    name: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class NominationResponse:
+    id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class MatchRequest:
+    member_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class DiscardNominationRequest:
+    """An empty object."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ListedNomination:
+    """`name` is as the nominator wrote it. `contact` is the matched member's, while in the unit."""
+
+    id: UUID
+    made_on: date
+    name: str
+    role: str
+    reason: str | None
+    nominator_id: UUID
+    nominator_name: str | None = UNSET
+    nominee_id: UUID | None
+    contact: ContactResponse = UNSET
+
+
+def nominate(
+    session: Session, tree: Tree, vault: Vault, member: Member, request: NominationRequest
+) -> tuple[Nomination, bool]:
+    """Store a nomination by a member, who must be locked. Nothing depends on whom it names."""
+    if member.confirmed_at is None:
+        raise Forbidden(
+            "Your membership is not confirmed yet. Nominate once it is.",
+            code="membership_unconfirmed",
+        )
+    if request.unit not in tree.path(member.unit):
+        raise invalid("unit", "You do not belong to this unit. Use your own, or one above it.")
+    first, last = request.name.split()[0], request.name.split()[-1]
+    nomination = Nomination(
+        id=request.id,
+        unit=request.unit,
+        made_on=clock.today(),
+        nominator_id=member.id,
+        nominee_id=None,
+        content=vault.encrypt(
+            NominationContent(name=request.name, role=request.role, reason=request.reason)
+        ),
+        digest=vault.digest("nomination", vars(request)),
+        first_name_index=blind_index_of_first_name(vault, first),
+        last_name_index=blind_index_of_first_name(vault, last),
+    )
+
+    def check_limit() -> None:
+        if not use_attempt(session, vault, "nomination", str(member.id), MAX_DAILY_NOMINATIONS):
+            raise TooManyRequests("You have nominated many in 24 hours. Try again tomorrow.")
+
+    return create_one(
+        session,
+        nomination,
+        check=check_limit,
+        is_replay=lambda row: row.digest == nomination.digest,
+    )
+
+
+def select_nominations(unit: str) -> Select[Nomination]:
+    """Each unit holds its own elections, so those of the units below are left out."""
+    return select(Nomination).where(Nomination.unit == unit)
+
+
+def list_nominations(
+    view: MemberView, tree: Tree, vault: Vault, query: UnitPageQuery
+) -> Page[ListedNomination]:
+    """Return a unit's nominations, newest first, and log whose details they show."""
+    order = (Nomination.made_on, Nomination.id)
+    rows = page(view.session, select_nominations(query.unit), order, query)
+
+    def is_in_unit(code: str) -> bool:
+        return tree.within(code, query.unit)
+
+    is_nominee = Member.id.in_([each.nominee_id for each in rows.items]) & Member.is_current()
+    nominee_ids = view.session.scalars(select(Member.id).where(is_nominee)).all()
+    contacts = view.contacts(nominee_ids, is_in_unit)
+    names = view.names({each.nominator_id for each in rows.items}, is_in_unit)
+    items = [
+        from_attributes(
+            ListedNomination,
+            each,
+            **vault.decrypt_as(NominationContent, each.content),
+            nominator_name=names[each.nominator_id],
+            contact=contacts.get(each.nominee_id, UNSET) if each.nominee_id else UNSET,
+        )
+        for each in rows.items
+    ]
+    return Page(items, rows.next)
+
+
+def match_nomination(
+    session: Session, tree: Tree, caller: Caller, nomination: Nomination, member_id: UUID
+) -> None:
+    """Say which member a nomination names. The nomination must be locked."""
+    if nomination.nominee_id == member_id:
+        return
+    if nomination.nominee_id is not None:
+        raise Conflict(
+            "nomination_matched",
+            "The nomination is matched to another member. Discard it if that is wrong.",
+        )
+    if caller.subject == str(nomination.nominator_id) and CONTACTS_SCOPE not in caller.scopes:
+        raise Forbidden(
+            "You made this nomination. Ask somebody else in the committee to match it.",
+            code="own_nomination",
+        )
+    lock_eligible_member(session, tree, member_id, nomination.unit, "member_id", clock.today())
+    nomination.nominee_id = member_id
+
+
+def delete_old_nominations(session: Session) -> None:
+    session.execute(delete(Nomination).where(Nomination.made_on < clock.today() - RETENTION))
+
+
+def _is_named(member_id: UUID) -> ColumnElement[bool]:
+    return (Nomination.nominator_id == member_id) | (Nomination.nominee_id == member_id)
+
+
+def export_nominations(
+    session: Session, vault: Vault, member_id: UUID
+) -> list[Mapping[str, object]]:
+    """Return the nominations by and of the member, without the nominator or the match."""
+    query = select(Nomination).where(_is_named(member_id) | _may_name(session, member_id))
+    return [
+        {
+            "on": each.made_on,
+            "unit": each.unit,
+            "is_by_member": each.nominator_id == member_id,
+            **vault.decrypt_as(NominationContent, each.content),
+        }
+        for each in session.scalars(query.order_by(Nomination.made_on, Nomination.id))
+        if member_id in (each.nominator_id, each.nominee_id)
+        or _names_only(session, vault, each, session.get_one(Member, member_id))
+    ]
+
+
+def _may_name(session: Session, member_id: UUID) -> ColumnElement[bool]:
+    """Select the unmatched nominations, in the member's units, of a name that begins alike."""
+    words = select(NameWord.blind_index).where(NameWord.member_id == member_id)
+    return (
+        Nomination.nominee_id.is_(None)
+        & Nomination.unit.in_(load_tree(session).path(session.get_one(Member, member_id).unit))
+        & Nomination.first_name_index.in_(words)
+        & Nomination.last_name_index.in_(words)
+    )
+
+
+def _names_only(session: Session, vault: Vault, nomination: Nomination, member: Member) -> bool:
+    """Whether the name fits this member, and no other. Anybody can join under any name."""
+    tree = load_tree(session)
+    typed = typed_words(vault.decrypt_as(NominationContent, nomination.content)["name"])
+    if not (member.confirmed_at and is_trusted_in(tree, member.identified_by, nomination.unit)):
+        return False
+    query = select(Member.id, Member.personal).where(is_within(Member.unit, tree, nomination.unit))
+    for blind_index in (nomination.first_name_index, nomination.last_name_index):
+        query = query.where(Member.id.in_(select(NameWord.member_id).filter_by(blind_index=blind_index)))
+    rows = session.execute(query.where(Member.is_current() | (Member.id == member.id)))
+    named = [row.id for row in rows if typed <= words_of_name(vault.decrypt(row.personal)["name"])]
+    return named == [member.id]
+
+
+def erase_nominations(session: Session, member_id: UUID) -> None:
+    """Delete the unmatched nominations of the member's name too. Call it before `erase_name`."""
+    session.execute(delete(Nomination).where(_is_named(member_id) | _may_name(session, member_id)))
+
+
+def reassign_nominations(session: Session, from_id: UUID, into_id: UUID) -> None:
+    for column in (Nomination.nominator_id, Nomination.nominee_id):
+        session.execute(update(Nomination).where(column == from_id).values({column: into_id}))

@@ -1,0 +1,74 @@
+"""Chooses the chairs who are told that somebody read or exported many people's details."""
+
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass
+from datetime import date
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.events import outbox
+from infra.domain.organisation.roles import LEADERS
+from infra.domain.tree import ROOT, Tree
+from infra.security.caller import Caller
+from infra.validation.fields import UnitCode
+from services.membership.events import MembershipFact
+from services.membership.member_details.audit_log import record
+from services.membership.roles.holders import IS_HELD
+from services.membership.roles.models import HeldRole
+
+
+@dataclass(frozen=True, kw_only=True)
+class ListExported(MembershipFact, subject="unit/{unit}"):
+    """Somebody exported a list of members in `unit`. `chair_ids` are the members to be told."""
+
+    unit: UnitCode
+    day: date
+    chair_ids: list[UUID]
+
+
+def report_export(session: Session, tree: Tree, caller: Caller, unit: str) -> None:
+    record(session, "list_exported", unit, [None])
+    reader_id = caller.person.member_id if caller.person else None
+    _, chair_ids = find_overseers(session, tree, reader_id, [caller.unit])
+    outbox.append(session, ListExported(unit=unit, day=clock.today(), chair_ids=chair_ids))
+
+
+def find_overseers(
+    session: Session, tree: Tree, reader_id: UUID | None, used_units: Iterable[str]
+) -> tuple[str, list[UUID]]:
+    """Return the unit that covers the reader's rights, and the chairs to notify.
+
+    All of the reader's posts count, so that they cannot choose which chair is told.
+    """
+    held = select(HeldRole.unit).where(IS_HELD, HeldRole.member_id == reader_id)
+    unit = _unit_above_all(tree, [*used_units, *session.scalars(held)])
+    return unit, _chairs_to_notify(_chairs(session, tree.path(unit)), reader_id)
+
+
+def _unit_above_all(tree: Tree, units: Collection[str]) -> str:
+    """Return the lowest unit that has all of these within it."""
+    path = tree.path(next(iter(units), ROOT))
+    return next((top for top in path if all(tree.within(each, top) for each in units)), ROOT)
+
+
+def _chairs(session: Session, units: Collection[str]) -> dict[str, set[UUID]]:
+    chairs: dict[str, set[UUID]] = {unit: set() for unit in units}
+    query = select(HeldRole.unit, HeldRole.member_id).where(
+        HeldRole.role.in_(LEADERS), HeldRole.ended_on.is_(None), HeldRole.unit.in_(units)
+    )
+    for unit, member_id in session.execute(query):
+        chairs[unit].add(member_id)
+    return chairs
+
+
+def _chairs_to_notify(chairs: Mapping[str, set[UUID]], reader_id: UUID | None) -> list[UUID]:
+    """Choose the nearest chairs above the reader. `chairs` begins with the reader's unit.
+
+    A chair with nobody above is reported to the unit's other chairs, or else to themselves.
+    """
+    own, *above = chairs.values()
+    choices = [*above, own - {reader_id}, own] if reader_id in own else [own, *above]
+    return sorted(next(filter(None, choices), set()))

@@ -1,0 +1,205 @@
+"""The volunteer tasks that a unit defines, and the members who suit the open ones."""
+
+from collections import defaultdict
+from dataclasses import dataclass, field
+from itertools import islice
+from typing import Annotated
+from uuid import UUID
+
+from marshmallow import ValidationError
+from sqlalchemy import JSON, LargeBinary, Select, String, exists, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra.database.idempotent_create import Replayable, create_one, digest
+from infra.database.paging import Page, page
+from infra.database.queries import is_within
+from infra.errors import Conflict, invalid
+from infra.ids import new_id
+from infra.domain.tree import Tree, check_open_unit
+from infra.validation.fields import NewId, UnitCode
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import UNSET, from_attributes, provided_fields
+from infra.validation.text_fields import Label
+from services.membership.member_details.formats import Note, VocabularyWords
+from services.membership.member_details.vocabulary import (
+    InterestQuery,
+    VocabularyText,
+    check_word,
+    check_words,
+    has_word,
+)
+from services.membership.roles.models import HeldRole
+from services.membership.roles.willingness import (
+    TaskConsent,
+    consenting_members,
+)
+
+MAX_MEMBERS = 50
+"""The maximum number of members listed per task."""
+
+Description = Annotated[str | None, Note(high=1000)]
+
+
+class LocalTask(Replayable):
+    """A volunteer task defined by a unit.
+
+    The task counts as assigned while it has an Assignment that has not ended. `digest` is the hash
+    of the request that created the task.
+    """
+
+    __tablename__ = "local_task"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    unit: Mapped[str] = mapped_column(String(64))
+    title: Mapped[str] = mapped_column(String(80))
+    description: Mapped[str | None] = mapped_column(String(1000))
+    interests: Mapped[list[str]] = mapped_column(JSON)
+    withdrawn: Mapped[bool]
+    digest: Mapped[bytes] = mapped_column(LargeBinary)
+
+
+@dataclass(frozen=True, kw_only=True)
+class TaskRequest:
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+    title: Annotated[str, Label()]
+    description: Description = None
+    interests: VocabularyWords = field(default_factory=list)
+
+
+@dataclass(frozen=True, kw_only=True)
+class OpenTasksQuery(UnitPageQuery, InterestQuery):
+    """Filters for unassigned tasks.
+
+    With `competence`, `member_ids` lists members who have that competence, regardless of their
+    interests.
+    """
+
+    competence: VocabularyText | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class TaskPatch:
+    """A partial update. Omitted fields are left unchanged."""
+
+    title: Annotated[str, Label()] = UNSET
+    description: Description = UNSET
+    interests: VocabularyWords = UNSET
+
+    def __post_init__(self) -> None:
+        if not provided_fields(self):
+            raise ValidationError("Send at least one field.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class WithdrawTaskRequest:
+    """An empty object."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class OpenTaskResponse:
+    """An unassigned task.
+
+    `member_ids` lists suitable members. `truncated` is true if there are more.
+    """
+
+    id: UUID
+    unit: UnitCode
+    title: str
+    description: Description
+    interests: list[str]
+    member_ids: list[UUID]
+    truncated: bool
+
+
+def add_task(session: Session, tree: Tree, request: TaskRequest) -> tuple[LocalTask, bool]:
+    def check() -> None:
+        check_words(session, request)
+        check_open_unit(tree, request.unit)
+
+    compared = ("unit", "title", "description", "interests")
+    task = LocalTask(**vars(request), withdrawn=False, digest=digest(request, compared))
+    return create_one(
+        session,
+        task,
+        check=check,
+        is_replay=lambda stored: stored.digest == task.digest,
+    )
+
+
+def change_task(session: Session, task: LocalTask, request: TaskPatch) -> None:
+    """Change an unassigned task. The caller must hold the row lock."""
+    changes = provided_fields(request)
+    if any(getattr(task, name) != value for name, value in changes.items()):
+        _check_not_held(session, task)
+        check_words(session, request, task)
+        for name, value in changes.items():
+            setattr(task, name, value)
+
+
+def withdraw_task(session: Session, task: LocalTask) -> None:
+    """Withdraw an unassigned task. The caller must hold the row lock.
+
+    Earlier assignments keep the task's title.
+    """
+    if not task.withdrawn:
+        _check_not_held(session, task)
+        task.withdrawn = True
+
+
+def lock_task_of_unit(session: Session, task_id: UUID, unit: str) -> LocalTask:
+    """Lock and return the task. Raises Invalid if the unit has no such task."""
+    task = session.get(LocalTask, task_id, with_for_update=True)
+    if task is None or task.unit != unit or task.withdrawn:
+        raise invalid(
+            "task_id", "The unit has no such task. `GET /open-tasks` lists the open ones."
+        )
+    return task
+
+
+def _check_not_held(session: Session, task: LocalTask) -> None:
+    if task.withdrawn:
+        raise Conflict("task_withdrawn", "The task was withdrawn. Define a new one.")
+    is_held = exists().where(HeldRole.task_id == task.id, HeldRole.ended_on.is_(None))
+    if session.scalar(select(is_held)):
+        raise Conflict("task_taken", "A member holds the task. End that role first.")
+
+
+def select_open_tasks(tree: Tree, unit: str) -> Select[LocalTask]:
+    is_held = exists().where(HeldRole.task_id == LocalTask.id, HeldRole.ended_on.is_(None))
+    return select(LocalTask).where(
+        ~is_held, ~LocalTask.withdrawn, is_within(LocalTask.unit, tree, unit)
+    )
+
+
+def list_open_tasks(session: Session, tree: Tree, query: OpenTasksQuery) -> Page[OpenTaskResponse]:
+    """Return a page of unassigned tasks in a unit and its sub-units.
+
+    Each task lists willing members from the task's unit and its sub-units, newest members first. By
+    default, the listed members share an interest with the task. If `query.competence` is set,
+    members with that competence are listed instead.
+    """
+    check_word(session, "competence", query.competence)
+    statement = select_open_tasks(tree, query.unit).where(
+        has_word(session, LocalTask.interests, "interest", query.interest)
+    )
+    tasks = page(session, statement, (LocalTask.id,), query, ascending=True)
+    units = {task.unit for task in tasks.items}
+    members = consenting_members(session, tree, units, TaskConsent.tasks) if units else ()
+    places = {member.id: place for place, member in enumerate(members)}
+    by_word = defaultdict(list)
+    for member in members:
+        for word in member.competences if query.competence else member.interests:
+            by_word[word].append(member)
+    items = []
+    for task in tasks.items:
+        matching: set[UUID] = set()
+        for word in [query.competence] if query.competence else task.interests:
+            in_unit = (member.id for member in by_word[word] if tree.within(member.unit, task.unit))
+            matching.update(islice(in_unit, MAX_MEMBERS + 1))
+        member_ids = sorted(matching, key=places.__getitem__)[:MAX_MEMBERS]
+        truncated = len(matching) > MAX_MEMBERS
+        items.append(
+            from_attributes(OpenTaskResponse, task, member_ids=member_ids, truncated=truncated)
+        )
+    return Page(items, tasks.next)

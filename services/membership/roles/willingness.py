@@ -1,0 +1,175 @@
+"""Members who agreed to be considered for tasks or elected posts."""
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Annotated, Any
+from uuid import UUID
+
+from sqlalchemy import ForeignKey, Row, Select, delete, func, or_, select
+from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base, Instant, upsert_all
+from infra.database.paging import Page, page_of_rows
+from infra.database.queries import agrees, is_within, matches
+from infra.errors import Conflict, invalid
+from infra.domain.tree import Tree
+from infra.validation.fields import QueryFlag, UnitCode
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import UNSET, from_attributes
+from services.membership.member_details.formats import CONSENT_PERIOD
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import ContactResponse
+from services.membership.member_details.vocabulary import VocabularyText, has_word
+from services.membership.roles.models import HeldRole
+
+ConsentingMember = Row[UUID, str, list[str], list[str]]
+"""`(id, unit, interests, competences)` of a member."""
+
+
+class TaskConsent(Base):
+    """A member's consent to be considered for tasks or elected posts.
+
+    A member without a row has not consented.
+    """
+
+    __tablename__ = "willingness"
+
+    member_id: Mapped[UUID] = mapped_column(ForeignKey("member.id"), primary_key=True)
+    tasks: Mapped[bool]
+    offices: Mapped[bool]
+    consent_at: Mapped[datetime] = mapped_column(Instant)
+
+
+@dataclass(frozen=True, kw_only=True)
+class WillingnessRequest:
+    """Whether a member is willing to be considered for tasks and for elected posts."""
+
+    tasks: bool
+    offices: bool
+    consent_at: Annotated[datetime, CONSENT_PERIOD]
+
+
+@dataclass(frozen=True, kw_only=True)
+class WillingnessResponse(WillingnessRequest):
+    member_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class WillingQuery(UnitPageQuery):
+    """Filters for willing members. `tasks` and `offices` select by what they agreed to."""
+
+    tasks: QueryFlag | None = None
+    offices: QueryFlag | None = None
+    competence: VocabularyText | None = None
+    member_id: UUID | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class WillingMember:
+    """A member who agreed to be considered for tasks, elected posts or both.
+
+    `held_roles` counts the roles and tasks that they hold in the listed units. The name requires
+    the `X-Purpose` header and the `membership:names` scope. `membership:nominations` adds the
+    `contact` of those who agreed to elected posts.
+    """
+
+    member_id: UUID
+    unit: UnitCode
+    tasks: bool
+    offices: bool
+    consent_at: datetime
+    interests: list[str]
+    competences: list[str]
+    held_roles: int
+    name: str | None = UNSET
+    contact: ContactResponse = UNSET
+
+
+def set_consent(session: Session, member: Member, request: WillingnessRequest) -> TaskConsent:
+    """Store the member's consent, replacing any earlier one.
+
+    The member must be locked.
+    """
+    if member.status != "member":
+        raise Conflict("not_current_member", "Only present members can agree to tasks and offices.")
+    member.check_no_code_name()
+    if request.consent_at > clock.now():
+        message = "The instant is in the future. Use the present one or an earlier one."
+        raise invalid("consent_at", message)
+    return _upsert(session, member.id, request)
+
+
+def consenting_members(
+    session: Session, tree: Tree, units: Collection[str], agreed: InstrumentedAttribute[bool]
+) -> Sequence[ConsentingMember]:
+    """Return the consenting members in these units' subtrees, most recently joined first.
+
+    The `agreed` argument is the consent column to check: `TaskConsent.tasks` or
+    `TaskConsent.offices`.
+    """
+    query = (
+        select(Member.id, Member.unit, Member.interests, Member.competences)
+        .where(Member.id.in_(select(TaskConsent.member_id).where(agreed)))
+        .where(Member.is_current())
+        .where(or_(*(is_within(Member.unit, tree, unit) for unit in units)))
+        .order_by(Member.joined_on.desc(), Member.id)
+    )
+    return session.execute(query).all()
+
+
+def select_willing(tree: Tree, unit: str) -> Select[TaskConsent]:
+    """Select the consents of the members in a unit's subtree who agreed to something."""
+    return (
+        select(TaskConsent)
+        .join(Member, Member.id == TaskConsent.member_id)
+        .where(TaskConsent.tasks | TaskConsent.offices, is_within(Member.unit, tree, unit))
+        .where(Member.is_current())
+    )
+
+
+def list_willing(session: Session, tree: Tree, query: WillingQuery) -> Page[Row[Any]]:
+    """Return the willing members of a unit and its descendants, most recently joined first."""
+    held = select(func.count()).where(
+        HeldRole.member_id == Member.id,
+        HeldRole.ended_on.is_(None),
+        is_within(HeldRole.unit, tree, query.unit),
+    )
+    columns: list[Any] = [
+        *(TaskConsent.member_id, TaskConsent.tasks, TaskConsent.offices, TaskConsent.consent_at),
+        *(Member.unit, Member.joined_on, Member.interests, Member.competences),
+        held.scalar_subquery().label("held_roles"),
+    ]
+    statement = select_willing(tree, query.unit).where(
+        agrees(TaskConsent.tasks.is_(True), query.tasks),
+        agrees(TaskConsent.offices.is_(True), query.offices),
+        has_word(session, Member.competences, "competence", query.competence),
+        *matches(TaskConsent, query, "member_id"),
+    )
+    order = (Member.joined_on, TaskConsent.member_id)
+    return page_of_rows(session, statement.with_only_columns(*columns), order, query)
+
+
+def export_consents(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
+    consent = session.get(TaskConsent, member_id)
+    return [] if consent is None else [vars(from_attributes(WillingnessRequest, consent))]
+
+
+def erase_consents(session: Session, member_id: UUID) -> None:
+    session.execute(delete(TaskConsent).where(TaskConsent.member_id == member_id))
+
+
+def reassign_consents(session: Session, from_id: UUID, into_id: UUID) -> None:
+    """Keep the more recent consent when two members are merged."""
+    merged, target = session.get(TaskConsent, from_id), session.get(TaskConsent, into_id)
+    if merged is not None and (target is None or target.consent_at < merged.consent_at):
+        _upsert(session, into_id, from_attributes(WillingnessRequest, merged))
+    erase_consents(session, from_id)
+
+
+def _upsert(session: Session, member_id: UUID, request: WillingnessRequest) -> TaskConsent:
+    row = {"member_id": member_id, **vars(request)}
+    upsert_all(session, TaskConsent, [row], "tasks", "offices", "consent_at")
+    return TaskConsent(**row)

@@ -1,0 +1,92 @@
+"""The elected posts that members hold."""
+
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass
+from datetime import date
+from uuid import UUID
+
+from sqlalchemy import String, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra.database import Base
+from infra.database.queries import rows_by_id
+from infra.events.event import Event
+from infra.domain.organisation.held_roles import RoleData, RolePeriod, may_owe_training
+from services.training.known_members import lock_members, resolve_merged_ids
+
+
+class ElectedOffice(RolePeriod, Base):
+    """A member's term in an elected post.
+
+    `holder_id` is the member id given in the assignment event. `member_id` is the same id, unless
+    that member was merged into another. In that case it is the surviving member's id.
+    """
+
+    __tablename__ = "elected_office"
+
+    role_id: Mapped[UUID] = mapped_column(primary_key=True)
+    member_id: Mapped[UUID]
+    unit: Mapped[str] = mapped_column(String(64))
+    holder_id: Mapped[UUID | None]
+
+
+@dataclass(frozen=True, slots=True)
+class OfficeSummary:
+    """A summary of all elected posts that one member holds or has held.
+
+    `since` is the start date of the member's first post. `current` is true if the member still
+    holds a post. `unit` is the unit of the oldest post still held. If all posts have ended, it is
+    the unit of the most recent post.
+    """
+
+    since: date
+    unit: str
+    current: bool
+
+
+def store_offices(
+    session: Session, events: Iterable[Event[RoleData]]
+) -> dict[UUID, Event[RoleData]]:
+    """Store the elected posts from these assignment events.
+
+    Returns a map from member id to that member's last event about an elected post. If a member was
+    merged into another, the surviving member gets the posts.
+    """
+    elected = [event for event in events if may_owe_training(event.data)]
+    members = {event.data.member_id for event in elected}
+    lock_members(session, members)
+    current_ids = resolve_merged_ids(session, members)
+    lock_members(session, set(current_ids.values()) - members)
+    offices = rows_by_id(session, ElectedOffice, {event.data.role_id for event in elected})
+    for event in elected:
+        office_id, member_id = event.data.role_id, event.data.member_id
+        if office_id not in offices:
+            offices[office_id] = ElectedOffice(
+                role_id=office_id,
+                member_id=current_ids[member_id],
+                unit=event.data.unit,
+                revision=0,
+            )
+            session.add(offices[office_id])
+        if offices[office_id].apply(event):
+            offices[office_id].holder_id = member_id
+            offices[office_id].member_id = current_ids[member_id]
+    session.flush()
+    return {current_ids[event.data.member_id]: event for event in elected}
+
+
+def elected_offices(session: Session, members: Collection[UUID]) -> dict[UUID, OfficeSummary]:
+    """Return a summary of elected posts for each member who holds or has held one."""
+    query = (
+        select(ElectedOffice)
+        .where(ElectedOffice.member_id.in_(members))
+        .order_by(ElectedOffice.started_on, ElectedOffice.role_id)
+        .execution_options(populate_existing=True)
+    )
+    summaries: dict[UUID, OfficeSummary] = {}
+    for office in session.scalars(query):
+        summary = summaries.get(office.member_id)
+        if office.started_on is not None and (summary is None or not summary.current):
+            since = summary.since if summary else office.started_on
+            summaries[office.member_id] = OfficeSummary(since, office.unit, current=office.ended_on is None)
+    return summaries

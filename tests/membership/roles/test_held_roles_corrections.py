@@ -1,0 +1,71 @@
+"""Tests for voiding a role that was recorded by mistake."""
+
+from uuid import UUID
+
+from infra.database import Database
+from infra.domain.organisation.units import load_tree
+from services.membership.member_details.vault import Vault
+from services.membership.roles.held_roles import (
+    RolesQuery,
+    first_role_day,
+    list_roles,
+    void_role,
+)
+from services.membership.roles.models import HeldRole
+from tests.membership.concurrency import locked
+from tests.membership.factories.held_roles import (
+    STARTED,
+    role_request,
+    create_role,
+    elected_office_request,
+)
+from tests.membership.factories.members import clear_outbox, published_events, seed_member
+
+
+def void(database: Database, role_id: UUID) -> bool:
+    """Void a role. Returns False if it was already voided."""
+    with database.transaction() as session:
+        return void_role(session, locked(session, HeldRole, role_id))[1]
+
+
+def test_elected_office_can_be_refilled_after_role_is_voided(
+    database: Database, vault: Vault
+) -> None:
+    holder, successor = seed_member(database, vault), seed_member(database, vault)
+    held_role = elected_office_request(holder)
+    create_role(database, held_role)
+    clear_outbox(database)
+
+    assert void(database, held_role.id)
+    assert not void(database, held_role.id)
+
+    ((name, data),) = published_events(database)
+    assert (name, data["revision"], data["started_on"]) == ("role_voided", 1, str(STARTED))
+    assert create_role(database, elected_office_request(successor))[1]
+    query = RolesQuery(
+        unit="1280", role=None, member_id=holder, open=None, limit=9, cursor=None
+    )
+    with database.transaction() as session:
+        assert list_roles(session, load_tree(session), query).items == []
+        assert first_role_day(session, holder) is None
+
+
+def test_next_role_becomes_first_when_first_is_voided(
+    database: Database, vault: Vault
+) -> None:
+    holder = seed_member(database, vault)
+    mistake, real = role_request(holder), role_request(holder)
+    create_role(database, mistake)
+    create_role(database, real)
+    clear_outbox(database)
+
+    void(database, mistake.id)
+
+    facts = [
+        (name, data["role_id"], data["first"]) for name, data in published_events(database)
+    ]
+    assert facts == [
+        ("role_voided", str(mistake.id), True),
+        ("role_voided", str(real.id), False),
+        ("role_started", str(real.id), True),
+    ]

@@ -1,0 +1,139 @@
+from datetime import timedelta
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy import select, update
+
+from infra import clock
+from infra.database import Database
+from infra.errors import Forbidden, Invalid, TooManyRequests
+from infra.domain.organisation.units import load_tree
+from infra.security.caller import Caller
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+from services.membership.roles import nominees
+from services.membership.roles.nominees import Nomination, NominationRequest
+from services.membership.privacy.export import export_member
+from tests.membership.concurrency import locked
+from tests.membership.factories.changes import Changes
+from tests.membership.factories.officers import acting
+
+COMMITTEE = Caller("a committee", frozenset(), "SE", expires=0)
+
+
+@pytest.fixture
+def do(database: Database, vault: Vault) -> Changes:
+    return Changes(database, vault)
+
+
+def nominate(do: Changes, member_id: UUID, **changes: Any) -> UUID:
+    fields: dict[str, Any] = {"unit": "1280", "name": "Nora Norén", "role": "Revisor", **changes}
+    with do.database.transaction() as session:
+        member, request = locked(session, Member, member_id), NominationRequest(**fields)
+        return nominees.nominate(session, load_tree(session), do.vault, member, request)[0].id
+
+
+def match(do: Changes, nomination_id: UUID, member_id: UUID) -> None:
+    with do.database.transaction() as session:
+        nomination = locked(session, Nomination, nomination_id)
+        nominees.match_nomination(session, load_tree(session), COMMITTEE, nomination, member_id)
+
+
+def stored(do: Changes) -> dict[UUID, UUID | None]:
+    with do.database.read_only() as session:
+        return dict(session.execute(select(Nomination.id, Nomination.nominee_id)).all())
+
+
+def test_only_confirmed_members_nominate_in_their_own_units(do: Changes) -> None:
+    member = do.join()
+    nominate(do, member, unit="SE")
+    with pytest.raises(Invalid):
+        nominate(do, member, unit="1281")
+    with do.database.transaction() as session:
+        locked(session, Member, member).confirmed_at = None
+
+    with pytest.raises(Forbidden, match="not confirmed"):
+        nominate(do, member)
+
+
+def test_daily_limit_counts_attempts_but_no_replay(do: Changes) -> None:
+    member = do.join()
+    ids = [nominate(do, member) for _ in range(nominees.MAX_DAILY_NOMINATIONS)]
+
+    assert nominate(do, member, id=ids[0]) == ids[0]
+    with pytest.raises(TooManyRequests):
+        nominate(do, member)
+
+
+def test_match_needs_a_member_of_the_unit(do: Changes) -> None:
+    with pytest.raises(Invalid):
+        match(do, nominate(do, do.join()), do.join(unit="1281"))
+
+
+def test_only_own_export_has_nominations_and_names_nobody_else(do: Changes) -> None:
+    nominator, nominee = do.join(), do.join(name="Nora Norén")
+    match(do, nominate(do, nominator, reason="Är noggrann."), nominee)
+
+    with do.database.read_only() as session:
+        for member, other in ((nominator, nominee), (nominee, nominator)):
+            own = str(export_member(session, do.vault, member, is_own=True)["nominations"])
+            assert "Är noggrann." in own
+            assert str(other) not in own
+            assert export_member(session, do.vault, member)["nominations"] == []
+
+
+def test_export_has_unmatched_nomination_that_fits_nobody_else(do: Changes) -> None:
+    def exported(member_id: UUID) -> list[str]:
+        with do.database.read_only() as session:
+            rows: Any = export_member(session, do.vault, member_id, is_own=True)["nominations"]
+        return sorted(row["unit"] for row in rows)
+
+    nominator, nominee = do.join(), do.join(name="Nora Maria Norén")
+    for unit in ("1280", "SE"):
+        nominate(do, nominator, unit=unit)
+    nominate(do, nominator, name="Nora Norell")
+    assert exported(nominee) == ["1280", "SE"]
+
+    with acting(uuid4(), "1281", "registrar"):
+        invented = do.join(unit="1281", name="Nora Norén")
+    assert (exported(nominee), exported(invented)) == (["1280"], [])
+    do.leave(nominee)
+    assert exported(invented) == []
+
+
+def test_erasure_finds_matched_and_unmatched_nominations(do: Changes) -> None:
+    nominator, nominee = do.join(), do.join(name="Nora Maria Norén")
+    match(do, nominate(do, nominator, name="Nonna"), nominee)
+    nominate(do, nominator, name="nora norén")
+    nominate(do, nominee, name="Bo Ek")
+    others = [
+        nominate(do, nominator, name="Nora Berg"),
+        nominate(do, do.join(unit="1281"), unit="1281"),
+    ]
+
+    do.leave(nominee)
+    do.erase(nominee)
+
+    assert set(stored(do)) == set(others)
+
+
+def test_nomination_follows_a_merge_and_its_undoing(do: Changes) -> None:
+    duplicate, member = do.join(), do.join()
+    nomination = nominate(do, do.join())
+    match(do, nomination, duplicate)
+
+    do.merge(duplicate, member)
+    assert stored(do) == {nomination: member}
+    do.void_merge(duplicate)
+    assert stored(do) == {nomination: duplicate}
+
+
+def test_nominations_are_deleted_after_a_year(do: Changes) -> None:
+    old, new = (nominate(do, do.join()) for _ in range(2))
+    with do.database.transaction() as session:
+        made_on = clock.today() - timedelta(days=366)
+        session.execute(update(Nomination).filter_by(id=old).values(made_on=made_on))
+        nominees.delete_old_nominations(session)
+
+    assert set(stored(do)) == {new}

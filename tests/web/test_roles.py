@@ -1,0 +1,103 @@
+"""A chair checks addresses, appoints, invites again, and clears up after an officer."""
+
+import requests
+from playwright.sync_api import Locator, Page, expect
+
+from tests.access.client import Member, ok, signed_in
+from tests.conftest import System
+from tests.support.secret_mail import invitation_sent_to
+from tests.web.conftest import check, sign_in
+from tests.web.menus import choose_more
+from tests.web.test_doors import click, row_of
+
+OWN, BELOW = "Styrelsen", "Ordförande i enheterna under"
+
+
+def choose_member(page: Page, name: str) -> Locator:
+    dialog = page.get_by_role("dialog")
+    dialog.get_by_role("searchbox").fill(name)
+    click(dialog, name)
+    expect(dialog.get_by_role("heading")).to_have_text(f"Utse {name}")
+    return dialog
+
+
+def change_address(chair: Member, member: Member, address: str) -> None:
+    url = f"{chair.system.url('membership')}/members/{member.member_id}"
+    headers = {"Authorization": f"Bearer {chair.session()['token']}", "X-Purpose": "Rättelse"}
+    ok(requests.patch(url, json={"email": address}, headers=headers, timeout=90))
+
+
+def test_chair_sees_changed_and_shared_addresses_before_appointing(
+    page: Page, embedded: System
+) -> None:
+    unit, address = "0765", "paret@example.org"
+    chair = sign_in(page, embedded, "chair", unit)
+    member = Member(embedded, unit, name="Siv Parsson")
+    Member(embedded, unit, name="Ulf Parsson", email=address)
+    change_address(chair, member, address)
+    page.goto("/roles")
+    click(page, "Utse någon")
+    page.get_by_role("searchbox").fill("Ingen Alls")
+    expect(page.get_by_text("Bara medlemmar i Älmhult kan ha ett uppdrag där")).to_be_visible()
+
+    dialog = choose_member(page, member.name)
+    dialog.get_by_label("Uppdrag").select_option("Registeransvarig")
+    expect(dialog).to_contain_text("radera alla personuppgifter om medlemmarna i Älmhult")
+    expect(dialog.locator(".ds-alert").first).to_contain_text(f"av {chair.name}. Fråga medlemmen")
+    check(page)
+    click(dialog, "Utse")
+    expect(row_of(page, OWN, member.name)).to_contain_text("För att logga in behövs en egen adress")
+
+    own = "siv.parsson@example.org"
+    click(row_of(page, OWN, member.name), "Bjud in")
+    dialog.get_by_label("Egen e-postadress").fill(address)
+    click(dialog, "Skicka inbjudan")
+    expect(dialog.get_by_role("alert")).to_contain_text("En annan medlem har den adressen")
+    dialog.get_by_label("Egen e-postadress").fill(own)
+    click(dialog, "Skicka inbjudan")
+    expect(row_of(page, OWN, member.name)).to_contain_text("Inbjuden")
+    first = invitation_sent_to(embedded, own)
+    choose_more(row_of(page, OWN, member.name), "Ny inbjudan")
+    expect(dialog).to_contain_text(f"Inbjudan går till {own}")
+    click(dialog, "Skicka inbjudan")
+    assert invitation_sent_to(embedded, own) != first
+
+
+def test_chair_chooses_between_replacing_and_adding_a_holder(page: Page, embedded: System) -> None:
+    unit, dialog = "0767", page.get_by_role("dialog")
+    first, second = (Member(embedded, unit, name=name) for name in ("Ada Först", "Bo Sedan"))
+    for role in ("treasurer", "welcome_officer"):
+        first.appoint(role, unit)
+    sign_in(page, embedded, "chair", unit)
+    page.goto("/roles")
+
+    def appoint(title: str) -> None:
+        click(page, "Utse någon")
+        choose_member(page, second.name).get_by_label("Uppdrag", exact=True).select_option(title)
+        expect(dialog).to_contain_text(f"Nuvarande {title.lower()}: {first.name}")
+
+    appoint("Kassör")
+    click(dialog, "Utse")
+    expect(dialog.get_by_role("alert")).to_contain_text("Nuvarande kassör")
+    dialog.get_by_label("Lägg till en till").check()
+    click(dialog, "Utse")
+    expect(row_of(page, OWN, "Kassör")).to_have_count(2)
+
+    appoint("Medlemsansvarig")
+    expect(dialog.get_by_role("radio")).to_have_count(1)
+    dialog.get_by_label(f"Ersätt {first.name}").check()
+    click(dialog, "Utse")
+    expect(page.get_by_text(f"efter {first.name}")).to_be_visible()
+    expect(row_of(page, OWN, "Medlemsansvarig")).to_contain_text(second.name)
+
+
+def test_ending_a_role_warns_that_its_links_end(page: Page, embedded: System) -> None:
+    unit, dialog = "0764", page.get_by_role("dialog")
+    officer = signed_in(embedded, "programme_officer", unit, name="Bo Avgångsson")
+    sign_in(page, embedded, "chair", unit)
+    page.goto("/roles")
+
+    choose_more(page.get_by_role("row").filter(has_text=officer.name), "Avsluta")
+    expect(dialog).to_contain_text("kalenderadresser som skapats i uppdraget slutar")
+    click(dialog, "Avsluta uppdraget")
+    expect(page.get_by_text(f"{officer.name} är inte längre")).to_be_visible()

@@ -2325,7 +2325,7 @@ export default {
   "panel.draw_about":
     "The sample follows the size of each {district.one}, and is drawn among members whom mail reaches. Nobody sees who was drawn. The invitation is mailed once the wave is open, and cannot be taken back.",
   "panel.draw_more": "Invite more",
-  "panel.drawn": { one: "{count} member was enrolled.", other: "{count} members were drawn." },
+  "panel.drawn": { one: "{count} member was drawn.", other: "{count} members were drawn." },
   "panel.drawn_few": "Drawn: {count}. Mail reaches no more members.",
   "panel.few": "Fewer than ten answered, so the wave has no result.",
   "panel.invited": "Invited",

@@ -252,7 +252,7 @@ def test_waiting_list_moves_up_and_copy_takes_whole_days(page: Page, embedded: S
         add_member(embedded, unit, f"{name} Sund")
     embedded.settle()
     sign_in(page, embedded, "programme_officer", unit)
-    page.goto(path.replace("activities", "activities"))
+    page.goto(path)
     for name, notice in (("Li Sund", "är anmäld"), ("Bo Sund", "står i kö")):
         click(page, "Anmäl en medlem")
         field(page, "Sök på namn").fill(name)

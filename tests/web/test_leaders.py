@@ -73,7 +73,7 @@ def test_member_leads_and_ticks_who_came(page: Page, browser: Browser, embedded:
         path = f"/activities/{ok(embedded.call('POST', 'campaign', '/activities', body))['id']}"
         for each in others:
             ok(embedded.call("POST", "campaign", f"{path}/signups", {"member_id": each.member_id}))
-        page.goto(path.replace("activities", "activities"))
+        page.goto(path)
         page.get_by_role("button", name="Ändra").click()
         leaders.choose_member(page, "Omar Ledare")
         save(page, "ändrat")

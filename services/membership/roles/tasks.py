@@ -43,7 +43,7 @@ Description = Annotated[str | None, Note(high=1000)]
 class LocalTask(Replayable):
     """A volunteer task defined by a unit.
 
-    The task counts as assigned while it has an Assignment that has not ended. `digest` is the hash
+    The task counts as assigned while it has a HeldRole that has not ended. `digest` is the hash
     of the request that created the task.
     """
 
